@@ -1,9 +1,9 @@
 #pragma once
 
+#include <new>
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>
 
 #include "core/base/check.hpp"
 
@@ -30,30 +30,58 @@ struct Error {
 };
 
 /// A value, or an error. A type of our own because it must be [[nodiscard]]: gcc 12 does not warn
-/// when an expected-like value is ignored.
+/// when an expected-like value is ignored. It holds a union, because a std::variant for each T
+/// takes the compiler much longer.
 template <typename T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}      // NOLINT: implicit
-  Result(Error error) : state_(std::in_place_index<1>, std::move(error)) {}  // NOLINT: implicit
+  Result(T value) : value_(std::move(value)), has_value_(true) {}       // NOLINT: implicit
+  Result(Error error) : error_(std::move(error)), has_value_(false) {}  // NOLINT: implicit
+  Result(const Result& other) { construct(other); }
+  Result(Result&& other) noexcept { construct(std::move(other)); }
+  Result& operator=(Result other) noexcept {
+    destroy();
+    construct(std::move(other));
+    return *this;
+  }
+  ~Result() { destroy(); }
 
-  explicit operator bool() const { return state_.index() == 0; }
+  explicit operator bool() const { return has_value_; }
   T& operator*() & { return value(); }
   const T& operator*() const& { return const_cast<Result*>(this)->value(); }
   T&& operator*() && { return std::move(value()); }
   T* operator->() { return &value(); }
   const T* operator->() const { return &const_cast<Result*>(this)->value(); }
   const Error& error() const {
-    SIGNET_CHECK(state_.index() == 1, "error() of a Result that holds a value");
-    return std::get<1>(state_);
+    SIGNET_CHECK(!has_value_, "error() of a Result that holds a value");
+    return error_;
   }
 
  private:
   T& value() {
-    SIGNET_CHECK(state_.index() == 0, std::get<1>(state_).message);
-    return std::get<0>(state_);
+    SIGNET_CHECK(has_value_, error_.message);
+    return value_;
   }
-  std::variant<T, Error> state_;
+  template <typename Other>
+  void construct(Other&& other) {
+    has_value_ = other.has_value_;
+    if (has_value_)
+      new (&value_) T(std::forward<Other>(other).value_);
+    else
+      new (&error_) Error(std::forward<Other>(other).error_);
+  }
+  void destroy() {
+    if (has_value_)
+      value_.~T();
+    else
+      error_.~Error();
+  }
+
+  union {
+    T value_;
+    Error error_;
+  };
+  bool has_value_;
 };
 
 /// Success, or an error.

@@ -1,4 +1,6 @@
+#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/digest.hpp"
@@ -76,6 +78,29 @@ TEST_CASE("a Result holds a value or an error", "[core][base]") {
   CHECK(fine);
   const Status failed = Error{ErrorKind::Denied, "no"};
   CHECK(failed.error().kind == ErrorKind::Denied);
+}
+
+TEST_CASE("a Result owns its value through copies, moves and assignments", "[core][base]") {
+  using Shared = Result<std::shared_ptr<int>>;
+  const auto value = std::make_shared<int>(7);
+  const Shared bad = Error{ErrorKind::Full, std::string(100, 'x')};
+  {
+    Shared first = value;
+    Shared second = first;
+    CHECK(value.use_count() == 3);
+    first = bad;
+    CHECK(value.use_count() == 2);
+    CHECK(first.error().message == bad.error().message);
+    first = std::move(second);
+    const Shared& same = first;
+    first = same;
+    CHECK(value.use_count() == 2);
+    CHECK(**first == 7);
+  }
+  CHECK(value.use_count() == 1);
+  Result<std::unique_ptr<int>> unique = bad.error();
+  unique = std::make_unique<int>(8);
+  CHECK(**unique == 8);
 }
 
 }  // namespace signet
