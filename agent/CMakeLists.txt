@@ -6,7 +6,6 @@ add_library(signet_trainer STATIC trainer/held_out.cpp trainer/learner.cpp train
 add_library(signet::agent_trainer ALIAS signet_trainer)
 target_link_libraries(signet_trainer
   PUBLIC signet::data signet::job signet::core_model signet::optim PRIVATE signet::warnings)
-set_source_files_properties(trainer/local_steps.cpp PROPERTIES COMPILE_OPTIONS "-O3")  # loops over all parameters
 
 add_library(signet_agent_session STATIC
   session/agent_session.cpp session/agent_session_holdout.cpp session/agent_session_joining.cpp session/agent_session_pace.cpp

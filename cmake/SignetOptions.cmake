@@ -50,6 +50,7 @@ set(signet_cold_options $<IF:$<BOOL:${SIGNET_SMALL}>,-Os,$<$<NOT:$<CONFIG:Debug>
 function(signet_cold)
   foreach(target ${ARGN})
     target_compile_options(${target} PRIVATE ${signet_cold_options})
+    set_target_properties(${target} PROPERTIES SIGNET_HEADERS signet_precompiled_cold)
   endforeach()
 endfunction()
 
@@ -61,7 +62,7 @@ endfunction()
 # signet_hot(TARGET...): modules with loops over all parameters or samples, which gcc 12 vectorises at -O3 only.
 function(signet_hot)
   foreach(target ${ARGN})
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O3>)
+    target_compile_options(${target} PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)
   endforeach()
 endfunction()
 

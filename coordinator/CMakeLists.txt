@@ -63,7 +63,8 @@ target_link_libraries(signet-coordinator
           signet::mqtt signet::page signet::saved_rounds signet::persistence signet::platform signet::console signet::results signet::round signet::start signet::store
           signet::warnings)
 
-signet_cold(signet-coordinator signet_console signet_control signet_coordinator_config signet_enrolment signet_mqtt signet_page)
+signet_cold(signet-coordinator signet_console signet_control signet_coordinator_config signet_enrolment signet_given_model
+  signet_mqtt signet_page signet_results)
 if(NOT SIGNET_SMALL)
   set(quickly_compiled signet_round)  # Packages keep it at -O2.
 endif()

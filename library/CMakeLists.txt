@@ -24,11 +24,14 @@ function(signet_add_library name)
 endfunction()
 
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
+set(model_files model_card.cpp safetensors.cpp tensor_values.cpp trained_model.cpp)
+list(TRANSFORM model_files PREPEND ../core/model/)
+signet_cold_sources(${model_files})
 # Of core/data only what holds samples: parsers and pictures would need more libraries.
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp ../core/data/array.cpp ../core/data/batch.cpp
           ../core/data/dataset.cpp ../core/data/feature_rows.cpp ../core/data/join.cpp ../core/data/names.cpp
-          ../core/data/summary.cpp ../core/data/windows.cpp ../core/model/model_card.cpp ../core/model/safetensors.cpp
+          ../core/data/summary.cpp ../core/data/windows.cpp ${model_files}
   MODULES model base LINK xxhash)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/control_path.cpp

@@ -4,11 +4,15 @@ include(Catch)
 # main() and the reporters, built once and outside unity builds (the runner part of Catch is large).
 add_library(signet_test_main OBJECT support/main.cpp support/source_folder.cpp)
 target_link_libraries(signet_test_main PUBLIC Catch2::Catch2 PRIVATE signet::options)
-target_compile_options(signet_test_main PRIVATE -O1 -g0)
+target_compile_options(signet_test_main PRIVATE -O0 -g0)
 target_include_directories(signet_test_main PUBLIC ${PROJECT_SOURCE_DIR})
 set_target_properties(signet_test_main PROPERTIES UNITY_BUILD OFF)
 set_source_files_properties(support/source_folder.cpp PROPERTIES
   COMPILE_DEFINITIONS SIGNET_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
+
+# The modules are optimised; assertions run once.
+set(signet_test_options $<$<NOT:$<CONFIG:Debug>>:-Og>)
+signet_precompile(signet_precompiled_tests ${signet_test_options} <filesystem> <fstream> <tests/support/catch.hpp>)
 
 # An emulator takes some thirty times as long.
 if(CMAKE_CROSSCOMPILING_EMULATOR)
@@ -22,10 +26,10 @@ function(signet_add_tests module)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(test_${module} ${ARG_SOURCES})
   target_link_libraries(test_${module} PRIVATE signet_test_main ${ARG_LINK} signet::warnings Catch2::Catch2)
-  # What is tested is optimised in full; assertions run once.
+  set_target_properties(test_${module} PROPERTIES SIGNET_HEADERS signet_precompiled_tests)
   # At -O1 gcc 12 sees sizes that wrap around in vector::resize().
   target_compile_options(test_${module} PRIVATE
-    $<$<NOT:$<CONFIG:Debug>>:-Og> $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
+    ${signet_test_options} $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
   # Tests index vectors by 64-bit rounds; where sizes have 32 bits that is a conversion, and harmless.
   if(CMAKE_SIZEOF_VOID_P EQUAL 4)
     set_source_files_properties(${ARG_SOURCES} PROPERTIES COMPILE_OPTIONS -Wno-conversion)

@@ -7,6 +7,7 @@ target_link_libraries(signet_kernels PUBLIC signet::base PRIVATE signet::warning
 # xxhash.h is compiled into each file of kernels; what it hashes is in the first-level cache already.
 target_compile_definitions(signet_kernels PRIVATE XXH_NO_PREFETCH)
 set_target_properties(signet_kernels PROPERTIES UNITY_BUILD OFF)
+signet_cold_sources(known_answers.cpp)
 set(speed $<$<NOT:$<CONFIG:Debug>>:-O3>)
 # A table that a faster one replaces is only used by checks, so optimising it would waste build time.
 if(signet_has_avx2)

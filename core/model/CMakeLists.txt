@@ -3,7 +3,7 @@ find_package(nlohmann_json REQUIRED)
 add_library(signet_model STATIC
   activations.cpp average_pool.cpp conv2d.cpp dense.cpp dropout.cpp external.cpp frozen_part.cpp functions.cpp layer.cpp
   losses.cpp max_pool.cpp network.cpp patches.cpp pipeline.cpp products.cpp products_baseline.cpp
-  shape.cpp sparse_convolution.cpp starting_point.cpp tensor_values.cpp trained_model.cpp window.cpp)
+  shape.cpp sparse_convolution.cpp window.cpp)
 add_library(signet::core_model ALIAS signet_model)
 target_link_libraries(signet_model
   PUBLIC signet::base signet::data signet::model_files
@@ -32,7 +32,8 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64" AND NOT SIGNET_CPU STREQUAL "ho
 endif()
 
 # Reading and writing model files.
-add_library(signet_model_files STATIC model_card.cpp safetensors.cpp)
+add_library(signet_model_files STATIC model_card.cpp safetensors.cpp starting_point.cpp tensor_values.cpp
+  trained_model.cpp)
 add_library(signet::model_files ALIAS signet_model_files)
 target_link_libraries(signet_model_files
   PUBLIC signet::base signet::data

@@ -7,3 +7,4 @@ target_link_libraries(signet_paper
 add_executable(signet-figure-1 main.cpp)
 target_link_libraries(signet-figure-1
   PRIVATE signet::paper CLI11::CLI11 nlohmann_json::nlohmann_json signet::warnings)
+signet_cold(signet-figure-1)

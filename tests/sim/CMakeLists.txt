@@ -8,6 +8,7 @@ signet_add_tests(sim SOURCES fleet_faults_test.cpp fleet_run_test.cpp simulation
 add_library(signet_sim_main OBJECT main.cpp)
 target_link_libraries(signet_sim_main
   PUBLIC signet::fleet CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE signet::warnings)
+signet_cold(signet_sim_main signet_faulty_fleet)
 add_executable(signet-sim)
 target_link_libraries(signet-sim PRIVATE
   signet_sim_main signet_faulty_fleet signet_crash_disk signet::fleet)
