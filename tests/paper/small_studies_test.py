@@ -172,7 +172,7 @@ class SmallStudiesTest(unittest.TestCase):
         self.assertGreater(flipped["weighted"], flipped["unweighted"] + 0.05)
 
     def test_absence_compares_votes_with_the_best_fedavg_under_each_condition(self):
-        with mock.patch.multiple(absence, RATES=[0.01, 0.1]):
+        with mock.patch.multiple(absence, FIRST_RATE=0.1):
             study = absence.measure(self.options())
             rows = absence.rows_of(study)
             table = absence.table_of(rows)

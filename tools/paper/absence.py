@@ -2,7 +2,6 @@
 beside FedAvg with the best of three ways to combine the agents' changes."""
 
 import argparse
-import itertools
 
 import jobs
 import output
@@ -13,7 +12,8 @@ from study import Arm, Study, add_seeds, seeds_of
 AGENTS, BATCH, ROUNDS, LOCAL_STEPS = 20, 12, 70, 10
 SPLITS = ["classes:1", "dirichlet:0.1"]
 SECONDS = 0.1  # of one round on one processor
-RATES = [0.05, 0.1, 0.15]
+FIRST_RATE = 0.15  # others follow, see Study.tune()
+REACH = 0.015  # ways further below the best one are not repeated with the other seeds
 COMBINATIONS = ["mean", "median", "trimmed"]
 OURS, CLEAN = "vote", "none"
 
@@ -50,14 +50,13 @@ def measure(options: argparse.Namespace) -> Study:
     splits = SPLITS[:1] if options.quick else SPLITS
     study = Study(Runner(options, "absence"), seeds_of(options), 1,
                   lambda cell, arm, seed: run_of(options, cell, arm, seed))
-    arms = [Arm(OURS), *itertools.starmap(Arm, itertools.product(COMBINATIONS, RATES))]
-    study.measure({(split, CLEAN): arms for split in splits})
+    arms = [Arm(OURS), *(Arm(name, FIRST_RATE) for name in COMBINATIONS)]
+    study.tune({(split, CLEAN): arms for split in splits})
     best = {split: [study.best((split, CLEAN), name) for name in (OURS, *COMBINATIONS)]
             for split in splits}
-    clean = study.arms
-    study.measure({(split, condition): best[split] for split in splits
-                   for condition in conditions(ROUNDS) if condition != CLEAN})
-    study.arms = {**clean, **study.arms}
+    study.try_arms({(split, condition): best[split] for split in splits
+                    for condition in conditions(ROUNDS) if condition != CLEAN})
+    study.repeat(REACH)
     return study
 
 

@@ -68,14 +68,18 @@ class Study:
         self.add((cell, arm, self.seeds[0]) for cell, arms in arms_of_cells.items() for arm in arms)
         self.repeat()
 
+    def try_arms(self, new: dict[tuple, list[Arm]]) -> None:
+        """Adds arms to the cells, and runs them with the first seed."""
+        for cell, arms in new.items():
+            self.arms.setdefault(cell, []).extend(arms)
+        self.add((cell, arm, self.seeds[0]) for cell, arms in new.items() for arm in arms)
+
     def tune(self, starts: dict[tuple, list[Arm]]) -> None:
         """Adds arms to the cells. With the first seed, each arm with a rate goes on to larger or
         smaller ones until its best rate lies between two others."""
         new = starts
         while any(new.values()):
-            for cell, arms in new.items():
-                self.arms.setdefault(cell, []).extend(arms)
-            self.add((cell, arm, self.seeds[0]) for cell, arms in new.items() for arm in arms)
+            self.try_arms(new)
             new = {cell: [arm for name in self.names(cell) for arm in self.further(cell, name)]
                    for cell in starts}
 
@@ -89,12 +93,14 @@ class Study:
     def repeat(self, reach: float = 1.0) -> None:
         """Runs the promising arms with the other seeds. Arms with a rate are left out if another one
         is better by more than `reach` with the first seed."""
+        keys = []
         for cell in self.arms:
             arms = list(self.promising(cell))
             first = {arm: self.accuracies(cell, arm)[0] for arm in arms}
             bar = max((first[arm] for arm in arms if arm.rate is not None), default=0.0) - reach
-            self.add((cell, arm, seed) for arm in arms if arm.rate is None or first[arm] >= bar
-                     for seed in self.seeds[1:])
+            keys += [(cell, arm, seed) for arm in arms if arm.rate is None or first[arm] >= bar
+                     for seed in self.seeds[1:]]
+        self.add(keys)
 
     def add(self, keys):
         new = {key: self.make_run(*key) for key in keys}
