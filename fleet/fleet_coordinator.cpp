@@ -152,11 +152,11 @@ void Fleet::step_coordinator(const CoordinatorEvent& event) {
 }
 
 void Fleet::judge_vote(std::size_t agent, const Vote& vote, std::optional<RefusalReason> refusal) {
-  if (!refusal) return referee_->vote_counted(nodes_[agent]->name, vote);
-  if (options_.trace)
-    trace("coordinator refuses the vote of " + nodes_[agent]->name + ": " + to_string(*refusal));
+  const std::string& name = nodes_[agent]->name;
+  if (!refusal) return referee_->vote_counted(name, vote, machine_->roster().members().at(name).id);
+  if (options_.trace) trace("coordinator refuses the vote of " + name + ": " + to_string(*refusal));
   const RunPhase phase = machine_->status(local(*coordinator_)).phase;
-  referee_->vote_refused(nodes_[agent]->name, vote, *refusal, phase != RunPhase::Voting);
+  referee_->vote_refused(name, vote, *refusal, phase != RunPhase::Voting);
 }
 
 // Only schedules the next deadline before the next message; one event for each deadline would fill

@@ -42,7 +42,8 @@ class Referee {
   /// The coordinator decided this for Distribution::Auto, before the first round.
   void decided_distribution(Distribution found);
 
-  void vote_counted(const std::string& agent, const Vote& vote);
+  /// `id`: the number that the coordinator gave the agent.
+  void vote_counted(const std::string& agent, const Vote& vote, AgentId id = {});
   /// `finishing`: the run is over, and votes do not count any more.
   void vote_refused(const std::string& agent, const Vote& vote, RefusalReason reason,
                     bool finishing);
@@ -60,7 +61,7 @@ class Referee {
 
  private:
   struct Counted {
-    bool voted = false, paused = false;
+    bool voted = false, paused = false, oversized = false;
     SignVector signs, abstained;
     double local = 0, cross = 0, loss = 0;
     std::optional<float> curvature;

@@ -2,20 +2,13 @@
 
 #include <algorithm>
 
-#include "core/base/random.hpp"
 #include "core/optim/replica.hpp"
 
 namespace signet {
 
-namespace {
-
-constexpr std::uint64_t kCommonNoise = 0x636f6d6d6f6e;
-
-}  // namespace
-
 VotePacker::VotePacker(const Job& job, std::size_t dimension)
     : seed_(job.seed),
-      agents_(std::max<std::size_t>(job.round.agents, 1)),
+      agents_(job.round.agents),
       zero_(job.training.zero),
       beta_(static_cast<float>(job.training.momentum)),
       gradients_(vote_plan(job).local_steps == 1),
@@ -24,13 +17,10 @@ VotePacker::VotePacker(const Job& job, std::size_t dimension)
       signs_(dimension, vote_plan(job).noise, vote_plan(job).error_feedback) {}
 
 void VotePacker::use_terms(const VoteTerms& terms, AgentId agent) {
-  common_.reset();
+  agent_ = agent;
+  width_ = terms.width;
   remembers_ = terms.remember && terms.width > 0;
   if (!remembers_) past_.clear();
-  if (!(terms.width > 0)) return;
-  const std::uint64_t place = agent.value % agents_;
-  common_ = CommonNoise{mix(seed_, kCommonNoise),
-                        static_cast<std::uint32_t>((place << 32U) / agents_), double{terms.width}};
 }
 
 void VotePacker::pack(std::span<float> vector, std::uint64_t coin, Contribution& into) {
@@ -44,8 +34,8 @@ void VotePacker::pack(std::span<float> vector, std::uint64_t coin, Contribution&
     std::ranges::copy(momentum_, vector.begin());
   }
   const double size = gradients_ ? 0 : root_mean_square(vector);
-  std::optional<CommonNoise> common = common_;
-  if (common) common->seed = mix(common->seed, into.round.value);
+  std::optional<CommonNoise> common;
+  if (width_ > 0) common = common_noise(seed_, agents_, agent_, into.round, double{width_});
   const bool remembers = remembers_ && !gradients_;
   if (remembers) past_.take_from(vector, static_cast<float>(noise_ * common->scale), into.round);
   const double scale = signs_.pack(vector, zero_, coin, into.signs, common);

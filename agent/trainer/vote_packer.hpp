@@ -39,8 +39,9 @@ class VotePacker {
   double noise_;                 // of the job, in units of mean |change|
   std::vector<float> momentum_;  // empty: none
   NoisySigns signs_;
-  std::optional<CommonNoise> common_;  // without the round in its seed; none: noise of its own
-  bool remembers_ = false;             // votes are differences to past_
+  AgentId agent_;
+  float width_ = 0;         // of the common noise; 0: noise of its own
+  bool remembers_ = false;  // votes are differences to past_
   PastVotes past_;
 };
 

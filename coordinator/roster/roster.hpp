@@ -81,6 +81,7 @@ struct Member {
   std::uint64_t votes = 0, abstentions = 0, late = 0, resyncs = 0;
   std::uint64_t joins = 0, goodbyes = 0;  ///< since the coordinator started
   std::uint64_t turns = 0;                ///< changes between normal, ignored and reversed votes
+  std::uint64_t oversized = 0;            ///< votes that exceeded the limit of vote_limit.hpp
   bool differs = false;                   ///< has requested a snapshot and not voted since
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
   std::array<std::uint64_t, 13> refusals{};    ///< number of refused messages by RefusalReason

@@ -144,6 +144,8 @@ class RoundMachine {
   void become_ready(Instant now, Member& member, const Hello& hello);
   std::optional<Refuse> objection_to(const Member& member, const Vote& vote) const;
   void count_vote(Instant now, Member& member, const Vote& vote);
+  bool is_oversized(const Member& member) const;
+  void leave_out_oversized(Member& member);
   void measure_response(Instant now, Member& member);
   void count_abstention(Member& member, const Vote& vote);
   void wait_no_longer(Instant now, Member& member);

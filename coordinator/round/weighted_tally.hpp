@@ -41,6 +41,8 @@ class WeightedTally {
   void open_round(const Roster::Participants& participants);
   /// Counts member.signs, which must not change until the next open_round(). Sets member.weight.
   void add(Member& member);
+  /// In place of add(), for a vote that gets no weight in this round.
+  static void leave_out(Member& member) { member.weight = 0; }
   /// False if only reversed votes, or none, have a weight: they cannot decide a step.
   bool can_decide(const Roster::Participants& participants) const;
   /// The outcome of the round. If no vote has a weight, all count equally. Without a `step`, the

@@ -6,18 +6,10 @@
 #include <span>
 #include <vector>
 
+#include "core/signs/common_noise.hpp"
 #include "core/signs/sign_vector.hpp"
 
 namespace signet {
-
-/// Noise that fits together with that of other agents. All have the same `seed` for a round; agent
-/// j of M adds j / M of the noise's range to it, with wrap-around, and thus the noise of their
-/// votes nearly cancels in the sum (correlated quantisation: Suresh et al., arXiv:2203.04925).
-struct CommonNoise {
-  std::uint64_t seed = 0;
-  std::uint32_t shift = 0;  ///< j 2^32 / M
-  double scale = 0;         ///< takes the place of the vector's own mean absolute value
-};
 
 /// Prepares a vector before its signs are taken, for agents whose data differ.
 ///
@@ -43,7 +35,8 @@ class NoisySigns {
 
   /// Writes the signs of v ([dimension]) and overwrites v. Returns the mean of |p|. `coin` seeds
   /// the noise and the random signs of zeros.
-  /// With `common` noise, `coin` seeds the signs of zeros only.
+  /// With `common` noise, `coin` seeds the signs of zeros only, and the vote is limited
+  /// (vote_limit.hpp).
   double pack(std::span<float> v, ZeroRule rule, std::uint64_t coin, PackedSigns& into,
               const std::optional<CommonNoise>& common = std::nullopt);
 

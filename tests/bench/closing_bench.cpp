@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "coordinator/round/round_machine.hpp"
-#include "core/base/random.hpp"
+#include "core/signs/common_noise.hpp"
 #include "tests/bench/paired.hpp"
 
 namespace signet::bench {
@@ -23,7 +23,9 @@ class VotingMachine {
     job.rate.controller = ControllerKind::Fixed;
     job.rate.value = 1e-3;
     job.round.agents = kAgents;
+    job.distribution = Distribution::Unequal;
     job.feedback = feedback;
+    seed_ = job.seed;
     job.stop.rounds = job.state.snapshot_every = UINT64_MAX;
     job.evaluate.every = 0;
     RunState state;
@@ -32,11 +34,8 @@ class VotingMachine {
     auto machine = RoundMachine::create(job, "job", std::move(state), 7301, Instant{});
     SIGNET_CHECK(machine, "a job without a saved controller");
     machine_ = std::move(*machine);
-    Rng rng(1);
     for (std::size_t i = 0; i < kAgents; ++i) {
       signs_.emplace_back(kDimension);
-      for (Word& word : signs_.back().words()) word = rng.next();
-      signs_.back().mask_padding();
       Hello hello;
       hello.name = "agent-" + std::to_string(i);
       hello.ready = true;
@@ -48,6 +47,7 @@ class VotingMachine {
   void run_round() {
     const std::uint64_t digest = machine_->replica().digest();
     const RoundId round = machine_->replica().next_round();
+    for (std::size_t i = 0; i < kAgents; ++i) draw_vote(i, round);
     const double begun = thread_seconds();
     double last = begun;
     for (std::size_t i = 0; i < kAgents; ++i) {
@@ -67,6 +67,22 @@ class VotingMachine {
   std::vector<double> rounds, closings;  // seconds
 
  private:
+  /// The vote on a change of 0, so that it is within the size limit.
+  void draw_vote(std::size_t agent, RoundId round) {
+    const Member& member = machine_->roster().members().at("agent-" + std::to_string(agent));
+    SIGNET_CHECK(member.oversized == 0, "every vote counts");
+    const CommonNoise noise = common_noise(seed_, kAgents, member.id, round, 1);
+    std::size_t pair = 0;
+    for (Word& word : signs_[agent].words()) {
+      word = 0;
+      for (unsigned bit = 0; bit < 64; bit += 2) {
+        const auto [first, second] = noise.at(pair++);
+        word |= Word{(first >= 0 ? 1U : 0U) | (second >= 0 ? 2U : 0U)} << bit;
+      }
+    }
+    signs_[agent].mask_padding();
+  }
+
   void step(const PeerId& peer, Message message) {
     now_ += std::chrono::microseconds(1);
     actions_.clear();
@@ -77,6 +93,7 @@ class VotingMachine {
   std::vector<SignVector> signs_;
   CoordinatorActions actions_;
   Instant now_{};
+  std::uint64_t seed_ = 0;
 };
 
 double ratio_of(const std::vector<double>& with, const std::vector<double>& without) {

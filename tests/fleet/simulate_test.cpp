@@ -150,6 +150,19 @@ TEST_CASE("votes weighted by mismatch outlive a third of flippers and five collu
   CHECK(*trace_of(job, with_liars("0.42:collude")).test_accuracy > clean - 0.03);
 }
 
+TEST_CASE("with unequal data, three liars of twelve do not spoil the model", "[fleet][liars]") {
+  Job job = blobs_job(12, 40);
+  job.distribution = Distribution::Unequal;
+  job.model.layers.front().units = 160;  // enough signs to measure the size of a vote
+  const Trace clean = trace_of(job, with_split("classes:2"));
+  for (const std::string kind : {"flip", "random", "constant", "collude"}) {
+    CAPTURE(kind);
+    SimulateOptions options = with_split("classes:2");
+    options.liars = with_liars("0.25:" + kind).liars;
+    CHECK(*trace_of(job, options).test_accuracy > *clean.test_accuracy - 0.02);
+  }
+}
+
 TEST_CASE("agents that come and go take part in the same rounds with votes and with FedAvg",
           "[fleet][presence]") {
   Job job = blobs_job(12, 60);

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "coordinator/round/agents_job.hpp"
+#include "core/signs/noisy_signs.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
@@ -109,6 +110,45 @@ TEST_CASE("agents vote on differences once all of them can", "[coordinator][roun
   REQUIRE(fixture.last_to<Welcome>("cid") != nullptr);
   CHECK(fixture.last_to<Welcome>("cid")->terms.remember);
   CHECK_FALSE(vote_all(false));
+}
+
+TEST_CASE("a vote above the size limit changes neither outcome nor feedback",
+          "[coordinator][round][feedback]") {
+  constexpr std::size_t kDimension = 4000;
+  Job job = feedback_job();
+  job.round.quorum = 2;
+  RunState state = test::round_state();
+  state.parameters.resize(kDimension);
+  RoundFixture lied_to(job, state), without(job, state);
+  const auto cast = [&](RoundFixture& fixture, const std::string& name, std::uint64_t round,
+                        bool lies) {
+    std::vector<float> change(kDimension, 0.25F);
+    PackedSigns packed;
+    NoisySigns(kDimension, 2, 0)
+        .pack(change, ZeroRule::Random, round, packed,
+              common_noise(job.seed, 3, fixture.machine().roster().members().at(name).id,
+                           RoundId{round}, 1));
+    if (lies) packed.signs = SignVector(kDimension);
+    Vote vote = fixture.vote_of(packed.signs);
+    vote.local = vote.cross = 1;
+    vote.remembers = true;
+    fixture.tell(RoundFixture::peer_of(name), vote);
+  };
+  for (RoundFixture* each : {&lied_to, &without}) each->join_all(kFeedbackVoters);
+  for (std::uint64_t round = 0; round < 12; ++round) {
+    for (RoundFixture* each : {&lied_to, &without})
+      for (const char* name : {"ada", "bob"}) cast(*each, name, round, false);
+    const bool lies = round > 0 && round < 9;
+    cast(lied_to, "cid", round, lies);
+    if (lies)
+      without.abstain("cid");
+    else
+      cast(without, "cid", round, false);
+    REQUIRE(lied_to.saved.size() == round + 1);
+    CHECK(lied_to.saved.back()->signs == without.saved.back()->signs);
+  }
+  REQUIRE(lied_to.warnings.size() == 3);
+  CHECK(lied_to.warnings.back().starts_with("agent cid sent 8 votes above the size limit"));
 }
 
 TEST_CASE("learned weights do not go together with votes on differences",
