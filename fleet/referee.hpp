@@ -80,6 +80,7 @@ class Referee {
   void check_outcome(const SaveRound& action, const Weights& weights);
   void check_feedback(const SaveRound& action, const std::vector<int>& sums,
                       const Weights& weights);
+  double least_change(const std::vector<double>& changes) const;
   void check_rate(const SaveRound& action, const Weights& weights);
   void check_trust(const SaveRound& action);
   Memory memory() const {

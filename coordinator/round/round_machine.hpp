@@ -166,6 +166,7 @@ class RoundMachine {
   void give_up_missing();
   void close_round(Instant now);
   bool all_remember() const;
+  double first_change() const;
   VoteTerms terms_of(RoundId round) const;
   void compare_voters();
   void complete_round(Instant now);

@@ -43,10 +43,20 @@ double bounded_mean(const std::vector<double>& values, double most) {
   return sum / static_cast<double>(values.size());
 }
 
+/// A lower bound of the fleet's change. The median is nearly 0 once the model fits the data of most
+/// boards, and the others would never be learned. Liars can raise the bound to a quarter of
+/// `first_change` at most.
+double least_change(const std::vector<double>& changes, double first_change) {
+  if (changes.empty()) return 0;
+  double sum = 0;
+  for (const double change : changes) sum += std::max(change, 0.0);
+  return std::min(sum / static_cast<double>(changes.size()) / 2, first_change / 4);
+}
+
 }  // namespace
 
 RoundStatistics statistics_of(RoundId round, const Roster::Participants& participants,
-                              const WeightedTally& tally) {
+                              const WeightedTally& tally, double first_change) {
   std::vector<double> local, cross, loss, curvature;
   for (const Member* member : participants) {
     if (!member->voted || !tally.trusts(*member)) continue;
@@ -62,8 +72,9 @@ RoundStatistics statistics_of(RoundId round, const Roster::Participants& partici
   s.cross = bounded_mean(cross, kStatisticMost);
   s.loss = bounded_mean(loss, kLossMost);
   s.curvature = median_of(std::move(curvature));
-  s.change_mean = middle_of(std::move(local));
-  s.change_rms = middle_of(std::move(cross));
+  const double least = least_change(local, first_change);
+  s.change_mean = std::max(middle_of(std::move(local)), least);
+  s.change_rms = std::max(middle_of(std::move(cross)), least);
   return s;
 }
 

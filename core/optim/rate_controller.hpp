@@ -24,7 +24,7 @@ struct RoundStatistics {
   /// measured it.
   std::optional<double> curvature = {};
   /// Medians over the voters, for votes on changes by local steps: of the mean absolute change, and
-  /// of its root mean square.
+  /// of its root mean square. Both have a lower bound, see statistics_of().
   double change_mean = 0, change_rms = 0;
 };
 

@@ -28,8 +28,12 @@ struct SavedNumbers {
   std::uint64_t rounds = 0;
   float width = 0;
   std::uint8_t paid = 0, up = 0;
-  std::uint16_t unused = 0;
+  std::uint16_t first_width = 0;
 };
+
+float from_bfloat16(std::uint16_t bits) {
+  return std::bit_cast<float>(std::uint32_t{bits} << 16U);
+}
 
 /// `count` planes of coordinate i, from `begin` on, as a number in two's complement.
 int number_at(std::span<const Word> words, std::size_t planes, std::size_t begin, std::size_t count,
@@ -78,6 +82,16 @@ void VoteFeedback::end_round(double margin) {
                                         static_cast<double>(std::max<std::size_t>(dimension_, 1))
                                   : 0;
   margin_ = unanimous_ > 0 ? std::min(std::hypot(margin, means / unanimous_), kMarginMax) : margin;
+}
+
+void VoteFeedback::set_width(float width) {
+  width_ = width;
+  if (first_width_ == 0 && width > 0)
+    first_width_ = static_cast<std::uint16_t>(std::bit_cast<std::uint32_t>(width) >> 16U);
+}
+
+float VoteFeedback::first_width() const {
+  return from_bfloat16(first_width_);
 }
 
 void VoteFeedback::remember(bool next) {
@@ -146,7 +160,7 @@ void VoteFeedback::advance(const VoteUnits& units) {
 }
 
 SharedBytes VoteFeedback::shared_state(Bytes before) const {
-  const SavedNumbers numbers{margin_.value_or(-1), rounds_, width_, paid_, up_, 0};
+  const SavedNumbers numbers{margin_.value_or(-1), rounds_, width_, paid_, up_, first_width_};
   const ByteView first = std::as_bytes(std::span(&numbers, 1));
   before.insert(before.end(), first.begin(), first.end());
   return {std::move(before), words_};
@@ -163,7 +177,8 @@ Status VoteFeedback::restore(ByteView state) {
   if (state.size() < sizeof numbers || (due && planes != unsettled + (remembers ? means : 0)))
     return Error{ErrorKind::Corrupt, "the saved remainders of votes have the wrong size"};
   std::memcpy(&numbers, state.data(), sizeof numbers);
-  if (!(numbers.margin <= kMarginMax) || !std::isfinite(numbers.width))
+  if (!(numbers.margin <= kMarginMax) || !std::isfinite(numbers.width) ||
+      !std::isfinite(from_bfloat16(numbers.first_width)))
     return Error{ErrorKind::Corrupt, "the saved margin or width of votes is out of range"};
   if (numbers.paid > (due ? kPaidMax : 0) || numbers.up > (due ? kUpMax : 0))
     return Error{ErrorKind::Corrupt, "what saved remainders of votes have to pay is out of range"};
@@ -176,6 +191,7 @@ Status VoteFeedback::restore(ByteView state) {
   paid_ = numbers.paid;
   rounds_ = rounds_before_ = numbers.rounds;
   width_ = numbers.width;
+  first_width_ = numbers.first_width;
   margin_.reset();
   if (numbers.margin >= 0) margin_ = numbers.margin;
   return {};

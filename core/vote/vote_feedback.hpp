@@ -61,9 +61,11 @@ class VoteFeedback {
   void remember(bool next);
   /// What the agents have subtracted from their changes at coordinate i, in quarters.
   int mean(std::size_t i) const;
-  /// Median over the voters of the last round of mean |change|; 0 where it is not known.
+  /// The fleet's mean |change| in the last round; 0 where it is not known.
   float width() const { return width_; }
-  void set_width(float width) { width_ = width; }
+  void set_width(float width);
+  /// The first width above 0, rounded down to 8 significant bits; 0 before it.
+  float first_width() const;
   /// r of coordinate i.
   int remainder(std::size_t i) const;
 
@@ -79,8 +81,9 @@ class VoteFeedback {
 
   /// The complete state, for restore(), which fails with Corrupt on invalid bytes:
   /// [margin, f64, negative before the first round | rounds, u64 | width, f32 | if the remainders
-  /// are due: paid, u8, and up, u8, else 2 bytes of 0 | 2 bytes of 0 | remainders, and means if
-  /// agents remember, as described at Remainders], little-endian. Their form follows from the size.
+  /// are due: paid, u8, and up, u8, else 2 bytes of 0 | first width, bfloat16 | remainders, and
+  /// means if agents remember, as described at Remainders], little-endian. Their form follows from
+  /// the size.
   Bytes state() const { return shared_state({}).joined(); }
   /// `before` and the same, without a copy of the remainders.
   SharedBytes shared_state(Bytes before) const;
@@ -105,6 +108,7 @@ class VoteFeedback {
   double unanimous_ = 1;             // the same
   std::optional<double> margin_;
   float width_ = 0;
+  std::uint16_t first_width_ = 0;  // the upper half of its bits
 };
 
 }  // namespace signet

@@ -150,6 +150,18 @@ TEST_CASE("votes weighted by mismatch outlive a third of flippers and five collu
   CHECK(*trace_of(job, with_liars("0.42:collude")).test_accuracy > clean - 0.03);
 }
 
+TEST_CASE("the classes of a minority are learned after the model fits most boards", "[fleet]") {
+  for (const std::size_t agents : {3U, 9U})
+    for (const std::uint64_t seed : {1U, 5U, 7U}) {
+      CAPTURE(agents, seed);
+      Job job = blobs_job(agents, 40);
+      job.seed = seed;
+      job.distribution = Distribution::Unequal;
+      job.model.layers.front().units = 160;
+      CHECK(*trace_of(job, with_split("classes:2")).test_accuracy > 0.98);
+    }
+}
+
 TEST_CASE("with unequal data, three liars of twelve do not spoil the model", "[fleet][liars]") {
   Job job = blobs_job(12, 40);
   job.distribution = Distribution::Unequal;

@@ -84,6 +84,27 @@ TEST_CASE("the fleet's median change determines step and width of the next votes
   CHECK(fixture.last_to<Welcome>("eve")->terms == fixture.saved.back()->terms);
 }
 
+TEST_CASE("one board keeps the step up, but only to a quarter of the first one",
+          "[coordinator][round][feedback]") {
+  Job job = feedback_job();
+  job.rate.horizon = Horizon::Open;
+  RoundFixture fixture(job);
+  fixture.join_all(kFeedbackVoters);
+  const SignVector signs = random_signs(kRoundDimension, 1);
+  const auto width_after = [&](float most, float cid) {
+    vote_change(fixture, "ada", signs, most, most);
+    vote_change(fixture, "bob", signs, most, most);
+    vote_change(fixture, "cid", signs, cid, cid);
+    const UpdateRecord& update = *fixture.saved.back();
+    CHECK(update.rate == Approx(7.5F * update.terms.width));
+    return update.terms.width;
+  };
+  CHECK(width_after(0.0625F, 0.0625F) == Approx(0.0625));
+  CHECK(width_after(0, 0.06F) == Approx(0.01));
+  CHECK(width_after(0, 1e30F) == Approx(0.0625 / 4));
+  CHECK(width_after(0.001F, 0.002F) == Approx(0.001));
+}
+
 TEST_CASE("agents vote on differences once all of them can", "[coordinator][round][feedback]") {
   RoundFixture fixture(feedback_job());
   fixture.join_all(kFeedbackVoters);
