@@ -60,10 +60,11 @@ void add_study_options(CLI::App& simulate, Raw& raw) {
       ->type_name("H");
   simulate.add_option("--mu", raw.mu, "Of fedprox; default: 0.01")->type_name("X");
   simulate
-      .add_option("--liars", raw.liars,
-                  "SHARE:KIND of the agents that vote falsely: 0.33:flip, random, constant or "
-                  "collude; or boast of the model with boast. Agents of fedavg, fedprox and "
-                  "scaffold falsify their changes (not boast)")
+      .add_option(
+          "--liars", raw.liars,
+          "SHARE:KIND of the agents that vote falsely: 0.33:flip, random, constant, "
+          "collude or bias; or boast of the model with boast. Agents of fedavg, fedprox and "
+          "scaffold falsify their changes (not boast)")
       ->type_name("SPEC");
   simulate
       .add_option("--combine", raw.combine,

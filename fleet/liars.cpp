@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/random.hpp"
+#include "core/signs/vote_limit.hpp"
 
 namespace signet {
 
@@ -17,11 +18,27 @@ void flip(SignVector& signs) {
   signs.mask_padding();
 }
 
+/// The signs of the largest constant change within the size limit, plus `noise`.
+void bias(SignVector& signs, const CommonNoise& noise) {
+  const auto words = signs.words();
+  std::ranges::fill(words, ~Word{0});
+  if (noise.scale == 0) return;
+  for (std::size_t i = 0; i < signs.dimension(); ++i)
+    if (noise.at(i / 2)[i % 2] < -kVoteSizeMax * 0x1p31) words[i / 64] &= ~(Word{1} << i % 64);
+}
+
 }  // namespace
 
 Liars::Liars(const LiarSpec& spec, std::size_t agents, std::uint64_t seed)
-    : spec_(spec), seed_(mix(seed, kLieCoin)), lies_(count_liars(spec, agents)) {
+    : spec_(spec),
+      seed_(mix(seed, kLieCoin)),
+      lies_(count_liars(spec, agents)),
+      noises_(lies_.size()) {
   first_ = agents - lies_.size();
+}
+
+void Liars::use_noise(std::size_t index, const CommonNoise& noise) {
+  if (index >= first_) noises_[index - first_] = noise;
 }
 
 const Contribution& Liars::reported(std::size_t index, const Contribution& honest) {
@@ -45,6 +62,7 @@ const Contribution& Liars::reported(std::size_t index, const Contribution& hones
       break;
     }
     case LieKind::Constant: std::ranges::fill(signs.words(), ~Word{0}); break;
+    case LieKind::Bias: bias(signs, noises_[index - first_]); break;
     case LieKind::Boast: return honest;
   }
   signs.mask_padding();

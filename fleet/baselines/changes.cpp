@@ -13,6 +13,7 @@ namespace {
 constexpr std::uint64_t kChangeCoin = 0x6c6965;  // separates the noise from other random numbers
 constexpr std::size_t kCombined = 4096;          // coordinates that a thread combines at a time
 constexpr std::size_t kTrimmedPart = 5;          // one in so many is left out at each end
+constexpr double kBiasFactor = 100;              // changes have no size limit
 
 void reverse(std::vector<float>& values) {
   for (float& value : values) value = -value;
@@ -27,10 +28,10 @@ void become_noise(std::vector<float>& values, std::uint64_t seed) {
   for (float& value : values) value = static_cast<float>(size * rng.normal());
 }
 
-void become_constant(std::vector<float>& values) {
+void become_constant(std::vector<float>& values, double factor) {
   double sum = 0;
   for (const float value : values) sum += std::abs(double{value});
-  std::ranges::fill(values, static_cast<float>(sum / static_cast<double>(values.size())));
+  std::ranges::fill(values, static_cast<float>(factor * sum / static_cast<double>(values.size())));
 }
 
 /// The mean of the sorted `values` without `left_out` at each end.
@@ -75,7 +76,8 @@ void FalseChanges::apply(RoundId round, std::span<Change> changes) const {
       case LieKind::Random:
         become_noise(change.values, mix(mix(seed_, change.agent), round.value));
         break;
-      case LieKind::Constant: become_constant(change.values); break;
+      case LieKind::Constant: become_constant(change.values, 1); break;
+      case LieKind::Bias: become_constant(change.values, kBiasFactor); break;
       case LieKind::Collude:
         if (leader != nullptr) {
           change.values = leader->values;

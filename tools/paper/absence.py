@@ -21,7 +21,7 @@ OURS, CLEAN = "vote", "none"
 def conditions(rounds: int) -> dict[str, list[str]]:
     """The options of each condition. One agent is away for the middle half of the rounds."""
     liars = {f"3 of 20: {kind}": ["--liars", f"0.15:{kind}"]
-             for kind in ("flip", "random", "constant", "collude")}
+             for kind in ("flip", "random", "constant", "collude", "bias")}
     return {CLEAN: [], **liars, "each there for a third": ["--presence", "0.33"],
             "one away for the middle half": ["--away", f"{rounds // 4}-{rounds - rounds // 4 - 1}"]}
 

@@ -83,6 +83,7 @@ TEST_CASE("the last agents falsify their changes", "[fleet][baselines]") {
   CHECK(with_lies(LieKind::Collude)[4].values == with_lies(LieKind::Collude)[3].values);
   const std::vector<float> constant = with_lies(LieKind::Constant)[3].values;
   CHECK(constant == std::vector<float>(1000, 4 * 500.5F));
+  CHECK(with_lies(LieKind::Bias)[3].values == std::vector<float>(1000, 400 * 500.5F));
   const std::vector<float> noise = with_lies(LieKind::Random)[4].values;
   CHECK(changes_test::root_mean_square_of(noise) ==
         Approx(changes_test::root_mean_square_of(honest[4].values)).epsilon(0.1));
