@@ -19,7 +19,7 @@ std::unique_ptr<RateController> controller_of(const Job& job, const Replica& rep
   return RateController::create(
       job.rate, replica.signs_count(), job.stop.rounds,
       {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
-       vote_feedback(job) == FeedbackKind::Remainder});
+       vote_feedback(job) == FeedbackKind::Remainder, job.round.agents});
 }
 
 WeightedTally tally_of(const Job& job, const Replica& replica) {

@@ -135,20 +135,24 @@ FeedbackKind vote_feedback(const Job& job) {
 VotePlan vote_plan(const Job& job) {
   // Measured with `./dev paper unequal`; docs/learning.md explains the values.
   constexpr VotePlan unequal{10, 0.02, 2, 0.5};
+  constexpr double kLocalRateWithRemainder = 0.05;
   VotePlan plan = job.distribution == Distribution::Unequal ? unequal : VotePlan{};
   const TrainingSpec& training = job.training;
   plan.local_steps = training.local_steps.value_or(plan.local_steps);
+  const bool remainder = vote_feedback(job) == FeedbackKind::Remainder;
+  if (remainder && plan.local_steps > 1) plan.local_rate = kLocalRateWithRemainder;
   plan.local_rate = training.local_rate.value_or(plan.local_rate);
   plan.noise = training.noise.value_or(plan.noise);
   // One side is enough.
-  if (vote_feedback(job) == FeedbackKind::Remainder) plan.error_feedback = 0;
+  if (remainder) plan.error_feedback = 0;
   plan.error_feedback = training.error_feedback.value_or(plan.error_feedback);
   return plan;
 }
 
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
-               weights, feedback, feedback_follows, rate, round, stop, state, evaluate] = a;
+               weights, feedback, feedback_follows, local_rate_follows, rate, round, stop, state,
+               evaluate] = a;
   return job_detail::same_data(data, b.data) &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
@@ -167,6 +171,7 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   const auto given = job_keys().read(*document, job, problems);
   job.normalise_follows = !given.has("data.normalise");
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
+  job.local_rate_follows = !given.has("training.local_rate");
   if (job.data.format == DataFormat::Images && !given.has("data.classes"))
     job.data.gathers_classes = job.model.loss == LossKind::SoftmaxCrossEntropy;
   if (job.data.gathers_classes) job.data.classes = job_detail::last_units(job.model);
@@ -184,6 +189,8 @@ Job continued(Job job, const Job& saved) {
     job.training.error_feedback = saved.training.error_feedback;
   }
   job.feedback_follows = false;
+  if (job.local_rate_follows) job.training.local_rate = saved.training.local_rate;
+  job.local_rate_follows = false;
   if (job.distribution == Distribution::Auto) job.distribution = saved.distribution;
   return job;
 }

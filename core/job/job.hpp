@@ -123,6 +123,8 @@ struct Job {
   /// The job file has neither `vote.feedback` nor `training.error_feedback`. A saved run keeps
   /// both.
   bool feedback_follows = false;
+  /// The job file has no `training.local_rate`. A saved run keeps its own.
+  bool local_rate_follows = false;
   RateSpec rate;
   RoundSpec round;
   StopSpec stop;

@@ -134,7 +134,7 @@ void add_local(Keys& keys) {
        {},
        {},
        {},
-       "0.02"},
+       "0.02, or 0.05 for local steps with vote.feedback = \"remainder\""},
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
       by_distribution(

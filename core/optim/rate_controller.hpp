@@ -28,9 +28,11 @@ struct RoundStatistics {
   double change_mean = 0, change_rms = 0;
 };
 
-/// Rate of the local steps in round k = `round`: `first` (1 + cos(pi (k + 1/2) / K)) / 2, which
-/// falls to 0 towards the end of K = `rounds` rounds.
-double falling_rate(double first, RoundId round, std::uint64_t rounds);
+/// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,
+/// where the coordinator has feedback. With the controller Guarded it is min(1, 10 / sqrt(K)), and
+/// falls linearly to 0 during the second half of the run; with an open horizon it is
+/// min(1, 5 / sqrt(k + 1)). Other controllers have a schedule of their own, and the share is 1.
+double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t rounds);
 
 /// Chooses eta_k. Deterministic: the same sequence of statistics gives the same rates, also if the
 /// controller was saved and restored in between.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <variant>
 
 namespace signet {
@@ -24,6 +25,8 @@ struct RunFacts {
   /// True if the coordinator adds what majorities leave out to later rounds. For votes on changes,
   /// the rate then follows from the sizes of the changes.
   bool feedback = false;
+  /// Number of voters in a full round.
+  std::size_t agents = 1;
 
   bool operator==(const RunFacts&) const = default;
 };

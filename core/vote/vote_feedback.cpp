@@ -19,7 +19,6 @@ namespace {
 constexpr int kUnanimousBits = 5;
 constexpr int kPaidMax = 127;
 constexpr int kUpMax = 6;
-constexpr double kMarginMax = 8;  // with means: less than 5
 constexpr std::uint64_t kMeanStream = 0x6d65616e73;
 constexpr std::size_t kLineWords = 8;  // of a plane in one group; see Remainders
 

@@ -41,6 +41,9 @@ namespace signet {
 /// machines.
 class VoteFeedback {
  public:
+  /// Limit of margin(), which the means of many agents exceed if few of them vote.
+  static constexpr double kMarginMax = 8;
+
   /// `expected`: the total weight of a usual round.
   VoteFeedback(std::size_t dimension, std::uint64_t expected, std::uint64_t seed);
 

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/signs/vote_limit.hpp"
+#include "fleet/liars.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -173,6 +175,59 @@ TEST_CASE("with unequal data, three liars of twelve do not spoil the model", "[f
     options.liars = with_liars("0.25:" + kind).liars;
     CHECK(*trace_of(job, options).test_accuracy > *clean.test_accuracy - 0.02);
   }
+}
+
+TEST_CASE("with unequal data, a linear model of similar sensors converges", "[fleet]") {
+  constexpr std::size_t kSensors = 60;
+  // Each sensor reads z with noise. The target is 20 + 4 z with noise of the variance 1.
+  const auto readings = [](std::uint64_t seed) {
+    Rng rng(seed);
+    std::vector<float> values, targets;
+    for (int sample = 0; sample < 1000; ++sample) {
+      const double z = rng.normal();
+      for (std::size_t i = 0; i < kSensors; ++i)
+        values.push_back(static_cast<float>(z + 0.2 * rng.normal()));
+      targets.push_back(static_cast<float>(20 + 4 * z + rng.normal()));
+    }
+    return Dataset({kSensors}, std::move(values), {}, std::move(targets));
+  };
+  const auto job = parse_job(R"(name = "linear"
+data = { format = "csv", targets = ["y"], distribution = "unequal" }
+model = { input = [60], loss = "mean_squared_error", layers = [{ type = "dense", units = 1 }] }
+training.batch = 16
+round.agents = 4
+stop.rounds = 70
+)",
+                             "linear.toml");
+  REQUIRE(job);
+  const auto trace = simulate(*job, readings(1), readings(2), {});
+  REQUIRE(trace);
+  CHECK(trace->test_loss < 1.5);
+}
+
+TEST_CASE("one voter may be left with the means of three", "[fleet][presence]") {
+  Job job = blobs_job(3, 200);
+  job.distribution = Distribution::Unequal;
+  job.training.noise = 1;  // no size limit
+  SimulateOptions options = with_liars("1:constant");
+  options.presence = {0.9, RoundRange{150, 195}};
+  // simulate() fails if the referee expects another margin than VoteFeedback::kMarginMax.
+  CHECK(trace_of(job, options).rounds == 200);
+}
+
+TEST_CASE("a biased vote has three quarters of +1, and keeps the size limit", "[fleet][liars]") {
+  Liars liars({1, LieKind::Bias}, 1, 1);
+  Contribution honest;
+  honest.finite = true;
+  honest.signs.signs = SignVector(10001);
+  const CommonNoise noise = common_noise(1, 12, AgentId{5}, RoundId{3}, 0.01);
+  CHECK(exceeds_limit(liars.reported(0, honest).signs.signs, {}, noise));
+  liars.use_noise(0, noise);
+  const SignVector& signs = liars.reported(0, honest).signs.signs;
+  CHECK_FALSE(exceeds_limit(signs, {}, noise));
+  int positive = 0;
+  for (std::size_t i = 0; i < signs.dimension(); ++i) positive += signs.positive(i) ? 1 : 0;
+  CHECK(positive == Approx(7500).margin(200));
 }
 
 TEST_CASE("agents that come and go take part in the same rounds with votes and with FedAvg",

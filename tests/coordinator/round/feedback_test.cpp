@@ -67,17 +67,16 @@ TEST_CASE("the fleet's median change determines step and width of the next votes
   fixture.join_all(kFeedbackVoters);
   REQUIRE(fixture.last_to<Welcome>("cid") != nullptr);
   CHECK(fixture.last_to<Welcome>("cid")->terms.width == 0);
-  const double first = 0.02 * (1 + std::cos(std::acos(-1.0) * 0.005)) / 2;
-  CHECK(fixture.last_to<Welcome>("cid")->terms.local_rate == Approx(first));
+  CHECK(fixture.last_to<Welcome>("cid")->terms.local_rate == Approx(0.05));
   const SignVector signs = random_signs(kRoundDimension, 1);
   vote_change(fixture, "ada", signs, 0.001F, 0.002F);
   vote_change(fixture, "bob", signs, 0.003F, 0.004F);
   vote_change(fixture, "cid", signs, 1e30F, 1e30F);  // one liar changes neither
   const Update* update = fixture.last<Update>("*");
   REQUIRE(update != nullptr);
-  CHECK(update->rate == Approx(7.5 * 0.004));
+  CHECK(update->rate == Approx(4 * 0.004));
   CHECK(update->terms.width == Approx(0.003));
-  CHECK(update->terms.local_rate < first);
+  CHECK(update->terms.local_rate == Approx(0.05));
   // Agents that join later are told the same.
   fixture.join("eve");
   REQUIRE(fixture.last_to<Welcome>("eve") != nullptr);
@@ -87,7 +86,7 @@ TEST_CASE("the fleet's median change determines step and width of the next votes
 TEST_CASE("one board keeps the step up, but only to a quarter of the first one",
           "[coordinator][round][feedback]") {
   Job job = feedback_job();
-  job.rate.horizon = Horizon::Open;
+  job.stop.rounds = 400;  // begins with half of the local rate
   RoundFixture fixture(job);
   fixture.join_all(kFeedbackVoters);
   const SignVector signs = random_signs(kRoundDimension, 1);
@@ -96,12 +95,12 @@ TEST_CASE("one board keeps the step up, but only to a quarter of the first one",
     vote_change(fixture, "bob", signs, most, most);
     vote_change(fixture, "cid", signs, cid, cid);
     const UpdateRecord& update = *fixture.saved.back();
-    CHECK(update.rate == Approx(7.5F * update.terms.width));
+    CHECK(update.rate == Approx(4 * update.terms.width));
     return update.terms.width;
   };
-  CHECK(width_after(0.0625F, 0.0625F) == Approx(0.0625));
-  CHECK(width_after(0, 0.06F) == Approx(0.01));
-  CHECK(width_after(0, 1e30F) == Approx(0.0625 / 4));
+  CHECK(width_after(0x1p-7F, 0x1p-7F) == Approx(0x1p-7));
+  CHECK(width_after(0, 0.009F) == Approx(0.0015));
+  CHECK(width_after(0, 1e30F) == Approx(0x1p-7 / 4));
   CHECK(width_after(0.001F, 0.002F) == Approx(0.001));
 }
 

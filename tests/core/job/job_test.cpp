@@ -65,12 +65,12 @@ TEST_CASE(
   const std::string unequal = test::smallest_job() + "data.distribution = \"unequal\"\n";
   const auto job = parse_job(unequal, "x.toml");
   REQUIRE(job);
-  CHECK(vote_plan(*job) == VotePlan{10, 0.02, 2, 0});
+  CHECK(vote_plan(*job) == VotePlan{10, 0.05, 2, 0});
   CHECK(vote_feedback(*job) == FeedbackKind::Remainder);
   const auto partly =
       parse_job(unequal + "training.noise = 0\ntraining.local_steps = 4\n", "x.toml");
   REQUIRE(partly);
-  CHECK(vote_plan(*partly) == VotePlan{4, 0.02, 0, 0});
+  CHECK(vote_plan(*partly) == VotePlan{4, 0.05, 0, 0});
   CHECK(vote_plan(Job{}) == VotePlan{});
   CHECK(vote_feedback(Job{}) == FeedbackKind::None);
   const auto without = parse_job(unequal + "vote.feedback = \"none\"\n", "x.toml");
@@ -89,7 +89,7 @@ TEST_CASE("a run of signet 0.1.0 with unequal data keeps the feedback of its age
   REQUIRE(saved);
   REQUIRE(job);
   CHECK(canonical_text(*saved).find("vote.feedback") == std::string::npos);
-  CHECK(changed_keys(*saved, *job).size() == 2);
+  CHECK(changed_keys(*saved, *job).size() == 3);
   const Job both = continued(*job, *saved);
   CHECK(changed_keys(*saved, both).empty());
   CHECK(vote_feedback(both) == FeedbackKind::None);
@@ -99,12 +99,23 @@ TEST_CASE("a run of signet 0.1.0 with unequal data keeps the feedback of its age
         FeedbackKind::Remainder);
 }
 
+TEST_CASE("a saved run keeps its local rate unless the job file gives one", "[core][job]") {
+  const std::string file = test::smallest_job() + "data.distribution = \"unequal\"\n";
+  const auto saved = parse_job(file + "training.local_rate = 0.02\n", "saved job");
+  const auto silent = parse_job(file, "x.toml");
+  const auto other = parse_job(file + "training.local_rate = 0.05\n", "x.toml");
+  REQUIRE((saved && silent && other));
+  CHECK(vote_plan(continued(*silent, *saved)).local_rate == 0.02);
+  CHECK(changed_keys(*saved, continued(*silent, *saved)).empty());
+  CHECK(changed_keys(*saved, continued(*other, *saved)).size() == 1);
+}
+
 TEST_CASE("the job for agents contains all settings of votes, so that versions cannot differ",
           "[core][job]") {
   const auto job = parse_job(test::smallest_job() + "data.distribution = \"unequal\"\n", "x.toml");
   REQUIRE(job);
   const std::string text = canonical_text(*job);
-  for (const char* line : {"training.local_steps = 10\n", "training.local_rate = 0.02\n",
+  for (const char* line : {"training.local_steps = 10\n", "training.local_rate = 0.05\n",
                            "training.noise = 2\n", "training.error_feedback = 0\n"}) {
     INFO(line << "in\n" << text);
     CHECK(text.find(line) != std::string::npos);
@@ -122,7 +133,7 @@ TEST_CASE("with data.distribution = \"auto\", the settings of votes follow from 
   REQUIRE(saved);
   CHECK(*saved == *job);
   const Job unequal = decided(*saved, Distribution::Unequal);
-  CHECK(vote_plan(unequal) == VotePlan{10, 0.02, 1, 0});
+  CHECK(vote_plan(unequal) == VotePlan{10, 0.05, 1, 0});
   CHECK(vote_feedback(unequal) == FeedbackKind::Remainder);
   CHECK(vote_plan(decided(*saved, Distribution::Equal)) == vote_plan(*job));
   // The run goes on with what was found, whatever the file says of "auto".

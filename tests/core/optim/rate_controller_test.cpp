@@ -182,23 +182,66 @@ TEST_CASE("a saved state of another size is refused", "[core][optim]") {
 
 TEST_CASE("with feedback, votes on changes move parameters in proportion to the changes",
           "[core][optim]") {
-  RunFacts facts{0.05, true, true};
+  RunFacts facts{0.5, true, true};
   auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
   RoundStatistics round = statistics(3, 7);
   round.change_mean = 0.001;
   round.change_rms = 0.002;
-  CHECK(guarded->rate(round) == Approx(0.015));
-  CHECK(guarded->state().empty());
+  CHECK(guarded->rate(round) == Approx(0.008));
   facts.feedback = false;
   auto without = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
-  CHECK(without->rate(round) != Approx(0.015));
+  CHECK(without->rate(round) != Approx(0.008));
 }
 
-TEST_CASE("the rate of local steps falls from the first one to 0", "[core][optim]") {
-  CHECK(falling_rate(0.02, RoundId{0}, 1000) == Approx(0.02).epsilon(1e-5));
-  CHECK(falling_rate(0.02, RoundId{500}, 1000) == Approx(0.01).epsilon(0.01));
-  CHECK(falling_rate(0.02, RoundId{999}, 1000) < 1e-7);
-  CHECK(falling_rate(0.02, RoundId{2000}, 1000) == 0);  // a run that was made shorter
+TEST_CASE("the step of changes is limited by the first parameters, also after a restart",
+          "[core][optim]") {
+  const auto with_rms = [](double rms) {
+    return RateController::create(spec(ControllerKind::Guarded), 10000, 400, {rms, true, true});
+  };
+  RoundStatistics round = statistics(3, 7);
+  round.change_rms = 1e30;
+  CHECK(with_rms(0.5)->rate(round) == Approx(0.05));
+  CHECK(with_rms(0)->rate(round) == Approx(0.001));
+  const auto restarted = with_rms(2);
+  REQUIRE(restarted->restore({}));
+  CHECK(restarted->rate(round) == Approx(0.2));
+  REQUIRE(restarted->restore(with_rms(0.5)->state()));
+  CHECK_FALSE(restarted->restore(Bytes(7, std::byte{1})));
+  CHECK_FALSE(restarted->restore(Bytes(8, std::byte{0xff})));
+  CHECK(restarted->rate(round) == Approx(0.05));
+  round.round = RoundId{399};
+  CHECK(restarted->rate(round) == Approx(0.05 / 400));
+}
+
+TEST_CASE("a part of the fleet takes its share of the step, but a quarter at least",
+          "[core][optim]") {
+  auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds,
+                                        {0.5, true, true, 20});
+  const auto rate_with = [&](std::size_t voters) {
+    RoundStatistics round = statistics(3, 7);
+    round.change_rms = 0.002;
+    round.voters = voters;
+    return guarded->rate(round);
+  };
+  CHECK(rate_with(30) == Approx(0.008));
+  CHECK(rate_with(20) == Approx(0.008));
+  CHECK(rate_with(10) == Approx(0.004));
+  CHECK(rate_with(1) == Approx(0.002));
+}
+
+TEST_CASE("the rate of local steps is lower in long runs, and falls in their second half",
+          "[core][optim]") {
+  RateSpec rate = spec(ControllerKind::Guarded);
+  CHECK(local_rate_share(rate, RoundId{0}, 1) == 1);
+  CHECK(local_rate_share(rate, RoundId{34}, 70) == 1);
+  CHECK(local_rate_share(rate, RoundId{52}, 70) == Approx(0.5));
+  CHECK(local_rate_share(rate, RoundId{0}, 400) == Approx(0.5));
+  CHECK(local_rate_share(rate, RoundId{399}, 400) == Approx(0.5 / 400));
+  CHECK(local_rate_share(rate, RoundId{2000}, 400) == 0);  // a run that was made shorter
+  rate.horizon = Horizon::Open;
+  CHECK(local_rate_share(rate, RoundId{24}, 70) == 1);
+  CHECK(local_rate_share(rate, RoundId{399}, 70) == Approx(0.25));
+  CHECK(local_rate_share(spec(ControllerKind::Fixed), RoundId{399}, 400) == 1);
 }
 
 }  // namespace signet
