@@ -21,6 +21,7 @@ sys.modules["digits"] = mock.MagicMock()
 import absence  # noqa: E402
 import batches  # noqa: E402
 import combinations  # noqa: E402
+import distribution  # noqa: E402
 import estimates  # noqa: E402
 import fig2  # noqa: E402
 import grid  # noqa: E402
@@ -89,7 +90,8 @@ class SmallStudiesTest(unittest.TestCase):
         centres = [[coin.gauss(0, 0.8) for _ in range(FEATURES)] for _ in range(CLASSES)]
         write_blobs(os.path.join(root, "data", "train.csv"), TRAIN, centres, coin)
         write_blobs(os.path.join(root, "data", "test.csv"), TEST, centres, coin)
-        for study in (absence, batches, combinations, estimates, fig2, grid, liars, smoothness, unequal):
+        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, smoothness,
+                      unequal):
             study.Runner = SmallRunner
 
     @classmethod
@@ -152,6 +154,18 @@ class SmallStudiesTest(unittest.TestCase):
         tried = {float(rate): values[0] for rate, values in best["by_rate"].items()}
         self.assertLess(min(tried), best["rate"])
         self.assertGreater(max(tried), best["rate"])
+
+    def test_distribution_compares_equal_samples_and_names_the_choice_of_auto(self):
+        with mock.patch.multiple(distribution, SPLITS=["equal", "classes:1"]):
+            study = distribution.measure(self.options())
+        alike, apart = (distribution.row_of(study, cell) for cell in study.arms)
+        self.assertEqual((alike["choices"], apart["choices"]), (["equal"], ["unequal"]))
+        self.assertEqual((alike["auto"], apart["auto"]), (alike["equal"], apart["unequal"]))
+        self.assertGreater(alike["unequal"], alike["equal"] - 0.02)
+        self.assertGreater(apart["unequal"], apart["equal"] + 0.03)
+        for name in distribution.LOCAL_STEPS:
+            self.assertEqual(study.results(("equal",), Arm(name))[0]["samples"], 10 * 700 * 25)
+        self.assertIn("| 1 of 1", distribution.table_of([apart]))
 
     def test_combinations_are_better_than_nothing(self):
         with mock.patch.multiple(combinations, SPLITS=["classes:1"], STEPS=1000):

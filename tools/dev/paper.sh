@@ -20,11 +20,11 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet-figure-1)
       need_packages build paper
       ;;
-    fig2 | unequal | combinations | batches | liars | absence) need_packages build paper demo ;;
+    fig2 | unequal | combinations | batches | liars | absence | distribution) need_packages build paper demo ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence"
+        "smoothness, estimates, liars, absence, distribution"
       ;;
   esac
   build_preset release "${targets[@]}"

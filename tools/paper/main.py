@@ -7,6 +7,7 @@ import os
 import absence
 import batches
 import combinations
+import distribution
 import estimates
 import fig1
 import fig2
@@ -21,6 +22,7 @@ STUDIES = {
     "fig2": (fig2, "Figure 2 of the paper: rates of its network, tuned and not."),
     "grid": (grid, "The default controller against tuned rates, in many settings."),
     "unequal": (unequal, "Agents with unequal data, against FedAvg."),
+    "distribution": (distribution, "The cost of a wrong data.distribution, and what auto chooses."),
     "combinations": (combinations, "Measures against unequal data, alone and together."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),

@@ -2,6 +2,7 @@
 
 import json
 import os
+import statistics
 import sys
 
 
@@ -51,3 +52,9 @@ def mean(values):
 def fail(text):
     """Ends the program with a sentence."""
     sys.exit(f"./dev paper: {text}")
+
+
+def mean_and_spread(values: list[float]) -> str:
+    """The mean, and the standard deviation if there are several values."""
+    spread = f" ± {statistics.stdev(values):.4f}" if len(values) > 1 else ""
+    return f"{number(mean(values))}{spread}"

@@ -5,7 +5,6 @@ import argparse
 import itertools
 import json
 import os
-import statistics
 
 import jobs
 import output
@@ -114,13 +113,6 @@ def best_anchor(row: dict) -> str:
     return max(ANCHORS, key=lambda name: row[name]["test_accuracy"])
 
 
-def accuracy_of(arm: dict) -> str:
-    """Mean and standard deviation over the seeds."""
-    values = arm["by_seed"]
-    spread = f" ± {statistics.stdev(values):.4f}" if len(values) > 1 else ""
-    return output.number(arm["test_accuracy"]) + spread
-
-
 def table_of(rows: list[dict]) -> str:
     """A table for each model. Cells are columns: there are more methods than cells of a model."""
     return "\n".join(table_of_model(model, [row for row in rows if row["model"] == model])
@@ -129,9 +121,10 @@ def table_of(rows: list[dict]) -> str:
 
 def table_of_model(model: str, rows: list[dict]) -> str:
     names = [f"{row['split']}, {row['agents']} agents" for row in rows]
-    lines = [["unequal", *(accuracy_of(row[OURS]) for row in rows)]]
+    lines = [["unequal", *(output.mean_and_spread(row[OURS]["by_seed"]) for row in rows)]]
     for name, (label, _) in ANCHORS.items():
-        lines.append([label, *(f"{accuracy_of(row[name])} ({row[name]['rate']:g})" for row in rows)])
+        lines.append([label, *(f"{output.mean_and_spread(row[name]['by_seed'])} ({row[name]['rate']:g})"
+                               for row in rows)])
     differences, shares, seeds = ["unequal - best other"], ["bytes, of FedAvg's"], ["seeds"]
     for row in rows:
         seeds.append(str(len(row["seeds"])))
