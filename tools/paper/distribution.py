@@ -61,8 +61,8 @@ def draw(options: argparse.Namespace, rows: list[dict], name: str) -> list[str]:
                   label=setting, marker="os^"[number], linestyle="none", color=plots.COLOURS[number])
     axis.set_xticks(range(len(rows)), [row["split"] for row in rows])
     axis.set(xlabel="split", ylabel="test accuracy")
-    axis.legend(title="data.distribution")
-    figure.tight_layout()
+    plots.legend_below(figure, [axis], 3)
+    figure.tight_layout(rect=(0, 0.08, 1, 1))
     return plots.save(figure, options.out, name)
 
 
