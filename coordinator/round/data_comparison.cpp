@@ -18,7 +18,7 @@ namespace {
 // An agent's data may be this many times as large as the middle agent's without a warning.
 constexpr double kSizeMost = 1000;
 // From this class_separation() on, training for unequal data is better (docs/learning.md).
-constexpr double kSeparated = 0.02;
+constexpr double kSeparated = 0.06;
 
 /// Root mean square of all inputs, in raw units.
 double size_of(const DataSummary& data) {

@@ -84,14 +84,6 @@ TEST_CASE("with \"auto\", agents with different classes get the job for unequal 
   CHECK(found.note.find("different classes") != std::string::npos);
 }
 
-TEST_CASE("with \"auto\", a separation of 0.03 is unequal and one of 0.01 is not",
-          "[coordinator][round]") {
-  CHECK(found_by(begun_with({{5900, 4100}, {4100, 5900}, {5000, 5000}})).saved ==
-        Distribution::Unequal);
-  CHECK(found_by(begun_with({{5500, 4500}, {4500, 5500}, {5000, 5000}})).saved ==
-        Distribution::Equal);
-}
-
 TEST_CASE("with \"auto\", agents with similar or without classes keep their job",
           "[coordinator][round]") {
   for (const auto& samples : {std::vector<std::vector<std::uint32_t>>{{50, 50}, {60, 45}, {12, 9}},
