@@ -25,7 +25,7 @@ case "$*" in
     echo "12 passed, 0 failed, 1 skipped"
     ;;
   bench*--json*) printf '{}' >"$(sed 's/.*--json //' <<<"$*")" ;;
-  kills*) exit "${FAKE_KILLS:-0}" ;;
+  kills*) echo "a round was lost" && exit "${FAKE_KILLS:-0}" ;;
 esac
 DEV
 chmod +x "$folder/dev"
@@ -72,6 +72,7 @@ grep -q '^test asan' "$folder/asked" && fail 'a step was begun that cannot end i
 
 FAKE_KILLS=3 run 1
 has 'failed: kills'
+tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not repeat the cause'
 
 # Stopped in its tests: what was counted so far counts, and a test that failed is a failure.
 FAKE_SLOW=1 run 1 --minutes 0.08
