@@ -32,6 +32,9 @@ class PngDecoder {
     png_set_read_fn(png_, this, [](png_structp png, png_bytep into, std::size_t count) {
       static_cast<PngDecoder*>(png_get_io_ptr(png))->take(into, count);
     });
+    // Skips all chunks that pixels do not need. libpng would allocate whatever length they claim,
+    // and unpack their texts.
+    png_set_keep_unknown_chunks(png_, PNG_HANDLE_CHUNK_NEVER, nullptr, -1);
     png_read_info(png_, info_);
     // Converts all formats to 8 bits of grey or colour, with an alpha channel if there is
     // transparency.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <fstream>
+#include <string>
 
 #include "tests/core/pictures/made_pictures.hpp"
 #include "tests/support/catch.hpp"
@@ -105,6 +107,26 @@ TEST_CASE("truncated and damaged pictures are refused", "[pictures]") {
   Bytes torn = png_of(quarters(64));
   torn[torn.size() / 2] ^= std::byte{0x55};
   CHECK(mentions(problem_with(torn), "damaged PNG"));
+}
+
+TEST_CASE("a PNG chunk with a wrong length needs no memory", "[pictures]") {
+  const auto peak_kilobytes = [] {
+    std::ifstream status("/proc/self/status");
+    for (std::string line; std::getline(status, line);)
+      if (line.starts_with("VmPeak:")) return std::stoll(line.substr(7));
+    return 0LL;
+  };
+  const long long before = peak_kilobytes();
+  if (before == 0) SKIP("this system does not report the peak of memory");
+  for (const std::string type : {"eXIf", "tEXt", "zTXt", "iTXt", "iCCP", "sPLT", "pCAL", "sCAL"}) {
+    INFO(type);
+    Bytes png = png_of(quarters(64));
+    const std::string chunk = "\x1f\xff\xff\xff" + type + "MM";  // 512 MiB
+    const ByteView bytes = view_bytes(chunk);
+    png.insert(png.begin() + 33, bytes.begin(), bytes.end());  // after IHDR
+    CHECK(mentions(problem_with(png), "damaged PNG"));
+    CHECK(peak_kilobytes() - before < 100'000);
+  }
 }
 
 TEST_CASE("a JPEG without an end marker is accepted", "[pictures]") {
