@@ -14,9 +14,11 @@ set_source_files_properties(support/source_folder.cpp PROPERTIES
 set(signet_test_options $<$<NOT:$<CONFIG:Debug>>:-Og>)
 signet_precompile(signet_precompiled_tests ${signet_test_options} <filesystem> <fstream> <tests/support/catch.hpp>)
 
-# An emulator takes some thirty times as long.
+# An emulator takes some thirty times as long, a sanitizer five times.
 if(CMAKE_CROSSCOMPILING_EMULATOR)
   set(signet_test_seconds 1800)
+elseif(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
+  set(signet_test_seconds 900)
 else()
   set(signet_test_seconds 300)
 endif()

@@ -14,11 +14,13 @@ using test::draw_faulty_fleet;
 using test::FaultyFleet;
 using test::run_faulty_fleet;
 
-TEST_CASE("no mix of faults breaks an invariant or keeps a run from its end", "[sim]") {
-  constexpr std::uint64_t kFleets = 2000;
+// In parts, which run side by side and have a time limit each.
+TEMPLATE_TEST_CASE_SIG("no mix of faults breaks an invariant or keeps a run from its end", "[sim]",
+                       ((std::uint64_t kFirst), kFirst), 1, 501, 1001, 1501) {
+  constexpr std::uint64_t kFleets = 500;
   std::array<std::uint64_t, kFaultKinds> struck{};
   std::uint64_t settled_ends = 0, rounds_lost = 0;
-  for (std::uint64_t seed = 1; seed <= kFleets; ++seed) {
+  for (std::uint64_t seed = kFirst; seed < kFirst + kFleets; ++seed) {
     const FaultyFleet drawn = draw_faulty_fleet(seed);
     const FleetResult result = run_faulty_fleet(drawn);
     INFO("seed " << seed << "; ./dev sim --replay " << seed << " shows all of it");
@@ -31,10 +33,10 @@ TEST_CASE("no mix of faults breaks an invariant or keeps a run from its end", "[
   // Else there is nothing in it that could break anything.
   for (std::size_t kind = 0; kind + 1 < kFaultKinds; ++kind) {
     INFO(name_of(static_cast<FaultKind>(kind)));
-    CHECK(struck[kind] > 100);
+    CHECK(struck[kind] > 25);
   }
-  CHECK(settled_ends > 10);
-  CHECK(rounds_lost > 500);
+  CHECK(settled_ends > 2);
+  CHECK(rounds_lost > 125);
 }
 
 TEST_CASE("a fleet is its seed: the same events, faults and lines, run after run", "[sim]") {
