@@ -55,11 +55,17 @@ inline Message fuzz_message(FuzzInput& input, const FuzzScene& scene, Bytes& mem
                      0,
                      {}};
     case 2: return Refuse{static_cast<RefusalReason>(1 + input.byte() % 12), "fuzz", round, 1, 1};
-    case 3:
-      return Vote{
+    case 3: {
+      Vote vote{
           run, round,  digest,       1,
           1,   1,      input.byte(), (odd & 64U) != 0 ? Abstention::NotFinite : Abstention::None,
           "",  memory, plane};
+      vote.remembers = kind < 128;
+      if ((odd & 128U) != 0)
+        for (float* figure : {&vote.local, &vote.cross, &vote.loss})
+          *figure = input.number<float>();
+      return vote;
+    }
     case 4: return Update{run, round, input.number<float>(), digest, 1000, 2, memory, plane};
     case 5: return CatchUpRequest{run, (odd & 64U) != 0, round, digest, round, input.byte() % 3U};
     case 6: {

@@ -18,7 +18,11 @@ Job fuzzed_job(std::uint8_t rules) {
   job.tie = (rules & 1U) != 0 ? TieRule::Hold : TieRule::Previous;
   job.training.zero = (rules & 2U) != 0 ? ZeroRule::Abstain : ZeroRule::Random;
   if ((rules & 4U) != 0) job.weights = VoteWeights::Mismatch;
-  if ((rules & 8U) != 0) job.rate.smoothness = BySecant{};
+  if ((rules & 128U) != 0) {
+    job.distribution = Distribution::Unequal;
+  } else if ((rules & 8U) != 0) {
+    job.rate.smoothness = BySecant{};
+  }
   job.stop.rounds = 4 + (rules >> 4);
   job.evaluate.every = 2;
   job.state.snapshot_every = 3;
@@ -114,7 +118,7 @@ void fuzz_round(ByteView input) {
 
 namespace {
 
-constexpr std::uint8_t kScripted[] = {0, 1}, kRules[] = {0, 1, 2, 4, 8, 15, 0x45};
+constexpr std::uint8_t kScripted[] = {0, 1}, kRules[] = {0, 1, 2, 4, 8, 15, 0x45, 0x80, 0x82};
 
 // Two agents join, vote through all rounds of a job with these rules, and say goodbye.
 Bytes scripted_round(std::uint8_t rules) {
@@ -125,8 +129,10 @@ Bytes scripted_round(std::uint8_t rules) {
     script.add({1, agent, 1, 0, 64}).add_zeros(3).add({agent, 100}).add_zeros(3);
   }
   for (int round = 0; round < 4 + (rules >> 4); ++round) {
-    for (const std::uint8_t agent : kScripted)
-      script.add({1, agent, 1, 3, 0, 0xa5, agent, 0x11, 16});
+    for (const std::uint8_t agent : kScripted) {
+      script.add({1, agent, 1, 3, 128, 0xa5, agent, 0x11, 16});
+      for (int figure = 0; figure < 3; ++figure) script.add({0, 0, 0x80, 0x3f});  // 1.0F
+    }
     script.add({254});  // an evaluation, whether it was asked for or not
   }
   for (const std::uint8_t agent : kScripted) script.add({1, agent, 1, 9, 0}).add_zeros(3 + 1);

@@ -4,6 +4,7 @@
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/round_journal.hpp"
 #include "coordinator/store/store.hpp"
+#include "core/vote/vote_feedback.hpp"
 #include "core/vote/voter_trust.hpp"
 #include "tests/coordinator/store/crash_disk.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
@@ -104,7 +105,9 @@ std::vector<Bytes> journal_seeds() {
 void fuzz_saved_memory(ByteView input) {
   FuzzInput parts(input);
   Job job = small_job();
-  if (parts.flag()) job.weights = VoteWeights::Mismatch;
+  const std::uint8_t rules = parts.byte();
+  if ((rules & 1U) != 0) job.weights = VoteWeights::Mismatch;
+  if ((rules & 2U) != 0) job.distribution = Distribution::Unequal;
   const ByteView memory = parts.take(input.size());
   static_cast<void>(bool{unpack_normalisation(memory)});
   RunState state;
@@ -119,7 +122,9 @@ std::vector<Bytes> saved_memory_seeds() {
   trust.resize(trust.size() + 24);
   const Bytes more = VoterTrust().state();
   trust.insert(trust.end(), more.begin(), more.end());
-  return {Bytes(25), trust};
+  // Unequal data: rms(x_0) = 1 of the controller, then the feedback.
+  const Bytes rate = FuzzScript().add({2, 8}).add_zeros(3 + 6).add({0xf0, 0x3f}).bytes();
+  return {Bytes(25), trust, VoteFeedback(kFuzzDimension, 4, 1).shared_state(rate).joined()};
 }
 
 }  // namespace signet::test
