@@ -34,8 +34,9 @@ with open(os.path.join({folder!r}, "calls"), "a") as file:
 if told["--rate"] == "7":
     sys.exit("a rate of 7 is refused")
 accuracy = 0.9 - abs(float(told["--rate"]) - 0.01) + 0.001 * int(told["--seed"])
+diverged = told["--seed"] == "13" and 0.006 < float(told["--rate"]) < 0.02
 with open(told["--json"], "w") as file:
-    json.dump({{"test_accuracy": accuracy, "diverged": False}}, file)
+    json.dump({{"test_accuracy": None if diverged else accuracy, "diverged": diverged}}, file)
 """
 
 
@@ -146,6 +147,22 @@ class RunnerTest(unittest.TestCase):
         counts = {name: len(study.accuracies("cell", study.best("cell", name)))
                   for name in ("near", "untuned", "far")}
         self.assertEqual(counts, {"near": 2, "untuned": 2, "far": 1})
+
+    def test_a_method_that_diverges_with_a_later_seed_is_judged_at_a_smaller_rate(self):
+        study = Study(self.runner(), [1, 13], 1, lambda _, arm, seed: self.run_of(arm.rate, seed))
+        study.tune({"cell": [Arm("unstable", 0.01)]})
+        study.repeat()
+        study.confirm()
+        self.assertEqual(study.best("cell", "unstable").rate, 0.00445)
+        self.assertAlmostEqual(study.accuracy("cell", study.best("cell", "unstable")), 0.90145)
+
+    def test_the_best_method_of_a_cell_has_all_seeds(self):
+        study = Study(self.runner(), [20, 1], 1, lambda _, arm, seed: self.run_of(arm.rate, seed))
+        study.try_arms({"cell": [Arm("first", 0.01), Arm("second", 0.015), Arm("far", 0.5)]})
+        study.repeat(reach=0.001)
+        study.confirm()
+        counts = [len(study.accuracies("cell", arm)) for arm in study.arms["cell"]]
+        self.assertEqual(counts, [2, 2, 1])
 
     def test_a_rate_at_which_every_run_diverges_is_followed_by_smaller_ones(self):
         self.assertEqual(next_rate({0.1: 0.0}), 0.15)

@@ -102,6 +102,33 @@ class Study:
                      for seed in self.seeds[1:]]
         self.add(keys)
 
+    def confirm(self) -> None:
+        """Follows repeat() where the first seed was misleading: a method that diverged with a later
+        seed tries smaller rates, and the best arm with a rate in each cell runs with all seeds."""
+        while new := [(cell, arm) for cell in self.arms for arm in self.unconfirmed(cell)]:
+            for cell, arm in new:
+                if arm not in self.arms[cell]:
+                    self.arms[cell].append(arm)
+            self.add((cell, arm, seed) for cell, arm in new for seed in self.seeds)
+
+    def unconfirmed(self, cell: tuple) -> list[Arm]:
+        def incomplete(arm: Arm) -> bool:
+            return len(self.results(cell, arm)) < len(self.seeds)
+
+        def partly_diverged(arm: Arm) -> bool:
+            return len({result["diverged"] for result in self.results(cell, arm)}) > 1
+
+        smaller = [self.below(cell, arm) for arm in self.arms[cell]
+                   if arm.rate is not None and partly_diverged(arm)]
+        best = [arm for name in self.names(cell) if (arm := self.best(cell, name)).rate is not None]
+        leader = sorted(best, key=lambda arm: self.accuracy(cell, arm))[-1:]
+        return list(filter(incomplete, smaller)) or list(filter(incomplete, leader))
+
+    def below(self, cell: tuple, arm: Arm) -> Arm:
+        """The same method with the next smaller rate."""
+        tried = [other.rate for other in self.arms[cell] if other.name == arm.name and other.rate < arm.rate]
+        return Arm(arm.name, max(tried, default=float(f"{arm.rate / RATE_RATIO:.3g}")))
+
     def add(self, keys):
         new = {key: self.make_run(*key) for key in keys}
         self.runs.update(new)

@@ -59,6 +59,7 @@ def measure(options: argparse.Namespace) -> Study:
     tune_anchors(study, cells)
     study.tune({cell: [Arm(OURS)] for cell in cells})
     study.repeat(REACH)
+    study.confirm()
     return study
 
 
