@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
+#include "core/signs/past_votes.hpp"
 #include "core/vote/majority_tally.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/sign_patterns.hpp"
@@ -168,6 +169,37 @@ TEST_CASE("over many rounds, outcomes with feedback add up to the votes", "[core
     // An outcome stands for the mean vote of all coordinates.
     CHECK(outcomes[i] / double{kRounds} == Approx(std::min(vote / margin, 1.0)).margin(0.05));
   }
+}
+
+TEST_CASE("one agent within the size limit fills neither remainders nor means", "[core][vote]") {
+  constexpr std::size_t kDimension = 2000, kAgents = 20;
+  VoteFeedback feedback(kDimension, kAgents, kSeed);
+  MajorityTally tally(kDimension, kAgents);
+  // The others have nothing to say and do not oppose it. They subtract their past, as agents do.
+  std::vector<PastVotes> past(kAgents - 1);
+  Rng rng(kSeed);
+  for (std::uint64_t round = 0; round < 300; ++round) {
+    std::vector<SignVector> votes{test::random_signs(kDimension, round, 0.75F)};
+    for (PastVotes& own : past) {
+      std::vector<float> noise(kDimension);
+      for (float& value : noise) value = 2 * rng.uniform() - 1;
+      own.take_from(noise, 1, RoundId{round});
+      PackedSigns packed;
+      pack(noise, ZeroRule::Random, round, packed);
+      own.keep(votes.emplace_back(packed.signs), RoundId{round});
+    }
+    tally.clear();
+    for (const auto& vote : votes) tally.add(vote, {}, 1, &feedback);
+    static_cast<void>(tally.majority(feedback));
+    feedback.remember(true);
+  }
+  double remainders = 0, means = 0;
+  for (std::size_t i = 0; i < kDimension; ++i) {
+    remainders += std::abs(feedback.remainder(i)) / double{kDimension};
+    means += feedback.mean(i) / double{kDimension};
+  }
+  CHECK(remainders < 128 / 4);
+  CHECK(means == Approx(2 * 2 * 4).margin(2));  // two votes of two units, in quarters
 }
 
 TEST_CASE("a round without votes leaves the feedback as it is", "[core][vote]") {
