@@ -18,7 +18,9 @@ namespace {
 // An agent's data may be this many times as large as the middle agent's without a warning.
 constexpr double kSizeMost = 1000;
 // From this class_separation() on, training for unequal data is better (docs/learning.md).
-constexpr double kSeparated = 0.06;
+constexpr double kSeparated = 0.02;
+// Few samples differ by chance. The separation must also be this many standard deviations.
+constexpr double kBeyondChance = 3;
 
 /// Root mean square of all inputs, in raw units.
 double size_of(const DataSummary& data) {
@@ -89,14 +91,15 @@ std::vector<Note> DataComparison::check_sizes(const Roster::Participants& partic
 
 std::pair<Distribution, Note> DataComparison::find_distribution(
     const Roster::Participants& participants) {
-  const auto separation = class_separation(class_samples_of(participants));
+  const auto samples = class_samples_of(participants);
+  const auto separation = class_separation(samples);
   const auto because = [](const char* why, const char* found) {
     return Note{NoteLevel::Info, std::string(why) + ": data.distribution = \"auto\" means \"" +
                                      found + "\" in this run"};
   };
   if (!separation)
     return {Distribution::Equal, because("the agents have no classes to compare", "equal")};
-  if (*separation < kSeparated)
+  if (*separation < std::max(kSeparated, kBeyondChance * separation_by_chance(samples)))
     return {Distribution::Equal, because("the agents have similar classes", "equal")};
   return {Distribution::Unequal, because("the agents have different classes", "unequal")};
 }

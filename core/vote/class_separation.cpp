@@ -1,6 +1,8 @@
 #include "core/vote/class_separation.hpp"
 
+#include <cmath>
 #include <cstddef>
+#include <set>
 
 namespace signet {
 
@@ -37,6 +39,24 @@ std::optional<double> class_separation(std::span<const std::vector<std::uint32_t
   const double between = (squares - squares_within) / pairs_between;
   if (between >= 1) return std::nullopt;
   return (within - between) / (1 - between);
+}
+
+double separation_by_chance(std::span<const std::vector<std::uint32_t>> samples) {
+  std::set<std::size_t> classes;
+  double total = 0, sizes_squared = 0, filled = 0;
+  for (const std::vector<std::uint32_t>& own : samples) {
+    double size = 0;
+    for (std::size_t c = 0; c < own.size(); ++c) {
+      size += static_cast<double>(own[c]);
+      if (own[c] > 0) classes.insert(c);
+    }
+    total += size;
+    sizes_squared += size * size;
+    filled += size > 0 ? 1 : 0;
+  }
+  // The effective size of unequal groups, as in the analysis of variance.
+  const double n = (total - sizes_squared / total) / (filled - 1);
+  return std::sqrt(2 / ((filled - 1) * static_cast<double>(classes.size() - 1))) / n;
 }
 
 }  // namespace signet

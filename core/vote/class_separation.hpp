@@ -17,4 +17,9 @@ namespace signet {
 /// fewer than two data sets that have samples, or if all have the same single class.
 std::optional<double> class_separation(std::span<const std::vector<std::uint32_t>> samples);
 
+/// The standard deviation of class_separation() if the same samples were dealt at random, by the
+/// chi-squared approximation: sqrt(2 / ((M - 1)(C - 1))) / n for M data sets of n samples and C
+/// classes. Requires samples that have a separation.
+double separation_by_chance(std::span<const std::vector<std::uint32_t>> samples);
+
 }  // namespace signet

@@ -84,6 +84,20 @@ TEST_CASE("with \"auto\", agents with different classes get the job for unequal 
   CHECK(found.note.find("different classes") != std::string::npos);
 }
 
+TEST_CASE("with \"auto\", a separation of 0.03 is unequal and one of 0.01 is not",
+          "[coordinator][round]") {
+  CHECK(found_by(begun_with({{5900, 4100}, {4100, 5900}, {5000, 5000}})).saved ==
+        Distribution::Unequal);
+  CHECK(found_by(begun_with({{5500, 4500}, {4500, 5500}, {5000, 5000}})).saved ==
+        Distribution::Equal);
+}
+
+TEST_CASE("with \"auto\", few samples must differ by more than chance", "[coordinator][round]") {
+  CHECK(found_by(begun_with({{14, 6}, {6, 14}, {10, 10}})).saved == Distribution::Equal);
+  CHECK(found_by(begun_with({{140, 60}, {60, 140}, {100, 100}})).saved == Distribution::Unequal);
+  CHECK(found_by(begun_with({{5, 0}, {0, 5}, {5, 0}})).saved == Distribution::Unequal);
+}
+
 TEST_CASE("with \"auto\", agents with similar or without classes keep their job",
           "[coordinator][round]") {
   for (const auto& samples : {std::vector<std::vector<std::uint32_t>>{{50, 50}, {60, 45}, {12, 9}},

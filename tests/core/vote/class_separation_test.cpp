@@ -1,5 +1,7 @@
 #include "core/vote/class_separation.hpp"
 
+#include <array>
+#include <cmath>
 #include <cstddef>
 
 #include "core/base/random.hpp"
@@ -31,6 +33,20 @@ TEST_CASE("data that are dealt at random have no separation, however few they ar
   double sum = 0;
   for (int i = 0; i < 2000; ++i) sum += *class_separation(dealt_at_random(rng, 5, 8, 10));
   CHECK(sum / 2000 == Approx(0).margin(0.003));
+}
+
+TEST_CASE("the separation by chance is the spread of random deals", "[core][vote]") {
+  Rng rng(2);
+  for (const auto& [boards, size, classes] :
+       {std::array<std::size_t, 3>{2, 50, 2}, {4, 30, 3}, {10, 40, 10}}) {
+    double squares = 0;
+    for (int i = 0; i < 4000; ++i)
+      squares += std::pow(*class_separation(dealt_at_random(rng, boards, size, classes)), 2);
+    CHECK(separation_by_chance(dealt_at_random(rng, boards, size, classes)) ==
+          Approx(std::sqrt(squares / 4000)).epsilon(0.1));
+  }
+  // Empty boards and unused classes do not count; 30 and 10 samples count as 15 each.
+  CHECK(separation_by_chance(Counts{{20, 0, 10}, {}, {5, 0, 5}}) == Approx(std::sqrt(2.0) / 15));
 }
 
 // Two boards with the shares 3/4 and 1/4: a = 5/8 (for many samples), b = 3/8.
