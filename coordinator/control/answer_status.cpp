@@ -97,19 +97,10 @@ std::map<std::string, std::uint64_t> refused_by_reason(
 }
 
 void add_worst_board(const RoundMachine& machine, StatusAnswer& answer) {
-  const bool by_accuracy = machine.model_has_accuracy();
-  const Member* worst = nullptr;
-  for (const auto& [name, member] : machine.roster().members()) {
-    if (!member.judged) continue;
-    const bool worse =
-        worst == nullptr || (by_accuracy ? member.judged->accuracy() < worst->judged->accuracy()
-                                         : member.judged->loss() > worst->judged->loss());
-    if (worse) worst = &member;
-  }
-  if (worst == nullptr) return;
-  answer.holdout_worst = worst->name;
-  if (by_accuracy) answer.holdout_worst_accuracy = worst->judged->accuracy();
-  answer.holdout_worst_loss = worst->judged->loss();
+  const auto& [name, result] = machine.worst_board();
+  answer.holdout_worst = name;
+  if (machine.model_has_accuracy()) answer.holdout_worst_accuracy = result.accuracy;
+  answer.holdout_worst_loss = result.loss;
 }
 
 void add_holdout(const RoundMachine& machine, StatusAnswer& answer) {

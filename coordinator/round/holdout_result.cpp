@@ -1,7 +1,9 @@
 #include "coordinator/round/holdout_result.hpp"
 
 #include <algorithm>
+#include <array>
 
+#include "coordinator/round/best_evaluation.hpp"
 #include "core/base/check.hpp"
 
 namespace signet {
@@ -82,6 +84,16 @@ HoldoutResult pool_holdouts(const BoardHoldouts& boards) {
   std::vector<const BoardHoldout*> all;
   for (const auto& [name, board] : boards) all.push_back(&board);
   return pool_holdouts(all);
+}
+
+WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards) {
+  SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
+  const auto alone = [](const BoardHoldout& board) { return pool_holdouts(std::array{&board}); };
+  const auto worst = std::ranges::min_element(boards, {}, [&](const auto& named) {
+    const HoldoutResult result = alone(named.second);
+    return evaluation_score(loss, result.accuracy, result.loss);
+  });
+  return {worst->first, alone(worst->second)};
 }
 
 }  // namespace signet

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/data/holdout.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 
@@ -39,5 +40,13 @@ struct HoldoutResult {
 /// `boards` must not be empty, and must have counts for the same classes.
 HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards);
 HoldoutResult pool_holdouts(const BoardHoldouts& boards);
+
+struct WorstBoard {
+  std::string name;
+  HoldoutResult result;
+};
+/// The board with the lowest accuracy, or with the highest loss if `loss` has no accuracy.
+/// `boards` must not be empty.
+WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards);
 
 }  // namespace signet

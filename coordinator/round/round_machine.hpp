@@ -96,6 +96,8 @@ class RoundMachine {
   const FirstVotes& first_votes() const { return first_votes_; }
   /// Last evaluation by boards since this process started.
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
+  /// Of the same evaluation; requires held_out().
+  const WorstBoard& worst_board() const { return worst_board_; }
   /// Whether the job's loss has an accuracy.
   bool model_has_accuracy() const { return has_accuracy(job_.model.loss); }
   /// The name of a class, or its number if it has none.
@@ -155,6 +157,7 @@ class RoundMachine {
   void expect_judgements(Instant now);
   void close_judging(Instant now);
   bool compare_judgements(const BoardEvaluation& closed);
+  void rename_in_judgements(const std::string& from, const std::string& to);
   void note_no_holdout(const Member& member);
 
   void begin(Instant now);
@@ -234,6 +237,7 @@ class RoundMachine {
   bool boards_decide_, old_agent_logged_ = false;
   std::optional<BoardEvaluation> judging_;
   std::optional<HoldoutResult> held_out_;
+  WorstBoard worst_board_;
   HoldoutBest holdout_best_;
   double last_loss_ = std::numeric_limits<double>::quiet_NaN();
   TrainingClock clock_;

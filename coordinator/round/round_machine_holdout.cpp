@@ -76,6 +76,7 @@ void RoundMachine::close_judging(Instant now) {
   const BoardEvaluation closed = *std::exchange(judging_, std::nullopt);
   if (closed.boards.empty()) return;
   held_out_ = pool_holdouts(closed.boards);
+  worst_board_ = find_worst_board(job_.model.loss, closed.boards);
   BoardsJudged judged{closed.round, closed.snapshot, held_out_->accuracy, held_out_->loss, false};
   const std::size_t usual = std::max(closed.expected, job_.round.agents);
   const bool enough =
@@ -103,6 +104,15 @@ bool RoundMachine::compare_judgements(const BoardEvaluation& closed) {
   best_ = holdout_best_.evaluation();
   out_->emplace_back(SaveHoldout{holdout_best_.state()});
   return verdict != HoldoutBest::Verdict::NotBetter;
+}
+
+void RoundMachine::rename_in_judgements(const std::string& from, const std::string& to) {
+  holdout_best_.rename(from, to);
+  if (worst_board_.name == from) worst_board_.name = to;
+  if (!judging_) return;
+  if (judging_->missing.erase(from) > 0) judging_->missing.insert(to);
+  if (auto board = judging_->boards.extract(from))
+    judging_->boards.insert_or_assign(to, std::move(board.mapped()));
 }
 
 /// Logs that an agent does not support evaluate.holdout.

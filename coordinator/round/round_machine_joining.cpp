@@ -233,8 +233,7 @@ void RoundMachine::on(Instant /*now*/, const AgentRenamed& event) {
   expected_.rename(event.from, event.to);
   tally_.rename(event.from, event.to);
   first_votes_.rename(event.from, event.to);
-  holdout_best_.rename(event.from, event.to);
-  if (judging_ && judging_->missing.erase(event.from) > 0) judging_->missing.insert(event.to);
+  rename_in_judgements(event.from, event.to);
   out_->emplace_back(RenameSavedAgent{event.from, event.to});
 }
 

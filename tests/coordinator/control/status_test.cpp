@@ -117,6 +117,49 @@ TEST_CASE("evaluations by boards are shown for each class and each board",
   CHECK(read->holdout_classes.at(1).taken_for == "off");
 }
 
+TEST_CASE("the worst board is that of the same evaluation as the mean", "[coordinator][control]") {
+  Job job = test::round_job(2);
+  job.evaluate.every = 1;
+  job.evaluate.holdout = 0.1;
+  job.round.quorum = 1;
+  job.data.classes = job.model.outputs = 2;
+  RoundFixture fixture(job);
+  for (const std::string name : {"ada", "bob"}) {
+    Hello ready = RoundFixture::hello_of(name, true);
+    ready.data.held_out = 10;
+    fixture.tell(RoundFixture::peer_of(name), ready);
+  }
+  const auto evaluate = [&](const std::string& name, std::uint32_t correct) {
+    fixture.tell(RoundFixture::peer_of(name),
+                 Holdout{test::kRoundRun,
+                         fixture.open(),
+                         fixture.machine().replica().digest(),
+                         {10, correct, 1, {10, 0}, {correct, 0}, {correct, 10 - correct, 0, 0}}});
+  };
+  const auto check_worst = [&](const std::string& name, double accuracy) {
+    CHECK(status_of(fixture).holdout_worst == name);
+    CHECK(status_of(fixture).holdout_worst_accuracy == Approx(accuracy));
+  };
+  for (const std::string name : {"ada", "bob"}) fixture.vote(name);
+  evaluate("ada", 6);
+  evaluate("bob", 2);
+
+  SECTION("while the next one is incomplete, also under a new name") {
+    for (const std::string name : {"ada", "bob"}) fixture.vote(name);
+    evaluate("bob", 8);
+    fixture.step(AgentRenamed{"bob", "cid"});
+    check_worst("cid", 0.2);
+    evaluate("ada", 9);
+    check_worst("cid", 0.8);
+  }
+  SECTION("after a board has left") {
+    fixture.step(AgentRevoked{"bob"});
+    fixture.vote("ada");
+    evaluate("ada", 9);
+    check_worst("ada", 0.9);
+  }
+}
+
 TEST_CASE("the status shows how much the agents' losses differ, once this is known",
           "[coordinator][control]") {
   for (const Distribution distribution : {Distribution::Equal, Distribution::Unequal}) {
