@@ -42,9 +42,10 @@ Normalise usual_normalisation(const Job& job) {
 
 /// The outputs of the last layer with parameters, which is the largest number of classes.
 std::size_t last_units(const ModelSpec& model) {
-  for (auto layer = model.layers.rbegin(); layer != model.layers.rend(); ++layer)
-    if (layer->kind == LayerKind::Dense) return layer->units;
-  return 0;
+  std::size_t units = 0;
+  for (const LayerSpec& layer : model.layers)
+    if (layer.kind == LayerKind::Dense) units = layer.units;
+  return units;
 }
 
 std::size_t outputs_of(const Job& job) {
