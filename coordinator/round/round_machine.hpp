@@ -96,7 +96,7 @@ class RoundMachine {
   const FirstVotes& first_votes() const { return first_votes_; }
   /// Last evaluation by boards since this process started.
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
-  /// Of the same evaluation; requires held_out().
+  /// The board with the worst result in held_out(), which must have a value.
   const WorstBoard& worst_board() const { return worst_board_; }
   /// Whether the job's loss has an accuracy.
   bool model_has_accuracy() const { return has_accuracy(job_.model.loss); }
