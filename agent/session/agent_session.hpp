@@ -211,7 +211,7 @@ class AgentSession {
   };
   std::optional<Measuring> measuring_;
   bool measuring_now_ = false;
-  std::optional<std::uint64_t> measured_;  // digest of the parameters that were evaluated last
+  std::optional<std::uint64_t> measured_;  // digest of the final parameters, once evaluated
 
   // Arrival of messages:
   LinkPace pace_;

@@ -41,7 +41,8 @@ void AgentSession::on(Instant now, const Measured& event) {
   sums.add(event.sums);
   if (sums.samples < *summary_.held_out && event.sums.samples > 0) return measure_on(now);
   if (sums.samples > 0) send(measuring_->result);
-  measured_ = measuring_->result.digest;
+  // A result from before the end does not count: a restarted coordinator no longer has it.
+  if (final_.goodbye) measured_ = measuring_->result.digest;
   measuring_.reset();
   end_if_final(now);
 }

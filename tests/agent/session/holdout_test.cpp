@@ -130,6 +130,21 @@ TEST_CASE("the final replica is evaluated before the goodbye", "[agent][session]
   CHECK(fixture.exit->ending == Ending::Finished);
 }
 
+TEST_CASE("the final result is sent even if these parameters were evaluated before",
+          "[agent][session]") {
+  HoldoutBench fixture;
+  fixture.flagged_update(0);
+  fixture.trained();
+  fixture.measured(kHeld);
+  fixture.goodbye(GoodbyeReason::Finished, 1);
+  REQUIRE_FALSE(fixture.exit);
+  fixture.measured(kHeld);
+  REQUIRE(fixture.sent.size() == 2);
+  CHECK(std::get<Holdout>(fixture.sent[0]).round == RoundId{1});
+  CHECK(std::get<Holdout>(fixture.sent[0]).sums.samples == kHeld);
+  CHECK(fixture.exit);
+}
+
 TEST_CASE("a board that must pause at the end leaves without a judgement", "[agent][session]") {
   for (const bool from_before : {true, false}) {
     HoldoutBench fixture;
