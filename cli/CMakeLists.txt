@@ -2,11 +2,9 @@
 add_library(signet_cli STATIC asking.cpp evaluation_text.cpp fleet_commands.cpp fleet_options.cpp model_commands.cpp model_options.cpp options.cpp qr_code.cpp report.cpp run_commands.cpp run_options.cpp saved_run.cpp simulate.cpp simulate_trainers.cpp watch.cpp watch_options.cpp watch_tables.cpp)
 add_library(signet::cli ALIAS signet_cli)
 target_link_libraries(signet_cli
-  PUBLIC signet::console signet::control signet::fleet signet::predict
+  PUBLIC signet::console signet::control signet::simulation signet::predict
   PRIVATE signet::external_trainer signet::given_model signet::onnx signet::saved_rounds signet::store signet::warnings CLI11::CLI11 nlohmann_json::nlohmann_json
           PkgConfig::QRENCODE)
 
 add_executable(signet main.cpp)
 target_link_libraries(signet PRIVATE signet::cli signet::start signet::warnings)
-
-signet_cold(signet signet_cli)

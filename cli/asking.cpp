@@ -4,14 +4,14 @@
 
 #include <CLI/CLI.hpp>
 
-#include "coordinator/config.hpp"
+#include "coordinator/config/config.hpp"
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/text.hpp"
-#include "core/platform/control_sockets.hpp"
-#include "core/platform/dated_name.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/control_sockets.hpp"
 
 namespace signet {
 

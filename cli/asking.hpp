@@ -8,7 +8,7 @@
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/config/exit_code.hpp"
-#include "core/platform/control_client.hpp"
+#include "core/platform/net/control_client.hpp"
 
 namespace CLI {  // NOLINT: its own name
 class App;

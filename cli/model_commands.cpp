@@ -5,9 +5,9 @@
 
 #include "cli/evaluation_text.hpp"
 #include "core/onnx/onnx.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/pipe.hpp"
 #include "core/predict/evaluation.hpp"
 
 namespace signet {

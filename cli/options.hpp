@@ -9,10 +9,10 @@
 #include "cli/model_options.hpp"
 #include "cli/run_options.hpp"
 #include "cli/watch_options.hpp"
-#include "coordinator/options.hpp"
+#include "coordinator/config/options.hpp"
 #include "core/config/exit_code.hpp"
 #include "core/job/job.hpp"
-#include "fleet/simulate.hpp"
+#include "simulation/simulate.hpp"
 
 namespace signet {
 

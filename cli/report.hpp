@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "fleet/trace.hpp"
+#include "simulation/trace.hpp"
 
 namespace signet {
 

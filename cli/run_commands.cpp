@@ -14,7 +14,7 @@
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/round_rows.hpp"
 #include "coordinator/store/saved_rounds.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/terminal.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/store/set_aside.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {

@@ -7,15 +7,15 @@
 #include "cli/report.hpp"
 #include "cli/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
-#include "coordinator/given_model.hpp"
+#include "coordinator/model/given_model.hpp"
 #include "core/data/description.hpp"
 #include "core/data/source.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 

@@ -8,8 +8,8 @@
 
 #include "agent/external/external_trainer.hpp"
 #include "core/config/exit_code.hpp"
-#include "core/platform/local_socket.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/local_socket.hpp"
 
 namespace signet {
 namespace simulate_trainers_detail {

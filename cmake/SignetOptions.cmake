@@ -34,94 +34,17 @@ if(SIGNET_SMALL)
   target_link_options(signet_options INTERFACE LINKER:--gc-sections)
 endif()
 
-# In such builds gcc spends a twelfth of its time on freeing memory, of which machines with 8 GB have enough.
+# In unity builds gcc spends a twelfth of its time on freeing memory, of which machines with 8 GB have enough.
 cmake_host_system_information(RESULT signet_host_memory QUERY TOTAL_PHYSICAL_MEMORY)
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND signet_host_memory GREATER 7500)
-  if(DEFINED BUILD_TESTING AND NOT BUILD_TESTING)
-    target_compile_options(signet_options INTERFACE --param=ggc-min-heapsize=4000000)
-  elseif(SIGNET_PRECOMPILED)
-    target_compile_options(signet_options INTERFACE --param=ggc-min-heapsize=600000)
-  endif()
+  target_compile_options(signet_options INTERFACE --param=ggc-min-heapsize=600000)
 endif()
-
-# signet_cold(TARGET...): modules whose code runs at start, once a message, or when a person asks. They are
-# compiled for size where programs are to be small, and quickly elsewhere.
-set(signet_cold_options $<IF:$<BOOL:${SIGNET_SMALL}>,-Os,$<$<NOT:$<CONFIG:Debug>>:-Og>>)
-function(signet_cold)
-  foreach(target ${ARGN})
-    target_compile_options(${target} PRIVATE ${signet_cold_options})
-    set_target_properties(${target} PROPERTIES SIGNET_HEADERS signet_precompiled_cold)
-  endforeach()
-endfunction()
-
-# signet_cold_sources(FILE...): the same for such files of other modules.
-function(signet_cold_sources)
-  set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS "${signet_cold_options}")
-endfunction()
 
 # signet_hot(TARGET...): modules with loops over all parameters or samples, which gcc 12 vectorises at -O3 only.
 function(signet_hot)
   foreach(target ${ARGN})
     target_compile_options(${target} PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)
   endforeach()
-endfunction()
-
-# signet_at_start(TARGET...): modules that work for a moment when a program starts. Where only programs for this machine
-# are built, they are compiled quickly; tables load a tenth slower then.
-function(signet_at_start)
-  if(DEFINED BUILD_TESTING AND NOT BUILD_TESTING AND NOT SIGNET_SMALL)
-    foreach(target ${ARGN})
-      target_compile_options(${target} PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O1>)
-    endforeach()
-  endif()
-endfunction()
-
-# signet_join(TARGET MODULE...): in unity builds without tests, compiles the modules as parts of TARGET, so that their
-# headers are parsed once. If TARGET is a program, no other may use them and no other module that it links.
-function(signet_join joined)
-  if(BUILD_TESTING OR NOT CMAKE_UNITY_BUILD)
-    return()
-  endif()
-  get_target_property(type ${joined} TYPE)
-  set(libraries "")
-  foreach(target ${joined} ${ARGN})
-    get_target_property(linked ${target} LINK_LIBRARIES)
-    foreach(library ${linked})
-      if(library MATCHES "^signet::")
-        get_target_property(library ${library} ALIASED_TARGET)
-      endif()
-      list(APPEND libraries ${library})
-    endforeach()
-  endforeach()
-  list(REMOVE_DUPLICATES libraries)
-  list(REMOVE_ITEM libraries ${joined} ${ARGN})
-  set(joined_sources "")
-  foreach(target ${ARGN})
-    get_target_property(folder ${target} SOURCE_DIR)
-    get_target_property(sources ${target} SOURCES)
-    foreach(source ${sources})
-      cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${folder})
-      list(APPEND joined_sources ${source})
-    endforeach()
-    get_target_property(folders ${target} INCLUDE_DIRECTORIES)
-    if(folders)
-      target_include_directories(${joined} SYSTEM PRIVATE ${folders})
-    endif()
-    if(type STREQUAL "STATIC_LIBRARY")
-      # Who links the module finds its code there.
-      file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/joined.cpp CONTENT "// Compiled elsewhere.\n")
-      set_target_properties(${target} PROPERTIES SOURCES ${PROJECT_BINARY_DIR}/joined.cpp
-        DISABLE_PRECOMPILE_HEADERS ON)
-      target_link_libraries(${target} PUBLIC ${joined})
-    endif()
-  endforeach()
-  get_target_property(sources ${joined} SOURCES)
-  set_target_properties(${joined} PROPERTIES SOURCES "${joined_sources};${sources}" UNITY_BUILD_BATCH_SIZE 0)
-  if(type STREQUAL "STATIC_LIBRARY")
-    target_link_libraries(${joined} PRIVATE ${libraries})  # who links it needs them as well
-  else()
-    set_target_properties(${joined} PROPERTIES LINK_LIBRARIES "${libraries}")
-  endif()
 endfunction()
 
 # gcc 12 reports undefined registers of its own AVX-512 intrinsics as uninitialised (gcc bug 105593).

@@ -37,7 +37,6 @@ if(signet_precompiles)
     $<TARGET_PROPERTY:tomlplusplus::tomlplusplus,INTERFACE_COMPILE_OPTIONS>)  # macros, in some releases of Debian
 endif()
 signet_precompile(signet_precompiled "")
-signet_precompile(signet_precompiled_cold "${signet_cold_options}")
 
 # Lets a target use them.
 function(signet_use_precompiled target)

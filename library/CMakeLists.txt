@@ -26,7 +26,6 @@ endfunction()
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
 set(model_files model_card.cpp safetensors.cpp tensor_values.cpp trained_model.cpp)
 list(TRANSFORM model_files PREPEND ../core/model/)
-signet_cold_sources(${model_files})
 # Of core/data only what holds samples: parsers and pictures would need more libraries.
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp ../core/data/array.cpp ../core/data/batch.cpp
@@ -34,8 +33,8 @@ signet_add_library(model
           ../core/data/summary.cpp ../core/data/windows.cpp ${model_files}
   MODULES model base LINK xxhash)
 signet_add_library(trainer
-  SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/control_path.cpp
-          ../core/platform/local_socket.cpp ../core/platform/system_error.cpp
+  SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
+          ../core/platform/net/local_socket.cpp ../core/platform/system_error.cpp
   MODULES base LINK xxhash)
 
 if(NOT PROJECT_IS_TOP_LEVEL)

@@ -8,7 +8,7 @@
 
 #include "agent/external/trainer_message.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/local_socket.hpp"
+#include "core/platform/net/local_socket.hpp"
 
 namespace signet {
 namespace library_trainer_detail {

@@ -9,6 +9,6 @@ set(SIGNET_QEMU qemu-arm)
 set(CMAKE_C_FLAGS_INIT "-march=armv7-a -mfpu=neon-vfpv4 -mthumb")
 # -Wno-psabi: a note about a calling convention that changed in gcc 7; all of a board's code is newer.
 set(CMAKE_CXX_FLAGS_INIT "-march=armv7-a -mfpu=neon-vfpv4 -mthumb -Wno-psabi")
-# Code that looks at the processor first and must run on any: core/platform/arm_start.cpp.
+# Code that looks at the processor first and must run on any: core/platform/process/arm_start.cpp.
 set(SIGNET_START_FLAGS -march=armv6 -mfpu=vfp -marm -fno-stack-protector)
 include(${CMAKE_CURRENT_LIST_DIR}/debian-cross.cmake)

@@ -8,7 +8,7 @@
 #include "core/base/version.hpp"
 #include "core/kernels/kernels.hpp"
 #include "core/platform/board.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {

@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 
 namespace signet {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/platform/log.hpp"
-#include "core/platform/metered.hpp"
+#include "core/platform/net/metered.hpp"
 
 namespace signet {
 

@@ -7,7 +7,7 @@
 #include "agent/guest/guest.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/platform/worker.hpp"
+#include "core/platform/threads/worker.hpp"
 
 namespace signet {
 

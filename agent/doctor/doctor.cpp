@@ -7,16 +7,16 @@
 #include <optional>
 #include <utility>
 
-#include "agent/config_paths.hpp"
+#include "agent/config/config_paths.hpp"
+#include "agent/data/file_stamps.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "agent/finder/finder.hpp"
-#include "agent/main_files.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
-#include "core/platform/files.hpp"
-#include "core/platform/keys.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/net/keys.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 

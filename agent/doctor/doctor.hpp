@@ -1,6 +1,6 @@
 #pragma once
 
-#include "agent/options.hpp"
+#include "agent/config/options.hpp"
 #include "core/config/exit_code.hpp"
 
 namespace signet {

@@ -8,7 +8,7 @@
 #include "agent/doctor/finding.hpp"
 #include "core/base/result.hpp"
 #include "core/data/source.hpp"
-#include "core/platform/reach.hpp"
+#include "core/platform/net/reach.hpp"
 
 namespace signet {
 

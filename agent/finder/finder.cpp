@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "agent/finder/announcements.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 

@@ -10,9 +10,9 @@
 #include "core/base/version.hpp"
 #include "core/identity/join_key.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/enrolment_client.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/enrolment_client.hpp"
 
 namespace signet {
 

@@ -5,7 +5,7 @@
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/identity/token.hpp"
-#include "core/platform/keys.hpp"
+#include "core/platform/net/keys.hpp"
 #include "core/wire/enrolment.hpp"
 
 namespace signet {

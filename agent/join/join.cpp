@@ -9,9 +9,9 @@
 
 #include "agent/join/enrol.hpp"
 #include "agent/join/joined_config.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 

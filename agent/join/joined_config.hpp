@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "agent/config.hpp"
-#include "agent/options.hpp"
+#include "agent/config/config.hpp"
+#include "agent/config/options.hpp"
 #include "core/identity/token.hpp"
 
 namespace signet {

@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/options.hpp"
+#include "coordinator/config/options.hpp"
 #include "coordinator/round/events.hpp"
 #include "core/base/time.hpp"
-#include "core/platform/transport.hpp"
+#include "core/platform/net/transport.hpp"
 
 namespace signet {
 

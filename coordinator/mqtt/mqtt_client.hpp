@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "coordinator/broker_address.hpp"
+#include "coordinator/config/broker_address.hpp"
 #include "coordinator/mqtt/home_assistant.hpp"
 
 struct mosquitto;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/broker_address.hpp"
+#include "coordinator/config/broker_address.hpp"
 #include "coordinator/mqtt/home_assistant.hpp"
 
 namespace signet {

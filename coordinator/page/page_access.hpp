@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "coordinator/page_address.hpp"
+#include "coordinator/config/page_address.hpp"
 
 namespace signet {
 

@@ -4,8 +4,8 @@
 #include <system_error>
 #include <tuple>
 
-#include "core/platform/files.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 
 namespace signet {
 

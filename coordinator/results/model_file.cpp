@@ -13,9 +13,9 @@
 #include "core/job/job_card.hpp"
 #include "core/model/safetensors.hpp"
 #include "core/onnx/onnx.hpp"
-#include "core/platform/dated_name.hpp"
-#include "core/platform/files.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "core/predict/data_figures.hpp"
 
 namespace signet {

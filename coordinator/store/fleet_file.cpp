@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "coordinator/store/sqlite_handle.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 
 namespace signet {
 namespace fleet_store {

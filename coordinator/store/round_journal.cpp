@@ -9,7 +9,7 @@
 
 #include "coordinator/store/sqlite_round_rows.hpp"
 #include "core/base/digest.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "coordinator/store/store.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/plain_file.hpp"
 
 // Internal to coordinator/store: rounds that are not in the state file yet.
 

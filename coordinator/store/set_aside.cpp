@@ -3,9 +3,9 @@
 #include <array>
 
 #include "coordinator/store/store.hpp"
-#include "core/platform/dated_name.hpp"
-#include "core/platform/files.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 
 namespace signet {
 namespace set_aside_detail {

@@ -4,7 +4,7 @@
 #include <cstring>
 #include <string_view>
 
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 
 namespace signet {
 namespace sqlite_schema {

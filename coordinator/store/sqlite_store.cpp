@@ -12,7 +12,7 @@
 #include "coordinator/store/sqlite_round_rows.hpp"
 #include "coordinator/store/sqlite_schema.hpp"
 #include "core/base/digest.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 
 namespace signet {
 namespace sqlite_store {

@@ -4,4 +4,3 @@ add_library(signet::config ALIAS signet_config)
 target_link_libraries(signet_config
   PUBLIC signet::base
   PRIVATE signet::data signet::warnings signet::toml)
-signet_cold(signet_config)

@@ -6,9 +6,5 @@ add_library(signet_data STATIC
   written_time.cpp zip.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::pictures signet::warnings ZLIB::ZLIB)
-signet_at_start(signet_data)
 # Every round copies its batch with functions of this file.
-set_source_files_properties(dataset.cpp PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")
-# These work once for a file or a column, not for each value.
-signet_cold_sources(csv_columns.cpp description.cpp label_words.cpp left_out.cpp names.cpp npy_header.cpp picture_folder.cpp
-  picture_tree.cpp saved_dataset.cpp source.cpp zip.cpp)
+set_source_files_properties(dataset.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")

@@ -3,4 +3,3 @@ add_library(signet_job STATIC data_keys.cpp external_model.cpp job.cpp job_card.
 add_library(signet::job ALIAS signet_job)
 # Uses only structs of core/data and core/model, not their code.
 target_link_libraries(signet_job PUBLIC signet::base PRIVATE signet::config signet::warnings)
-signet_cold(signet_job)

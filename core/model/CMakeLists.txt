@@ -38,4 +38,3 @@ add_library(signet::model_files ALIAS signet_model_files)
 target_link_libraries(signet_model_files
   PUBLIC signet::base signet::data
   PRIVATE signet::core_model signet::warnings nlohmann_json::nlohmann_json)
-signet_cold(signet_model_files)

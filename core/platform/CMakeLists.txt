@@ -1,11 +1,14 @@
 # The only module of core/ that accesses the machine.
 add_library(signet_platform STATIC
-  board.cpp control_path.cpp control_sockets.cpp dated_name.cpp disk_use.cpp file_reader.cpp files.cpp keys.cpp last_line.cpp local_socket.cpp log.cpp metered.cpp own_addresses.cpp pipe.cpp plain_file.cpp
-  process.cpp programs.cpp reach.cpp restart_policy.cpp restarts.cpp service.cpp shell_process.cpp signals.cpp
-  supervised_program.cpp system_error.cpp team.cpp terminal.cpp
-  waker.cpp worker.cpp
-  zmq_agent.cpp zmq_bind.cpp zmq_connections.cpp zmq_control_client.cpp zmq_coordinator.cpp zmq_authenticator.cpp
-  zmq_enrolment_client.cpp zmq_handshake.cpp zmq_monitor.cpp zmq_socket.cpp)
+  board.cpp log.cpp system_error.cpp terminal.cpp
+  files/dated_name.cpp files/disk_use.cpp files/file_reader.cpp files/files.cpp files/pipe.cpp files/plain_file.cpp
+  net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/metered.cpp net/own_addresses.cpp
+  net/reach.cpp
+  process/last_line.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
+  process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
+  threads/team.cpp threads/waker.cpp threads/worker.cpp
+  zmq/zmq_agent.cpp zmq/zmq_authenticator.cpp zmq/zmq_bind.cpp zmq/zmq_connections.cpp zmq/zmq_control_client.cpp
+  zmq/zmq_coordinator.cpp zmq/zmq_enrolment_client.cpp zmq/zmq_handshake.cpp zmq/zmq_monitor.cpp zmq/zmq_socket.cpp)
 add_library(signet::platform ALIAS signet_platform)
 target_link_libraries(signet_platform
   PUBLIC signet::base signet::spdlog Threads::Threads  # log.hpp formats with fmt, which spdlog brings.
@@ -14,16 +17,15 @@ target_include_directories(signet_platform SYSTEM PRIVATE ${CPPZMQ_INCLUDE})
 if(CMAKE_SIZEOF_VOID_P EQUAL 4)
   target_compile_definitions(signet_platform PRIVATE _FILE_OFFSET_BITS=64)  # files beyond 2 GiB
 endif()
-signet_cold(signet_platform)
 
 # Separate objects, because tests replace them by a simulated disk.
 if(BUILD_TESTING)
-  set_source_files_properties(files.cpp plain_file.cpp system_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  set_source_files_properties(files/files.cpp files/plain_file.cpp system_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
 # The first code of each program. An object library, since no other code refers to it.
 if(SIGNET_ARCH STREQUAL "armhf")
-  add_library(signet_start OBJECT arm_start.cpp)
+  add_library(signet_start OBJECT process/arm_start.cpp)
   target_link_libraries(signet_start PRIVATE signet::warnings)
   target_compile_options(signet_start PRIVATE ${SIGNET_START_FLAGS})
   set_target_properties(signet_start PROPERTIES CXX_STANDARD 20 UNITY_BUILD OFF)
@@ -37,7 +39,7 @@ add_library(signet::start ALIAS signet_start)
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
   add_library(signet_large_pages INTERFACE)
 else()
-  add_library(signet_large_pages OBJECT large_pages.cpp)
+  add_library(signet_large_pages OBJECT process/large_pages.cpp)
   target_link_libraries(signet_large_pages PRIVATE signet::warnings)
   set_target_properties(signet_large_pages PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "core/base/bytes.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/terminal.hpp"
 
 namespace signet {

@@ -5,4 +5,3 @@ add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::data signet::job signet::core_model
   PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json)
-signet_cold(signet_predict)

@@ -1,4 +1,4 @@
-signet_add_tests(agent_config SOURCES config_keep_test.cpp config_paths_test.cpp config_test.cpp man_page_test.cpp LINK signet::agent_config)
+signet_add_tests(agent_config SOURCES config/config_keep_test.cpp config/config_paths_test.cpp config/config_test.cpp config/man_page_test.cpp LINK signet::agent_config)
 signet_add_tests(agent_session
   SOURCES session/catch_up_test.cpp session/ending_test.cpp session/holdout_test.cpp session/identity_test.cpp session/joining_test.cpp session/new_data_test.cpp session/one_port_test.cpp
           session/pausing_test.cpp session/random_events_test.cpp session/rounds_test.cpp session/slow_link_test.cpp
@@ -14,7 +14,7 @@ signet_add_tests(agent_join SOURCES join/joined_config_test.cpp LINK signet::age
 signet_add_tests(agent_doctor SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp LINK signet::agent_doctor)
 signet_add_tests(agent_bench SOURCES bench/bench_test.cpp LINK signet::agent_bench signet::data signet::job)
 signet_add_tests(agent_finder SOURCES finder/announcements_test.cpp LINK signet::agent_finder)
-signet_add_tests(board_data SOURCES growing_data_test.cpp main_data_test.cpp LINK signet::board_data signet::platform)
+signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp LINK signet::board_data signet::platform)
 
 if(NOT CMAKE_CROSSCOMPILING)
   find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)

@@ -16,7 +16,7 @@
 #include "core/base/random.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/team.hpp"
+#include "core/platform/threads/team.hpp"
 
 namespace signet {
 namespace {

@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "agent/daemon.hpp"
+#include "agent/daemon/daemon.hpp"
 #include "core/base/random.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 namespace {

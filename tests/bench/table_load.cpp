@@ -7,9 +7,9 @@
 
 #include <fmt/core.h>
 
-#include "agent/main_data.hpp"
+#include "agent/data/board_data.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 

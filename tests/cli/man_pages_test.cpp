@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/options.hpp"
-#include "coordinator/options.hpp"
+#include "coordinator/config/options.hpp"
 
 namespace signet {
 namespace man_pages_test {

@@ -1,4 +1,4 @@
-signet_add_tests(coordinator_config SOURCES config_test.cpp LINK signet::coordinator_config)
+signet_add_tests(coordinator_config SOURCES config/config_test.cpp LINK signet::coordinator_config)
 add_subdirectory(console)
 add_subdirectory(control)
 add_subdirectory(enrolment)

@@ -11,10 +11,10 @@
 #include <new>
 #include <string>
 
-#include "agent/daemon.hpp"
+#include "agent/daemon/daemon.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/data/source.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <string>
 
-#include "agent/config.hpp"
-#include "coordinator/config.hpp"
+#include "agent/config/config.hpp"
+#include "coordinator/config/config.hpp"
 #include "core/base/random.hpp"
 #include "core/job/job.hpp"
 #include "tests/fuzz/targets.hpp"

@@ -1,6 +1,6 @@
 // What people write: job files and configurations.
-#include "agent/config.hpp"
-#include "coordinator/config.hpp"
+#include "agent/config/config.hpp"
+#include "coordinator/config/config.hpp"
 #include "core/base/check.hpp"
 #include "core/job/job.hpp"
 #include "tests/fuzz/input.hpp"

@@ -5,7 +5,7 @@
 #include "coordinator/store/store.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/onnx/onnx.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/predict/evaluation.hpp"
 #include "core/predict/predict.hpp"
 #include "core/predict/predictor.hpp"

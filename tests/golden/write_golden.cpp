@@ -6,7 +6,7 @@
 #include "coordinator/store/store.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
 #include "tests/golden/v1.hpp"

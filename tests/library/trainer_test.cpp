@@ -9,7 +9,7 @@
 
 #include "agent/external/trainer_message.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/local_socket.hpp"
+#include "core/platform/net/local_socket.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::library_test {

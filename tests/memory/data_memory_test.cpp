@@ -2,8 +2,8 @@
 #include <cstdio>
 #include <string>
 
-#include "agent/main_data.hpp"
-#include "core/platform/files.hpp"
+#include "agent/data/board_data.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/memory/most_bytes.hpp"
 #include "tests/support/catch.hpp"

@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "agent/trainer/learner.hpp"
-#include "coordinator/evaluator.hpp"
-#include "coordinator/memory_allowance.hpp"
+#include "coordinator/daemon/memory_allowance.hpp"
+#include "coordinator/model/evaluator.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/check.hpp"
 #include "core/optim/replica.hpp"
-#include "core/platform/files.hpp"
-#include "core/platform/team.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/threads/team.hpp"
 #include "tests/memory/most_bytes.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/sanitized.hpp"

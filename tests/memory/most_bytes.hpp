@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "core/base/check.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test {

@@ -1,5 +1,5 @@
 // Figure 1 in small: `./dev paper fig1` draws it whole.
-#include "fleet/paper/figure_1.hpp"
+#include "simulation/paper/figure_1.hpp"
 
 #include <cmath>
 #include <map>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/optim/rate_controller.hpp"
-#include "fleet/paper/descent.hpp"
+#include "simulation/paper/descent.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::paper {

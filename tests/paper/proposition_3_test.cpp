@@ -12,8 +12,8 @@
 #include "core/base/random.hpp"
 #include "core/optim/rate_controller.hpp"
 #include "core/optim/sign_statistics.hpp"
-#include "fleet/paper/descent.hpp"
-#include "fleet/paper/problem.hpp"
+#include "simulation/paper/descent.hpp"
+#include "simulation/paper/problem.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::paper {

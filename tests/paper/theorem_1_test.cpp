@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "core/base/random.hpp"
-#include "fleet/paper/descent.hpp"
-#include "fleet/paper/problem.hpp"
+#include "simulation/paper/descent.hpp"
+#include "simulation/paper/problem.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::paper {

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/data/source.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/remarks/trial.hpp"
 
 namespace signet::test {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "fleet/liars.hpp"
+#include "simulation/liars.hpp"
 #include "tests/remarks/boards.hpp"
 
 namespace signet::test {

@@ -236,8 +236,8 @@ bool calm(FaultyFleet& drawn, const std::string& what) {
 }
 
 FleetResult run_faulty_fleet(const FaultyFleet& drawn, const Trace& trace) {
-  auto fleet = Fleet::create(drawn.job, shards_for(drawn), std::nullopt, drawn.faults, drawn.seed,
-                             options_for(drawn, trace));
+  auto fleet = Simulation::create(drawn.job, shards_for(drawn), std::nullopt, drawn.faults,
+                                  drawn.seed, options_for(drawn, trace));
   SIGNET_CHECK(fleet, "a small job makes a fleet");
   return (*fleet)->run(drawn.faults.faults_end + patience(drawn));
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "fleet/fleet.hpp"
+#include "simulation/simulation.hpp"
 
 namespace signet::test {
 

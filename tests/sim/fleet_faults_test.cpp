@@ -1,4 +1,4 @@
-#include "fleet/fleet.hpp"
+#include "simulation/simulation.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -14,7 +14,7 @@ TEST_CASE("an agent that is always late does not hold the others up", "[sim]") {
   FleetFaults faults;
   faults.train_min = std::chrono::milliseconds(20);
   faults.train_max = std::chrono::minutes(1);
-  auto fleet = Fleet::create(job, test::small_shards(job), std::nullopt, faults, 3);
+  auto fleet = Simulation::create(job, test::small_shards(job), std::nullopt, faults, 3);
   REQUIRE(fleet);
   const FleetResult result = (*fleet)->run(std::chrono::hours(24));
   for (const auto& v : result.violations) FAIL_CHECK(v);
@@ -35,7 +35,7 @@ TEST_CASE("a coordinator that lost rounds to a power cut is followed back by all
   faults.faults_end = std::chrono::minutes(2);
   std::uint64_t rounds_lost = 0;
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-    auto fleet = Fleet::create(job, test::small_shards(job), std::nullopt, faults, seed);
+    auto fleet = Simulation::create(job, test::small_shards(job), std::nullopt, faults, seed);
     REQUIRE(fleet);
     const FleetResult result = (*fleet)->run(std::chrono::hours(1));
     INFO("seed " << seed);
@@ -51,7 +51,7 @@ TEST_CASE("a coordinator that lost rounds to a power cut is followed back by all
 TEST_CASE("a power cut takes no round back where each is on the disk", "[sim]") {
   const Job job = test::small_job();
   const auto run = [&job](FleetFaults faults, std::uint64_t seed) {
-    auto fleet = Fleet::create(job, test::small_shards(job), std::nullopt, faults, seed);
+    auto fleet = Simulation::create(job, test::small_shards(job), std::nullopt, faults, seed);
     REQUIRE(fleet);
     return (*fleet)->run(std::chrono::hours(1));
   };
@@ -78,7 +78,7 @@ TEST_CASE("agents that come while a run is under way take part in it to its end"
   job.round.agents = 1;
   FleetFaults faults;
   faults.late_max = std::chrono::seconds(3);
-  auto fleet = Fleet::create(job, shards, std::nullopt, faults, 4);
+  auto fleet = Simulation::create(job, shards, std::nullopt, faults, 4);
   REQUIRE(fleet);
   const FleetResult result = (*fleet)->run(std::chrono::hours(1));
   for (const auto& v : result.violations) FAIL_CHECK(v);

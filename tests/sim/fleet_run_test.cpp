@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "core/base/random.hpp"
-#include "fleet/fleet.hpp"
+#include "simulation/simulation.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -12,7 +12,7 @@ namespace {
 FleetResult run_fleet(const Job& job, FleetFaults faults = {}, std::uint64_t seed = 1,
                       Duration limit = std::chrono::hours(1)) {
   const Dataset test = test::make_blobs(300, test::kSmallFeatures, test::kSmallClasses, 1);
-  auto fleet = Fleet::create(job, test::small_shards(job), test, faults, seed);
+  auto fleet = Simulation::create(job, test::small_shards(job), test, faults, seed);
   REQUIRE(fleet);
   return (*fleet)->run(limit);
 }
@@ -138,7 +138,7 @@ TEST_CASE("boards that name things differently share a body, and each has its ow
     last.local = local;
     last.trainable = !local;
     job.model.layers = {body, tanh, last};
-    auto fleet = Fleet::create(job, shards, std::nullopt, {}, 1, {});
+    auto fleet = Simulation::create(job, shards, std::nullopt, {}, 1, {});
     REQUIRE(fleet);
     const FleetResult result = (*fleet)->run(std::chrono::hours(1));
     for (const auto& v : result.violations) FAIL_CHECK(v);
@@ -168,7 +168,7 @@ TEST_CASE("a fleet begins with a given model, and its frozen layer does not chan
 
   const auto run = [&](const FleetFaults& faults, std::uint64_t seed) {
     const Dataset test = test::make_blobs(300, test::kSmallFeatures, test::kSmallClasses, 1);
-    auto fleet = Fleet::create(job, test::small_shards(job), test, faults, seed, options);
+    auto fleet = Simulation::create(job, test::small_shards(job), test, faults, seed, options);
     REQUIRE(fleet);
     return (*fleet)->run(std::chrono::hours(1));
   };

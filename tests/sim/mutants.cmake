@@ -14,7 +14,7 @@ function(signet_mutant name what source old new)
   # Its object stands before the library that has the sound one.
   add_executable(sim_mutant_${name} EXCLUDE_FROM_ALL ${folder}/mutant.cpp)
   target_link_libraries(sim_mutant_${name} PRIVATE
-    signet_sim_main signet_faulty_fleet signet_crash_disk signet::fleet)
+    signet_sim_main signet_faulty_fleet signet_crash_disk signet::simulation)
   target_link_options(sim_mutant_${name} PRIVATE -s)
   add_dependencies(sim_mutants sim_mutant_${name})
 endfunction()

@@ -1,4 +1,4 @@
-#include "fleet/fleet.hpp"
+#include "simulation/simulation.hpp"
 #include "tests/sim/stub_trainer.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
@@ -33,7 +33,7 @@ FleetResult train(std::uint64_t rounds, Duration late_max, std::uint64_t seed) {
   options.make_trainer = [](const Job& of, std::size_t agent) {
     return std::make_unique<test::StubTrainer>(of, kDimension, agent);
   };
-  auto fleet = Fleet::create(job, std::move(nothing), std::nullopt, faults, seed, options);
+  auto fleet = Simulation::create(job, std::move(nothing), std::nullopt, faults, seed, options);
   REQUIRE(fleet);
   FleetResult result = (*fleet)->run(std::chrono::hours(1));
   for (const auto& v : result.violations) FAIL_CHECK(v);

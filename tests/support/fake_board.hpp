@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/base/bytes.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,5 +1,5 @@
 #include "core/base/random.hpp"
-#include "core/platform/transport.hpp"
+#include "core/platform/net/transport.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/system/scene.hpp"
 

@@ -1,6 +1,6 @@
 #include <sys/stat.h>
 
-#include "core/platform/dated_name.hpp"
+#include "core/platform/files/dated_name.hpp"
 #include "tests/system/scene.hpp"
 
 namespace signet {

@@ -1,5 +1,5 @@
 // A board in trouble: what its owner is told, by whom, and what its service does then.
-#include "core/platform/keys.hpp"
+#include "core/platform/net/keys.hpp"
 #include "tests/system/keys_scene.hpp"
 #include "tests/system/programs.hpp"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "agent/external/trainer_message.hpp"
-#include "core/platform/local_socket.hpp"
+#include "core/platform/net/local_socket.hpp"
 #include "tests/system/asking.hpp"
 
 namespace signet {

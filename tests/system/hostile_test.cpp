@@ -1,5 +1,5 @@
 // What somebody can do who reaches the port and speaks by hand. Longer: ./dev hostile.
-#include "core/platform/transport.hpp"
+#include "core/platform/net/transport.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/raw_peer.hpp"

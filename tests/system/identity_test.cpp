@@ -2,9 +2,9 @@
 #include <sys/stat.h>
 
 #include "core/identity/token.hpp"
-#include "core/platform/enrolment_client.hpp"
-#include "core/platform/keys.hpp"
-#include "core/platform/transport.hpp"
+#include "core/platform/net/enrolment_client.hpp"
+#include "core/platform/net/keys.hpp"
+#include "core/platform/net/transport.hpp"
 #include "core/wire/codec.hpp"
 #include "core/wire/enrolment.hpp"
 #include "tests/system/keys_scene.hpp"

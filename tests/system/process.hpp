@@ -17,7 +17,7 @@
 
 #include "core/base/check.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 
 namespace signet::test {
 

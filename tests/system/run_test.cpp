@@ -1,12 +1,12 @@
 #include <cstring>
 #include <string_view>
 
-#include "coordinator/evaluator.hpp"
+#include "coordinator/model/evaluator.hpp"
 #include "core/base/digest.hpp"
 #include "core/data/source.hpp"
 #include "core/model/network.hpp"
 #include "core/model/safetensors.hpp"
-#include "fleet/fleet.hpp"
+#include "simulation/simulation.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/system/programs.hpp"
 #include "tests/system/scene.hpp"
@@ -29,7 +29,7 @@ FleetResult simulate(const Scene& scene, const Job& job) {
   std::vector<Dataset> shards;
   for (std::size_t i = 0; i < job.round.agents; ++i)
     shards.push_back(train->shard(i, job.round.agents));
-  auto fleet = Fleet::create(job, std::move(shards), std::nullopt, {}, 1);
+  auto fleet = Simulation::create(job, std::move(shards), std::nullopt, {}, 1);
   REQUIRE(fleet);
   return (*fleet)->run(std::chrono::hours(1));
 }

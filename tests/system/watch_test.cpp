@@ -1,6 +1,6 @@
 #include <sys/stat.h>
 
-#include "core/platform/control_client.hpp"
+#include "core/platform/net/control_client.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/system/asking.hpp"
 

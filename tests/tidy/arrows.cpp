@@ -48,19 +48,30 @@ std::string module_of(std::string_view path) {
   return std::string(path.substr(0, path.find('/', first + 1)));
 }
 
-/// The files outside core/ that may touch the machine through core/platform.
+/// True for the folders outside core/ that may access the machine through core/platform.
 bool may_see_platform(std::string_view path) {
-  for (const std::string_view folder : {"cli", "library", "tests"})
+  for (const std::string_view folder : {"agent/app",
+                                        "agent/bench",
+                                        "agent/board",
+                                        "agent/daemon",
+                                        "agent/data",
+                                        "agent/doctor",
+                                        "agent/external",
+                                        "agent/finder",
+                                        "agent/join",
+                                        "agent/model",
+                                        "cli",
+                                        "coordinator/app",
+                                        "coordinator/console",
+                                        "coordinator/daemon",
+                                        "coordinator/mqtt",
+                                        "coordinator/page",
+                                        "coordinator/results",
+                                        "coordinator/store",
+                                        "library",
+                                        "tests"})
     if (starts_with(path, folder)) return true;
-  for (const std::string_view folder :
-       {"agent/bench", "agent/board", "agent/external", "agent/doctor", "agent/finder",
-        "agent/join", "coordinator/store", "coordinator/console", "coordinator/mqtt",
-        "coordinator/page", "coordinator/results"})
-    if (starts_with(path, folder)) return true;
-  const auto name = path.substr(path.rfind('/') + 1);
-  const auto stem = name.substr(0, name.find('.'));
-  return stem == "daemon" || stem.starts_with("daemon_") || stem == "main" ||
-         stem.starts_with("main_");
+  return false;
 }
 
 /// The state machines and the trainer are told what the configuration says; they do not read it.
@@ -93,21 +104,19 @@ std::string objection(std::string_view path, const std::string& from, const std:
     return seen ? "" : "no arrow leads from " + to + " to " + from;
   }
   if (to == "core/platform" && !may_see_platform(path))
-    return "only bench/, board/, doctor/, external/, finder/, join/, store/, console/, mqtt/, "
-           "page/, results/, daemon, main, cli/, library/ and tests may include "
-           "core/platform";
+    return "only the folders that docs/architecture.md names may include core/platform";
   if (to == "core/config" && !may_see_config(path))
     return "session/, guest/, trainer/ and round/ are given values, they see no core/config";
   if (from == "agent" && to == "coordinator") return "the agent never sees the coordinator";
   if (from == "coordinator" && to == "agent") return "the coordinator never sees the agent";
   if (from == "library" && !to.starts_with("core/") && !target.starts_with("agent/external/"))
     return "library/ sees core/ and agent/external/ only";
-  if (to == "fleet" && from != "cli") return "only cli/ and tests see fleet/";
+  if (to == "simulation" && from != "cli") return "only cli/ and tests see simulation/";
   return "";
 }
 
 bool is_module(const std::string& module) {
-  static const std::vector<std::string_view> others{"agent", "coordinator", "fleet",
+  static const std::vector<std::string_view> others{"agent", "coordinator", "simulation",
                                                     "cli",   "library",     "tests"};
   return module.starts_with("core/") ||
          std::find(others.begin(), others.end(), module) != others.end();

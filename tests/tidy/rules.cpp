@@ -31,7 +31,7 @@ constexpr Library kLibraries[] = {
     {R"re(sqlite3\.h)re", R"re((tests/)?coordinator/store/.*)re", "coordinator/store"},
     {R"re(toml\+\+/.*|toml\.hpp)re", R"re((tests/)?core/config/.*)re", "core/config"},
     {R"re(CLI/.*)re",
-     R"re(((agent|coordinator)/options|(fleet/paper|tests/(sim|remarks))/main|cli/.*)\.cpp)re",
+     R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/.*)\.cpp)re",
      "the options.cpp of each program"},
     {R"re(protozero/.*)re", R"re((tests/)?core/onnx/.*)re", "core/onnx"},
     {R"re(flatbuffers/.*|.*_generated\.h)re", R"re((tests/)?core/wire/.*)re", "core/wire"},
@@ -153,8 +153,8 @@ Findings check_time_of_day(const SourceFile& file) {
       R"re(system_clock\s*::\s*now\b|(^|[^\w.>])(time|gettimeofday)\s*\()re"
       R"re(|\bCLOCK_REALTIME\b)re");
   Findings findings;
-  // coordinator/main_mqtt.cpp reports the time of the last vote to Home Assistant.
-  if (!is_cpp(file.path) || file.path == "coordinator/main_mqtt.cpp") return findings;
+  // coordinator/app/open_mqtt.cpp reports the time of the last vote to Home Assistant.
+  if (!is_cpp(file.path) || file.path == "coordinator/app/open_mqtt.cpp") return findings;
   for (const std::string_view folder : {"tests", "agent/doctor", "agent/board"})
     if (starts_with(file.path, folder)) return findings;
   const std::string code = code_only(file.text);

@@ -64,7 +64,7 @@ TEST_CASE("an include against an arrow is found with its line", "[tidy]") {
   CHECK(bad("core/vote/a.cpp", "core/model/spec.hpp").size() == 1);
   CHECK(bad("core/wire/a.cpp", "core/vote/majority_tally.hpp").size() == 1);
   CHECK(bad("core/platform/a.cpp", "core/job/job.hpp").size() == 1);
-  CHECK(bad("core/job/a.cpp", "agent/config.hpp").size() == 1);
+  CHECK(bad("core/job/a.cpp", "agent/config/config.hpp").size() == 1);
   CHECK(bad("core/unheard/a.cpp", "core/base/ids.hpp").size() == 1);
 }
 
@@ -79,17 +79,17 @@ TEST_CASE("an include along an arrow passes the check", "[tidy]") {
   CHECK(good("core/job/job.hpp", "core/vote/tie_rule.hpp"));
   CHECK(good("core/job/job.hpp", "core/optim/rate_spec.hpp"));
   CHECK(good("coordinator/round/round_machine.hpp", "core/job/job.hpp"));
-  CHECK(good("agent/config.cpp", "core/config/table.hpp"));
+  CHECK(good("agent/config/config.cpp", "core/config/table.hpp"));
   CHECK(good("core/wire/encode.cpp", "schemas/messages_generated.h"));
   CHECK(good("agent/session/session.cpp", "core/wire/messages.hpp"));
-  CHECK(good("agent/daemon.cpp", "core/platform/transport.hpp"));
+  CHECK(good("agent/daemon/daemon.cpp", "core/platform/net/transport.hpp"));
   CHECK(good("agent/doctor/doctor.cpp", "core/platform/board.hpp"));
-  CHECK(good("agent/finder/finder.cpp", "core/platform/process.hpp"));
-  CHECK(good("agent/board/board_files.cpp", "core/platform/files.hpp"));
-  CHECK(good("coordinator/store/sqlite_store.cpp", "core/platform/files.hpp"));
-  CHECK(good("fleet/fleet.cpp", "agent/session/session.hpp"));
-  CHECK(good("fleet/fleet.cpp", "coordinator/round/round_machine.hpp"));
-  CHECK(good("cli/main.cpp", "fleet/fleet.hpp"));
+  CHECK(good("agent/finder/finder.cpp", "core/platform/process/process.hpp"));
+  CHECK(good("agent/board/board_files.cpp", "core/platform/files/files.hpp"));
+  CHECK(good("coordinator/store/sqlite_store.cpp", "core/platform/files/files.hpp"));
+  CHECK(good("simulation/simulation.cpp", "agent/session/session.hpp"));
+  CHECK(good("simulation/simulation.cpp", "coordinator/round/round_machine.hpp"));
+  CHECK(good("cli/main.cpp", "simulation/simulation.hpp"));
   CHECK(good("cli/watch.cpp", "coordinator/control/protocol.hpp"));
   CHECK(good("coordinator/control/answer.hpp", "coordinator/round/round_machine.hpp"));
   CHECK(good("tests/sim/a_test.cpp", "coordinator/round/round_machine.hpp"));
@@ -99,21 +99,26 @@ TEST_CASE("agent and coordinator include neither each other nor the machine", "[
   const auto finds = [](const char* path, const std::string& target, const char* words) {
     return mentions(bite(check_arrows, path, "#include \"" + target + "\"\n"), words);
   };
-  CHECK(finds("agent/daemon.cpp", "coordinator/config.hpp", "agent never sees the coordinator"));
-  CHECK(finds("coordinator/main.cpp", "agent/config.hpp", "coordinator never sees the agent"));
+  CHECK(finds("agent/daemon/daemon.cpp", "coordinator/config/config.hpp",
+              "agent never sees the coordinator"));
+  CHECK(finds("coordinator/app/main.cpp", "agent/config/config.hpp",
+              "coordinator never sees the agent"));
   CHECK(finds("agent/session/a.cpp", "core/platform/clock.hpp", "may include core/platform"));
-  CHECK(finds("agent/guest/a.cpp", "core/platform/files.hpp", "may include core/platform"));
-  CHECK(finds("agent/config.cpp", "core/platform/files.hpp", "may include core/platform"));
+  CHECK(finds("agent/guest/a.cpp", "core/platform/files/files.hpp", "may include core/platform"));
+  CHECK(finds("agent/config/config.cpp", "core/platform/files/files.hpp",
+              "may include core/platform"));
   CHECK(finds("coordinator/round/a.hpp", "core/platform/clock.hpp", "may include core/platform"));
   CHECK(finds("coordinator/control/a.cpp", "core/platform/clock.hpp", "may include core/platform"));
   CHECK(finds("coordinator/round/a.hpp", "coordinator/control/a.hpp", "control/ asks"));
   CHECK(finds("coordinator/round/a.hpp", "core/config/table.hpp", "given values"));
   CHECK(finds("agent/trainer/a.hpp", "core/config/table.hpp", "given values"));
-  CHECK(finds("fleet/fleet.cpp", "core/platform/clock.hpp", "may include core/platform"));
-  CHECK(finds("agent/daemon.cpp", "fleet/fleet.hpp", "only cli/ and tests see fleet/"));
+  CHECK(finds("simulation/simulation.cpp", "core/platform/clock.hpp", "may include core/platform"));
+  CHECK(finds("agent/daemon/daemon.cpp", "simulation/simulation.hpp",
+              "only cli/ and tests see simulation/"));
   CHECK(finds("core/base/a.cpp", "tests/support/catch.hpp", "only tests see tests"));
-  CHECK(finds("agent/daemon.cpp", "cli/cli.hpp", "nobody sees cli/"));
-  CHECK(finds("library/trainer.cpp", "agent/daemon.hpp", "sees core/ and agent/external/ only"));
+  CHECK(finds("agent/daemon/daemon.cpp", "cli/cli.hpp", "nobody sees cli/"));
+  CHECK(finds("library/trainer.cpp", "agent/daemon/daemon.hpp",
+              "sees core/ and agent/external/ only"));
 }
 
 TEST_CASE("a quoted include that is not written from the root is found", "[tidy]") {
@@ -133,14 +138,14 @@ TEST_CASE("a library's header outside its one module is found", "[tidy]") {
   const Case cases[] = {
       {"immintrin.h", "core/kernels/avx2.cpp", "core/vote/majority_tally.cpp"},
       {"arm_neon.h", "core/kernels/neon.cpp", "core/optim/sign_step.cpp"},
-      {"zmq.hpp", "core/platform/zmq_transport.cpp", "agent/daemon.cpp"},
-      {"zmq.h", "tests/core/platform/transport_test.cpp", "tests/system/run_test.cpp"},
-      {"zmq_addon.hpp", "core/platform/zmq_transport.cpp", "coordinator/daemon.cpp"},
-      {"systemd/sd-daemon.h", "core/platform/service.cpp", "agent/daemon.cpp"},
+      {"zmq.hpp", "core/platform/zmq_transport.cpp", "agent/daemon/daemon.cpp"},
+      {"zmq.h", "tests/core/platform/zmq/transport_test.cpp", "tests/system/run_test.cpp"},
+      {"zmq_addon.hpp", "core/platform/zmq_transport.cpp", "coordinator/daemon/daemon.cpp"},
+      {"systemd/sd-daemon.h", "core/platform/process/service.cpp", "agent/daemon/daemon.cpp"},
       {"spdlog/spdlog.h", "core/platform/log.cpp", "core/base/check.cpp"},
-      {"sqlite3.h", "coordinator/store/sqlite_store.cpp", "coordinator/daemon.cpp"},
+      {"sqlite3.h", "coordinator/store/sqlite_store.cpp", "coordinator/daemon/daemon.cpp"},
       {"toml++/toml.h", "core/config/read.cpp", "core/job/job.cpp"},
-      {"CLI/CLI.hpp", "agent/options.cpp", "agent/main.cpp"},
+      {"CLI/CLI.hpp", "agent/config/options.cpp", "agent/app/main.cpp"},
       {"flatbuffers/flatbuffers.h", "core/wire/encode.cpp", "core/signs/sign_vector.cpp"},
   };
   for (const auto& c : cases) {
@@ -187,14 +192,15 @@ TEST_CASE("the time of day is read by the doctor and the board's hours alone", "
   for (const char* text : {"auto t = std::chrono::system_clock::now();\n",
                            "auto t = time(nullptr);\n", "::clock_gettime(CLOCK_REALTIME, &t);\n"}) {
     INFO(text);
-    CHECK(count("agent/daemon.cpp", text) == 1);
+    CHECK(count("agent/daemon/daemon.cpp", text) == 1);
     CHECK(count("core/platform/log.cpp", text) == 1);
     CHECK(count("agent/guest/hours.cpp", text) == 1);
     CHECK(count("agent/doctor/doctor.cpp", text) == 0);
     CHECK(count("agent/board/board_watch.cpp", text) == 0);
     CHECK(count("tests/system/run_test.cpp", text) == 0);
   }
-  CHECK(count("agent/daemon.cpp", "auto t = steady_clock::now(); a.time(); wall_time(0);\n") == 0);
+  CHECK(count("agent/daemon/daemon.cpp",
+              "auto t = steady_clock::now(); a.time(); wall_time(0);\n") == 0);
 }
 
 TEST_CASE("a header without pragma once is found", "[tidy]") {

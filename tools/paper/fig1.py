@@ -24,7 +24,7 @@ def add_options(parser):
 
 
 def compute(options):
-    program = os.path.join(options.binaries, "fleet", "paper", "signet-figure-1")
+    program = os.path.join(options.binaries, "simulation", "paper", "signet-figure-1")
     done = subprocess.run(
         [program, "--seed", str(options.seed), "--trials", str(options.trials), "--iterations",
          str(options.iterations), "--threads", str(options.processes)],

@@ -1,9 +1,10 @@
+#include "agent/model/model_keeper.hpp"
+
 #include <algorithm>
 #include <thread>
 
-#include "agent/daemon_model.hpp"
 #include "core/model/trained_model.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"

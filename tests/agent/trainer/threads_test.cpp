@@ -8,7 +8,7 @@
 #include "agent/trainer/learner.hpp"
 #include "core/base/random.hpp"
 #include "core/optim/replica.hpp"
-#include "core/platform/team.hpp"
+#include "core/platform/threads/team.hpp"
 #include "tests/core/data/memory_file.hpp"
 #include "tests/support/catch.hpp"
 

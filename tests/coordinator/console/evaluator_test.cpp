@@ -1,4 +1,4 @@
-#include "coordinator/evaluator.hpp"
+#include "coordinator/model/evaluator.hpp"
 
 #include <numeric>
 

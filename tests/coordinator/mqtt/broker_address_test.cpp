@@ -1,6 +1,6 @@
-#include "coordinator/broker_address.hpp"
+#include "coordinator/config/broker_address.hpp"
 
-#include "coordinator/config.hpp"
+#include "coordinator/config/config.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {

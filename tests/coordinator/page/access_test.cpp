@@ -1,5 +1,5 @@
+#include "coordinator/config/page_address.hpp"
 #include "coordinator/page/page_access.hpp"
-#include "coordinator/page_address.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {

@@ -5,7 +5,7 @@
 
 #include "coordinator/results/kept_file.hpp"
 #include "core/model/safetensors.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"

@@ -7,7 +7,7 @@
 
 #include "coordinator/store/round_journal.hpp"
 #include "coordinator/store/store.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/support/catch.hpp"
 

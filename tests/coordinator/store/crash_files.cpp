@@ -4,8 +4,8 @@
 #include <cerrno>
 #include <utility>
 
-#include "core/platform/files.hpp"
-#include "core/platform/plain_file.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "core/platform/system_error.hpp"
 #include "tests/coordinator/store/crash_disk.hpp"
 

@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "coordinator/store/store.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/coordinator/enrolment/some_fleet.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "coordinator/store/set_aside.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"

@@ -5,7 +5,7 @@
 
 #include "coordinator/store/sqlite_handle.hpp"
 #include "coordinator/store/sqlite_schema.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "coordinator/store/store.hpp"
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"

@@ -1,13 +1,13 @@
 signet_add_tests(platform
-  SOURCES board_test.cpp connections_test.cpp control_test.cpp dated_name_test.cpp disk_use_test.cpp encrypted_test.cpp files_test.cpp keys_test.cpp log_test.cpp
-          machine_test.cpp metered_test.cpp private_socket_test.cpp reach_test.cpp restarts_test.cpp service_test.cpp signals_test.cpp supervised_test.cpp team_test.cpp
-          transport_faults_test.cpp
-          transport_test.cpp worker_test.cpp
+  SOURCES board_test.cpp zmq/connections_test.cpp net/control_test.cpp files/dated_name_test.cpp files/disk_use_test.cpp zmq/encrypted_test.cpp files/files_test.cpp net/keys_test.cpp log_test.cpp
+          machine_test.cpp net/metered_test.cpp net/private_socket_test.cpp net/reach_test.cpp process/restarts_test.cpp process/service_test.cpp process/signals_test.cpp process/supervised_test.cpp threads/team_test.cpp
+          zmq/transport_faults_test.cpp
+          zmq/transport_test.cpp threads/worker_test.cpp
   LINK signet::platform PkgConfig::SYSTEMD Threads::Threads)
 
 # A program of its own: it replaces operator new, where no sanitizer does.
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
-  signet_add_tests(large_pages SOURCES large_pages_test.cpp LINK signet::large_pages)
+  signet_add_tests(large_pages SOURCES process/large_pages_test.cpp LINK signet::large_pages)
   set_target_properties(test_large_pages PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 

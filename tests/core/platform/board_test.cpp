@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "core/platform/process.hpp"
+#include "core/platform/process/process.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "core/platform/files.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"

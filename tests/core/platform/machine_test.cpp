@@ -6,8 +6,8 @@
 #include <sys/resource.h>
 
 #include "core/platform/clock.hpp"
-#include "core/platform/files.hpp"
-#include "core/platform/process.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/process/process.hpp"
 #include "core/platform/terminal.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"

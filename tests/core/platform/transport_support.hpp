@@ -16,7 +16,7 @@
 #include "core/base/endpoint.hpp"
 #include "core/base/random.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/transport.hpp"
+#include "core/platform/net/transport.hpp"
 
 namespace signet::test {
 

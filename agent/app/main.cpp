@@ -1,0 +1,240 @@
+#include <cstdio>
+#include <cstdlib>
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "agent/app/predict_command.hpp"
+#include "agent/bench/bench.hpp"
+#include "agent/config/config_keys.hpp"
+#include "agent/config/config_paths.hpp"
+#include "agent/config/options.hpp"
+#include "agent/daemon/daemon.hpp"
+#include "agent/data/board_data.hpp"
+#include "agent/doctor/doctor.hpp"
+#include "agent/external/external_trainer.hpp"
+#include "agent/finder/finder.hpp"
+#include "agent/join/join.hpp"
+#include "agent/trainer/learner.hpp"
+#include "core/platform/board.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+#include "core/platform/net/keys.hpp"
+#include "core/platform/net/local_socket.hpp"
+#include "core/platform/process/process.hpp"
+#include "core/platform/process/restarts.hpp"
+#include "core/platform/threads/team.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+// Enough for updates of models with half a billion parameters; the model is not known yet.
+constexpr std::size_t kFrameMax = std::size_t{64} << 20;
+
+ExitCode fail(ExitCode code, const Error& error) {
+  log_error_lines(error.message);
+  return code;
+}
+
+Result<AgentConfig> read_config(const AgentOptions& options) {
+  AgentConfig from_file;
+  if (options.config_file) {
+    auto text = read_file(*options.config_file);
+    if (!text) return text.error();
+    auto parsed = parse_agent_config(to_text(*text), *options.config_file);
+    if (!parsed) return parsed.error();
+    from_file = with_paths_of(std::move(*parsed), *options.config_file, exists);
+  }
+  auto config = merge_agent_config(from_file, options);
+  // With a key, the coordinator determines the name.
+  if (config && config->name.empty() && config->key_file.empty())
+    config->name = name_from_host(host_name());
+  return config;
+}
+
+/// The Unix socket for trainers; "" if there is none. A trainer that this process starts needs no
+/// socket that others find.
+std::string trainer_socket_of(const AgentConfig& config, const std::string& trainer_command) {
+  if (!config.trainer_socket.empty() || !trainer_command.empty()) return config.trainer_socket;
+  const char* folder = std::getenv("RUNTIME_DIRECTORY");
+  return folder == nullptr || *folder == '\0' ? "" : std::string(folder) + "/trainer.sock";
+}
+
+Result<std::unique_ptr<Trainer>> external_trainer(const Job& job, const std::string& name,
+                                                  const std::string& command,
+                                                  const std::string& socket, Waker& waker) {
+  if (socket.empty() && command.empty())
+    return Error{ErrorKind::Missing,
+                 "trainer.socket: is not set, but the job's model is external; give --trainer "
+                 "COMMAND, or set socket in [trainer] of the configuration file"};
+  const std::string own = socket.empty() ? private_socket_path("trainer") : "";
+  auto made =
+      ExternalTrainer::create(job, name, own.empty() ? socket : own, [&waker] { waker.wake(); });
+  if (!made) return made.error();
+  if (!command.empty()) (*made)->run_program({.text = command, .private_file = own});
+  return std::unique_ptr<Trainer>(std::move(*made));
+}
+
+/// Leaves one processor to other programs and to the event loop.
+std::size_t threads_of(const AgentConfig& config) {
+  const std::size_t processors = processors_count();
+  return config.threads > 0 ? config.threads : processors > 2 ? processors - 1 : 1;
+}
+
+TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
+                               std::shared_ptr<BoardData> kept, Waker& waker) {
+  const auto team = std::make_shared<Team>(threads_of(config));
+  return [team, kept = std::move(kept), batch = config.batch, command = trainer_command,
+          socket = trainer_socket_of(config, trainer_command), &waker,
+          has_data = !config.data_path.empty()](
+             Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
+    if (batch > 0) job.training.batch = batch;
+    if (external_parameters(job.model) > 0)
+      return external_trainer(job, name, command, socket, waker);
+    if (!command.empty())
+      log_warning("--trainer is not used: the model of job '{}' is not external", job.name);
+    if (!has_data)
+      return Error{
+          ErrorKind::Missing,
+          "data.path: is not set, but this job trains on the board's data; set path in [data] "
+          "of the configuration file, or give --data"};
+    auto data = kept->load(job.data);
+    if (!data) return data.error();
+    auto learner = Learner::create(job, name, std::move(*data));
+    if (!learner) return learner.error();
+    learner->compute_by(
+        {team->threads(), [team](std::size_t count, const Team::Step& compute,
+                                 const Team::Step& merge) { team->run(count, compute, merge); }});
+    return std::unique_ptr<Trainer>(std::make_unique<Learner>(std::move(*learner)));
+  };
+}
+
+/// None if the configuration has no keys, or disables encryption.
+Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& config) {
+  using Encryption = std::optional<AgentTransport::Encryption>;
+  const bool off = config.encryption == config::EncryptionMode::Off;
+  if (off) log_warning("encryption is off: others on the network can read along, and vote");
+  if (off || config.key_file.empty()) return Encryption();
+  auto keys = read_key_file(config.key_file);
+  if (!keys) return keys.error();
+  return Encryption({std::move(*keys), config.server_key});
+}
+
+/// Applies changed settings of the file if that is possible while the agent runs, and logs the
+/// others. An invalid file changes nothing.
+void reload(const AgentOptions& options, const AgentConfig& running, AgentDaemon& daemon) {
+  const auto config = read_config(options);
+  if (!config) {
+    log_error_lines(config.error().message);
+    return log_error("the configuration was not reloaded");
+  }
+  for (const auto& key : agent_keys().changed(running, *config))
+    log_warning("{}: changed; restart to apply", key);
+  if (auto set = set_log_level(config->log_level); !set) log_error("{}", set.error().message);
+  daemon.set_guest(config->guest);
+  log_info("the configuration was reloaded: log level {}", config->log_level);
+}
+
+/// Takes part in a run. The configuration and the data were checked before. The process may end in
+/// this function, after calling `leave`.
+ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Waker& waker,
+                    const StopSignals& signals, const std::function<void(ExitCode)>& leave) {
+  std::optional<NoCoreDumps> no_core_dumps;
+  if (!config.key_file.empty()) no_core_dumps.emplace();
+  auto keys = keys_of(config);
+  if (!keys) return fail(ExitCode::Configuration, keys.error());
+  auto transport =
+      AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys)});
+  if (!transport) return fail(ExitCode::Network, transport.error());
+  const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
+                                                parse_memory(config.data_memory).value_or(0));
+  AgentDaemon daemon(config, **transport, waker, signals,
+                     trainer_factory(config, options.trainer_command, data, waker));
+  daemon.renew_data_by([data] { return data->renew(); });
+  daemon.on_reload([&] { reload(options, config, daemon); });
+  if (looks_for_coordinator(config.coordinator))
+    daemon.find_by([key = config.server_key] { return find_coordinator(key); });
+  const ExitCode code = daemon.run();
+  transport->reset();  // sends queued messages before the process ends
+  // A gradient can take minutes on a slow board, and a search some seconds. Their results are not
+  // needed.
+  if (!daemon.idle()) {
+    leave(code);
+    remove_private_sockets();
+    std::_Exit(static_cast<int>(code));
+  }
+  return code;
+}
+
+Status check_data(const AgentConfig& config) {
+  if (config.data_path.empty() || exists(config.data_path) ||
+      !table_files(config.data_path, false).empty())
+    return {};
+  return Error{ErrorKind::Missing, "data.path: there is no " + config.data_path +
+                                       "; give the folder or file of this board's data"};
+}
+
+ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
+  Waker waker;
+  ServiceManager service;
+  const StopSignals signals(waker, service.present() ? Hangup::Reloads : Hangup::Ends);
+  const Restarts restarts(Restarts::folder(), steady_now());
+  // A finished run is a success, however short it was: the next start must not be delayed.
+  const auto leave = [&](ExitCode code) {
+    service.stopping();
+    if (signals.received() != 0 || code == ExitCode::Done) restarts.forget();
+  };
+  ExitCode code = ExitCode::Done;
+  if (wait_out(restarts, service, waker, signals)) {
+    // After the wait, because a disk may have been mounted in the meantime.
+    if (auto there = check_data(config); !there) return fail(ExitCode::Data, there.error());
+    code = join_fleet(options, config, waker, signals, leave);
+  }
+  leave(code);
+  return code;
+}
+
+/// For people: the data, the socket of a trainer, or its command.
+std::string source_of_gradients(const AgentOptions& options, const AgentConfig& config) {
+  if (!options.trainer_command.empty()) return "trainer '" + options.trainer_command + "'";
+  if (config.data_path.empty()) return "trainer at " + config.trainer_socket;
+  return "data " + config.data_path;
+}
+
+ExitCode run_agent(const AgentOptions& options) {
+  auto config = read_config(options);
+  if (!config) return fail(ExitCode::Configuration, config.error());
+  if (auto set = set_log_level(config->log_level); !set)
+    return fail(ExitCode::Configuration, set.error());
+  if (!options.check) return run_service(options, *config);
+  if (auto there = check_data(*config); !there) return fail(ExitCode::Data, there.error());
+  if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());
+  std::printf("configuration is valid: agent '%s', coordinator %s, %s\n", config->name.c_str(),
+              config->coordinator.c_str(), source_of_gradients(options, *config).c_str());
+  return ExitCode::Done;
+}
+
+}  // namespace
+
+}  // namespace signet
+
+int main(int argc, char** argv) {
+  signet::keep_freed_memory();
+  auto parsed = signet::parse_agent_options({argv + 1, argv + argc});
+  if (const auto* now = std::get_if<signet::ExitNow>(&parsed))
+    return signet::print_and_end(now->text, static_cast<int>(now->code));
+  if (auto* join = std::get_if<signet::JoinOptions>(&parsed)) {
+    signet::hide_arguments({argv + 1, argv + argc}, join->token);
+    return static_cast<int>(signet::run_join(std::move(*join)));
+  }
+  if (const auto* doctor = std::get_if<signet::DoctorOptions>(&parsed))
+    return static_cast<int>(signet::run_doctor(*doctor));
+  if (const auto* bench = std::get_if<signet::BenchOptions>(&parsed))
+    return static_cast<int>(signet::run_bench(*bench));
+  if (const auto* predict = std::get_if<signet::PredictOptions>(&parsed))
+    return static_cast<int>(signet::run_predict(*predict));
+  return static_cast<int>(signet::run_agent(std::get<signet::AgentOptions>(parsed)));
+}

@@ -1,0 +1,194 @@
+#include "agent/config/config.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "agent/config/config_keys.hpp"
+#include "core/base/name.hpp"
+#include "core/config/daemon_keys.hpp"
+#include "core/config/rules.hpp"
+#include "core/identity/secret.hpp"
+
+namespace signet {
+
+namespace agent_config_detail {
+
+using Keys = config::KeyTable<AgentConfig>;
+
+constexpr std::size_t kShardsMax = 100000;
+
+std::optional<std::size_t> parse_count(std::string_view digits) {
+  std::size_t count = 0;
+  const auto* end = digits.data() + digits.size();
+  const auto [stop, error] = std::from_chars(digits.data(), end, count);
+  if (error != std::errc() || stop != end) return std::nullopt;
+  return count;
+}
+
+config::TextRule shard_rule() {
+  return {"\"\" (all samples) or i/n with i from 0 to n - 1 and n at most 100000, such as 0/4",
+          [](std::string_view text) { return parse_shard(text).has_value(); }};
+}
+
+config::TextRule server_key_rule() {
+  return {"\"\" or the 40 characters of a public key, as `signet-agent join` writes them",
+          [](std::string_view text) { return text.empty() || is_key(text); }};
+}
+
+config::TextRule coordinator_rule() {
+  return {
+      "tcp://HOST:PORT or mdns, or several with commas between, such as "
+      "tcp://laptop.local:7300,tcp://192.168.1.10:7300",
+      [](std::string_view text) {
+        const auto parts = config::split_addresses(text);
+        return std::ranges::all_of(parts, [](std::string_view part) {
+          return part == kMdns || config::connect_rule().accepts(part);
+        });
+      }};
+}
+
+Keys make_keys() {
+  Keys keys("Configuration of a Signet agent. The training job comes from the coordinator.",
+            "`signet-agent sample-config` shows every key",
+            {{"", ""},
+             {"data", "The data of this board, which never leave it."},
+             {"training", "Settings for the speed of this board."},
+             {"guest",
+              "When to pause training for other work of the board. `signet agents` shows the "
+              "reason for a missing vote."},
+             {"model", "The current model in a file, for use on this board."},
+             {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
+             {"log", ""}});
+  keys.text(
+      {"name",
+       "Name of this board; \"\" is the name of its key, or without a key that of the host.",
+       "\"kitchen-pi\""},
+      config::optional_name_rule(), [](auto& c) -> auto& { return c.name; });
+  keys.text(
+      {"coordinator",
+       "Address of the coordinator; of several, each is tried. mdns finds the coordinator with "
+       "server_key in the local network."},
+      coordinator_rule(), [](auto& c) -> auto& { return c.coordinator; });
+  keys.text(
+      {"server_key", "Public key of the coordinator."}, server_key_rule(),
+      [](auto& c) -> auto& { return c.server_key; });
+  keys.text(
+      {"key_file", "File with the key pair of this board, which `signet-agent join` creates.",
+       "\"/etc/signet/agent.key\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.key_file; });
+  keys.word<config::EncryptionMode>(
+      {"encryption",
+       "auto encrypts if there are keys, and otherwise only connects to a coordinator on this "
+       "machine; off is for networks in which you trust every machine."},
+      config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
+  keys.text(
+      {"data.path",
+       "Folder of the training data, a csv file, or a pattern such as logs/*.csv; required here or "
+       "as --data. Relative to the folder of this file.",
+       "\"/var/lib/signet-agent/data\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
+  keys.text(
+      {"data.shard", "Part of the data to use, for boards with equal copies.", "\"0/4\""},
+      shard_rule(), [](auto& c) -> auto& { return c.shard; });
+  add_memory_key(keys);
+  add_keep_keys(keys);
+  keys.integer(
+      {"training.batch",
+       "Samples per vote, to let a slow board keep up; 0 is the number of the job."},
+      {0, 65536, "samples"}, [](auto& c) -> auto& { return c.batch; });
+  keys.integer(
+      {"training.threads",
+       "Threads that share the micro-batches of a vote; 0 is the number of processors minus one. "
+       "Votes do not depend on it."},
+      {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
+  add_guest_keys(keys);
+  add_model_keys(keys);
+  keys.text(
+      {"trainer.socket",
+       "Unix socket for the trainer of jobs with model.type = \"external\"; \"\" is trainer.sock "
+       "in "
+       "the service's runtime folder.",
+       "\"/run/signet-agent/trainer.sock\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.trainer_socket; });
+  config::add_log_level(keys);
+  return keys;
+}
+
+}  // namespace agent_config_detail
+
+const config::KeyTable<AgentConfig>& agent_keys() {
+  static const config::KeyTable<AgentConfig> keys = agent_config_detail::make_keys();
+  return keys;
+}
+
+bool looks_for_coordinator(const std::string& coordinator) {
+  return std::ranges::count(config::split_addresses(coordinator), kMdns) > 0;
+}
+
+std::string fixed_addresses(const std::string& coordinator) {
+  std::string fixed;
+  for (const auto address : config::split_addresses(coordinator))
+    if (address != kMdns) fixed += (fixed.empty() ? "" : ",") + std::string(address);
+  return fixed;
+}
+
+std::optional<Shard> parse_shard(std::string_view text) {
+  if (text.empty()) return Shard{};
+  const auto slash = text.find('/');
+  if (slash == std::string_view::npos) return std::nullopt;
+  const auto index = agent_config_detail::parse_count(text.substr(0, slash));
+  const auto count = agent_config_detail::parse_count(text.substr(slash + 1));
+  if (!index || !count || *index >= *count) return std::nullopt;
+  if (*count > agent_config_detail::kShardsMax) return std::nullopt;
+  return Shard{*index, *count};
+}
+
+std::string name_from_host(std::string_view host) {
+  std::string name(host.substr(0, 64));
+  for (auto& c : name)
+    if (!is_name(std::string_view(&c, 1))) c = '-';
+  return name.empty() ? "agent" : name;
+}
+
+Status check_encryption(const AgentConfig& config) {
+  using config::EncryptionMode;
+  const auto mismatch = [](const std::string& what) { return Error{ErrorKind::Mismatch, what}; };
+  if (looks_for_coordinator(config.coordinator) &&
+      (config.server_key.empty() || config.encryption == EncryptionMode::Off))
+    return mismatch(
+        "coordinator: mdns finds the machine that has server_key, and there are no keys; get them "
+        "with `signet-agent join TOKEN`, or give an address");
+  if (config.encryption == EncryptionMode::Off) return {};
+  if (config.server_key.empty() != config.key_file.empty())
+    return mismatch(
+        "server_key and key_file: are needed together; `signet-agent join TOKEN` sets both");
+  if (!config.server_key.empty()) return {};
+  if (config.encryption == EncryptionMode::On)
+    return mismatch(
+        "encryption: is on, and there are no keys; get them with `signet-agent join TOKEN`");
+  for (const auto address : config::split_addresses(config.coordinator))
+    if (!config::is_loopback(address))
+      return mismatch("coordinator: " + std::string(address) +
+                      " is another machine, and there are no keys; get them with `signet-agent "
+                      "join TOKEN`, or set encryption = \"off\" (--encryption off) in a network "
+                      "whose every machine you trust");
+  return {};
+}
+
+Result<AgentConfig> parse_agent_config(std::string_view text, const std::string& file) {
+  return agent_keys().parse(text, file);
+}
+
+std::string sample_agent_config() {
+  return agent_config_text({});
+}
+
+std::string agent_config_text(const AgentConfig& config) {
+  return agent_keys().sample(config);
+}
+
+std::string agent_key_markdown() {
+  return agent_keys().markdown();
+}
+
+}  // namespace signet

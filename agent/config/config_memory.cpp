@@ -1,0 +1,60 @@
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+
+#include "agent/config/config_keys.hpp"
+
+namespace signet {
+
+namespace agent_memory_key {
+
+struct SizeUnit {
+  std::string_view name;  // in lower case
+  double bytes;
+};
+// Single letters are powers of 1024, as in systemd.
+constexpr std::array<SizeUnit, 10> kUnits{{{"kb", 1e3},
+                                           {"mb", 1e6},
+                                           {"gb", 1e9},
+                                           {"kib", 0x1p10},
+                                           {"mib", 0x1p20},
+                                           {"gib", 0x1p30},
+                                           {"k", 0x1p10},
+                                           {"m", 0x1p20},
+                                           {"g", 0x1p30},
+                                           {"bytes", 1}}};
+constexpr double kMemoryMin = 1e6, kMemoryMax = 1e15;
+
+}  // namespace agent_memory_key
+
+std::optional<std::uint64_t> parse_memory(std::string_view text) {
+  using namespace agent_memory_key;
+  if (text.empty()) return 0;
+  double number = 0;
+  const char* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, number);
+  if (read.ec != std::errc()) return std::nullopt;
+  std::string name(read.ptr, end);
+  name.erase(0, name.find_first_not_of(' ') == std::string::npos ? 0 : name.find_first_not_of(' '));
+  for (char& c : name)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  const auto* unit = std::ranges::find(kUnits, name, &SizeUnit::name);
+  if (unit == kUnits.end()) return std::nullopt;
+  const double bytes = number * unit->bytes;
+  if (!(bytes >= kMemoryMin && bytes <= kMemoryMax)) return std::nullopt;
+  return static_cast<std::uint64_t>(bytes);
+}
+
+void add_memory_key(config::KeyTable<AgentConfig>& keys) {
+  keys.text(
+      {"data.memory",
+       "Memory for the data; larger data are kept in a file in the service's state folder. \"\" is "
+       "a quarter of the board's memory.",
+       "\"128 MB\""},
+      {"\"\" or at least 1 MB, such as 128 MB or 1.5 GB",
+       [](std::string_view text) { return parse_memory(text).has_value(); }},
+      [](auto& c) -> auto& { return c.data_memory; });
+}
+
+}  // namespace signet

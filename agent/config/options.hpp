@@ -1,0 +1,67 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "agent/config/config.hpp"
+#include "core/base/result.hpp"
+#include "core/config/exit_code.hpp"
+#include "core/predict/predict.hpp"
+
+namespace signet {
+
+/// Command line of `signet-agent run`.
+struct AgentOptions {
+  std::optional<std::string> config_file;
+  std::optional<std::string> name, coordinator, data_path, shard, log_level;  ///< override the file
+  bool check = false;                     ///< check configuration and data, then exit
+  std::optional<std::string> encryption;  ///< overrides the file
+  std::string board_root = {};            ///< see AgentConfig
+  std::string trainer_command = {};       ///< program to start, which computes the gradients
+
+  bool operator==(const AgentOptions&) const = default;
+};
+
+/// Command line of `signet-agent join`.
+struct JoinOptions {
+  std::string token;  ///< "-": read it from the standard input
+  std::string config_file = "/etc/signet/agent.toml";
+  std::optional<std::string> name = {}, data_path = {};
+  bool start = true;  ///< start the service, if there is systemd
+  double timeout_s = 60;
+
+  bool operator==(const JoinOptions&) const = default;
+};
+
+/// Command line of `signet-agent doctor`.
+struct DoctorOptions {
+  std::string config_file = "/etc/signet/agent.toml";
+  bool json = false;
+  double timeout_s = 5;  ///< per address of the coordinator
+
+  bool operator==(const DoctorOptions&) const = default;
+};
+
+/// Command line of `signet-agent bench`.
+struct BenchOptions {
+  double seconds = 20;                        ///< approximate total duration
+  std::optional<std::string> json_file = {};  ///< additional output file
+
+  bool operator==(const BenchOptions&) const = default;
+};
+
+/// The parsed command line of an agent.
+using AgentCommand =
+    std::variant<AgentOptions, JoinOptions, DoctorOptions, BenchOptions, PredictOptions, ExitNow>;
+
+/// Parses the arguments, without the program's name. Help, version and sample-config end with code
+/// Done. Unknown words, missing values and invalid values end with Usage.
+AgentCommand parse_agent_options(const std::vector<std::string>& arguments);
+
+/// Command line options override the file, which overrides the defaults. Fails with Malformed
+/// ("--shard: error"), like check_encryption(), or with Missing if no data path is given.
+Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptions& options);
+
+}  // namespace signet

@@ -1,0 +1,349 @@
+#include "agent/daemon/daemon.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/random.hpp"
+#include "core/base/version.hpp"
+#include "core/kernels/kernels.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+std::string software() {
+  return std::string("signet ") + kVersion;
+}
+
+constexpr Duration kLongestWait = std::chrono::hours(1);
+constexpr Duration kStatusEvery = std::chrono::seconds(30);
+// Frames that are processed before deadlines are checked.
+constexpr int kFramesPerTurn = 64;
+// Interval of searches for the coordinator, as each one sends a query to the whole network.
+constexpr Duration kFindEvery = std::chrono::seconds(15);
+// If the last gradient took less, the next one is computed on the thread of the loop. For a small
+// model, two hand-overs to the worker take as long as the gradient, and heartbeats are not delayed
+// noticeably.
+constexpr Duration kBrief = std::chrono::milliseconds(2);
+
+ExitCode exit_code_of(Ending ending) {
+  switch (ending) {
+    case Ending::Finished:
+    case Ending::Stopped: return ExitCode::Done;
+    case Ending::Refused: return ExitCode::Refused;
+    case Ending::BadData: return ExitCode::Data;
+    case Ending::TrainerFailed: return ExitCode::TrainingFailed;
+    // Not Configuration: services do not restart after that code, but this agent may support the
+    // coordinator's next job.
+    case Ending::BadJob: return ExitCode::Other;
+  }
+  return ExitCode::Other;
+}
+
+}  // namespace
+
+AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, Waker& waker,
+                         const StopSignals& signals, TrainerFactory make_trainer)
+    : config_(config),
+      transport_(transport),
+      waker_(waker),
+      signals_(signals),
+      make_trainer_(std::move(make_trainer)),
+      session_({config.name, software(), mix(hash_text(config.name), hash_text(host_name()))},
+               steady_now()),
+      next_status_(steady_now() + kStatusEvery),
+      board_(config.guest, config.board_root, waker),
+      model_(config.model),
+      worker_(waker) {
+  // Chosen before the data are loaded: the questions that kernels are tested with take memory.
+  best_kernels();
+}
+
+void AgentDaemon::find_by(Find find) {
+  find_ = std::move(find);
+  next_find_ = steady_now();
+  finder_ = std::make_unique<Worker>(waker_);
+}
+
+ExitCode AgentDaemon::run() {
+  log_info("{}{} looks for its coordinator at {}, {}", software(),
+           config_.name.empty() ? "" : " '" + config_.name + "'", config_.coordinator,
+           config_.server_key.empty() ? "not encrypted" : "encrypted");
+  service_.ready();
+  allowance_ = board_.first(steady_now());
+  apply_allowance();
+  step(TimePassed{});
+  while (!ended_) {
+    const Instant now = steady_now();
+    service_.alive(now);
+    const Instant due = std::min({session_.deadline(), next_status_, service_.due(), next_find_,
+                                  board_.due(), model_.due(), trainer_ ? data_.due() : kNever});
+    transport_.wait(waker_, std::clamp<Duration>(due - now, Duration::zero(), kLongestWait));
+    waker_.drain();
+    look_at_signals();
+    if (!ended_) worker_.complete();
+    look_at_board();
+    look_at_connection();
+    receive();
+    look_for_trouble();
+    look_for_coordinator();
+    if (!ended_ && steady_now() >= session_.deadline()) step(TimePassed{});
+    model_.look(steady_now(), good_replica(), trainer_, worker_);
+    look_at_data();
+    report_status();
+  }
+  model_.finish(good_replica(), trainer_);
+  return *ended_;
+}
+
+const Replica* AgentDaemon::good_replica() const {
+  return session_.replica() && !session_.replica_is_bad() ? &*session_.replica() : nullptr;
+}
+
+void AgentDaemon::look_at_signals() {
+  if (signals_.received() != 0 && !ended_) step(StopRequested{});
+  if (!signals_.take_reload() || ended_) return;
+  service_.reloading(steady_now());
+  reload_();
+  service_.ready();
+}
+
+void AgentDaemon::set_guest(GuestRules rules) {
+  board_.set_rules(std::move(rules), steady_now());
+}
+
+void AgentDaemon::look_at_board() {
+  board_.look(steady_now());
+  if (ended_) return;
+  auto allowance = board_.change(steady_now());
+  const bool gave_up = trainer_ && trainer_->gave_up();  // first: problem() then says why
+  std::string trainer_problem = trainer_ ? trainer_->problem() : std::string();
+  if (gave_up) return step(TrainerFailed{std::move(trainer_problem)});
+  if (!allowance && trainer_problem == trainer_problem_) return;
+  if (allowance) allowance_ = std::move(*allowance);
+  const bool solved = !trainer_problem_.empty() && trainer_problem.empty();
+  trainer_problem_ = std::move(trainer_problem);
+  // The trainer that is connected now may have other data than the one before.
+  if (solved && trainer_) step(DataChanged{trainer_->summary()});
+  if (!ended_) apply_allowance();
+}
+
+void AgentDaemon::apply_allowance() {
+  step(AllowanceChanged{trainer_problem_.empty() ? allowance_
+                                                 : Allowance{Pace::Paused, trainer_problem_}});
+}
+
+void AgentDaemon::look_at_data() {
+  if (ended_) return;
+  data_.look(steady_now(), trainer_, worker_, [this](const DataSummary& summary) {
+    if (!ended_) step(DataChanged{summary});
+  });
+}
+
+void AgentDaemon::receive() {
+  Received received;
+  for (int n = 0; n < kFramesPerTurn && !ended_ && transport_.receive(received); ++n) {
+    std::vector<ByteView> frames;
+    for (const auto& frame : received.frames) frames.push_back(frame->bytes());
+    auto message = decode(frames);
+    if (message) {
+      step(Arrived{std::move(*message), received.broadcast});
+    } else {
+      log_warning("unreadable message from the coordinator: {}", message.error().message);
+    }
+  }
+}
+
+void AgentDaemon::look_at_connection() {
+  const std::uint64_t connections = transport_.connections();
+  if (std::exchange(connections_, connections) == connections || ended_) return;
+  handshakes_failed_ = 0;
+  step(Connected{});
+}
+
+void AgentDaemon::look_for_trouble() {
+  using Trouble = AgentTransport::Trouble;
+  const Trouble trouble = ended_ ? Trouble::None : transport_.trouble();
+  if (trouble == Trouble::Denied) step(KeyDenied{});
+  if (trouble != Trouble::NoCommonGround && trouble != Trouble::Silent) return;
+  // The transport repeats its attempts.
+  ++handshakes_failed_;
+  if ((handshakes_failed_ & (handshakes_failed_ - 1)) != 0) return;
+  const std::string times =
+      handshakes_failed_ > 1 ? " (" + std::to_string(handshakes_failed_) + " times so far)" : "";
+  if (trouble == Trouble::Silent)
+    return log_warning(
+        "the connection to {} is accepted, but nothing answers{}: the coordinator hangs, or "
+        "another program has its port",
+        config_.coordinator, times);
+  log_warning(
+      "each connection to {} is closed at once{}: the coordinator there has another key than "
+      "server_key, or only one side uses encryption",
+      config_.coordinator, times);
+}
+
+void AgentDaemon::look_for_coordinator() {
+  if (!finder_ || ended_) return;
+  finder_->complete();
+  if (steady_now() < next_find_) return;
+  next_find_ = steady_now() + kFindEvery;
+  if (transport_.connected() || !finder_->idle()) return;
+  finder_->post([this, find = find_]() -> Worker::Completion {
+    return [this, addresses = find()] { found(addresses); };
+  });
+}
+
+void AgentDaemon::found(const Result<std::vector<std::string>>& addresses) {
+  const std::string why = addresses ? "" : addresses.error().message;
+  if (!why.empty() && why != find_failed_) log_error("{}", why);
+  find_failed_ = why;
+  if (!addresses) return;
+  for (const std::string& address : *addresses) log_debug("announced: {}", address);
+  if (auto used = transport_.use_found(*addresses); !used)
+    log_warning("what was found is of no use: {}", used.error().message);
+}
+
+void AgentDaemon::step(const AgentEvent& event) {
+  handle(event);
+  // After all other actions of the event, because a short gradient causes another event.
+  while (due_ && !ended_) train(*std::exchange(due_, std::nullopt));
+  if (portion_due_ && !ended_) measure(*std::exchange(portion_due_, std::nullopt));
+}
+
+void AgentDaemon::handle(const AgentEvent& event) {
+  const Traffic traffic = transport_.traffic();
+  session_.set_traffic(traffic.sent, traffic.received);
+  session_.set_board(board_.health());
+  AgentActions actions;
+  session_.step(steady_now(), event, actions);
+  perform(std::move(actions));
+}
+
+void AgentDaemon::perform(AgentActions actions) {
+  for (auto& action : actions) std::visit([this](auto& a) { perform_one(a); }, action);
+}
+
+void AgentDaemon::perform_one(Send& action) {
+  // The session repeats lost messages.
+  if (!transport_.send(*action.frames)) log_debug("no connection: a message was not sent");
+}
+
+void AgentDaemon::perform_one(Reconnect& /*action*/) {
+  if (auto done = transport_.reconnect(); !done)
+    log_warning("reconnecting failed: {}", done.error().message);
+}
+
+void AgentDaemon::perform_one(Subscribe& action) {
+  if (auto done = transport_.subscribe(action.port); !done)
+    log_warning("subscribing to updates failed: {}", done.error().message);
+}
+
+void AgentDaemon::perform_one(LoadData& action) {
+  brief_ = false;
+  model_.begin(action.job);
+  // Before the new one is created, because the memory may not suffice for both.
+  trainer_.reset();
+  worker_.post([this, job = std::move(action.job),
+                name = std::move(action.name)]() -> Worker::Completion {
+    auto made = make_trainer_(job, name);
+    if (!made)
+      return [this, error = made.error()] {
+        if (!ended_) step(DataFailed{error});
+      };
+    std::shared_ptr<Trainer> trainer = std::move(*made);
+    // Before the summary: if a trainer connects in between, look_at_board() sends another one.
+    std::string problem = trainer->problem();
+    auto event =
+        std::make_shared<DataLoaded>(DataLoaded{trainer->summary(), trainer->initial_parameters()});
+    return [this, trainer, event, problem = std::move(problem)] {
+      trainer_ = trainer;
+      trainer_problem_ = problem;
+      if (!ended_) step(std::move(*event));
+      if (!ended_ && !problem.empty()) apply_allowance();
+    };
+  });
+}
+
+void AgentDaemon::perform_one(UseNormalisation& action) {
+  model_.use(session_.run(), action.normalisation);
+  worker_.post([trainer = trainer_, normalisation = std::move(action.normalisation),
+                own_layers = model_.own_layers()] {
+    trainer->set_normalisation(normalisation);
+    if (own_layers)
+      if (const auto parameters = own_layers(); !parameters.empty())
+        trainer->restore_own_layers(parameters);
+    return [] {};
+  });
+}
+
+void AgentDaemon::perform_one(Train& action) {
+  due_ = action;
+}
+
+void AgentDaemon::perform_one(Measure& action) {
+  portion_due_ = std::move(action);
+}
+
+void AgentDaemon::measure(Measure portion) {
+  worker_.post([this, trainer = trainer_, portion = std::move(portion)]() -> Worker::Completion {
+    const HoldoutSums sums = trainer->measure(*portion.parameters, portion.first);
+    return [this, measured = Measured{portion.parameters, sums}] {
+      if (!ended_) step(measured);
+    };
+  });
+}
+
+void AgentDaemon::train(const Train& due) {
+  if (brief_ && !trainer_->external() && worker_.idle()) {
+    const Instant begun = steady_now();
+    trainer_->use_terms(due.terms, due.agent);
+    const Contribution& contribution = trainer_->learn(due.round, session_.replica()->parameters());
+    brief_ = steady_now() - begun < kBrief;
+    return handle(Trained{&contribution});
+  }
+  // The session does not change its replica before the event Trained.
+  worker_.post([this, trainer = trainer_, due]() -> Worker::Completion {
+    const Instant begun = steady_now();
+    trainer->use_terms(due.terms, due.agent);
+    const Contribution& contribution = trainer->learn(due.round, session_.replica()->parameters());
+    const bool brief = steady_now() - begun < kBrief;
+    return [this, trainer, brief, &contribution] {
+      brief_ = brief;
+      // Before the session tries again: it is to know whether that has a point.
+      if (contribution.retry) look_at_board();
+      if (!ended_) step(Trained{&contribution});
+    };
+  });
+}
+
+void AgentDaemon::perform_one(Note& action) {
+  switch (action.level) {
+    case NoteLevel::Debug: return log_debug("{}", action.text);
+    case NoteLevel::Info: return log_info("{}", action.text);
+    case NoteLevel::Warning: return log_warning("{}", action.text);
+  }
+}
+
+void AgentDaemon::perform_one(Exit& action) {
+  ended_ = exit_code_of(action.ending);
+  if (*ended_ == ExitCode::Done) {
+    log_info("{}", action.text);
+  } else {
+    log_error("{}", action.text);
+  }
+}
+
+void AgentDaemon::report_status() {
+  if (service_.listens(steady_now())) service_.say(steady_now(), session_.status_line());
+  if (steady_now() < next_status_) return;
+  next_status_ = steady_now() + kStatusEvery;
+  const Traffic traffic = transport_.traffic();
+  log_info("{}; {} votes, {} bytes sent, {} received", session_.status_line(), session_.votes(),
+           traffic.sent, traffic.received);
+}
+
+}  // namespace signet

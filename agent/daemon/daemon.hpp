@@ -1,0 +1,102 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "agent/board/board_watch.hpp"
+#include "agent/config/config.hpp"
+#include "agent/daemon/data_watch.hpp"
+#include "agent/model/model_keeper.hpp"
+#include "agent/session/agent_session.hpp"
+#include "agent/trainer/trainer.hpp"
+#include "core/config/exit_code.hpp"
+#include "core/platform/net/transport.hpp"
+#include "core/platform/process/service.hpp"
+#include "core/platform/process/signals.hpp"
+#include "core/platform/threads/worker.hpp"
+
+namespace signet {
+
+/// The event loop of an agent: it waits for a frame, the worker or the session's deadline, calls
+/// the session, and performs its actions. Gradients are computed by a worker, so that heartbeats do
+/// not wait for training, unless the last gradient took less than 2 ms.
+class AgentDaemon {
+ public:
+  /// `config.name` must not be empty if there are no keys. All references must outlive the object.
+  /// `make_trainer` is called on the worker's thread.
+  AgentDaemon(const AgentConfig& config, AgentTransport& transport, Waker& waker,
+              const StopSignals& signals, TrainerFactory make_trainer);
+
+  /// Sets the action for SIGHUP, if that does not end the process.
+  void on_reload(std::function<void()> reload) { reload_ = std::move(reload); }
+  /// Finds addresses of the coordinator. Called repeatedly while there is no connection, on a
+  /// thread that may block.
+  using Find = std::function<Result<std::vector<std::string>>()>;
+  void find_by(Find find);
+  /// Sets the function that reads changed data again. Without it, the initial data are kept.
+  void renew_data_by(DataWatch::Renew renew) { data_.renew_by(std::move(renew)); }
+  /// Replaces the rules for pausing.
+  void set_guest(GuestRules rules);
+  /// Runs until the end of the run, a signal, or a permanent error.
+  ExitCode run();
+  /// False while a gradient or search runs whose result is no longer needed.
+  bool idle() const { return worker_.idle() && (!finder_ || finder_->idle()); }
+
+ private:
+  void step(const AgentEvent& event);
+  void handle(const AgentEvent& event);
+  void train(const Train& due);
+  void measure(Measure portion);
+  void perform(AgentActions actions);
+  void perform_one(Send& action);
+  void perform_one(Reconnect& action);
+  void perform_one(Subscribe& action);
+  void perform_one(LoadData& action);
+  void perform_one(UseNormalisation& action);
+  void perform_one(Train& action);
+  void perform_one(Measure& action);
+  void perform_one(Note& action);
+  void perform_one(Exit& action);
+  void receive();
+  void look_at_connection();
+  void look_for_trouble();
+  void look_for_coordinator();
+  void found(const Result<std::vector<std::string>>& addresses);
+  void report_status();
+  const Replica* good_replica() const;
+  void look_at_signals();
+  void look_at_board();
+  void look_at_data();
+  void apply_allowance();
+
+  AgentConfig config_;
+  AgentTransport& transport_;
+  Waker& waker_;
+  const StopSignals& signals_;
+  TrainerFactory make_trainer_;
+  std::shared_ptr<Trainer> trainer_;
+  bool brief_ = false;                  // the last gradient took less than kBrief
+  std::optional<Train> due_;            // round to train for after all other actions
+  std::optional<Measure> portion_due_;  // next part of the evaluation, after the gradient
+  AgentSession session_;
+  Instant next_status_;
+  std::uint64_t connections_ = 0;        // connections that were established
+  std::uint64_t handshakes_failed_ = 0;  // since the last established connection
+  ServiceManager service_;
+  std::function<void()> reload_ = [] {};
+  std::optional<ExitCode> ended_;
+  Find find_;
+  Instant next_find_ = kNever;
+  std::string find_failed_;  // last logged reason
+  BoardWatch board_;
+  Allowance allowance_;          // of the board, without the trainer
+  std::string trainer_problem_;  // why the trainer cannot compute gradients; "": it can
+  ModelKeeper model_;
+  DataWatch data_;
+  std::unique_ptr<Worker> finder_;  // null without find_
+  Worker worker_;  // last, because its thread uses the trainer and the session's replica
+};
+
+}  // namespace signet

@@ -1,0 +1,65 @@
+#include "agent/daemon/data_watch.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace {
+
+constexpr Duration kDataLookEvery = std::chrono::seconds(1);
+constexpr Duration kReportEvery = std::chrono::minutes(1);
+constexpr int kTimesAsLong = 20;
+
+}  // namespace
+
+DataWatch::Found DataWatch::find(const Renew& renew, Trainer& trainer) {
+  const Instant begun = steady_now();
+  Found found;
+  auto data = trainer.renews() ? renew() : Result<std::shared_ptr<const Dataset>>(nullptr);
+  if (data && *data != nullptr) {
+    const auto used = trainer.renew(std::move(*data));
+    found.changed = static_cast<bool>(used);
+    found.remark = used ? *used : used.error().message;
+    if (found.changed) found.summary = trainer.summary();
+  } else if (!data) {
+    found.remark = data.error().message;
+  }
+  found.took = steady_now() - begun;
+  return found;
+}
+
+void DataWatch::look(Instant now, const std::shared_ptr<Trainer>& trainer, Worker& worker,
+                     const Tell& tell) {
+  if (now < due() || trainer == nullptr) return;
+  looking_ = true;
+  worker.post([this, trainer, renew = renew_, tell]() -> Worker::Completion {
+    return [this, tell, found = find(renew, *trainer)] { take(found, tell); };
+  });
+}
+
+void DataWatch::take(const Found& found, const Tell& tell) {
+  const Instant now = steady_now();
+  looking_ = false;
+  due_ = now + std::max<Duration>(kDataLookEvery, kTimesAsLong * found.took);
+  if (!found.remark.empty() && found.remark != remark_) {
+    if (found.changed)
+      log_warning("new data: {}", found.remark);
+    else
+      log_warning("new data are not used, and the training goes on with those of before: {}",
+                  found.remark);
+  }
+  if (found.changed || !found.remark.empty()) remark_ = found.remark;
+  if (found.changed) {
+    summary_ = found.summary;
+    unreported_ = true;
+  }
+  if (!unreported_ || now < next_report_) return;
+  unreported_ = false;
+  next_report_ = now + kReportEvery;
+  tell(summary_);
+}
+
+}  // namespace signet

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "agent/config/config.hpp"
+#include "agent/data/data_file.hpp"
+#include "agent/data/file_stamps.hpp"
+#include "core/base/result.hpp"
+#include "core/data/source.hpp"
+
+namespace signet {
+
+/// The data of this board, for successive runs. They are read again only if the job has other data
+/// settings, or if a file has changed. Not thread-safe.
+///
+/// Features that need more than `memory` bytes are kept in a file (see DataFile). A service saves
+/// pictures and large tables in a file, and uses it after a restart if the sources have not
+/// changed.
+class BoardData {
+ public:
+  /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's.
+  BoardData(std::string path, std::string shard, KeepRules keep = {}, std::uint64_t memory = 0);
+  BoardData(const BoardData&) = delete;
+  BoardData& operator=(const BoardData&) = delete;
+
+  /// Keeps at most one copy: callers must release the previous one before. Fails like
+  /// load_dataset().
+  Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
+
+  /// Reads the data of the last load() again; null if nothing has changed since the last call.
+  /// Ignores an incomplete last line of a growing file. Keeps the previous copy until the new one
+  /// is ready. Data in a file are read again once a day at most, because that writes all of them.
+  /// Fails like load(); the next change is read again.
+  Result<std::shared_ptr<const Dataset>> renew();
+
+ private:
+  bool unchanged() const;
+  bool ages() const;
+  std::vector<std::string> tables() const;
+  bool is_written(const std::string& path);
+  Result<Dataset> read();
+  Result<Dataset> read_whole(const DataSpec& spec, const std::string& path);
+  Result<Dataset> restore(const std::string& key) const;
+  void keep_file(const DataSpec& spec, const Dataset& data, const std::string& key);
+  Result<std::shared_ptr<DataFile>> new_file();
+  DataFiles stamped_files();
+
+  std::string path_, shard_;
+  KeepRules keep_;
+  DataStorage storage_;
+  std::shared_ptr<DataFile> file_;  // for the data that are being read
+  DataSpec spec_;
+  std::vector<std::string> files_;  // tables that path_ selects
+  std::vector<FileStamp> stamps_;   // of all files that were read
+  std::map<std::string, FileStamp> first_stamps_;
+  std::chrono::steady_clock::time_point read_at_;
+  std::shared_ptr<const Dataset> data_;
+};
+
+}  // namespace signet

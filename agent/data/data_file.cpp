@@ -1,0 +1,110 @@
+#include "agent/data/data_file.hpp"
+
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <random>
+#include <system_error>
+#include <utility>
+
+#include "core/base/digest.hpp"
+#include "core/platform/board.hpp"
+#include "core/platform/files/files.hpp"
+
+namespace signet {
+namespace main_data_file {
+
+std::string value_of(const char* variable) {
+  const char* value = std::getenv(variable);
+  return value == nullptr ? "" : value;
+}
+
+std::string in_megabytes(std::uint64_t bytes) {
+  return std::to_string(bytes / 1'000'000) + " MB";
+}
+
+}  // namespace main_data_file
+
+Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder) {
+  const auto left = space_left(folder);
+  if (!left) return left.error();
+  std::random_device device;
+  const std::uint64_t number = std::uint64_t{device()} << 32 | device();
+  auto file = PlainFile::open(folder + "/data-" + to_hex(number) + ".new");
+  if (!file) return file.error();
+  // Without a service, nobody would delete the file after a crash, so it loses its name at once.
+  const bool nameless = kept_data_file().empty();
+  if (nameless)
+    if (auto removed = remove_file(file->path()); !removed) return removed.error();
+  return std::make_shared<DataFile>(std::move(*file), *left / 2, nameless);
+}
+
+Result<std::shared_ptr<DataFile>> DataFile::open(const std::string& path) {
+  if (!exists(path)) return Error{ErrorKind::Missing, path + ": does not exist"};
+  auto file = PlainFile::open(path);
+  if (!file) return file.error();
+  return std::make_shared<DataFile>(std::move(*file), 0, true);
+}
+
+DataFile::~DataFile() {
+  // A destructor cannot report errors; the next start deletes the file.
+  if (!named_) static_cast<void>(bool{remove_file(file_.path())});
+}
+
+Status DataFile::write(std::uint64_t at, ByteView bytes) {
+  if (at + bytes.size() > bytes_max_)
+    return Error{
+        ErrorKind::Full,
+        file_.path() + ": the data need more than " + main_data_file::in_megabytes(bytes_max_) +
+            ", half of the free space on this disk; free some space, or use less data with "
+            "data.shard"};
+  const std::array parts{bytes};
+  return file_.write_at(at, parts);
+}
+
+Status DataFile::read(std::uint64_t at, std::span<std::byte> into) const {
+  const auto whole = file_.read_at(at, into);
+  if (!whole) return whole.error();
+  if (*whole) return {};
+  return Error{ErrorKind::Corrupt,
+               file_.path() + ": has been truncated; restart the agent to read the data again"};
+}
+
+Status DataFile::keep(const std::string& path) {
+  if (auto done = file_.synchronise(); !done) return done;
+  if (auto done = rename_file(file_.path(), path); !done) return done;
+  named_ = true;
+  return {};
+}
+
+Result<std::string> data_file_folder() {
+  using main_data_file::value_of;
+  if (const std::string state = value_of("STATE_DIRECTORY"); !state.empty()) return state;
+  std::string folder = value_of("XDG_CACHE_HOME");
+  if (folder.empty() && !value_of("HOME").empty()) folder = value_of("HOME") + "/.cache";
+  if (folder.empty())
+    return Error{
+        ErrorKind::Missing,
+        "the data exceed data.memory, and there is no folder for a file: set XDG_CACHE_HOME, "
+        "or increase data.memory"};
+  folder += "/signet-agent";
+  std::error_code failed;
+  std::filesystem::create_directories(folder, failed);
+  if (failed) return Error{ErrorKind::Denied, folder + ": cannot be created: " + failed.message()};
+  return folder;
+}
+
+void remove_unfinished_data_files(const std::string& folder) {
+  const auto names = names_in(folder, ".new");
+  if (!names) return;
+  for (const std::string& name : *names)
+    if (name.starts_with("data-"))
+      static_cast<void>(bool{remove_file(std::string(folder).append("/").append(name))});
+}
+
+std::string kept_data_file() {
+  const std::string state = main_data_file::value_of("STATE_DIRECTORY");
+  return state.empty() ? "" : state + "/data.cache";
+}
+
+}  // namespace signet

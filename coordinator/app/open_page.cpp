@@ -1,0 +1,148 @@
+#include "coordinator/app/open_page.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <thread>
+#include <utility>
+
+#include "coordinator/config/page_address.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+#include "core/platform/net/keys.hpp"
+#include "core/platform/net/own_addresses.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::size_t kKeyBytes = 16, kKeyFileMax = 256;
+// So that several coordinators on a machine have pages without configuration.
+constexpr int kPortsTried = 10;
+
+bool is_page_key(const std::string& text) {
+  return text.size() == 2 * kKeyBytes &&
+         text.find_first_not_of("0123456789abcdef") == std::string::npos;
+}
+
+std::string in_hexadecimal(ByteView bytes) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string text;
+  for (const std::byte one : bytes) {
+    text += kDigits[std::to_integer<std::size_t>(one) >> 4U];
+    text += kDigits[std::to_integer<std::size_t>(one) & 15U];
+  }
+  return text;
+}
+
+/// The saved key, so that links stay valid after a restart.
+Result<std::string> page_key(const std::string& path) {
+  if (!exists(path)) {
+    const std::string made = in_hexadecimal(random_bytes(kKeyBytes)) + "\n";
+    // Another coordinator in this folder may have created the file meanwhile; both then use its
+    // key.
+    if (auto created = create_private_file(path, view_bytes(made)); !created && !exists(path))
+      return created.error();
+  }
+  const auto read = read_file_start(path, kKeyFileMax);
+  if (!read) return read.error();
+  std::string key = to_text(*read);
+  while (key.ends_with('\n') || key.ends_with('\r') || key.ends_with(' ')) key.pop_back();
+  if (!is_page_key(key))
+    return Error{ErrorKind::Malformed,
+                 path + " is no key of a page; delete it, and the next start makes a new one"};
+  return key;
+}
+
+Status remember_rounds(Store& store, PageFeed& feed) {
+  auto remembered = store.figures_from(RoundId{0}, [&feed](const StoredRound& round) -> Status {
+    feed.remember(RoundFigures{round.round, double{round.rate}, round.train_loss,
+                               std::numeric_limits<double>::quiet_NaN(), round.elapsed_s,
+                               round.voters, round.abstained, round.refused});
+    return {};
+  });
+  if (!remembered) return remembered;
+  const auto evaluations = store.evaluations();
+  if (!evaluations) return evaluations.error();
+  for (const StoredEvaluation& one : *evaluations)
+    feed.remember(PageEvaluation{one.next_round.value, one.test_accuracy, one.test_loss});
+  return {};
+}
+
+/// Opens the server at the configured port, or at the next free one.
+Result<std::unique_ptr<PageServer>> open_server(PageServer::Setup setup, PageFeed& feed) {
+  const std::uint16_t wanted = setup.address.port;
+  auto server = PageServer::open(setup, feed);
+  for (int tried = 1; tried < kPortsTried && wanted != 0; ++tried) {
+    if (server || server.error().kind != ErrorKind::Unavailable ||
+        wanted + tried > std::numeric_limits<std::uint16_t>::max())
+      break;
+    setup.address.port = static_cast<std::uint16_t>(wanted + tried);
+    if (auto next = PageServer::open(setup, feed)) server = std::move(next);
+  }
+  return server;
+}
+
+std::vector<std::string> links_of(const PageAddress& address, const std::string& key) {
+  const std::string end = ":" + std::to_string(address.port) + "/";
+  if (address.is_loopback()) return {"http://" + address.host + end};
+  std::vector<std::string> hosts{address.host};
+  if (address.listens_at() == "0.0.0.0") {
+    hosts = own_hosts();
+    // The server only listens on IPv4, which names also resolve to.
+    std::erase_if(hosts, [](const std::string& host) { return host.starts_with('['); });
+    if (hosts.empty()) hosts = {host_name()};
+  }
+  std::vector<std::string> links;
+  links.reserve(hosts.size());
+  for (const std::string& host : hosts) links.push_back("http://" + host + end + "?key=" + key);
+  return links;
+}
+
+Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_file,
+                      OpenedPage& page) {
+  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), ""};
+  setup.own_hosts.push_back(host_name());
+  if (!setup.address.is_loopback()) {
+    auto key = page_key(page_key_path(fleet_file));
+    if (!key) return key.error();
+    setup.key = std::move(*key);
+  }
+  auto server = open_server(setup, *page.feed);
+  if (!server) return server.error();
+  page.server = std::move(*server);
+  const PageAddress& address = page.server->address();
+  page.links = links_of(address, setup.key);
+  if (address.port != setup.address.port && setup.address.port != 0)
+    log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
+  log_info("a browser shows this run at {}{}", address.text(),
+           address.is_loopback() ? "" : "; `signet page` prints the link with its key");
+  return {};
+}
+
+}  // namespace
+
+void OpenedPage::wait_for_viewers() const {
+  constexpr Duration kBetweenLooks = std::chrono::milliseconds(2500);
+  if (feed->requested_within(steady_now(), 2 * kBetweenLooks))
+    std::this_thread::sleep_for(kBetweenLooks);
+}
+
+std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
+                                      const std::string& fleet_file, Store& store,
+                                      std::uint64_t dimension, Waker& waker) {
+  if (config.page.empty() && config.mqtt.empty()) return nullptr;
+  auto page = std::make_unique<OpenedPage>();
+  page->feed = std::make_unique<PageFeed>(dimension, steady_now(), [&waker] { waker.wake(); });
+  auto opened = remember_rounds(store, *page->feed);
+  if (opened && !config.page.empty()) opened = serve_browsers(config, fleet_file, *page);
+  if (!opened)
+    log_warning(
+        "no browser can show this run: {}; choose another address with page = "
+        "\"http://HOST:PORT\" (--page), or \"\" for no page",
+        opened.error().message);
+  if (page->server == nullptr && config.mqtt.empty()) return nullptr;
+  return page;
+}
+
+}  // namespace signet

@@ -1,0 +1,205 @@
+#include "coordinator/config/config.hpp"
+
+#include "coordinator/config/broker_address.hpp"
+#include "coordinator/config/config_keys.hpp"
+#include "coordinator/config/page_address.hpp"
+#include "core/config/daemon_keys.hpp"
+#include "core/config/rules.hpp"
+
+namespace signet {
+
+namespace coordinator_config_detail {
+
+using Keys = config::KeyTable<CoordinatorConfig>;
+
+constexpr std::string_view kModelSuffix = ".safetensors";
+constexpr std::string_view kOnnxSuffix = ".onnx";
+constexpr std::string_view kStateSuffix = ".signet";
+
+config::TextRule export_rule() {
+  return {"\"\" or a path of at most 4000 bytes that ends in .safetensors or .onnx",
+          [](std::string_view text) {
+            const auto ends_in = [text](std::string_view suffix) {
+              return text.size() > suffix.size() && text.ends_with(suffix);
+            };
+            return text.empty() ||
+                   (text.size() <= 4000 && (ends_in(kModelSuffix) || ends_in(kOnnxSuffix)));
+          }};
+}
+
+config::TextRule page_rule() {
+  return {"\"\" or http://HOST:PORT", [](std::string_view text) {
+            return text.empty() || parse_page_address(text).has_value();
+          }};
+}
+
+config::TextRule mqtt_rule() {
+  return {
+      "\"\" or mqtt://USER:PASSWORD@HOST:PORT, or mqtts:// for TLS; special characters are written "
+      "as %XX, such as %40 for @",
+      [](std::string_view text) { return text.empty() || parse_broker_address(text).has_value(); },
+      true};
+}
+
+Keys make_keys() {
+  Keys keys("Configuration of a Signet coordinator. The job file defines the training.",
+            "`signet-coordinator sample-config` shows every key",
+            {{"", ""}, {"data", "The test data, to measure the accuracy on."}, {"log", ""}});
+  keys.text(
+      {"listen",
+       "Address for agents; 0.0.0.0 instead of 127.0.0.1 accepts other machines, port 0 lets the "
+       "system choose."},
+      config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
+  keys.text(
+      {"listen_updates",
+       "Address for updates to agents of version 0.1.0, at the host of listen or at *; \"\" is "
+       "that host with the next port.",
+       "\"tcp://*:7301\""},
+      config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_updates; });
+  keys.text(
+      {"state", "State file of the run; \"\" is the job's name with .signet in the working folder.",
+       "\"/var/lib/signet-coordinator/run.signet\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.state; });
+  keys.text(
+      {"export",
+       "File for the trained model; \"\" is beside the state file. If the name ends in .onnx, the "
+       "file is for other programs, and a .safetensors file for signet is written beside it.",
+       "\"model.safetensors\""},
+      export_rule(), [](auto& c) -> auto& { return c.export_path; });
+  keys.text(
+      {"control",
+       "Unix socket for `signet status`, `agents`, `token` and others, for the coordinator's user "
+       "and root; \"\" is the state file with .control appended.",
+       "\"/var/lib/signet-coordinator/run.signet.control\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.control; });
+  keys.word<config::EncryptionMode>(
+      {"encryption",
+       "Encrypt all traffic, and require keys of agents: auto is on unless the coordinator only "
+       "listens on the loopback address; off is for networks in which you trust every machine."},
+      config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
+  keys.text(
+      {"listen_enrolment",
+       "Address for enrolling boards with version 0.1.0, at the host of listen or at *; \"\" is "
+       "that host with the port + 2.",
+       "\"tcp://*:7302\""},
+      config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_enrolment; });
+  keys.text(
+      {"fleet",
+       "File with the members of the fleet, for all runs; \"\" is signet.fleet beside the state "
+       "file. The coordinator's secret key is beside it, with .key appended.",
+       "\"/var/lib/signet-coordinator/signet.fleet\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.fleet; });
+  keys.word<ChangedJob>(
+      {"changed_job",
+       "Action when the job differs from that of the saved run: refuse ends with an error; "
+       "begin_anew "
+       "begins a new run, and keeps the saved one beside it with its date in its name."},
+      {{"refuse", ChangedJob::Refuse}, {"begin_anew", ChangedJob::BeginAnew}},
+      [](auto& c) -> auto& { return c.changed_job; });
+  keys.number(
+      {"writes_gb_per_day",
+       "Limit of disk writes in 24 hours; when it is reached, rounds wait. By default 20 if the "
+       "state file is on an SD card or eMMC, which wear out, and 200 elsewhere.",
+       "50"},
+      {0.1, 1e6, "GB"}, [](auto& c) -> auto& { return c.writes_gb_per_day; });
+  keys.text(
+      {"page",
+       "Address of the page for browsers, and of /metrics for Prometheus; \"\" is none. With "
+       "0.0.0.0 instead of 127.0.0.1, other machines have access with the link that `signet page` "
+       "prints.",
+       "\"http://0.0.0.0:7380\""},
+      page_rule(), [](auto& c) -> auto& { return c.page; });
+  keys.text(
+      {"mqtt",
+       "MQTT broker of Home Assistant, which then shows the run and its boards; \"\" is none. "
+       "mqtts:// uses TLS.",
+       "\"mqtt://signet:password@homeassistant.local:1883\""},
+      mqtt_rule(), [](auto& c) -> auto& { return c.mqtt; });
+  keys.text(
+      {"data.path", "Folder of the test data; \"\" disables evaluation.",
+       "\"/usr/share/datasets/fashion-mnist\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
+  config::add_log_level(keys);
+  return keys;
+}
+
+}  // namespace coordinator_config_detail
+
+const config::KeyTable<CoordinatorConfig>& coordinator_keys() {
+  static const config::KeyTable<CoordinatorConfig> keys = coordinator_config_detail::make_keys();
+  return keys;
+}
+
+Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file) {
+  return coordinator_keys().parse(text, file);
+}
+
+std::string state_path(const CoordinatorConfig& config, const Job& job) {
+  if (!config.state.empty()) return config.state;
+  return job.name + std::string(coordinator_config_detail::kStateSuffix);
+}
+
+bool exports_onnx(const CoordinatorConfig& config) {
+  return config.export_path.ends_with(coordinator_config_detail::kOnnxSuffix);
+}
+
+std::string export_path(const CoordinatorConfig& config, const Job& job) {
+  if (exports_onnx(config)) {
+    constexpr std::size_t kEnd = coordinator_config_detail::kOnnxSuffix.size();
+    return config.export_path.substr(0, config.export_path.size() - kEnd) +
+           std::string(coordinator_config_detail::kModelSuffix);
+  }
+  if (!config.export_path.empty()) return config.export_path;
+  std::string path = state_path(config, job);
+  if (path.ends_with(coordinator_config_detail::kStateSuffix))
+    path.resize(path.size() - coordinator_config_detail::kStateSuffix.size());
+  return path + std::string(coordinator_config_detail::kModelSuffix);
+}
+
+std::string control_path_of(const std::string& state_file) {
+  return state_file + std::string(kControlSuffix);
+}
+
+std::string control_path(const CoordinatorConfig& config, const Job& job) {
+  return config.control.empty() ? control_path_of(state_path(config, job)) : config.control;
+}
+
+std::uint64_t write_limit(const CoordinatorConfig& config, bool on_card) {
+  constexpr double kCard = 20, kDisk = 200, kGigabyte = 1e9;
+  return static_cast<std::uint64_t>(config.writes_gb_per_day.value_or(on_card ? kCard : kDisk) *
+                                    kGigabyte);
+}
+
+bool encrypts(const CoordinatorConfig& config) {
+  if (config.encryption == config::EncryptionMode::Off) return false;
+  if (config.encryption == config::EncryptionMode::On) return true;
+  const auto is_open = [](const std::string& address) {
+    return !address.empty() && !config::is_loopback(address);
+  };
+  return is_open(config.listen) || is_open(config.listen_updates);
+}
+
+std::string fleet_path(const CoordinatorConfig& config, const Job& job) {
+  if (!config.fleet.empty()) return config.fleet;
+  const std::string state = state_path(config, job);
+  const auto slash = state.rfind('/');
+  return (slash == std::string::npos ? "" : state.substr(0, slash + 1)) + "signet.fleet";
+}
+
+std::string fleet_key_path(const std::string& fleet_file) {
+  return fleet_file + ".key";
+}
+
+std::string page_key_path(const std::string& fleet_file) {
+  return fleet_file + ".page-key";
+}
+
+std::string sample_coordinator_config() {
+  return coordinator_keys().sample(CoordinatorConfig{});
+}
+
+std::string coordinator_key_markdown() {
+  return coordinator_keys().markdown();
+}
+
+}  // namespace signet

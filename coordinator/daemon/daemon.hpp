@@ -1,0 +1,149 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "coordinator/console/progress.hpp"
+#include "coordinator/control/orders.hpp"
+#include "coordinator/enrolment/registrar.hpp"
+#include "coordinator/model/evaluator.hpp"
+#include "coordinator/page/page_feed.hpp"
+#include "coordinator/results/model_file.hpp"
+#include "coordinator/round/round_machine.hpp"
+#include "coordinator/store/store.hpp"
+#include "coordinator/store/write_budget.hpp"
+#include "core/config/exit_code.hpp"
+#include "core/job/job.hpp"
+#include "core/platform/net/transport.hpp"
+#include "core/platform/process/service.hpp"
+#include "core/platform/process/signals.hpp"
+#include "core/platform/threads/worker.hpp"
+
+namespace signet {
+
+/// The coordinator's event loop: waits for a message or deadline, calls the round machine, and
+/// performs its actions in order. Answers one question of an operator per turn. A worker evaluates
+/// models.
+class CoordinatorDaemon {
+ public:
+  struct Parts {
+    RoundMachine& machine;
+    CoordinatorTransport& transport;
+    Store& store;
+    Waker& waker;
+    const StopSignals& signals;
+    ProgressDisplay& progress;
+    const ModelFile& model_file;
+    WriteBudget budget;
+    std::optional<Evaluator> evaluator;  ///< none without test data
+    Registrar* registrar = nullptr;      ///< null without keys: anybody may take part
+    PageFeed* page = nullptr;            ///< null without a page for browsers
+    std::vector<std::string> page_links = {};
+  };
+  CoordinatorDaemon(const Job& job, Parts parts);
+
+  /// Sets the action for SIGHUP, if that does not end the process.
+  void on_reload(std::function<void()> reload) { reload_ = std::move(reload); }
+  /// Runs until the end of the run, or a permanent error (exit code State, already logged). Then
+  /// summary() has the result.
+  ExitCode run();
+
+  const std::optional<RunSummary>& summary() const { return summary_; }
+  /// Rounds closed by this process, and the seconds from the opening of the first one to the end of
+  /// the last.
+  std::uint64_t rounds_since_start() const { return rounds_; }
+  double seconds_since_start() const { return seconds(last_round_ - first_round_); }
+  /// Mean time from the arrival of the last vote to the publication of the update, over
+  /// rounds_since_start(); nullopt without rounds.
+  std::optional<double> closing_seconds() const;
+  /// Mean number of live agents, over rounds_since_start(); nullopt without rounds.
+  std::optional<double> mean_agents() const;
+
+  /// Result of a model on test data or held-out samples.
+  struct Score {
+    std::optional<double> accuracy;  ///< none: the job's loss has none
+    double loss = 0;
+    std::uint64_t boards = 0;  ///< number of boards that evaluated it; 0: evaluated on test data
+  };
+  /// Result of the final parameters; nullopt without a round, or without test data and evaluations
+  /// by boards. Takes as long as an evaluation.
+  std::optional<Score> judge_final();
+  /// Writes the final parameters to the model file. Fails like ModelFile::write().
+  Status write_final_model(const std::optional<Score>& judged);
+
+ private:
+  void step(const CoordinatorEvent& event);
+  // These functions return false, after logging the error, if the coordinator must stop.
+  bool perform(CoordinatorAction& action);
+  bool saved(const Status& status);
+  void receive();
+  void answer_question();
+  void guard_memory();
+  void drop_messages();
+  std::string answer_to(std::string_view question);
+  void show_page();
+  void add_evaluation_to_page(RoundId round);
+  RunFigures figures(Instant now) const;
+  std::string obey(const Order& order);
+  std::string carry_out(const MakeToken& order);
+  std::string carry_out(const ListTokens& order);
+  std::string carry_out(const WithdrawToken& order);
+  std::string carry_out(const RevokeAgent& order);
+  std::string carry_out(const RenameAgent& order);
+  void enrol_boards();
+  void tidy();
+  void look_at_signals();
+  void report_status();
+  void evaluate(SharedSnapshot snapshot);
+  void on_evaluation(const SharedSnapshot& snapshot, const Judgement& judged);
+  void on_judgement(const BoardsJudged& judged);
+  void on_snapshot(const SaveSnapshot& snapshot);
+  void write_offered_model();
+  /// Null without test data. Only used by the worker's thread.
+  const Dataset* test_data() const {
+    return parts_.evaluator ? &parts_.evaluator->data() : nullptr;
+  }
+  void work_off(const std::function<void()>& work);
+  void spare_disk();
+  void on_report(const RoundReport& report);
+
+  /// A model that will be written when the last one is old enough.
+  struct Offered {
+    SharedSnapshot snapshot;
+    std::optional<double> accuracy, loss;
+  };
+
+  Job job_;
+  Parts parts_;
+  std::optional<double> accuracy_, loss_;    // on the test data, or what boards hold out
+  std::optional<RoundId> judged_by_boards_;  // round of the parameters that boards evaluated last
+  std::optional<Offered> offered_;
+  std::string model_path_;  // "" if no model has been written
+  bool writing_model_ = false;
+  Instant next_model_ = Instant::min();
+  Instant next_disk_look_ = Instant::min();
+  std::optional<std::uint64_t> written_;  // bytes written to the disk
+  bool held_logged_ = false;              // whether the pause to limit disk writes was logged
+  std::uint64_t live_sum_ = 0;            // live agents, summed over the rounds
+  std::optional<RunSummary> summary_;
+  std::optional<ExitCode> failed_;
+  std::uint64_t rounds_ = 0;
+  std::uint64_t memory_before_ = 0;  // bytes used before the run
+  Instant next_guard_{};
+  bool untidy_ = false;  // the store has changed since its last tidy()
+  Instant started_;
+  Instant first_round_{}, last_round_{};
+  Instant step_begun_{};
+  std::vector<PeerId> gone_;  // peers that were found to be disconnected by the current actions
+  Duration closing_{};        // summed over the rounds
+  ServiceManager service_;
+  std::function<void()> reload_ = [] {};
+  bool stop_requested_ = false;
+  Worker worker_;  // last, because its thread uses the evaluator
+};
+
+}  // namespace signet

@@ -1,0 +1,79 @@
+#include "core/platform/net/own_addresses.hpp"
+
+#include <array>
+#include <cstddef>
+#include <cstring>
+#include <filesystem>
+#include <memory>
+#include <system_error>
+
+#include <arpa/inet.h>
+#include <ifaddrs.h>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+#include "core/platform/files/files.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::size_t kAddressesMax = 6;
+
+/// "" if the address is not of `family`, or other machines cannot use it.
+std::string host_of(const sockaddr* address, int family) {
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  if (address == nullptr || address->sa_family != family) return "";
+  if (family == AF_INET) {
+    sockaddr_in v4 = {};
+    std::memcpy(&v4, address, sizeof v4);
+    ::inet_ntop(AF_INET, &v4.sin_addr, text.data(), text.size());
+    return text.data();
+  }
+  sockaddr_in6 v6 = {};
+  std::memcpy(&v6, address, sizeof v6);
+  if (IN6_IS_ADDR_LINKLOCAL(&v6.sin6_addr)) return "";
+  ::inet_ntop(AF_INET6, &v6.sin6_addr, text.data(), text.size());
+  return std::string("[") + text.data() + "]";
+}
+
+}  // namespace
+
+bool is_inner_bridge(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::error_code failed;
+  if (!fs::exists(folder + "/bridge", failed)) return false;
+  const fs::path interfaces = fs::path(folder).parent_path();
+  const fs::directory_iterator end;
+  for (fs::directory_iterator port(folder + "/brif", failed); !failed && port != end;
+       port.increment(failed)) {
+    const fs::path own = interfaces / port->path().filename();
+    if (fs::exists(own / "device", failed)) return false;
+    for (fs::directory_iterator entry(own, failed); !failed && entry != end;
+         entry.increment(failed))
+      if (entry->path().filename().string().starts_with("lower_")) return false;
+    failed.clear();
+  }
+  return true;
+}
+
+std::vector<std::string> own_hosts() {
+  std::vector<std::string> hosts;
+  ifaddrs* all = nullptr;
+  if (::getifaddrs(&all) == 0) {
+    const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> owned(all, ::freeifaddrs);
+    for (const int family : {AF_INET, AF_INET6})
+      for (const ifaddrs* one = all; one != nullptr; one = one->ifa_next) {
+        constexpr unsigned kConnected = IFF_UP | IFF_RUNNING;
+        if ((one->ifa_flags & IFF_LOOPBACK) != 0 || (one->ifa_flags & kConnected) != kConnected)
+          continue;
+        if (is_inner_bridge(std::string("/sys/class/net/") + one->ifa_name)) continue;
+        const std::string host = host_of(one->ifa_addr, family);
+        if (!host.empty() && hosts.size() < kAddressesMax) hosts.push_back(host);
+      }
+  }
+  hosts.push_back(host_name());
+  return hosts;
+}
+
+}  // namespace signet

@@ -1,0 +1,85 @@
+#include "core/platform/process/service.hpp"
+
+#include <cstdint>
+#include <cstdlib>
+
+#include <systemd/sd-daemon.h>
+
+#include "core/platform/clock.hpp"
+
+namespace signet {
+namespace {
+
+constexpr Duration kStatusEvery = std::chrono::seconds(1);
+constexpr Duration kExtendEvery = std::chrono::seconds(5);
+// Long enough for a busy machine.
+constexpr const char* kExtension = "EXTEND_TIMEOUT_USEC=60000000";
+
+// Errors are ignored: training continues, and the service manager reports its own errors.
+void report_status(const std::string& state) {
+  ::sd_notify(0, state.c_str());
+}
+
+}  // namespace
+
+ServiceManager::ServiceManager() : present_(std::getenv("NOTIFY_SOCKET") != nullptr) {
+  std::uint64_t microseconds = 0;
+  if (!present_ || ::sd_watchdog_enabled(0, &microseconds) <= 0) return;
+  feed_every_ = std::chrono::microseconds(microseconds / 3);
+  due_ = Instant{};  // immediately; Instant::min() would overflow when it is subtracted
+}
+
+void ServiceManager::ready() const {
+  if (present_) report_status("READY=1");
+}
+
+void ServiceManager::reloading(Instant now) const {
+  if (!present_) return;
+  const auto since_boot = std::chrono::duration_cast<std::chrono::microseconds>(now - Instant{});
+  report_status("RELOADING=1\nMONOTONIC_USEC=" + std::to_string(since_boot.count()));
+}
+
+void ServiceManager::stopping() const {
+  if (present_) report_status("STOPPING=1");
+}
+
+void ServiceManager::say(Instant now, const std::string& status) {
+  if (!listens(now) || status == said_) return;
+  next_status_ = now + kStatusEvery;
+  said_ = status;
+  report_status("STATUS=" + status);
+}
+
+void ServiceManager::extend(Instant now) {
+  if (!present_ || now < next_extension_) return;
+  next_extension_ = now + kExtendEvery;
+  report_status(kExtension);
+}
+
+void ServiceManager::alive(Instant now) {
+  if (now < due_ || due_ == kNever) return;
+  due_ = now + feed_every_;
+  report_status("WATCHDOG=1");
+}
+
+LongStart::LongStart() : thread_([this] { run(); }) {}
+
+LongStart::~LongStart() {
+  {
+    const std::lock_guard lock(mutex_);
+    over_ = true;
+  }
+  over_changed_.notify_one();
+  thread_.join();
+}
+
+void LongStart::run() {
+  ServiceManager manager;
+  std::unique_lock lock(mutex_);
+  while (manager.present() && !over_) {
+    manager.extend(steady_now());
+    over_changed_.wait_for(lock, kExtendEvery, [this] { return over_; });
+  }
+}
+
+}  // namespace signet

@@ -1,0 +1,104 @@
+#include "core/platform/process/supervised_program.hpp"
+
+#include <chrono>
+#include <csignal>
+#include <utility>
+
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace supervised_program_detail {
+
+using namespace std::chrono_literals;
+
+constexpr Duration kErrorsWait = 100ms;
+constexpr Duration kBeforeKill = 3s;  // between SIGTERM and SIGKILL
+
+std::string in_seconds(Duration wait) {
+  return std::to_string(std::chrono::ceil<std::chrono::seconds>(wait).count()) + " s";
+}
+
+}  // namespace supervised_program_detail
+
+SupervisedProgram::SupervisedProgram(ShellCommand command, std::function<void()> changed,
+                                     RestartPolicy policy)
+    : command_(std::move(command)),
+      changed_(std::move(changed)),
+      policy_(policy),
+      thread_([this] { run(); }) {}
+
+SupervisedProgram::~SupervisedProgram() {
+  stopping_ = true;
+  thread_.join();
+}
+
+void SupervisedProgram::run() {
+  for (;;) {
+    succeeded_ = false;
+    const Instant begun = steady_now();
+    const Ending ending = run_once();
+    if (stopping_) return;
+    const auto pause = policy_.ended(succeeded_, steady_now() - begun);
+    if (!pause)
+      return set_problem("failed " + std::to_string(RestartPolicy::kStartsMax) +
+                             " times in a row, with " + ending.how + ending.reason,
+                         true);
+    log_warning("'{}' ended with {}; it starts again in {}", command_.text, ending.how,
+                supervised_program_detail::in_seconds(*pause));
+    set_problem("ended with " + ending.how + ending.reason, false);
+    wait(*pause);
+  }
+}
+
+SupervisedProgram::Ending SupervisedProgram::run_once() {
+  using namespace supervised_program_detail;
+  auto process = ShellProcess::start(command_);
+  if (!process) return {"an error", ": " + process.error().message};
+  Instant kill_at = kNever;
+  while (!process->ended()) {
+    if (stopping_ && kill_at == kNever) {
+      process->signal(SIGTERM);
+      kill_at = steady_now() + kBeforeKill;
+    } else if (steady_now() >= kill_at) {
+      process->signal(SIGKILL);
+    }
+    process->pass_errors(kErrorsWait);
+  }
+  const std::string how = process->ending(), &last = process->last_error();
+  // The shell names the signal that ended a command, as `how` does.
+  return {how, how.find(last) != std::string::npos ? "" : ": " + last};
+}
+
+void SupervisedProgram::wait(Duration time) const {
+  const Instant end = steady_now() + time;
+  while (!stopping_ && steady_now() < end)
+    std::this_thread::sleep_for(supervised_program_detail::kErrorsWait);
+}
+
+void SupervisedProgram::note_success() {
+  if (succeeded_.exchange(true)) return;
+  const std::lock_guard lock(mutex_);
+  problem_.clear();
+}
+
+std::string SupervisedProgram::problem() const {
+  const std::lock_guard lock(mutex_);
+  return problem_;
+}
+
+bool SupervisedProgram::gave_up() const {
+  const std::lock_guard lock(mutex_);
+  return gave_up_;
+}
+
+void SupervisedProgram::set_problem(std::string problem, bool gave_up) {
+  {
+    const std::lock_guard lock(mutex_);
+    gave_up_ = gave_up;
+    problem_ = std::move(problem);
+  }
+  changed_();
+}
+
+}  // namespace signet

@@ -1,0 +1,19 @@
+# Shared by the simulation and the baselines.
+add_library(signet_simulation_parts STATIC liar_spec.cpp pool.cpp presence.cpp split.cpp trace.cpp)
+add_library(signet::simulation_parts ALIAS signet_simulation_parts)
+target_link_libraries(signet_simulation_parts
+  PUBLIC signet::data Threads::Threads PRIVATE signet::config signet::warnings)
+
+add_subdirectory(baselines)
+
+add_library(signet_simulation STATIC
+  faults.cpp simulation.cpp simulation_agents.cpp simulation_coordinator.cpp simulation_network.cpp simulation_processes.cpp
+  liars.cpp referee.cpp shared_link.cpp
+  simulate.cpp)
+add_library(signet::simulation ALIAS signet_simulation)
+target_link_libraries(signet_simulation
+  PUBLIC signet::agent_session signet::baselines signet::evaluator signet::simulation_parts
+         signet::memory_store signet::persistence signet::round
+  PRIVATE signet::config signet::warnings)
+
+add_subdirectory(paper)

@@ -1,0 +1,92 @@
+#include "simulation/liars.hpp"
+
+#include <algorithm>
+
+#include "core/base/random.hpp"
+#include "core/signs/vote_limit.hpp"
+
+namespace signet {
+
+namespace {
+
+// Separates the random votes from other random numbers with the same seed.
+constexpr std::uint64_t kLieCoin = 0x6c6965;
+constexpr std::uint32_t kBoast = 1000;
+
+void flip(SignVector& signs) {
+  for (Word& word : signs.words()) word = ~word;
+  signs.mask_padding();
+}
+
+/// The signs of the largest constant change within the size limit, plus `noise`.
+void bias(SignVector& signs, const CommonNoise& noise) {
+  const auto words = signs.words();
+  std::ranges::fill(words, ~Word{0});
+  if (noise.scale == 0) return;
+  for (std::size_t i = 0; i < signs.dimension(); ++i)
+    if (noise.at(i / 2)[i % 2] < -kVoteSizeMax * 0x1p31) words[i / 64] &= ~(Word{1} << i % 64);
+}
+
+}  // namespace
+
+Liars::Liars(const LiarSpec& spec, std::size_t agents, std::uint64_t seed)
+    : spec_(spec),
+      seed_(mix(seed, kLieCoin)),
+      lies_(count_liars(spec, agents)),
+      noises_(lies_.size()) {
+  first_ = agents - lies_.size();
+}
+
+void Liars::use_noise(std::size_t index, const CommonNoise& noise) {
+  if (index >= first_) noises_[index - first_] = noise;
+}
+
+const Contribution& Liars::reported(std::size_t index, const Contribution& honest) {
+  if (index < first_ || !honest.finite) return honest;
+  Contribution& lie = lies_[index - first_];
+  lie = honest;
+  SignVector& signs = lie.signs.signs;
+  switch (spec_.kind) {
+    case LieKind::Flip: flip(signs); return lie;
+    case LieKind::Collude:
+      if (index != first_ && lies_.front().round == honest.round && lies_.front().finite &&
+          lies_.front().signs.signs.dimension() == signs.dimension()) {
+        lie.signs = lies_.front().signs;
+      } else {
+        flip(signs);
+      }
+      return lie;
+    case LieKind::Random: {
+      Rng rng(mix(mix(seed_, index), honest.round.value));
+      for (Word& word : signs.words()) word = rng.next();
+      break;
+    }
+    case LieKind::Constant: std::ranges::fill(signs.words(), ~Word{0}); break;
+    case LieKind::Bias: bias(signs, noises_[index - first_]); break;
+    case LieKind::Boast: return honest;
+  }
+  signs.mask_padding();
+  lie.signs.abstained = SignVector();
+  return lie;
+}
+
+DataSummary Liars::reported(std::size_t index, DataSummary honest) const {
+  if (index >= first_ && spec_.kind == LieKind::Boast && honest.held_out)
+    *honest.held_out *= kBoast;
+  return honest;
+}
+
+HoldoutSums Liars::reported(std::size_t index, HoldoutSums honest) const {
+  if (index < first_ || spec_.kind != LieKind::Boast) return honest;
+  honest.samples *= kBoast;
+  honest.correct = honest.class_samples.empty() ? 0 : honest.samples;
+  honest.loss_sum = 0;
+  for (std::uint32_t& samples : honest.class_samples) samples *= kBoast;
+  honest.class_correct = honest.class_samples;
+  const std::size_t classes = honest.class_samples.size();
+  for (std::size_t i = 0; i < honest.confusion.size(); ++i)
+    honest.confusion[i] = i % (classes + 1) == 0 ? honest.class_samples[i / classes] : 0;
+  return honest;
+}
+
+}  // namespace signet

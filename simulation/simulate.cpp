@@ -1,0 +1,213 @@
+#include "simulation/simulate.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <cmath>
+#include <utility>
+
+#include "agent/trainer/learner.hpp"
+#include "core/config/text.hpp"
+#include "core/model/accuracy.hpp"
+#include "simulation/simulation.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::size_t kBatchMax = 65'536;
+// Virtual duration of messages and gradients. Any value gives the same result; a short one needs
+// few heartbeats.
+constexpr Duration kInstant = std::chrono::milliseconds(1);
+constexpr Duration kForEver = std::chrono::hours(24 * 365 * 1000);
+// More than a round takes in which agents return. A longer one waits for agents that are away, and
+// they only return in later rounds.
+constexpr Duration kRoundMax = std::chrono::seconds(20);
+constexpr Duration kRunMin = std::chrono::minutes(10);
+constexpr std::uint64_t kRoundsMax = 1'000'000'000;  // more would overflow the time of a run
+// Limits the memory for rounds between snapshots, because the simulated disk is in memory.
+constexpr std::uint64_t kSnapshotEvery = 100;
+
+std::optional<std::size_t> batch_of(std::string_view text) {
+  std::size_t batch = 0;
+  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), batch);
+  if (error != std::errc() || stop != text.data() + text.size()) return std::nullopt;
+  return batch >= 1 && batch <= kBatchMax ? std::optional(batch) : std::nullopt;
+}
+
+/// Collects the trace of a simulation.
+class Tracer final : public FleetObserver {
+ public:
+  Tracer(const std::function<void(const TraceRow&)>& progress, LossKind loss)
+      : progress_(progress), has_accuracy_(has_accuracy(loss)) {}
+
+  void reported(const RoundReport& report) override {
+    tell();
+    TraceRow row;
+    row.round = report.round.value;
+    row.rate = double{report.rate};
+    row.train_loss = report.train_loss;
+    row.margin = report.margin;
+    trace_.rows.push_back(row);
+  }
+
+  void judged(RoundId next_round, const Judgement& judgement) override {
+    if (trace_.rows.empty() || trace_.rows.back().round + 1 != next_round.value) return;
+    if (has_accuracy_) trace_.rows.back().test_accuracy = judgement.accuracy();
+    trace_.rows.back().test_loss = judgement.loss();
+  }
+
+  void judged(const BoardsJudged& by_boards) override {
+    if (has_accuracy_) trace_.test_accuracy = by_boards.accuracy;
+    trace_.test_loss = by_boards.loss;
+    for (TraceRow& row : trace_.rows) {
+      if (row.round + 1 != by_boards.next_round.value) continue;
+      row.test_accuracy = trace_.test_accuracy;
+      row.test_loss = trace_.test_loss;
+    }
+  }
+
+  Trace take(const FleetResult& result, std::size_t agents) {
+    tell();
+    finish(trace_);
+    if (!result.judgements.empty()) {
+      if (has_accuracy_) trace_.test_accuracy = result.judgements.back().accuracy();
+      trace_.test_loss = result.judgements.back().loss();
+    }
+    const bool finite =
+        std::ranges::all_of(result.parameters, [](float value) { return std::isfinite(value); });
+    trace_.diverged = trace_.diverged || result.summary->diverged || !finite;
+    trace_.digest = result.digest;
+    trace_.rounds = result.rounds;
+    trace_.bytes_up_per_agent = result.bytes_up / agents;
+    trace_.bytes_down_per_agent = result.bytes_down / agents;
+    trace_.samples = result.samples;
+    return std::move(trace_);
+  }
+
+ private:
+  // The evaluation of a round follows its report, so that a row is complete when the next one
+  // begins.
+  void tell() {
+    if (progress_ && trace_.rows.size() > told_) progress_(trace_.rows.back());
+    told_ = trace_.rows.size();
+  }
+
+  const std::function<void(const TraceRow&)>& progress_;
+  bool has_accuracy_;
+  Trace trace_;
+  std::size_t told_ = 0;
+};
+
+/// The job with changes for a virtual clock.
+Job virtual_job(const Job& job, bool has_test, bool always_there) {
+  Job virtually = job;
+  virtually.stop.wall_time.reset();
+  virtually.state.snapshot_every = std::min(job.state.snapshot_every, kSnapshotEvery);
+  // Otherwise, the round machine would create a snapshot that is not used.
+  if (!has_test && !job.evaluate.holdout) virtually.evaluate.every = 0;
+  // Rounds wait for agents that return.
+  if (!always_there)
+    virtually.round.deadline_min = virtually.round.deadline_max = std::chrono::minutes(2);
+  return virtually;
+}
+
+Dataset no_data() {
+  return {{1}, std::vector<float>(), {}, {}};
+}
+
+Result<Trace> vote(const Job& job, std::vector<Dataset> shards, std::optional<Dataset> test,
+                   std::vector<std::size_t> batches, const SimulateOptions& options) {
+  // Checks the data once, instead of reporting the same error for each agent.
+  if (!options.make_trainer)
+    if (const auto fits = Learner::create(job, "agent-0", shards.front()); !fits)
+      return fits.error();
+  const std::size_t agents = shards.size();
+  const Presence presence(options.presence, agents, job.seed);
+  if (const auto enough = presence.check(job.round.quorum, job.stop.rounds); !enough)
+    return enough.error();
+  Tracer tracer(options.progress, job.model.loss);
+  FleetFaults none;
+  none.delay_min = none.delay_max = none.train_min = none.train_max = kInstant;
+  FleetOptions fleet_options;
+  fleet_options.threads = options.threads;
+  fleet_options.batches = std::move(batches);
+  fleet_options.start = options.start;
+  fleet_options.liars = options.liars.value_or(LiarSpec{});
+  fleet_options.presence = options.presence;
+  fleet_options.observer = &tracer;
+  fleet_options.make_trainer = options.make_trainer;
+  const Job virtually = virtual_job(job, test.has_value(), presence.always());
+  auto fleet = Simulation::create(virtually, std::move(shards), std::move(test), none, job.seed,
+                                  std::move(fleet_options));
+  if (!fleet) return fleet.error();
+  const Duration limit =
+      presence.always()
+          ? kForEver
+          : kRunMin + kRoundMax * static_cast<Duration::rep>(std::min(job.stop.rounds, kRoundsMax));
+  const FleetResult result = (*fleet)->run(limit);
+  if (!result.violations.empty())
+    return Error{ErrorKind::Corrupt,
+                 "the simulation broke a promise of the protocol, which is an "
+                 "error of this program: " +
+                     result.violations.front()};
+  if (!result.summary && !presence.always())
+    return Error{
+        ErrorKind::Unavailable,
+        "round " + std::to_string(result.rounds) +
+            " does not end: the agents that are there cannot decide it, because their votes "
+            "have no weight or their loss is not finite"};
+  if (!result.summary) return Error{ErrorKind::Unavailable, "the simulated run did not end"};
+  return tracer.take(result, agents);
+}
+
+}  // namespace
+
+Result<BatchRange> parse_batches(std::string_view text) {
+  const auto dash = text.find('-');
+  if (dash != std::string_view::npos) {
+    const auto low = batch_of(text.substr(0, dash)), high = batch_of(text.substr(dash + 1));
+    if (low && high && *low <= *high) return BatchRange{*low, *high};
+  }
+  return Error{ErrorKind::Malformed, "is " + config::quoted(text) +
+                                         "; expected LOW-HIGH with 1 to 65536 samples, the smaller "
+                                         "number first, such as 8-256"};
+}
+
+std::vector<std::size_t> spread(const BatchRange& range, std::size_t agents) {
+  const auto low = static_cast<double>(range.low), high = static_cast<double>(range.high);
+  std::vector<std::size_t> sizes;
+  for (std::size_t i = 0; i < agents; ++i) {
+    const double way = agents > 1 ? static_cast<double>(i) / static_cast<double>(agents - 1) : 0.0;
+    sizes.push_back(static_cast<std::size_t>(std::llround(low * std::pow(high / low, way))));
+  }
+  return sizes;
+}
+
+Result<Trace> simulate(const Job& job, Dataset train, std::optional<Dataset> test,
+                       const SimulateOptions& options) {
+  const std::size_t agents = job.round.agents;
+  std::vector<std::size_t> batches;
+  if (options.batches) batches = spread(*options.batches, agents);
+  if (options.make_trainer) {
+    std::vector<Dataset> nothing;
+    for (std::size_t i = 0; i < agents; ++i) nothing.push_back(no_data());
+    return vote(job, std::move(nothing), std::nullopt, {}, options);
+  }
+  auto shards = split(std::exchange(train, no_data()), options.split, agents, job.seed);
+  if (!shards) return shards.error();
+  if (!options.baseline)
+    return vote(job, std::move(*shards), std::move(test), std::move(batches), options);
+  // Baselines do not hold out samples.
+  Job compared = job;
+  compared.evaluate.holdout.reset();
+  BaselineSpec spec = *options.baseline;
+  spec.batches = std::move(batches);
+  spec.start = options.start;
+  spec.liars = options.liars.value_or(LiarSpec{});
+  spec.presence = options.presence;
+  return train_baseline(compared, std::move(*shards), std::move(test), spec, options.threads,
+                        options.progress);
+}
+
+}  // namespace signet

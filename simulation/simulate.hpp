@@ -1,0 +1,70 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "agent/trainer/trainer.hpp"
+#include "core/base/result.hpp"
+#include "core/data/dataset.hpp"
+#include "core/job/job.hpp"
+#include "simulation/baselines/baseline.hpp"
+#include "simulation/liar_spec.hpp"
+#include "simulation/presence.hpp"
+#include "simulation/split.hpp"
+#include "simulation/trace.hpp"
+
+namespace signet {
+
+/// Samples per vote of the weakest and the strongest agent, to simulate different boards.
+struct BatchRange {
+  std::size_t low = 1, high = 1;
+
+  bool operator==(const BatchRange&) const = default;
+};
+
+/// Parses "8-256": 1 to 65536 samples, the smaller number first. Fails with Malformed; the message
+/// has the given text and the valid ones.
+Result<BatchRange> parse_batches(std::string_view text);
+/// [agents] sizes from low to high as a geometric sequence, rounded.
+std::vector<std::size_t> spread(const BatchRange& range, std::size_t agents);
+
+/// Options of a simulation besides the job.
+struct SimulateOptions {
+  std::optional<BaselineSpec> baseline;  ///< none: sign voting as defined by the job
+  SplitSpec split;
+  std::optional<LiarSpec> liars;      ///< for votes, and baselines with local steps
+  PresenceSpec presence = {};         ///< the same
+  std::optional<BatchRange> batches;  ///< none: training.batch of the job
+  std::vector<float> start;           ///< x_0 of the model; empty: from the job's seed
+  std::size_t threads = 1;            ///< does not affect the result
+  /// Makes each board's trainer of an external model; empty for other models.
+  std::function<std::unique_ptr<Trainer>(const Job& job, std::size_t agent)> make_trainer;
+  /// Called once for each completed round; may be empty.
+  std::function<void(const TraceRow&)> progress;
+};
+
+/// Trains `job` on `train` in this process, with job.round.agents agents named agent-0, agent-1,
+/// ...
+///
+/// With options.make_trainer, `train` and `test` are not used.
+///
+/// Votes use the state machines and messages of both daemons, without faults, on a virtual clock.
+/// The final digest is that of a networked run with the same job, seed, names and data. Ignores
+/// stop.wall_time, because time is virtual. See train_baseline() for other methods.
+///
+/// Memory: one copy of the data, about 12 d bytes per agent (replica, initial parameters,
+/// momentum), and scratch memory per thread.
+///
+/// An agent that is away (options.presence) has stopped. When it returns, it starts without its
+/// momentum, catches up, and votes in the round that is open.
+///
+/// Fails like split(), train_baseline() and Presence::check(), and with Mismatch if the data do not
+/// suit the model, or if a stop condition of the job needs test data and there are none.
+Result<Trace> simulate(const Job& job, Dataset train, std::optional<Dataset> test,
+                       const SimulateOptions& options);
+
+}  // namespace signet

@@ -1,4 +1,0 @@
-signet_add_tests(fleet
-  SOURCES faults_test.cpp pool_test.cpp presence_test.cpp referee_test.cpp shared_link_test.cpp simulate_test.cpp split_test.cpp baselines/centralised_test.cpp baselines/changes_test.cpp baselines/cohort_test.cpp
-          baselines/methods_test.cpp baselines/train_test.cpp
-  LINK signet::baselines signet::fleet signet::fleet_parts signet::agent_trainer)
