@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 #include "core/predict/evaluation.hpp"
 
 namespace signet {

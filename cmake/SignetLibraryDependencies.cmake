@@ -2,3 +2,11 @@
 find_package(PkgConfig REQUIRED)
 find_package(nlohmann_json REQUIRED)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
+
+# signet::eigen, which modules link privately. Its namespace is renamed, so that the linker never takes the functions of
+# a user's Eigen, which may have another version, alignment or instruction set, for ours.
+find_package(Eigen3 3.4 REQUIRED NO_MODULE)
+add_library(signet_eigen INTERFACE)
+add_library(signet::eigen ALIAS signet_eigen)
+target_link_libraries(signet_eigen INTERFACE Eigen3::Eigen)
+target_compile_definitions(signet_eigen INTERFACE Eigen=SignetEigen EIGEN_MPL2_ONLY EIGEN_DONT_PARALLELIZE)

@@ -7,7 +7,7 @@
 #include <signet/model.hpp>
 
 #include "core/data/dataset.hpp"
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {

@@ -9,7 +9,7 @@
 #include "agent/config/config.hpp"
 #include "agent/trainer/trainer.hpp"
 #include "core/base/time.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 #include "core/optim/replica.hpp"
 #include "core/platform/threads/worker.hpp"
 

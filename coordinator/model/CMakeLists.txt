@@ -6,4 +6,4 @@ target_link_libraries(signet_evaluator PUBLIC signet::data signet::core_model PR
 add_library(signet_given_model STATIC given_model.cpp)
 add_library(signet::given_model ALIAS signet_given_model)
 target_link_libraries(signet_given_model
-  PUBLIC signet::job signet::core_model PRIVATE signet::config signet::warnings)
+  PUBLIC signet::job signet::model_file PRIVATE signet::config signet::warnings)

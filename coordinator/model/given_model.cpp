@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/config/text.hpp"
-#include "core/model/model_card.hpp"
-#include "core/model/starting_point.hpp"
+#include "core/model/file/model_card.hpp"
+#include "core/model/file/starting_point.hpp"
 
 namespace signet {
 namespace given_model_detail {

@@ -11,7 +11,7 @@
 #include "core/base/digest.hpp"
 #include "core/config/text.hpp"
 #include "core/job/job_card.hpp"
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"

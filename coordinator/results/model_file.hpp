@@ -8,9 +8,9 @@
 
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "core/model/network.hpp"
-#include "core/model/trained_model.hpp"
 
 namespace signet {
 

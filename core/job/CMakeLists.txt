@@ -1,5 +1,4 @@
 add_library(signet_job STATIC data_keys.cpp external_model.cpp job.cpp job_card.cpp job_checks.cpp job_keys.cpp
   layers.cpp series_keys.cpp)
 add_library(signet::job ALIAS signet_job)
-# Uses only structs of core/data and core/model, not their code.
-target_link_libraries(signet_job PUBLIC signet::base PRIVATE signet::config signet::warnings)
+target_link_libraries(signet_job PUBLIC signet::model_file PRIVATE signet::config signet::warnings)

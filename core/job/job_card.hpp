@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/job/job.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 namespace signet {
 

@@ -1,13 +1,12 @@
-find_package(nlohmann_json REQUIRED)
-
 add_library(signet_model STATIC
-  activations.cpp average_pool.cpp conv2d.cpp dense.cpp dropout.cpp external.cpp frozen_part.cpp functions.cpp layer.cpp
-  losses.cpp max_pool.cpp network.cpp patches.cpp pipeline.cpp products.cpp products_baseline.cpp
-  shape.cpp sparse_convolution.cpp window.cpp)
+  external.cpp frozen_part.cpp functions.cpp losses.cpp network.cpp pipeline.cpp shape.cpp
+  layers/activations.cpp layers/average_pool.cpp layers/conv2d.cpp layers/dense.cpp layers/dropout.cpp
+  layers/layer.cpp layers/max_pool.cpp layers/window.cpp
+  products/patches.cpp products/products.cpp products/products_baseline.cpp products/sparse_convolution.cpp)
 add_library(signet::core_model ALIAS signet_model)
 target_link_libraries(signet_model
-  PUBLIC signet::base signet::data signet::model_files
-  PRIVATE signet::warnings)
+  PUBLIC signet::base signet::data
+  PRIVATE signet::eigen signet::warnings)
 # Agents spend their time here: gcc 12 vectorises the loops between the matrix products at -O3 only, and those with
 # comparisons only where these need not raise exceptions.
 target_compile_options(signet_model PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3> -fno-trapping-math)
@@ -19,22 +18,16 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "armv7")
   # gcc takes NEON for floats only if it need not handle denormals.
   list(APPEND products -funsafe-math-optimizations)
 endif()
-set_source_files_properties(products_baseline.cpp PROPERTIES
+set_source_files_properties(products/products_baseline.cpp PROPERTIES
   COMPILE_OPTIONS "${products};${signet_matrix_options}" SKIP_UNITY_BUILD_INCLUSION ON)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64" AND NOT SIGNET_CPU STREQUAL "host")
-  target_sources(signet_model PRIVATE products_avx2.cpp products_avx512.cpp)
+  target_sources(signet_model PRIVATE products/products_avx2.cpp products/products_avx512.cpp)
   target_compile_definitions(signet_model PRIVATE SIGNET_PRODUCT_LEVELS)
-  set_source_files_properties(products_avx2.cpp PROPERTIES
+  set_source_files_properties(products/products_avx2.cpp PROPERTIES
     COMPILE_OPTIONS "${products};-mavx2;-mfma;-mbmi2" SKIP_UNITY_BUILD_INCLUSION ON)
-  set_source_files_properties(products_avx512.cpp PROPERTIES
+  set_source_files_properties(products/products_avx512.cpp PROPERTIES
     COMPILE_OPTIONS "${products};-mavx2;-mfma;-mbmi2;-mavx512f;-mavx512bw;-mavx512cd;-mavx512dq;-mavx512vl"
     SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
-# Reading and writing model files.
-add_library(signet_model_files STATIC model_card.cpp safetensors.cpp starting_point.cpp tensor_values.cpp
-  trained_model.cpp)
-add_library(signet::model_files ALIAS signet_model_files)
-target_link_libraries(signet_model_files
-  PUBLIC signet::base signet::data
-  PRIVATE signet::core_model signet::warnings nlohmann_json::nlohmann_json)
+add_subdirectory(file)

@@ -1,5 +1,5 @@
 #include "core/base/check.hpp"
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 
 namespace signet {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/base/random.hpp"
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 #include "core/model/losses.hpp"
 #include "core/model/pipeline.hpp"
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 
 namespace signet {
 

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 
 namespace signet {
 

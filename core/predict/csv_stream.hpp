@@ -8,7 +8,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 #include "core/predict/window_stream.hpp"
 
 namespace signet {

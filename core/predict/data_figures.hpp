@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/data/dataset.hpp"
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 
 namespace signet {
 

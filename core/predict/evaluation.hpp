@@ -8,7 +8,7 @@
 
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 
 namespace signet {
 

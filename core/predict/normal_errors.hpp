@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 namespace signet {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/data/source.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 namespace signet {
 

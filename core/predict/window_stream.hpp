@@ -8,7 +8,7 @@
 
 #include "core/data/csv.hpp"
 #include "core/data/series.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 namespace signet {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
-#include "core/model/products.hpp"
+#include "core/model/products/products.hpp"
 
 namespace signet {
 namespace {

@@ -12,7 +12,7 @@
 #include "core/data/npy.hpp"
 #include "core/data/saved_dataset.hpp"
 #include "core/data/zip.hpp"
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
 #include "core/pictures/picture.hpp"
 #include "tests/core/data/memory_file.hpp"

@@ -7,7 +7,7 @@
 #include <signet/model.hpp>
 #include <unistd.h>
 
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/source_folder.hpp"
 

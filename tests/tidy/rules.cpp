@@ -33,6 +33,7 @@ constexpr Library kLibraries[] = {
     {R"re(CLI/.*)re",
      R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/.*)\.cpp)re",
      "the options.cpp of each program"},
+    {R"re(Eigen/.*)re", R"re((tests/)?core/(model|data)/.*)re", "core/model and core/data"},
     {R"re(protozero/.*)re", R"re((tests/)?core/onnx/.*)re", "core/onnx"},
     {R"re(flatbuffers/.*|.*_generated\.h)re", R"re((tests/)?core/wire/.*)re", "core/wire"},
 };

@@ -11,6 +11,7 @@ build ccache                   compiles nothing twice
 build pkg-config               finds libraries for CMake
 build flatbuffers-compiler     turns schemas/ into C++
 build libflatbuffers-dev       messages
+build libeigen3-dev            linear algebra
 build libzmq3-dev              messaging
 build cppzmq-dev               messaging from C++
 build libcli11-dev             command lines

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <thread>
 
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "tests/core/platform/temporary_folder.hpp"

@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "coordinator/results/kept_file.hpp"
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "core/platform/files/files.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"

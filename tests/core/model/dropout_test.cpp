@@ -1,7 +1,7 @@
 #include <cmath>
 #include <limits>
 
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 #include "tests/core/model/model_samples.hpp"
 
 namespace signet::test {

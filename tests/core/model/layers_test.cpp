@@ -1,8 +1,8 @@
 #include <cmath>
 #include <limits>
 
-#include "core/model/layer.hpp"
-#include "core/model/window.hpp"
+#include "core/model/layers/layer.hpp"
+#include "core/model/layers/window.hpp"
 #include "tests/core/model/model_samples.hpp"
 #include "tests/core/model/reference_network.hpp"
 

@@ -1,8 +1,8 @@
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 #include <algorithm>
 
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "tests/core/model/model_samples.hpp"
 
 namespace signet::test {

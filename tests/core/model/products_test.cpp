@@ -1,5 +1,5 @@
 // With whole numbers every order of a sum gives the same float, so that results are exact.
-#include "core/model/products.hpp"
+#include "core/model/products/products.hpp"
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 
 #include <cmath>
 #include <cstring>

@@ -1,11 +1,11 @@
-#include "core/model/starting_point.hpp"
+#include "core/model/file/starting_point.hpp"
 
 #include <algorithm>
 #include <cstring>
 #include <limits>
 #include <map>
 
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "tests/core/model/model_samples.hpp"
 
 namespace signet::test {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "tests/core/model/model_samples.hpp"
 
 namespace signet::test {

@@ -1,4 +1,4 @@
-#include "core/model/window.hpp"
+#include "core/model/layers/window.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,5 +1,5 @@
 // Included by one file for each instruction set (see ProductLevel), with vectors of its size.
-#include "core/model/products.hpp"
+#include "core/model/products/products.hpp"
 
 namespace signet {
 namespace {

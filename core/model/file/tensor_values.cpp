@@ -4,7 +4,7 @@
 #include <cstring>
 #include <limits>
 
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 
 namespace signet {
 namespace tensor_values_detail {

@@ -1,4 +1,4 @@
-#include "core/model/starting_point.hpp"
+#include "core/model/file/starting_point.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {

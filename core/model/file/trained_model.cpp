@@ -1,4 +1,4 @@
-#include "core/model/trained_model.hpp"
+#include "core/model/file/trained_model.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 
 #include "core/base/check.hpp"
 #include "core/model/functions.hpp"
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 
 namespace signet {
 namespace {

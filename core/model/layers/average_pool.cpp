@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "core/model/layer.hpp"
-#include "core/model/window.hpp"
+#include "core/model/layers/layer.hpp"
+#include "core/model/layers/window.hpp"
 
 namespace signet {
 namespace {

@@ -1,4 +1,4 @@
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "core/model/sparse_convolution.hpp"
+#include "core/model/products/sparse_convolution.hpp"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "core/model/products.hpp"
-#include "core/model/window.hpp"
+#include "core/model/layers/window.hpp"
+#include "core/model/products/products.hpp"
 
 namespace signet {
 

@@ -1,4 +1,4 @@
-#include "core/model/products.inc"
+#include "core/model/products/products.inc"
 
 namespace signet {
 

@@ -5,7 +5,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {

@@ -8,7 +8,7 @@
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/source.hpp"
-#include "core/model/safetensors.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {

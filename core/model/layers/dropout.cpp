@@ -2,7 +2,7 @@
 #include <cmath>
 
 #include "core/base/random.hpp"
-#include "core/model/layer.hpp"
+#include "core/model/layers/layer.hpp"
 
 namespace signet {
 namespace {

@@ -1,4 +1,4 @@
-#include "core/model/products.hpp"
+#include "core/model/products/products.hpp"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "core/model/window.hpp"
+#include "core/model/layers/window.hpp"
 
 namespace signet {
 

@@ -1,4 +1,4 @@
-#include "core/model/model_card.hpp"
+#include "core/model/file/model_card.hpp"
 
 #include <algorithm>
 #include <array>

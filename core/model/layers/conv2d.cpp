@@ -1,9 +1,9 @@
 #include <algorithm>
 
-#include "core/model/layer.hpp"
-#include "core/model/patches.hpp"
-#include "core/model/products.hpp"
-#include "core/model/sparse_convolution.hpp"
+#include "core/model/layers/layer.hpp"
+#include "core/model/products/patches.hpp"
+#include "core/model/products/products.hpp"
+#include "core/model/products/sparse_convolution.hpp"
 #include "core/model/sums.hpp"
 
 namespace signet {

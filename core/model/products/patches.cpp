@@ -1,4 +1,4 @@
-#include "core/model/patches.hpp"
+#include "core/model/products/patches.hpp"
 
 #include <algorithm>
 #include <cstring>

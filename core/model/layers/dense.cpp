@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "core/model/layer.hpp"
-#include "core/model/products.hpp"
+#include "core/model/layers/layer.hpp"
+#include "core/model/products/products.hpp"
 
 namespace signet {
 namespace {

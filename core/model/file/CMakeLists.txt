@@ -1,0 +1,6 @@
+add_library(signet_model_file STATIC model_card.cpp safetensors.cpp starting_point.cpp tensor_values.cpp
+  trained_model.cpp)
+add_library(signet::model_file ALIAS signet_model_file)
+target_link_libraries(signet_model_file
+  PUBLIC signet::core_model
+  PRIVATE signet::warnings nlohmann_json::nlohmann_json)
