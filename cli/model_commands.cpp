@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/evaluation_text.hpp"
+#include "core/input/load.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/pipe.hpp"
@@ -30,11 +31,11 @@ ExitCode run(const PredictOptions& options) {
 Result<Dataset> load_labelled(const ModelCard& card, const std::string& path) {
   const bool one_file = is_table(path);
   DataSpec spec = card.data;
-  if (spec.format == DataFormat::Csv) {
+  if (spec.format == "csv") {
     spec.feature_columns = card.feature_names;
     if (spec.classes > 0) spec.class_names = card.class_names;
   }
-  if (spec.format == DataFormat::Images) spec.class_names = card.class_names;
+  if (spec.format == "images") spec.class_names = card.class_names;
   return load_dataset(spec, path, one_file ? Part::Train : Part::Test,
                       DataFiles{read_data_file, list_folder});
 }

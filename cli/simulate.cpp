@@ -8,8 +8,8 @@
 #include "cli/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
-#include "core/data/description.hpp"
-#include "core/data/source.hpp"
+#include "core/input/description.hpp"
+#include "core/input/load.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
@@ -160,7 +160,7 @@ ExitCode train_externally(SimulateCommand command, const Job& job, const Network
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::string& folder) {
   DataSpec training = job.data;
-  training.replaces_outliers = true;
+  training.outliers = OutlierRule::Replace;
   auto data = load_dataset(training, folder, Part::Train, DataFiles{read_data_file, list_folder});
   if (!data) return end_with(ExitCode::Data, data.error());
   for (const std::string& line : describe(*data)) log_info("{}", line);
@@ -188,7 +188,7 @@ Result<std::string> data_folder(const SimulateCommand& command, const Job& job) 
     if (exists(*command.data_path)) return *command.data_path;
     return Error{ErrorKind::Missing, "--data: there is no " + *command.data_path};
   }
-  if (job.data.format != DataFormat::Idx)
+  if (job.data.format != "idx")
     return Error{ErrorKind::Missing,
                  "--data is needed: the folder of the data, as the job's format is not idx"};
   if (exists(kFashionMnist)) return std::string(kFashionMnist);

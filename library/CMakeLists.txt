@@ -24,12 +24,9 @@ function(signet_add_library name)
 endfunction()
 
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
-# Of core/data only what holds samples: parsers and pictures would need more libraries.
 signet_add_library(model
-  SOURCES model.cpp ../core/predict/predictor.cpp ../core/data/array.cpp ../core/data/batch.cpp
-          ../core/data/dataset.cpp ../core/data/feature_rows.cpp ../core/data/join.cpp ../core/data/names.cpp
-          ../core/data/summary.cpp ../core/data/windows.cpp
-  MODULES model_file model base LINK xxhash)
+  SOURCES model.cpp ../core/predict/predictor.cpp
+  MODULES data model_file model base LINK xxhash)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ../core/platform/system_error.cpp

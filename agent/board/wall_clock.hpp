@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/data/recent.hpp"
+#include "core/input/features/recent.hpp"
 
 namespace signet {
 

@@ -7,8 +7,8 @@
 #include "agent/data/sources.hpp"
 #include "agent/data/tables.hpp"
 #include "core/base/version.hpp"
-#include "core/data/description.hpp"
 #include "core/data/saved_dataset.hpp"
+#include "core/input/description.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/file_reader.hpp"
 #include "core/platform/files/files.hpp"
@@ -69,7 +69,7 @@ BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::u
 }
 
 std::vector<std::string> BoardData::tables() const {
-  if (spec_.format != DataFormat::Csv) return {};
+  if (spec_.format != "csv") return {};
   return table_files(path_, keep_.any());
 }
 
@@ -136,7 +136,7 @@ Result<Dataset> BoardData::read() {
   // were read.
   if (files_.empty()) stamps_.push_back(stamp_of(path_));
   DataSpec training = spec_;
-  training.replaces_outliers = true;
+  training.outliers = OutlierRule::Replace;
   if (files_.empty()) return read_whole(training, path_);
   const auto written = [this](const std::string& path) { return is_written(path); };
   const bool is_plain = files_.size() == 1 && !keep_.any() && is_table(files_[0]);
@@ -165,7 +165,7 @@ DataFiles BoardData::stamped_files() {
 
 /// Reads one table or folder, or the service's saved copy of it.
 Result<Dataset> BoardData::read_whole(const DataSpec& spec, const std::string& path) {
-  const bool images = spec.format == DataFormat::Images;
+  const bool images = spec.format == "images";
   const std::string key = std::string(kVersion) + "," + path + "," + shard_ + "," +
                           std::to_string(stamp_of_sources(spec.format, path)) + "," +
                           spec_key(spec);
@@ -212,8 +212,8 @@ Result<Dataset> BoardData::restore(const std::string& key) const {
 void BoardData::keep_file(const DataSpec& spec, const Dataset& data, const std::string& key) {
   const std::string path = kept_data_file();
   const std::shared_ptr<DataFile> own = std::exchange(file_, nullptr);
-  const bool images = spec.format == DataFormat::Images;
-  const bool large = spec.format == DataFormat::Csv && data.in_file();
+  const bool images = spec.format == "images";
+  const bool large = spec.format == "csv" && data.in_file();
   if (path.empty() || !(images || large)) return;
   if (data.window_rows() != nullptr || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();

@@ -10,7 +10,7 @@
 #include "agent/data/data_file.hpp"
 #include "agent/data/file_stamps.hpp"
 #include "core/base/result.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 
 namespace signet {
 

@@ -8,7 +8,7 @@
 
 #include <glob.h>
 
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 
 namespace signet {
 namespace main_files_detail {

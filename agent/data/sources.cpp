@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
-#include "core/data/picture_tree.hpp"
+#include "core/input/formats/picture_tree.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -31,14 +31,12 @@ class SourceStamp {
 };
 
 /// Names of the training files in a folder, without .gz.
-std::vector<std::string> file_names(DataFormat format) {
-  switch (format) {
-    case DataFormat::Idx: return {"train-images-idx3-ubyte", "train-labels-idx1-ubyte"};
-    case DataFormat::Csv: return {"train.csv"};
-    case DataFormat::Npy:
-      return {"train-features.npy", "train-labels.npy", "train-targets.npy", "train.npz"};
-    case DataFormat::Images: break;
-  }
+std::vector<std::string> file_names(const std::string& format) {
+  if (format == "idx") return {"train-images-idx3-ubyte", "train-labels-idx1-ubyte"};
+  if (format == "csv") return {"train.csv"};
+  if (format == "npy")
+    return {"train-features.npy", "train-labels.npy", "train-targets.npy", "train.npz"};
+
   return {};
 }
 
@@ -69,9 +67,9 @@ class KeyText {
 
 }  // namespace main_sources
 
-std::uint64_t stamp_of_sources(DataFormat format, const std::string& path) {
+std::uint64_t stamp_of_sources(const std::string& format, const std::string& path) {
   main_sources::SourceStamp stamp(path);
-  if (format == DataFormat::Images) {
+  if (format == "images") {
     main_sources::add_pictures(path, stamp);
     return stamp.value();
   }
@@ -97,9 +95,9 @@ std::string spec_key(const DataSpec& spec) {
                unreadable, channels_last, replaces, series] = spec;
   const auto& [rows, step, group, gap_s, time_features, dates, time_columns] = series;
   main_sources::KeyText key;
-  key(static_cast<double>(format)), key(static_cast<double>(classes)), key(label), key(targets);
+  key(format), key(static_cast<double>(classes)), key(label), key(targets);
   key(ignored), key(input), key(names), key(gathers ? 1.0 : 0.0), key(features), key(missing);
-  key(unreadable), key(channels_last ? 1.0 : 0.0), key(replaces ? 1.0 : 0.0);
+  key(unreadable), key(channels_last ? 1.0 : 0.0), key(static_cast<double>(replaces));
   key(static_cast<double>(rows)), key(static_cast<double>(step)), key(group), key(gap_s);
   for (const TimeFeature feature : time_features) key(static_cast<double>(feature));
   key(static_cast<double>(dates)), key(time_columns);

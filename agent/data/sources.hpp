@@ -5,13 +5,13 @@
 #include <vector>
 
 #include "agent/data/file_stamps.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 
 namespace signet {
 
 /// Hash of the names, sizes and modification times of the training files at `path`. Does not read
 /// the files.
-std::uint64_t stamp_of_sources(DataFormat format, const std::string& path);
+std::uint64_t stamp_of_sources(const std::string& format, const std::string& path);
 
 /// Stamps of the folders with the training pictures at `path`. They change when a picture is added
 /// or removed.

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "agent/board/wall_clock.hpp"
-#include "core/data/csv.hpp"
-#include "core/data/gunzip.hpp"
 #include "core/data/join.hpp"
-#include "core/data/recent.hpp"
+#include "core/input/bytes/gunzip.hpp"
+#include "core/input/features/recent.hpp"
+#include "core/input/formats/csv.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {

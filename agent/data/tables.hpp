@@ -6,7 +6,7 @@
 
 #include "agent/config/config.hpp"
 #include "core/base/result.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 
 namespace signet {
 

@@ -2,5 +2,5 @@
 add_library(signet_agent_doctor STATIC doctor.cpp finding.cpp judgements.cpp look_at_data.cpp look_at_pictures.cpp)
 add_library(signet::agent_doctor ALIAS signet_agent_doctor)
 target_link_libraries(signet_agent_doctor
-  PUBLIC signet::agent_config signet::data signet::platform
+  PUBLIC signet::agent_config signet::core_input signet::platform
   PRIVATE signet::agent_finder signet::board_data signet::kernels signet::warnings)

@@ -7,7 +7,7 @@
 
 #include "agent/doctor/finding.hpp"
 #include "core/base/result.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 #include "core/platform/net/reach.hpp"
 
 namespace signet {

@@ -3,8 +3,8 @@
 #include <set>
 
 #include "agent/doctor/judgements.hpp"
-#include "core/data/csv.hpp"
-#include "core/data/description.hpp"
+#include "core/input/description.hpp"
+#include "core/input/formats/csv.hpp"
 
 namespace signet {
 
@@ -18,10 +18,10 @@ std::string shape_text(const std::vector<std::size_t>& shape) {
   return text;
 }
 
-Finding describe(const std::string& path, DataFormat format, const Dataset& data) {
+Finding describe(const std::string& path, const std::string& format, const Dataset& data) {
   std::string text =
       path + ": " + std::to_string(data.size()) + " samples of " + shape_text(data.sample_shape());
-  if (format == DataFormat::Csv) text += " columns";
+  if (format == "csv") text += " columns";
   const std::set<std::int32_t> classes(data.labels().begin(), data.labels().end());
   if (!classes.empty())
     text += ", " + std::to_string(classes.size()) + " classes from " +
@@ -41,7 +41,7 @@ std::vector<std::string> details_of(const std::string& path, bool table, const D
   return lines;
 }
 
-DataSpec spec_of(DataFormat format, std::size_t classes) {
+DataSpec spec_of(const std::string& format, std::size_t classes) {
   DataSpec spec;
   spec.format = format;
   spec.classes = classes;
@@ -53,12 +53,11 @@ DataSpec spec_of(DataFormat format, std::size_t classes) {
 Finding look_at_data(const std::string& path, const ReadFile& read_file, const ListFolder& list) {
   using look_at_data_detail::spec_of;
   constexpr std::size_t kAnyLabel = std::size_t{1} << 30;
-  const std::array specs = {spec_of(DataFormat::Idx, kAnyLabel), spec_of(DataFormat::Idx, 0),
-                            spec_of(DataFormat::Csv, 0), spec_of(DataFormat::Npy, kAnyLabel),
-                            spec_of(DataFormat::Npy, 0)};
+  const std::array specs = {spec_of("idx", kAnyLabel), spec_of("idx", 0), spec_of("csv", 0),
+                            spec_of("npy", kAnyLabel), spec_of("npy", 0)};
   for (const DataSpec& spec : specs) {
     const auto data = load_dataset(spec, path, Part::Train, read_file);
-    const bool table = spec.format == DataFormat::Csv;
+    const bool table = spec.format == "csv";
     if (data) {
       Finding finding = look_at_data_detail::describe(path, spec.format, *data);
       finding.details = look_at_data_detail::details_of(path, table, *data, read_file);

@@ -1,5 +1,5 @@
 #include "agent/doctor/judgements.hpp"
-#include "core/data/picture_folder.hpp"
+#include "core/input/formats/picture_folder.hpp"
 
 namespace signet {
 

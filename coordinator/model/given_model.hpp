@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
-#include "core/data/source.hpp"
 #include "core/job/job.hpp"
 #include "core/model/network.hpp"
 

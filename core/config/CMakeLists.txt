@@ -3,4 +3,4 @@ add_library(signet_config STATIC
 add_library(signet::config ALIAS signet_config)
 target_link_libraries(signet_config
   PUBLIC signet::base
-  PRIVATE signet::data signet::warnings signet::toml)
+  PRIVATE signet::core_input signet::warnings signet::toml)

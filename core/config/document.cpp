@@ -8,7 +8,7 @@
 
 #include "core/config/document_text.hpp"
 #include "core/config/text.hpp"
-#include "core/data/file_text.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet::config {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/data/file_text.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet::config {
 

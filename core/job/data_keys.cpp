@@ -222,12 +222,9 @@ void add_distribution(Keys& keys) {
 
 void add_data_keys(config::KeyTable<Job>& keys) {
   namespace detail = data_keys_detail;
-  keys.word<DataFormat>(
+  keys.word<std::string>(
       {"data.format", "Format of the data files on all boards."},
-      {{"idx", DataFormat::Idx},
-       {"csv", DataFormat::Csv},
-       {"npy", DataFormat::Npy},
-       {"images", DataFormat::Images}},
+      {{"idx", "idx"}, {"csv", "csv"}, {"npy", "npy"}, {"images", "images"}},
       [](auto& job) -> auto& { return job.data.format; });
   keys.custom(detail::classes_key());
   detail::add_columns(keys);

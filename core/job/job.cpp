@@ -13,17 +13,6 @@ namespace signet {
 
 namespace job_detail {
 
-// Structured bindings: adding a field to a struct is a compile error here until it is compared.
-bool same_data(const DataSpec& a, const DataSpec& b) {
-  const auto& [format, classes, label, targets, ignored, input, names, gathers, features, missing,
-               unreadable, channels_last, outliers, series] = a;
-  return std::tie(format, classes, label, targets, ignored, input, names, gathers, features,
-                  missing, unreadable, channels_last, outliers, series) ==
-         std::tie(b.format, b.classes, b.label_column, b.target_columns, b.ignored_columns, b.input,
-                  b.class_names, b.gathers_classes, b.feature_columns, b.missing_codes,
-                  b.unreadable_max, b.channels_last, b.replaces_outliers, b.series);
-}
-
 ModelSpec without_lines(ModelSpec model) {
   for (auto& layer : model.layers) layer.line = 0;
   return model;
@@ -34,7 +23,7 @@ ModelSpec without_lines(ModelSpec model) {
 Normalise usual_normalisation(const Job& job) {
   if (external_parameters(job.model) > 0)
     return Normalise::None;  // only the trainer reads the data
-  const bool columns = job.data.format != DataFormat::Idx &&
+  const bool columns = job.data.format != "idx" &&
                        (job.model.input.size() == 1 || job.data.series.windows()) &&
                        columns_count(job) <= kOwnStatisticsMax;
   return columns ? Normalise::Feature : Normalise::All;
@@ -154,8 +143,7 @@ bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
                weights, feedback, feedback_follows, local_rate_follows, rate, round, stop, state,
                evaluate] = a;
-  return job_detail::same_data(data, b.data) &&
-         job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
+  return data == b.data && job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
                   stop, state, evaluate) == std::tie(b.name, b.seed, b.normalise, b.distribution,
                                                      b.start, b.training, b.tie, b.weights, b.rate,
@@ -173,7 +161,7 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   job.normalise_follows = !given.has("data.normalise");
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
-  if (job.data.format == DataFormat::Images && !given.has("data.classes"))
+  if (job.data.format == "images" && !given.has("data.classes"))
     job.data.gathers_classes = job.model.loss == LossKind::SoftmaxCrossEntropy;
   if (job.data.gathers_classes) job.data.classes = job_detail::last_units(job.model);
   check_job(job, given, problems);

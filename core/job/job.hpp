@@ -7,9 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/data/source.hpp"
+#include "core/data/spec.hpp"
+#include "core/data/summary.hpp"
 #include "core/model/spec.hpp"
 #include "core/optim/rate_spec.hpp"
 #include "core/signs/zero_rule.hpp"

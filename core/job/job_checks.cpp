@@ -48,7 +48,7 @@ std::string seconds_text(Duration duration) {
 }
 
 void check_labels(const Job& job, Rules& rules) {
-  const bool csv = job.data.format == DataFormat::Csv;
+  const bool csv = job.data.format == "csv";
   const bool softmax = job.model.loss == LossKind::SoftmaxCrossEntropy;
   const auto classes = std::to_string(job.data.classes);
   rules.need(
@@ -69,7 +69,7 @@ void check_labels(const Job& job, Rules& rules) {
 }
 
 void check_columns(const Job& job, Rules& rules) {
-  const DataFormat format = job.data.format;
+  const std::string& format = job.data.format;
   const auto& [label, targets, ignored] =
       std::tie(job.data.label_column, job.data.target_columns, job.data.ignored_columns);
   const bool regression = job.model.loss == LossKind::MeanSquaredError;
@@ -78,12 +78,12 @@ void check_columns(const Job& job, Rules& rules) {
   rules.need(
       regression || targets.empty(), {"data.targets", "model.loss"},
       "is given, but only model.loss = \"mean_squared_error\" predicts targets: leave it out");
-  const bool images = format == DataFormat::Images;
-  rules.need(!regression || (format != DataFormat::Idx && !images), {"data.format", "model.loss"},
+  const bool images = format == "images";
+  rules.need(!regression || (format != "idx" && !images), {"data.format", "model.loss"},
              std::string("is ") + (images ? "images" : "idx") +
                  ", which has labels only, but model.loss = \"mean_squared_error\" needs "
                  "targets: use csv or npy");
-  rules.need(ignored.empty() || format == DataFormat::Csv, {"data.ignore", "data.format"},
+  rules.need(ignored.empty() || format == "csv", {"data.ignore", "data.format"},
              "is given, but only data.format = \"csv\" has columns to ignore: leave it out");
   for (const auto& column : ignored) {
     const bool used =
@@ -96,8 +96,8 @@ void check_columns(const Job& job, Rules& rules) {
 /// Keys that only some formats use.
 void check_formats(const Job& job, Rules& rules) {
   const DataSpec& data = job.data;
-  const bool csv = data.format == DataFormat::Csv, npy = data.format == DataFormat::Npy;
-  const bool images = data.format == DataFormat::Images;
+  const bool csv = data.format == "csv", npy = data.format == "npy";
+  const bool images = data.format == "images";
   const auto only = [&](bool holds, const char* key, const char* what) {
     rules.need(holds, {key, "data.format"},
                std::string("is given, but ") + what + ": leave it out");
@@ -129,7 +129,7 @@ void check_formats(const Job& job, Rules& rules) {
 
 void check_series(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
-  const bool csv = job.data.format == DataFormat::Csv, npy = job.data.format == DataFormat::Npy;
+  const bool csv = job.data.format == "csv", npy = job.data.format == "npy";
   rules.need(!series.windows() || csv || npy, {"data.window", "data.format"},
              "is given, but only data.format = \"csv\" and \"npy\" have rows: leave it out");
   const auto only_csv = [&](bool given, const char* key) {

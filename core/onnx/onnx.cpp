@@ -133,7 +133,7 @@ std::vector<float> reciprocals(std::vector<float> values) {
 void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   const std::vector<float>& mean = card.normalisation.mean;
   const auto shape = constant_shape(mean.size(), card.model.input);
-  const bool bytes = card.data.format == DataFormat::Idx || card.data.format == DataFormat::Images;
+  const bool bytes = card.data.format == "idx" || card.data.format == "images";
   if (missing && !bytes) {
     const std::string input = graph.current();
     const std::vector<float> values = card.missing_values();

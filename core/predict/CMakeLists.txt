@@ -3,5 +3,5 @@ add_library(signet_predict STATIC
   prediction_text.cpp predictor.cpp window_stream.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
-  PUBLIC signet::config signet::data signet::job signet::model_file
+  PUBLIC signet::config signet::core_input signet::job signet::model_file
   PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json)

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "core/data/array.hpp"
-#include "core/data/csv.hpp"
-#include "core/data/csv_reader.hpp"
+#include "core/input/formats/csv.hpp"
+#include "core/input/table/csv_reader.hpp"
 
 namespace signet {
 namespace csv_stream_detail {
@@ -75,7 +75,7 @@ void CsvStream::scan() {
 Status CsvStream::match_columns(const std::vector<std::string>& names) {
   using namespace csv_stream_detail;
   spec_ = DataSpec{};
-  spec_.format = DataFormat::Csv;
+  spec_.format = "csv";
   std::vector<std::string> features;
   for (const std::string& name : names) {
     const bool unused = card_.feature_names.empty()

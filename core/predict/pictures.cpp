@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "core/data/picture_folder.hpp"
-#include "core/data/picture_tree.hpp"
+#include "core/input/formats/picture_folder.hpp"
+#include "core/input/formats/picture_tree.hpp"
 #include "core/predict/prediction_text.hpp"
 
 namespace signet {

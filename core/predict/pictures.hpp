@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 #include "core/model/file/model_card.hpp"
 
 namespace signet {

@@ -4,10 +4,10 @@
 #include <span>
 #include <utility>
 
-#include "core/data/gunzip.hpp"
-#include "core/data/idx.hpp"
-#include "core/data/npy.hpp"
-#include "core/data/windows.hpp"
+#include "core/input/bytes/gunzip.hpp"
+#include "core/input/features/windows.hpp"
+#include "core/input/formats/idx.hpp"
+#include "core/input/formats/npy.hpp"
 #include "core/job/job_card.hpp"
 #include "core/pictures/picture.hpp"
 #include "core/predict/csv_stream.hpp"

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/config/exit_code.hpp"
-#include "core/data/source.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {

@@ -6,8 +6,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "core/data/csv.hpp"
-#include "core/data/series.hpp"
+#include "core/input/features/series.hpp"
+#include "core/input/formats/csv.hpp"
 #include "core/model/file/model_card.hpp"
 
 namespace signet {

@@ -16,7 +16,7 @@ namespace signet {
 int load_table(const std::string& path, std::uint64_t memory) {
   static_cast<void>(set_log_level("error"));
   DataSpec spec;
-  spec.format = DataFormat::Csv;
+  spec.format = "csv";
   spec.classes = 2;
   spec.label_column = "label";
   BoardData board(path, "", {}, memory);

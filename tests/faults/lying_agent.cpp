@@ -13,7 +13,7 @@
 
 #include "agent/daemon/daemon.hpp"
 #include "agent/trainer/learner.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 

@@ -4,7 +4,7 @@ add_library(signet_fuzz_targets OBJECT
   control.cpp data.cpp enrolment.cpp frames.cpp round.cpp session.cpp settings.cpp state.cpp targets.cpp)
 target_link_libraries(signet_fuzz_targets
   PUBLIC signet::agent_config signet::agent_session signet::control signet::coordinator_config
-         signet::data signet::identity signet::model_file signet::pictures signet::persistence signet::round signet::store
+         signet::core_input signet::identity signet::model_file signet::pictures signet::persistence signet::round signet::store
   PRIVATE signet_made_pictures signet::warnings)
 
 # GCC 12 takes what a moved-from alternative of a variant holds for uninitialised, at -O3 and in one file.

@@ -5,13 +5,13 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
-#include "core/data/csv.hpp"
-#include "core/data/description.hpp"
-#include "core/data/gunzip.hpp"
-#include "core/data/idx.hpp"
-#include "core/data/npy.hpp"
 #include "core/data/saved_dataset.hpp"
-#include "core/data/zip.hpp"
+#include "core/input/bytes/gunzip.hpp"
+#include "core/input/bytes/zip.hpp"
+#include "core/input/description.hpp"
+#include "core/input/formats/csv.hpp"
+#include "core/input/formats/idx.hpp"
+#include "core/input/formats/npy.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
 #include "core/pictures/picture.hpp"
@@ -94,11 +94,11 @@ std::vector<Bytes> idx_seeds() {
 
 void fuzz_csv(ByteView input) {
   DataSpec classes;
-  classes.format = DataFormat::Csv;
+  classes.format = "csv";
   classes.classes = 3;
   classes.label_column = "class";
   DataSpec targets;
-  targets.format = DataFormat::Csv;
+  targets.format = "csv";
   targets.target_columns = {"y"};
   DataSpec words = classes;
   words.class_names = {"off", "on", "jammed"};

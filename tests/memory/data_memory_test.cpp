@@ -27,7 +27,7 @@ std::string table() {
 
 DataSpec spec_without(std::vector<std::string> ignored) {
   DataSpec spec;
-  spec.format = DataFormat::Csv;
+  spec.format = "csv";
   spec.classes = 2;
   spec.label_column = "y";
   spec.ignored_columns = std::move(ignored);

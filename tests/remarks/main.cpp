@@ -8,7 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 #include "core/platform/files/files.hpp"
 #include "tests/remarks/trial.hpp"
 

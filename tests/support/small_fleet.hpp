@@ -15,7 +15,7 @@ inline Job small_job(std::uint64_t seed = 1) {
   Job job;
   job.name = "small";
   job.seed = seed;
-  job.data.format = DataFormat::Csv;
+  job.data.format = "csv";
   job.data.label_column = "label";
   job.data.classes = kSmallClasses;
   job.data.input = {kSmallFeatures};

@@ -12,9 +12,9 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/check.hpp"
+#include "core/base/data_files.hpp"
 #include "core/base/random.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/source.hpp"
 
 namespace signet::test {
 

@@ -3,7 +3,7 @@
 
 #include "coordinator/model/evaluator.hpp"
 #include "core/base/digest.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/model/network.hpp"
 #include "simulation/simulation.hpp"

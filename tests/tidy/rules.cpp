@@ -39,12 +39,27 @@ constexpr Library kLibraries[] = {
 };
 
 bool is_pure_module(std::string_view path) {
-  for (const std::string_view module :
-       {"agent/guest",       "agent/session",      "coordinator/control", "coordinator/enrolment",
-        "coordinator/round", "coordinator/roster", "core/base",           "core/identity",
-        "core/kernels",      "core/signs",         "core/vote",           "core/pictures",
-        "core/data",         "core/model",         "core/onnx",           "core/optim",
-        "core/wire",         "core/job",           "core/config",         "core/predict"})
+  for (const std::string_view module : {"agent/guest",
+                                        "agent/session",
+                                        "coordinator/control",
+                                        "coordinator/enrolment",
+                                        "coordinator/round",
+                                        "coordinator/roster",
+                                        "core/base",
+                                        "core/identity",
+                                        "core/kernels",
+                                        "core/signs",
+                                        "core/vote",
+                                        "core/pictures",
+                                        "core/data",
+                                        "core/input",
+                                        "core/model",
+                                        "core/onnx",
+                                        "core/optim",
+                                        "core/wire",
+                                        "core/job",
+                                        "core/config",
+                                        "core/predict"})
     if (starts_with(path, module)) return true;
   return false;
 }

@@ -29,11 +29,6 @@ constexpr std::array kLayerKinds = {
 constexpr std::string_view kExternal = layer_kind_name(LayerKind::External);
 constexpr std::array kLossKinds = {LossKind::SoftmaxCrossEntropy, LossKind::MeanSquaredError,
                                    LossKind::Reconstruction};
-constexpr std::array<std::pair<DataFormat, std::string_view>, 4> kFormats = {
-    {{DataFormat::Idx, "idx"},
-     {DataFormat::Csv, "csv"},
-     {DataFormat::Npy, "npy"},
-     {DataFormat::Images, "images"}}};
 
 struct SizeKey {
   const char* name;
@@ -327,12 +322,7 @@ void read_series(CardReader& reader, std::size_t inputs, SeriesSpec& series) {
 }
 
 void read_data(CardReader& reader, ModelCard& card) {
-  const std::string format = reader.text("data_format");
-  const auto known = std::find_if(kFormats.begin(), kFormats.end(),
-                                  [&](const auto& each) { return each.second == format; });
-  if (known == kFormats.end())
-    return reader.refuse(malformed("data_format", quoted_text(format) + " is not known"));
-  card.data.format = known->first;
+  card.data.format = reader.text("data_format");
   card.data.input = card.model.input;
   const bool classifies = card.model.loss == LossKind::SoftmaxCrossEntropy;
   card.data.classes = classifies ? card.model.outputs : 0;
@@ -414,6 +404,18 @@ std::vector<float> ModelCard::missing_values() const {
   return normalisation.mean.empty() ? std::vector<float>{0} : normalisation.mean;
 }
 
+std::vector<std::vector<float>> ModelCard::missing_codes() const {
+  const std::vector<std::string> derived = time_feature_names(data.series);
+  std::vector<std::vector<float>> codes;
+  for (const float code : missing_numbers(data)) {
+    std::vector<float> columns(columns_count(), code);
+    for (std::size_t i = 0; i < feature_names.size(); ++i)
+      if (std::ranges::count(derived, feature_names[i]) > 0) columns[i] = NAN;
+    codes.push_back(for_windows(columns, std::max<std::size_t>(1, data.series.rows)));
+  }
+  return codes;
+}
+
 std::string json_text(const std::string& text) {
   return model_card_detail::text_of(text);
 }
@@ -432,8 +434,7 @@ Metadata to_metadata(const ModelCard& card) {
   metadata.emplace_back("layers", layers_json(card.model.layers));
   metadata.emplace_back("loss", loss_kind_name(card.model.loss));
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
-  for (const auto& [format, name] : kFormats)
-    if (format == card.data.format) metadata.emplace_back("data_format", name);
+  metadata.emplace_back("data_format", card.data.format);
   add_names(metadata, "features", card.feature_names);
   add_names(metadata, "classes", card.class_names);
   if (!card.data.label_column.empty()) metadata.emplace_back("label", card.data.label_column);

@@ -7,7 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/source.hpp"
+#include "core/data/spec.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/model/spec.hpp"
 
@@ -58,6 +58,9 @@ struct ModelCard {
   std::size_t columns_count() const;
   /// `missing`, or its default if it is empty.
   std::vector<float> missing_values() const;
+  /// For each number in data.missing, the value that stands for "missing" in each input. It is NaN
+  /// for inputs that are derived from times.
+  std::vector<std::vector<float>> missing_codes() const;
 };
 
 /// The card as metadata: names and numbers as plain text, all else as JSON. docs/model.md lists the

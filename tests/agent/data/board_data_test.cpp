@@ -13,7 +13,7 @@ namespace main_data_test {
 
 DataSpec two_columns() {
   DataSpec spec;
-  spec.format = DataFormat::Csv;
+  spec.format = "csv";
   spec.classes = 2;
   spec.label_column = "y";
   return spec;

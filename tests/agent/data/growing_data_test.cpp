@@ -16,7 +16,7 @@ using FileClock = std::filesystem::file_time_type::clock;
 
 DataSpec one_column() {
   DataSpec spec;
-  spec.format = DataFormat::Csv;
+  spec.format = "csv";
   spec.classes = 10;
   spec.label_column = "y";
   return spec;

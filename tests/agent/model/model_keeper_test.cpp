@@ -33,7 +33,7 @@ class DataOnly final : public Trainer {
 Job small_autoencoder() {
   Job job;
   job.name = "normal";
-  job.data.format = DataFormat::Csv;
+  job.data.format = "csv";
   job.model.input = {2};
   job.model.loss = LossKind::Reconstruction;
   LayerSpec dense;

@@ -10,7 +10,7 @@ namespace renewal_test {
 Job two_columns() {
   Job job;
   job.name = "x";
-  job.data.format = DataFormat::Csv;
+  job.data.format = "csv";
   job.data.classes = 3;
   job.data.gathers_classes = true;
   job.model.input = {2};

@@ -7,7 +7,7 @@ namespace data_terms_test {
 
 Job table_job() {
   Job job;
-  job.data.format = DataFormat::Csv;
+  job.data.format = "csv";
   job.data.classes = 2;
   job.normalise = Normalise::Feature;
   job.model.input = {2};

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "core/data/data_storage.hpp"
-#include "core/data/source.hpp"
+#include "core/input/load.hpp"
 
 namespace signet::test {
 

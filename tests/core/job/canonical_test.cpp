@@ -128,7 +128,7 @@ TEST_CASE("changed_keys names exactly the key that was changed", "[core][job]") 
   const std::vector<std::pair<std::string, Change>> changes = {
       {"name", [](Job& j) { j.name = "y"; }},
       {"seed", [](Job& j) { j.seed = 2; }},
-      {"data.format", [](Job& j) { j.data.format = DataFormat::Npy; }},
+      {"data.format", [](Job& j) { j.data.format = "npy"; }},
       {"data.classes", [](Job& j) { j.data.classes = 4; }},
       {"data.label", [](Job& j) { j.data.label_column = "kind"; }},
       {"data.targets", [](Job& j) { j.data.target_columns = {"t"}; }},
@@ -198,7 +198,7 @@ TEST_CASE("the sample is shipped as jobs/sample.toml and has the defaults for ne
   Job defaults;
   defaults.name = job.name;
   defaults.data = job.data;
-  defaults.data.format = DataFormat::Idx;
+  defaults.data.format = "idx";
   defaults.model = job.model;
   // The default is "equal", as in the first release.
   defaults.distribution = Distribution::Auto;

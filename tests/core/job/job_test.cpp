@@ -41,7 +41,7 @@ TEST_CASE("a minimal job has all defaults", "[core][job]") {
   REQUIRE(job);
   CHECK(job->name == "x");
   CHECK(job->seed == 1);
-  CHECK(job->data.format == DataFormat::Idx);
+  CHECK(job->data.format == "idx");
   CHECK(job->data.classes == 2);
   CHECK(job->normalise == Normalise::All);
   TrainingSpec training;
@@ -178,7 +178,7 @@ TEST_CASE("every key of a job reaches its field", "[core][job]") {
   REQUIRE(job);
   CHECK(job->name == "unusual");
   CHECK(job->seed == 9223372036854775807ULL);
-  CHECK(job->data.format == DataFormat::Csv);
+  CHECK(job->data.format == "csv");
   CHECK(job->data.classes == 3);
   CHECK(job->data.label_column == "species");
   CHECK(job->data.ignored_columns == std::vector<std::string>{"time", "a \"b\" \\ c"});

@@ -15,7 +15,7 @@ ModelCard sample_card() {
                      {conv(2, 3, 1, 1), relu(), max_pool(2, 2), average_pool(1, 1), tanh_layer(),
                       dropout(0.25), flatten(), dense(4), sigmoid(), dense(3)},
                      3);
-  card.data.format = DataFormat::Csv;
+  card.data.format = "csv";
   card.data.classes = 3;
   card.data.label_column = "species";
   card.data.ignored_columns = {"time", "=1+2"};
@@ -79,7 +79,7 @@ TEST_CASE("a model's card comes back from its metadata", "[core][model]") {
 
   ModelCard regression;
   regression.model = model({2}, {dense(2)}, 2, LossKind::MeanSquaredError);
-  regression.data.format = DataFormat::Npy;
+  regression.data.format = "npy";
   regression.data.target_columns = {"inside", "outside"};
   regression.data.input = {2};
   regression.target_normalisation = {{20, 1013}, {3, 7.5F}};
@@ -170,7 +170,6 @@ TEST_CASE("metadata that are wrong are refused with their key", "[core][model]")
       {"input", {"[]", "[1,2]", "[0]", "[65537]", "[65536,65536,65536]", "[\"1\"]", "5"}},
       {"loss", {"hinge", ""}},
       {"outputs", {"-1", "3 ", "three"}},
-      {"data_format", {"xlsx"}},
       {"mean", {"[1,2]", "[null]", "[1e99]", "1", "[\"1\"]"}},
       {"deviation", {"[]", "[0]", "[-1]", "[1,2]"}},
       {"features", {"[\"a\"]", "[1]"}},

@@ -62,7 +62,7 @@ TrainedModel trained(const Sample& sample) {
   ModelCard card;
   card.model = sample.spec;
   card.job = sample.name;
-  card.data.format = DataFormat::Csv;
+  card.data.format = "csv";
   const std::size_t inputs = card.inputs_count();
   const std::size_t entries = sample.normalised == 2 ? inputs : sample.normalised;
   for (std::size_t i = 0; i < entries; ++i) {
@@ -159,7 +159,7 @@ TEST_CASE("an exported graph holds the normalisation, the layers and the loss", 
         Words{"Equal", "Where", "Sub", "Mul", "Gemm", "Relu", "Gemm", "Flatten", "Softmax"});
   CHECK(operators_of(to_onnx(trained(all[1]), false)) == Words{"Gemm", "Flatten", "Softmax"});
   TrainedModel bytes = trained(all[0]);
-  bytes.card.data.format = DataFormat::Idx;
+  bytes.card.data.format = "idx";
   CHECK(operators_of(to_onnx(bytes, true)).front() == "Sub");
 }
 

@@ -15,7 +15,7 @@ TrainedModel brightness_model() {
   TrainedModel found = threshold_model();
   found.card.model = model({1, 1, 2}, {flatten(), dense(2)}, 2);
   found.card.data = {};
-  found.card.data.format = DataFormat::Images;
+  found.card.data.format = "images";
   found.card.data.classes = 2;
   found.card.data.input = {1, 1, 2};
   found.card.feature_names.clear();

@@ -12,7 +12,7 @@ namespace signet::test {
 inline TrainedModel threshold_model() {
   ModelCard card;
   card.model = model({2}, {dense(2)}, 2);
-  card.data.format = DataFormat::Csv;
+  card.data.format = "csv";
   card.data.classes = 2;
   card.data.label_column = "class";
   card.data.input = {2};

@@ -1,7 +1,7 @@
 // A model of consecutive rows, applied to a table that arrives line by line.
 #include <numeric>
 
-#include "core/data/csv.hpp"
+#include "core/input/formats/csv.hpp"
 #include "core/predict/csv_stream.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/predictor.hpp"
@@ -14,7 +14,7 @@ namespace predict_windows_test {
 TrainedModel sum_model(std::size_t step = 1) {
   ModelCard card;
   card.model = model({1, 1, 3}, {flatten(), dense(1)}, 1, LossKind::MeanSquaredError);
-  card.data.format = DataFormat::Csv;
+  card.data.format = "csv";
   card.data.target_columns = {"sum"};
   card.data.input = card.model.input;
   card.data.series.rows = 3;

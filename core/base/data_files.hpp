@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
+
+namespace signet {
+
+/// Reads a complete file. Fails with Missing or Denied, naming the path.
+using ReadFile = std::function<Result<Bytes>(const std::string& path)>;
+
+/// Returns the sorted names of all files and folders in a folder; those of folders end with "/".
+/// Fails like ReadFile.
+using ListFolder = std::function<Result<std::vector<std::string>>(const std::string& path)>;
+
+/// A file or pipe that is read in pieces.
+struct OpenedFile {
+  std::uint64_t size = 0;               ///< in bytes; 0 if unknown
+  std::function<Result<Bytes>()> next;  ///< returns the next bytes, and none at the end
+  std::function<bool()> idle = {};      ///< only for pipes: true if next() would have to wait
+};
+using OpenFile = std::function<Result<OpenedFile>(const std::string& path)>;
+
+/// Access to files for modules without I/O. core/platform has the implementation.
+struct DataFiles {
+  ReadFile read;
+  ListFolder list;
+  OpenFile open = {};  ///< empty: files are read as a whole
+};
+
+}  // namespace signet

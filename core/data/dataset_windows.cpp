@@ -1,0 +1,105 @@
+// Samples that are consecutive rows.
+#include <limits>
+#include <numeric>
+#include <utility>
+
+#include "core/base/check.hpp"
+#include "core/data/array.hpp"
+#include "core/data/dataset.hpp"
+#include "core/data/join.hpp"
+
+namespace signet {
+
+Dataset Dataset::windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
+                         std::vector<std::size_t> sample_shape, const std::string& about) {
+  Dataset samples;
+  samples.sample_shape_ = std::move(sample_shape);
+  samples.features_count_ = rows.features_count_ * length;
+  SIGNET_CHECK(element_count(samples.sample_shape_) == samples.features_count_,
+               "a shape for the rows of a window");
+  samples.size_ = first_rows.size();
+  auto notes = std::make_shared<DataNotes>(*rows.notes_);
+  notes->series = about;
+  samples.notes_ = std::move(notes);
+  const std::size_t targets = rows.targets_count();
+  for (const std::uint32_t first : first_rows) {
+    const std::size_t last = first + length - 1;
+    SIGNET_CHECK(last < rows.size_, "a window within the rows");
+    if (!rows.labels_.empty()) samples.labels_.push_back(rows.labels_[last]);
+    for (std::size_t i = 0; i < targets; ++i)
+      samples.targets_.push_back(rows.targets_[last * targets + i]);
+  }
+  rows.labels_ = {};
+  rows.targets_ = {};
+  samples.first_rows_ = std::move(first_rows);
+  samples.rows_ = std::make_shared<const Dataset>(std::move(rows));
+  return samples;
+}
+
+Dataset Dataset::joined_windows(std::vector<Dataset> parts, const DataNotes& notes) {
+  Dataset all = parts.front();
+  all.notes_ = std::make_shared<const DataNotes>(notes);
+  all.first_rows_.clear();
+  all.labels_.clear();
+  all.targets_.clear();
+  std::vector<Dataset> rows;
+  std::size_t before = 0;
+  for (Dataset& part : parts) {
+    for (const std::uint32_t first : part.first_rows_)
+      all.first_rows_.push_back(static_cast<std::uint32_t>(before + first));
+    all.labels_.insert(all.labels_.end(), part.labels_.begin(), part.labels_.end());
+    all.targets_.insert(all.targets_.end(), part.targets_.begin(), part.targets_.end());
+    before += part.rows_->size_;
+    rows.push_back(*std::exchange(part.rows_, nullptr));
+  }
+  SIGNET_CHECK(before <= std::numeric_limits<std::uint32_t>::max(), "rows that can be numbered");
+  all.size_ = all.first_rows_.size();
+  all.rows_ = std::make_shared<const Dataset>(joined_rows(std::move(rows), notes));
+  return all;
+}
+
+void Dataset::gather_windows(std::span<const std::size_t> indices,
+                             const Normalisation& normalisation, Batch& batch) const {
+  const Normalisation of_features{normalisation.mean, normalisation.deviation};
+  const std::size_t columns = columns_count(), length = features_count_ / columns;
+  std::vector<std::size_t> rows(length);
+  Batch window;
+  float* to = batch.features.data();
+  batch.problem.clear();
+  for (const std::size_t index : indices) {
+    std::iota(rows.begin(), rows.end(), std::size_t{first_rows_[index]});
+    rows_->gather(rows, of_features, window);
+    if (!window.problem.empty()) batch.problem = window.problem;
+    for (std::size_t column = 0; column < columns; ++column)
+      for (std::size_t row = 0; row < length; ++row)
+        *to++ = window.features[row * columns + column];
+  }
+}
+
+Dataset Dataset::laid_out(std::size_t first, std::size_t count) const {
+  SIGNET_CHECK(first <= size_ && count <= size_ - first, "samples that are there");
+  std::vector<std::size_t> indices(count);
+  std::iota(indices.begin(), indices.end(), first);
+  if (!rows_) return pick(indices);
+  const std::size_t columns = columns_count(), length = features_count_ / columns;
+  std::vector<float> values;
+  values.reserve(count * features_count_);
+  RowBuffer buffer;
+  for (const std::size_t index : indices) {
+    const auto rows = rows_->features_.read(first_rows_[index], length, buffer);
+    if (!rows) {  // A sample that cannot be read has no values.
+      values.resize(values.size() + features_count_, std::numeric_limits<float>::quiet_NaN());
+      continue;
+    }
+    std::visit(
+        [&](const auto& raw) {
+          for (std::size_t column = 0; column < columns; ++column)
+            for (std::size_t row = 0; row < length; ++row)
+              values.push_back(static_cast<float>(raw[row * columns + column]));
+        },
+        *rows);
+  }
+  return Dataset(sample_shape_, std::move(values), {}, {});
+}
+
+}  // namespace signet

@@ -1,0 +1,119 @@
+#include "core/input/bytes/zip.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include <zlib.h>
+
+#include "core/data/array.hpp"
+#include "core/input/bytes/gunzip.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::uint32_t kEndMark = 0x06054b50, kEntryMark = 0x02014b50, kFileMark = 0x04034b50;
+constexpr std::size_t kEndSize = 22, kEntrySize = 46, kFileSize = 30;
+
+Error zip_malformed(const std::string& file, const std::string& what) {
+  return {ErrorKind::Malformed, file + ": " + what + "; copy the file again"};
+}
+
+template <typename T>
+T number_at(ByteView bytes, std::size_t at) {
+  return load_number<T>(bytes.data() + at, false);
+}
+
+/// Position of the end record of the directory, which a comment of up to 65535 bytes may follow.
+std::size_t find_end(ByteView bytes) {
+  constexpr std::size_t comment_max = 65535;
+  if (bytes.size() < kEndSize) return bytes.size();
+  const std::size_t last = bytes.size() - kEndSize;
+  for (std::size_t back = 0; back <= std::min(last, comment_max); ++back)
+    if (number_at<std::uint32_t>(bytes, last - back) == kEndMark) return last - back;
+  return bytes.size();
+}
+
+/// The bytes of an entry. They follow a local header, whose length may differ from that in the
+/// directory.
+Result<ByteView> packed_bytes(ByteView bytes, std::size_t header, std::size_t size,
+                              const std::string& file) {
+  if (header > bytes.size() || bytes.size() - header < kFileSize ||
+      number_at<std::uint32_t>(bytes, header) != kFileMark)
+    return zip_malformed(file, "a file is not where the archive's directory says");
+  const std::size_t start = header + kFileSize + number_at<std::uint16_t>(bytes, header + 26) +
+                            number_at<std::uint16_t>(bytes, header + 28);
+  if (start > bytes.size() || size > bytes.size() - start)
+    return zip_malformed(file, "the archive ends inside a file");
+  return bytes.subspan(start, size);
+}
+
+}  // namespace
+
+Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) {
+  const std::size_t end = find_end(bytes);
+  if (end == bytes.size())
+    return zip_malformed(file, "no ZIP archive, or one that was cut off at its end");
+  const std::size_t count = number_at<std::uint16_t>(bytes, end + 10);
+  std::size_t at = number_at<std::uint32_t>(bytes, end + 16);
+  std::vector<ZipEntry> entries;
+  for (std::size_t i = 0; i < count; ++i) {
+    if (at > end || end - at < kEntrySize || number_at<std::uint32_t>(bytes, at) != kEntryMark)
+      return zip_malformed(file, "the archive's directory is damaged");
+    const std::size_t name_size = number_at<std::uint16_t>(bytes, at + 28);
+    if (name_size > end - at - kEntrySize)
+      return zip_malformed(file, "the archive's directory is damaged");
+    ZipEntry entry;
+    entry.name = to_text(bytes.subspan(at + kEntrySize, name_size));
+    const unsigned flags = number_at<std::uint16_t>(bytes, at + 8);
+    const unsigned method = number_at<std::uint16_t>(bytes, at + 10);
+    if ((flags & 1U) != 0 || (method != 0 && method != 8))
+      return Error{ErrorKind::Mismatch, file + ": " + quoted_text(entry.name) +
+                                            " is encrypted or packed in an unusual way; save it "
+                                            "with numpy.savez or numpy.savez_compressed"};
+    entry.deflated = method == 8;
+    entry.checksum = number_at<std::uint32_t>(bytes, at + 16);
+    entry.size = number_at<std::uint32_t>(bytes, at + 24);
+    const auto packed = packed_bytes(bytes, number_at<std::uint32_t>(bytes, at + 42),
+                                     number_at<std::uint32_t>(bytes, at + 20), file);
+    if (!packed) return packed.error();
+    entry.packed = *packed;
+    entries.push_back(std::move(entry));
+    at += kEntrySize + name_size + number_at<std::uint16_t>(bytes, at + 30) +
+          number_at<std::uint16_t>(bytes, at + 32);
+  }
+  return entries;
+}
+
+Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
+  const std::string name = file + ": " + quoted_text(entry.name);
+  if (entry.deflated && entry.size > kExpandedMax)
+    return Error{ErrorKind::Mismatch, name + " expands to more than " +
+                                          std::to_string(kExpandedMax) +
+                                          " bytes; save it as a .npy file"};
+  const bool possible = entry.deflated ? entry.size / kDeflateRatioMax <= entry.packed.size()
+                                       : entry.size == entry.packed.size();
+  if (!possible) return zip_malformed(name, "its size cannot be right");
+  Bytes expanded(static_cast<std::size_t>(entry.size));
+  if (!entry.deflated) {
+    std::ranges::copy(entry.packed, expanded.begin());
+  } else {
+    z_stream stream{};
+    if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)  // negative: raw deflate data without a header
+      return Error{ErrorKind::Full, name + ": no memory to expand it; free some and try again"};
+    // zlib does not modify its input; builds without ZLIB_CONST need the cast.
+    stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(entry.packed.data()));
+    stream.avail_in = static_cast<uInt>(entry.packed.size());
+    stream.next_out = reinterpret_cast<Bytef*>(expanded.data());
+    stream.avail_out = static_cast<uInt>(expanded.size());
+    const int code = inflate(&stream, Z_FINISH);
+    const bool whole = code == Z_STREAM_END && stream.avail_out == 0;
+    inflateEnd(&stream);
+    if (!whole) return zip_malformed(name, "it is damaged");
+  }
+  const auto checksum =
+      crc32_z(0, reinterpret_cast<const Bytef*>(expanded.data()), expanded.size());
+  if (checksum != entry.checksum) return zip_malformed(name, "its checksum differs");
+  return expanded;
+}
+
+}  // namespace signet

@@ -1,0 +1,210 @@
+#include "core/input/description.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "core/data/array.hpp"
+#include "core/input/bytes/file_text.hpp"
+#include "core/input/table/csv_columns.hpp"
+#include "core/input/table/csv_number.hpp"
+#include "core/input/table/csv_reader.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::size_t kRowsMax = 24, kWordsMax = 12, kNameMax = 24;
+
+/// Name, role, values, missing values.
+using Row = std::array<std::string, 4>;
+
+/// Width on a terminal: continuation bytes of UTF-8 do not count.
+std::size_t width_of(const std::string& text) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+}
+
+std::string short_name(const std::string& name) {
+  const std::string quoted = quoted_text(name);
+  std::string shown = quoted.substr(1, quoted.size() - 2);
+  if (width_of(shown) <= kNameMax) return shown;
+  std::size_t end = kNameMax;
+  while (end > 0 && (static_cast<unsigned char>(shown[end]) & 0xC0U) == 0x80U) --end;
+  return shown.substr(0, end) + "...";
+}
+
+std::vector<std::string> aligned(std::vector<Row> rows) {
+  if (rows.size() > kRowsMax) {
+    const std::size_t more = rows.size() - kRowsMax;
+    rows.resize(kRowsMax);
+    rows.push_back({"... " + std::to_string(more) + " more", "", "", ""});
+  }
+  std::array<std::size_t, 4> widths{};
+  for (const Row& row : rows)
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
+  std::vector<std::string> lines;
+  for (const Row& row : rows) {
+    std::string line;
+    for (std::size_t i = 0; i < row.size(); ++i)
+      line += row[i] + std::string(widths[i] - width_of(row[i]) + 2, ' ');
+    line.erase(line.find_last_not_of(' ') + 1);
+    lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+std::string range_text(const ValueRange& range, std::size_t rows) {
+  if (range.missing == rows) return "no value";
+  return value_text(range.low) + " to " + value_text(range.high);
+}
+
+std::string gaps_text(std::size_t missing) {
+  return missing == 0 ? "" : std::to_string(missing) + " missing";
+}
+
+/// "off 7, on 7, ... (13 in all)".
+std::string counts_text(const std::vector<std::pair<std::string, std::size_t>>& counts) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(counts.size(), kWordsMax); ++i)
+    text +=
+        (i == 0 ? "" : ", ") + short_name(counts[i].first) + " " + std::to_string(counts[i].second);
+  if (counts.size() > kWordsMax) text += ", ... (" + std::to_string(counts.size()) + " in all)";
+  return text;
+}
+
+Row label_row(const Dataset& data) {
+  const DataNotes& notes = data.notes();
+  std::map<std::int32_t, std::size_t> counts;
+  for (const std::int32_t label : data.labels()) ++counts[label];
+  // Classes without samples are listed if the names of all classes are known.
+  for (std::size_t i = 0; i < notes.classes.size(); ++i) counts[static_cast<std::int32_t>(i)] += 0;
+  std::vector<std::pair<std::string, std::size_t>> named;
+  for (const auto& [label, count] : counts) {
+    const auto number = static_cast<std::size_t>(label);
+    named.emplace_back(
+        number < notes.classes.size() ? notes.classes[number] : std::to_string(label), count);
+  }
+  return {notes.label.empty() ? "(labels)" : short_name(notes.label), "label", counts_text(named),
+          ""};
+}
+
+std::vector<Row> feature_rows(const Dataset& data) {
+  const auto ranges = data.feature_ranges();
+  const DataNotes& notes = data.notes();
+  const std::size_t lines =
+      data.window_rows() == nullptr ? data.size() : data.window_rows()->size();
+  std::vector<Row> rows;
+  if (!notes.columns.empty()) {
+    for (std::size_t i = 0; i < ranges.size(); ++i)
+      rows.push_back({short_name(notes.columns[i]), "feature", range_text(ranges[i], lines),
+                      gaps_text(ranges[i].missing)});
+    return rows;
+  }
+  ValueRange all = ranges[0];
+  for (const ValueRange& range : ranges) {
+    all.low = std::min(all.low, range.low);
+    all.high = std::max(all.high, range.high);
+    all.missing += &range == ranges.data() ? 0 : range.missing;
+  }
+  rows.push_back({shape_text(data.sample_shape()) + " values", "features",
+                  range_text(all, lines * ranges.size()), gaps_text(all.missing)});
+  return rows;
+}
+
+/// The contents of a column, independent of its role.
+struct Content {
+  ValueRange range;
+  std::size_t numbers = 0, times = 0, lines = 0;
+  std::map<std::string, std::size_t> words;
+
+  void add(std::string_view text) {
+    constexpr std::size_t words_max = 1000;  // limit, because texts such as remarks may all differ
+    ++lines;
+    if (const auto number = parse_number(text); number && *number == *number) {
+      range.low = numbers == 0 ? *number : std::min(range.low, *number);
+      range.high = numbers == 0 ? *number : std::max(range.high, *number);
+      ++numbers;
+    } else if (is_missing(text)) {
+      ++range.missing;
+    } else if (looks_like_time(text)) {
+      ++times;
+    } else if (words.size() < words_max) {
+      ++words[std::string(text.substr(0, 64))];
+    }
+  }
+
+  Row row(const std::string& name, CsvRole role) const {
+    std::vector<std::pair<std::string, std::size_t>> counts(words.begin(), words.end());
+    const std::string gaps = gaps_text(range.missing);
+    if (role == CsvRole::Nameless || (name.empty() && role == CsvRole::Unused))
+      return {"(no name)", "left out", "", ""};
+    if (times > numbers && times > words.size())
+      return {short_name(name), "times", "left out", gaps};
+    if (numbers == 0 && !words.empty())
+      return {short_name(name), "words", counts_text(counts), gaps};
+    std::string values = range_text(range, lines);
+    if (!words.empty()) values += "; words: " + counts_text(counts);
+    return {short_name(name), "numbers", values, gaps};
+  }
+};
+
+}  // namespace
+
+std::vector<std::string> describe(const Dataset& data) {
+  const DataNotes& notes = data.notes();
+  std::vector<Row> rows = feature_rows(data);
+  if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
+  const auto targets = data.target_ranges();
+  for (std::size_t i = targets.size(); i-- > 0;)
+    rows.insert(rows.begin(), {i < notes.targets.size() ? short_name(notes.targets[i]) : "(target)",
+                               "target", range_text(targets[i], data.size()), ""});
+  std::vector<std::string> lines = aligned(std::move(rows));
+  std::string unused;
+  for (const std::string& name : notes.unused)
+    unused += (unused.empty() ? "" : ", ") + (name.empty() ? "(no name)" : short_name(name));
+  if (!unused.empty()) lines.push_back("columns left out: " + unused);
+  if (!notes.series.empty()) lines.push_back(notes.series);
+  return lines;
+}
+
+std::vector<std::string> reservations(const DataNotes& notes) {
+  std::vector<std::string> lines;
+  if (notes.lines_left_out > 0) {
+    lines.push_back(std::to_string(notes.lines_left_out) + " of " + std::to_string(notes.lines) +
+                    (notes.of_pictures ? " pictures" : " lines") +
+                    " cannot be used and are left out" +
+                    (notes.lines_left_out > notes.causes.size() ? "; the first are:" : ":"));
+    lines.insert(lines.end(), notes.causes.begin(), notes.causes.end());
+  }
+  lines.insert(lines.end(), notes.remarks.begin(), notes.remarks.end());
+  return lines;
+}
+
+Result<std::vector<std::string>> describe_csv(ByteView bytes, const std::string& file) {
+  const FileText decoded(bytes);
+  const auto columns = find_columns(DataSpec{}, decoded.text(), file);
+  if (!columns) return columns.error();
+  std::vector<Content> contents(columns->roles.size());
+  CsvReader reader(decoded.text(), file);
+  CsvRecord record;
+  std::size_t broken = 0;
+  while (true) {
+    const auto more = reader.next(record);
+    if (more && !*more) break;
+    if (record.line <= columns->header_line) continue;
+    const bool fits = more && record.fields.size() == contents.size();
+    broken += fits ? 0 : 1;
+    for (std::size_t i = 0; fits && i < contents.size(); ++i) contents[i].add(record.fields[i]);
+  }
+  std::vector<Row> rows;
+  for (std::size_t i = 0; i < contents.size(); ++i)
+    rows.push_back(contents[i].row(columns->roles[i].name, columns->roles[i].role));
+  std::vector<std::string> lines = aligned(std::move(rows));
+  if (broken > 0)
+    lines.push_back(std::to_string(broken) + (broken == 1 ? " line has" : " lines have") +
+                    " another number of columns");
+  return lines;
+}
+
+}  // namespace signet

@@ -1,0 +1,213 @@
+#include "core/input/table/csv_number.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstdlib>
+
+#include "core/data/array.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::string_view kDigits = "0123456789";
+
+bool is_digit(char c) {
+  return c >= '0' && c <= '9';
+}
+
+char lower(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+bool equals_any_case(std::string_view text, std::string_view lower_case) {
+  return std::ranges::equal(text, lower_case, {}, lower);
+}
+
+/// Parses all of `text` with from_chars().
+std::optional<double> parse_plain(std::string_view text) {
+  double value = 0;
+  const char* end = text.data() + text.size();
+  const auto [stop, code] = std::from_chars(text.data(), end, value);
+  if (stop != end || code == std::errc::invalid_argument) return std::nullopt;
+  // A value that is too small or too large for a double becomes 0 or infinite, as in other parsers.
+  if (code == std::errc::result_out_of_range)
+    return std::strtod(std::string(text).c_str(), nullptr);
+  return value;
+}
+
+void replace_all(std::string& text, std::string_view from, std::string_view to) {
+  for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+    text.replace(at, from.size(), to);
+}
+
+/// True for the digits before a decimal separator: "1", "12", "1234", or "1,234,567" with `sign` as
+/// the thousands separator.
+bool is_grouped(std::string_view whole, char sign) {
+  std::size_t digits = whole.find(sign);
+  if (digits == std::string_view::npos || digits == 0 || digits > 3) return false;
+  for (std::size_t i = 0; i < whole.size(); ++i) {
+    const bool at_sign = i >= digits && (i - digits) % 4 == 0;
+    if (at_sign ? whole[i] != sign : !is_digit(whole[i])) return false;
+  }
+  return (whole.size() - digits) % 4 == 0;
+}
+
+std::string_view without_sign(std::string_view text) {
+  if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
+  return text;
+}
+
+/// Removes thousands separators and converts the decimal separator to a point. None if both
+/// separators contradict each other.
+std::optional<std::string> with_point(const std::string& text) {
+  const std::size_t sign = text.size() - without_sign(text).size();
+  const auto count = [&](char c) { return std::ranges::count(text, c); };
+  const auto commas = count(','), points = count('.');
+  char decimal = '\0';  // '\0': there are only thousands separators
+  if (commas == 1 && points == 0) decimal = ',';
+  if (points == 1 && commas == 0) decimal = '.';
+  if (commas > 0 && points > 0) decimal = text.rfind(',') > text.rfind('.') ? ',' : '.';
+  if (decimal != '\0' && count(decimal) > 1) return std::nullopt;
+  const std::size_t end = decimal == '\0' ? text.size() : text.find(decimal);
+  std::string whole = text.substr(sign, end - sign);
+  for (const char group : {',', '.', ' ', '\''}) {
+    if (whole.find(group) == std::string::npos) continue;
+    if (!is_grouped(whole, group)) return std::nullopt;
+    std::erase(whole, group);
+  }
+  std::string result = text.substr(0, sign) + whole;
+  if (decimal != '\0') result += '.' + text.substr(end + 1);
+  return result;
+}
+
+std::optional<double> parse_written(std::string_view field) {
+  if (equals_any_case(field, "true")) return 1;
+  if (equals_any_case(field, "false")) return 0;
+  constexpr std::size_t length_max = 64;
+  if (field.size() > length_max || field.find_first_of(kDigits) == std::string_view::npos)
+    return std::nullopt;
+  std::string text(field);
+  replace_all(text, "\xE2\x88\x92", "-");  // minus sign U+2212
+  for (const char* space : {"\xC2\xA0", "\xE2\x80\xAF", "\xE2\x80\x89", "\xA0"})
+    replace_all(text, space, " ");  // non-breaking spaces
+  auto plain = with_point(text);
+  if (!plain) return std::nullopt;
+  if (plain->starts_with('+') && !plain->starts_with("+-")) plain->erase(0, 1);
+  return parse_plain(*plain);
+}
+
+/// True for 1234 or 1.234, where the separator can have both meanings: one to three digits that do
+/// not start with 0, the separator, and three digits.
+bool is_either(std::string_view text, char sign) {
+  text = without_sign(text);
+  return is_grouped(text, sign) && std::ranges::count(text, sign) == 1 && text[0] != '0';
+}
+
+/// The lengths of the leading groups of digits, and the characters between them.
+struct DigitGroups {
+  std::array<std::size_t, 3> lengths{};
+  std::array<char, 3> ends{};
+  std::string_view rest;
+};
+
+DigitGroups groups_of(std::string_view text) {
+  DigitGroups groups;
+  for (std::size_t i = 0; i < groups.lengths.size(); ++i) {
+    groups.lengths[i] = std::min(text.find_first_not_of(kDigits), text.size());
+    text.remove_prefix(groups.lengths[i]);
+    groups.rest = text;
+    if (groups.lengths[i] == 0 || text.empty()) break;
+    groups.ends[i] = text[0];
+    text.remove_prefix(1);
+  }
+  return groups;
+}
+
+}  // namespace
+
+std::optional<double> parse_number(std::string_view text) {
+  if (const auto plain = parse_plain(text)) return plain;
+  return parse_written(text);
+}
+
+bool is_missing(std::string_view text) {
+  constexpr std::array words = {"na",      "nan",     "null",    "none",    "n/a",     "#n/a",
+                                "#na",     "?",       "-",       "--",      "<na>",    "nat",
+                                "-nan",    "nil",     "(null)",  "\\n",     "missing", "#value!",
+                                "#div/0!", "#ref!",   "#num!",   "#name?",  "#null!",  "#n/a n/a",
+                                "1.#ind",  "-1.#ind", "1.#qnan", "-1.#qnan"};
+  if (text.empty()) return true;
+  return text.size() <= 8 &&
+         std::ranges::any_of(words, [&](const char* word) { return equals_any_case(text, word); });
+}
+
+MissingCodes::MissingCodes(const std::vector<std::string>& codes) {
+  for (const std::string& code : codes)
+    if (const auto number = parse_number(code)) {
+      numbers_.push_back(*number);
+    } else {
+      texts_.push_back(code);
+    }
+}
+
+bool MissingCodes::has(std::string_view text) const {
+  return std::ranges::count(texts_, text) > 0;
+}
+
+bool MissingCodes::has(double value) const {
+  return std::ranges::count(numbers_, value) > 0;
+}
+
+void NumberForms::add(std::string_view field, std::size_t line) {
+  const auto note = [&](std::optional<Seen>& first) {
+    if (!first) first = {std::string(field), line};
+  };
+  const auto comma = field.rfind(','), point = field.rfind('.');
+  if (comma == point) return;  // neither occurs
+  if (is_either(field, ',')) return note(either_comma_);
+  if (is_either(field, '.')) return note(either_point_);
+  // If both occur, the last one is the decimal separator. One that occurs twice separates
+  // thousands.
+  const bool commas_last =
+      point == std::string_view::npos || (comma != std::string_view::npos && comma > point);
+  const char last = commas_last ? ',' : '.';
+  const bool groups = std::ranges::count(field, last) > 1;
+  note(commas_last != groups ? comma_ : point_);
+}
+
+std::optional<std::string> NumberForms::ambiguity() const {
+  const auto text = [](const Seen& either, const std::string& why) {
+    std::string whole = either.text;
+    std::erase(whole, ',');
+    std::erase(whole, '.');
+    std::string part = either.text;
+    std::ranges::replace(part, ',', '.');
+    return "line " + std::to_string(either.line) + ": " + quoted_text(either.text) + " can be " +
+           whole + " or " + part + ", " + why + "; save the numbers without thousands separators";
+  };
+  const auto beside = [](const Seen& other) {
+    return "for there is " + quoted_text(other.text) + " in line " + std::to_string(other.line);
+  };
+  if (either_comma_ && point_) return text(*either_comma_, beside(*point_));
+  if (either_point_ && comma_) return text(*either_point_, beside(*comma_));
+  if (either_comma_ && either_point_) return text(*either_comma_, beside(*either_point_));
+  if (either_comma_ && separator_ == ',' && !comma_)
+    return text(*either_comma_, "for commas part the columns");
+  return std::nullopt;
+}
+
+bool looks_like_time(std::string_view text) {
+  const DigitGroups groups = groups_of(text);
+  const auto& [first, second, third] = groups.lengths;
+  if (groups.ends[0] == ':') return first <= 2 && second == 2;
+  const bool date = groups.ends[0] == groups.ends[1] &&
+                    std::string_view("-/.").find(groups.ends[0]) != std::string_view::npos;
+  const bool year_first = first == 4 && second <= 2 && third >= 1 && third <= 2;
+  const bool year_last = first <= 2 && second <= 2 && (third == 2 || third == 4);
+  const bool ends = groups.rest.empty() ||
+                    std::string_view("T ,_").find(groups.rest[0]) != std::string_view::npos;
+  return date && second > 0 && ends && (year_first || year_last);
+}
+
+}  // namespace signet

@@ -1,0 +1,257 @@
+#include "core/input/table/written_time.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cmath>
+#include <limits>
+
+#include "core/input/table/time_tokens.hpp"
+
+namespace signet {
+namespace written_time_detail {
+
+constexpr std::int32_t kSecond = 1000, kMinute = 60 * kSecond, kHour = 60 * kMinute;
+constexpr std::int64_t kDay = std::int64_t{24} * kHour;
+
+std::optional<std::int32_t> days_of(int year, int month, int day) {
+  namespace chr = std::chrono;
+  const chr::year_month_day date{chr::year(year), chr::month(static_cast<unsigned>(month)),
+                                 chr::day(static_cast<unsigned>(day))};
+  if (!date.ok()) return std::nullopt;
+  return static_cast<std::int32_t>(chr::sys_days(date).time_since_epoch().count());
+}
+
+int full_year(const TimeToken& year) {
+  if (year.text.size() > 2) return year.number;
+  return year.number + (year.number < 70 ? 2000 : 1900);
+}
+
+bool set_date(int year, int month, int day, WrittenTime& time) {
+  const auto days = days_of(year, month, day);
+  if (!days) return false;
+  time.day = time.other_day = *days;
+  return time.has_date = true;
+}
+
+/// Dates such as 05/06/2024, in which either number may be the day.
+bool set_date(const TimeToken& first, const TimeToken& second, const TimeToken& year,
+              DateOrder order, WrittenTime& time) {
+  const auto european = days_of(full_year(year), second.number, first.number);
+  const auto american = days_of(full_year(year), first.number, second.number);
+  if (!european && !american) return false;
+  const bool month_first = order == DateOrder::MonthFirst;
+  time.day = (month_first ? american : european).value_or(european ? *european : *american);
+  time.other_day = order == DateOrder::Unknown && american && european ? *american : time.day;
+  return time.has_date = true;
+}
+
+int month_of(const TimeToken& word) {
+  constexpr std::array months = {"jan", "feb", "mar", "apr", "may", "jun",
+                                 "jul", "aug", "sep", "oct", "nov", "dec"};
+  for (std::size_t i = 0; i < months.size(); ++i)
+    if (word.begins(months[i])) return static_cast<int>(i) + 1;
+  return 0;
+}
+
+bool is_weekday(const TimeToken& word) {
+  constexpr std::array days = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
+  return word.is_word() && std::ranges::any_of(days, [&](const char* d) { return word.begins(d); });
+}
+
+/// 31-May-2024, May 31, 2024. `late_year` is a year after the time of day, or null.
+bool read_named_date(TimeTokens tokens, const TimeToken* late_year, WrittenTime& time) {
+  int month = 0;
+  std::array<const TimeToken*, 2> numbers{};
+  std::size_t count = 0;
+  for (const TimeToken& token : tokens) {
+    if (token.is_word() && month == 0) {
+      month = month_of(token);
+      if (month == 0) return false;
+    } else if (token.is_number(1, 4) && count < numbers.size()) {
+      numbers[count++] = &token;
+    } else if (!token.is('-') && !token.is(',') && !token.is('.') && !token.is('/')) {
+      return false;
+    }
+  }
+  if (count == 1 && late_year != nullptr) numbers[count++] = late_year;
+  if (count != 2 || month == 0) return false;
+  if (numbers[0]->text.size() == 4) std::swap(numbers[0], numbers[1]);
+  return set_date(full_year(*numbers[1]), month, numbers[0]->number, time);
+}
+
+bool read_date(TimeTokens tokens, DateOrder order, const TimeToken* late_year, WrittenTime& time) {
+  if (!tokens.empty() && is_weekday(tokens[0])) tokens = tokens.subspan(1);
+  while (!tokens.empty() && tokens[0].is(',')) tokens = tokens.subspan(1);
+  if (std::ranges::any_of(tokens, &TimeToken::is_word))
+    return read_named_date(tokens, late_year, time);
+  if (tokens.size() == 1 && tokens[0].is_number(8, 8)) {
+    const int date = tokens[0].number;
+    return set_date(date / 10000, date / 100 % 100, date % 100, time);
+  }
+  const bool three = tokens.size() == 5 && tokens[1].text == tokens[3].text &&
+                     (tokens[1].is('-') || tokens[1].is('/') || tokens[1].is('.'));
+  if (!three || !tokens[2].is_number(1, 2)) return false;
+  const TimeToken &first = tokens[0], &second = tokens[2], &third = tokens[4];
+  if (first.is_number(4, 4) && third.is_number(1, 2))
+    return set_date(first.number, second.number, third.number, time);
+  if (!first.is_number(1, 2) || !(third.is_number(2, 2) || third.is_number(4, 4))) return false;
+  // Countries that separate dates by points write the day first.
+  return set_date(first, second, third, tokens[1].is('.') ? DateOrder::DayFirst : order, time);
+}
+
+/// Milliseconds of a fraction such as that of 12:00:00.5.
+std::int32_t fraction_ms(std::string_view digits) {
+  double value = 0, place = 100;
+  for (const char c : digits.substr(0, 3)) {
+    value += place * (c - '0');
+    place /= 10;
+  }
+  return static_cast<std::int32_t>(value);
+}
+
+bool set_clock(int hour, int minute, int second, WrittenTime& time) {
+  if (hour > 24 || minute > 59 || second > 60) return false;
+  time.clock_ms = hour * kHour + minute * kMinute + second * kSecond;
+  return time.has_clock = true;
+}
+
+bool is_utc(const TimeToken& zone) {
+  return zone.text == "Z" || zone.text == "z" || zone.begins("utc") || zone.begins("gmt");
+}
+
+/// +02:00, +0200, +02
+bool read_offset(TimeTokens& rest, WrittenTime& time) {
+  if (rest.size() < 2 || !(rest[0].is('+') || rest[0].is('-'))) return true;
+  const TimeToken& hours = rest[1];
+  const bool parted = rest.size() >= 4 && rest[2].is(':') && rest[3].is_number(2, 2);
+  if (!hours.is_number(1, 2) && !hours.is_number(4, 4)) return false;
+  const int minutes = hours.text.size() == 4 ? hours.number / 100 * 60 + hours.number % 100
+                                             : hours.number * 60 + (parted ? rest[3].number : 0);
+  time.offset_ms = (rest[0].is('-') ? -1 : 1) * minutes * kMinute;
+  time.has_offset = true;
+  rest = rest.subspan(parted ? 4 : 2);
+  return true;
+}
+
+/// 12:30 or 12:30:15.5, with an optional suffix. `rest` gets the remaining tokens.
+bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
+  std::size_t next = 3;
+  int second = 0;
+  const auto has = [&](std::size_t count) { return tokens.size() >= next + count; };
+  if (has(2) && tokens[next].is(':') && tokens[next + 1].is_number(2, 2)) {
+    second = tokens[next + 1].number;
+    next += 2;
+  }
+  if (!set_clock(tokens[0].number, tokens[2].number, second, time)) return false;
+  if (has(2) && (tokens[next].is('.') || tokens[next].is(',')) && tokens[next + 1].is_digits()) {
+    time.clock_ms += fraction_ms(tokens[next + 1].text);
+    next += 2;
+  }
+  if (has(1) && (tokens[next].begins("am") || tokens[next].begins("pm"))) {
+    const int hour = tokens[0].number;
+    if (hour < 1 || hour > 12) return false;
+    time.clock_ms += (hour == 12 ? -12 : 0) * kHour + (tokens[next].begins("pm") ? 12 : 0) * kHour;
+    ++next;
+  }
+  rest = tokens.subspan(next);
+  if (!read_offset(rest, time)) return false;
+  if (rest.empty() || !rest[0].is_word()) return true;
+  time.has_offset = time.has_offset || is_utc(rest[0]);
+  rest = rest.subspan(1);  // ignores the name of a time zone
+  return true;
+}
+
+/// 20240531T120000Z
+bool read_compact(TimeTokens tokens, WrittenTime& time) {
+  const bool whole = tokens.size() >= 3 && tokens[0].is_number(8, 8) && tokens[1].begins("t") &&
+                     (tokens[2].is_number(4, 4) || tokens[2].is_number(6, 6));
+  if (!whole) return false;
+  const int clock = tokens[2].number * (tokens[2].text.size() == 4 ? 100 : 1);
+  TimeTokens rest = tokens.subspan(3);
+  return read_date(tokens.first(1), DateOrder::Unknown, nullptr, time) &&
+         set_clock(clock / 10000, clock / 100 % 100, clock % 100, time) &&
+         read_offset(rest, time) && (rest.empty() || (time.has_offset = is_utc(rest[0])));
+}
+
+/// 18.00.00, as written in Italy. Not a date, because there is no month 0.
+bool read_pointed_clock(TimeTokens tokens, WrittenTime& time) {
+  return tokens.size() == 5 && tokens[1].is('.') && tokens[3].is('.') &&
+         tokens[0].is_number(2, 2) && tokens[2].is_number(2, 2) && tokens[4].is_number(2, 2) &&
+         set_clock(tokens[0].number, tokens[2].number, tokens[4].number, time);
+}
+
+bool read_time(TimeTokens tokens, DateOrder order, WrittenTime& time) {
+  if (read_compact(tokens, time)) return true;
+  std::size_t clock = 0;
+  while (clock + 2 < tokens.size() &&
+         !(tokens[clock].is_number(1, 2) && tokens[clock + 1].is(':') &&
+           tokens[clock + 2].is_number(2, 2)))
+    ++clock;
+  if (clock + 2 >= tokens.size())
+    return read_date(tokens, order, nullptr, time) || read_pointed_clock(tokens, time);
+  TimeTokens date = tokens.first(clock), rest;
+  if (!read_clock(tokens.subspan(clock), rest, time)) return false;
+  while (!date.empty() &&
+         (date.back().is(',') || date.back().is('_') || date.back().is('T') || date.back().is('t')))
+    date = date.first(date.size() - 1);
+  const TimeToken* late_year = rest.size() == 1 && rest[0].is_number(4, 4) ? rest.data() : nullptr;
+  if (!rest.empty() && late_year == nullptr) return false;
+  return date.empty() ? late_year == nullptr : read_date(date, order, late_year, time);
+}
+
+std::int64_t moment(std::int32_t day, const WrittenTime& time) {
+  return day * kDay + time.clock_ms - time.offset_ms;
+}
+
+}  // namespace written_time_detail
+
+std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
+  constexpr std::size_t length_max = 48;
+  if (text.size() < 4 || text.size() > length_max) return std::nullopt;
+  const TimeTokenList tokens(text);
+  WrittenTime time;
+  if (!tokens.valid() || !written_time_detail::read_time(tokens.all(), order, time))
+    return std::nullopt;
+  return time;
+}
+
+std::optional<WrittenTime> unix_time(double number) {
+  constexpr double first = 946684800, last = 4102444800;  // the years 2000 and 2100
+  for (const double unit : {1.0, 1e3, 1e6, 1e9}) {
+    const double seconds = number / unit;
+    if (!(seconds >= first && seconds < last)) continue;
+    const auto ms = static_cast<std::int64_t>(std::floor(seconds * 1000));
+    WrittenTime time;
+    time.day = time.other_day = static_cast<std::int32_t>(ms / written_time_detail::kDay);
+    time.clock_ms = static_cast<std::int32_t>(ms % written_time_detail::kDay);
+    time.has_date = time.has_clock = time.has_offset = true;
+    return time;
+  }
+  return std::nullopt;
+}
+
+std::optional<std::int64_t> time_between(const WrittenTime& before, const WrittenTime& after) {
+  using written_time_detail::kDay;
+  using written_time_detail::moment;
+  if (!before.has_date || !after.has_date) {
+    const std::int64_t passed = std::int64_t{after.clock_ms} - before.clock_ms;
+    return passed < 0 ? passed + kDay : passed;
+  }
+  const std::int64_t passed = moment(after.day, after) - moment(before.day, before);
+  const std::int64_t other = moment(after.other_day, after) - moment(before.other_day, before);
+  const auto [less, more] = std::minmax(passed, other);
+  if (more < 0) return std::nullopt;
+  return less < 0 ? more : less;
+}
+
+WrittenTime with_clock(const WrittenTime& date, const WrittenTime& clock) {
+  WrittenTime time = date;
+  time.clock_ms = clock.clock_ms;
+  time.offset_ms = clock.offset_ms;
+  time.has_clock = clock.has_clock;
+  time.has_offset = clock.has_offset;
+  return time;
+}
+
+}  // namespace signet

@@ -1,0 +1,334 @@
+// Tables as pandas, R, spreadsheets and loggers save them give the samples of a clean one.
+#include <cmath>
+#include <functional>
+#include <numeric>
+
+#include "core/base/random.hpp"
+#include "core/input/formats/csv.hpp"
+#include "tests/core/data/data_files.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet {
+namespace tables_test {
+
+using test::check_fails;
+
+DataSpec pump_spec() {
+  DataSpec spec;
+  spec.format = "csv";
+  spec.classes = 2;
+  spec.label_column = "pump";
+  spec.input = {2};
+  return spec;
+}
+
+Result<Dataset> read(const DataSpec& spec, std::string_view text) {
+  return parse_csv(spec, view_bytes(text), "t.csv");
+}
+
+Batch all_of(const Result<Dataset>& data) {
+  if (!data) FAIL(data.error().message);
+  std::vector<std::size_t> indices(data->size());
+  std::iota(indices.begin(), indices.end(), std::size_t{0});
+  Batch batch;
+  data->gather(indices, {}, batch);
+  return batch;
+}
+
+const std::string kClean = "bar,celsius,pump\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n";
+
+/// Checks that a text holds the samples of kClean.
+void check_clean(const DataSpec& spec, const std::string& text) {
+  INFO(text);
+  const Batch batch = all_of(read(spec, text));
+  CHECK(batch.features == std::vector<float>{1.5F, 20.25F, 2.5F, 21.75F, 0.5F, 19.5F});
+  CHECK(batch.labels == std::vector<std::int32_t>{0, 1, 1});
+}
+
+std::string utf16(const std::string& ascii, bool big_endian, bool mark) {
+  std::string text = !mark ? "" : big_endian ? "\xFE\xFF" : "\xFF\xFE";
+  for (const char c : ascii) {
+    if (big_endian) text += '\0';
+    text += c;
+    if (!big_endian) text += '\0';
+  }
+  return text;
+}
+
+TEST_CASE("a table of pandas or R is read without the numbering of its lines",
+          "[core][data][csv]") {
+  check_clean(pump_spec(), kClean);
+  check_clean(pump_spec(), ",bar,celsius,pump\n0,1.5,20.25,0\n1,2.5,21.75,1\n2,0.5,19.5,1\n");
+  check_clean(pump_spec(),
+              "Unnamed: 0,bar,celsius,pump\n0,1.5,20.25,0\n1,2.5,21.75,1\n2,0.5,19.5,1\n");
+  check_clean(pump_spec(),
+              "\"\",\"bar\",\"celsius\",\"pump\"\n\"a\",1.5,20.25,0\n\"b\",2.5,21.75,1\n"
+              "\"c\",0.5,19.5,1\n");
+  // R's write.table gives the row names no place in the header.
+  check_clean(pump_spec(),
+              "\"bar\"\t\"celsius\"\t\"pump\"\n\"1\"\t1.5\t20.25\t0\n\"2\"\t2.5\t21.75\t1\n"
+              "\"3\"\t0.5\t19.5\t1\n");
+}
+
+TEST_CASE("a table of a spreadsheet is read without its empty cells and title",
+          "[core][data][csv]") {
+  check_clean(pump_spec(),
+              "bar;celsius;pump;;\n1,5;20,25;0;;\n;;;;\n2,5;21,75;1;;\n0,5;19,5;1;;\n;;;;\n;;;;\n");
+  check_clean(pump_spec(), "bar;celsius;pump\n1,5;20,25;0;\n2,5;21,75;1;\n0,5;19,5;1;\n");
+  check_clean(pump_spec(),
+              "Pumps of May;;\n;;\nbar;celsius;pump\n1,5;20,25;0\n2,5;21,75;1\n0,5;19,5;1\n");
+  check_clean(pump_spec(), "# logger 7, build 3\n" + kClean);
+  check_clean(pump_spec(), "sep=,\r\n" + kClean);
+}
+
+TEST_CASE("a title above a table without column names is detected by its position",
+          "[core][data][csv]") {
+  const Batch batch = all_of(read(DataSpec{}, "Readings\n\na,b\n1,2\n3,4\n"));
+  CHECK(batch.features == std::vector<float>{1, 2, 3, 4});
+}
+
+TEST_CASE("a header that comes again is no sample", "[core][data][csv]") {
+  check_clean(pump_spec(),
+              "bar,celsius,pump\n1.5,20.25,0\nbar,celsius,pump\n2.5,21.75,1\n0.5,19.5,1\n");
+}
+
+TEST_CASE("a table reads the same in every encoding", "[core][data][csv]") {
+  check_clean(pump_spec(), "\xEF\xBB\xBF" + kClean);
+  for (const bool big_endian : {false, true})
+    for (const bool mark : {false, true}) check_clean(pump_spec(), utf16(kClean, big_endian, mark));
+}
+
+TEST_CASE("names in a code page are found by the job's own", "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  spec.label_column = "Gerät";
+  const std::string western = "bar,celsius,Ger\xE4t\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n";
+  check_clean(spec, western);
+  check_clean(spec, "bar,celsius,Ger\x8At\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n");  // Mac OS
+  CHECK(read(spec, western)->notes().remarks.size() == 1);
+  spec.label_column = "насос";
+  check_clean(spec, "bar,celsius,\xED\xE0\xF1\xEE\xF1\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n");
+}
+
+TEST_CASE("numbers are read as every country writes them", "[core][data][csv]") {
+  const auto value = [](const std::string& text) {
+    const Batch batch = all_of(read(DataSpec{}, "a;b\n" + text + ";1\n"));
+    return batch.features[0];
+  };
+  CHECK(value("27,5") == 27.5F);
+  CHECK(value("-0,125") == -0.125F);
+  CHECK(value("1.234,5") == 1234.5F);
+  CHECK(value("1,234.5") == 1234.5F);
+  CHECK(value("1.234.567") == 1234567);
+  CHECK(value("1\xC2\xA0"
+              "234,5") == 1234.5F);
+  CHECK(value("\xE2\x88\x92"
+              "5") == -5);
+  CHECK(value("1,5e3") == 1500);
+  CHECK(value("True") == 1);
+  CHECK(value("FALSE") == 0);
+  CHECK(value("1,234") == 1.234F);
+}
+
+TEST_CASE("a number that can be read in two ways is refused with its line", "[core][data][csv]") {
+  check_fails(read(DataSpec{}, "a;b\n1,234;1\n5.5;2\n"), ErrorKind::Malformed,
+              {"t.csv, line 2: '1,234' can be 1234 or 1.234", "'5.5' in line 3",
+               "without thousands separators"});
+  check_fails(read(DataSpec{}, "a;b\n27,5;1\n1.234;2\n"), ErrorKind::Malformed,
+              {"line 3: '1.234' can be 1234 or 1.234"});
+  check_fails(read(DataSpec{}, "a,b\n\"1,234\",1\n"), ErrorKind::Malformed, {"line 2", "'1,234'"});
+  CHECK(all_of(read(DataSpec{}, "a,b\n1.234,1\n5.5,2\n")).features[0] == 1.234F);
+  CHECK(all_of(read(DataSpec{}, "a;b\n0.125;1\n27,5;2\n")).features[0] == 0.125F);
+}
+
+TEST_CASE("all usual texts for missing values are accepted, and the job's codes",
+          "[core][data][csv]") {
+  DataSpec spec;
+  spec.missing_codes = {"-200", "off"};
+  std::string text = "a,b\n1,1\n";
+  const std::vector<std::string> gaps = {"",     "NA",     "NaN", "null",   "NULL", "None",
+                                         "N/A",  "#N/A",   "-",   "?",      "n/a",  "<NA>",
+                                         "-200", "-200.0", "off", "#DIV/0!"};
+  for (const auto& gap : gaps) text += gap + ",1\n";
+  const auto data = read(spec, text);
+  if (!data) FAIL(data.error().message);
+  CHECK(data->size() == gaps.size() + 1);
+  CHECK(data->feature_ranges()[0] == ValueRange{1, 1, gaps.size()});
+}
+
+TEST_CASE("labels are words of the job, or whole numbers in any form", "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  check_clean(spec, "bar,celsius,pump\n1.5,20.25,0.0\n2.5,21.75,1.0\n0.5,19.5,True\n");
+  spec.class_names = {"off", "on"};
+  check_clean(spec, "bar,celsius,pump\n1.5,20.25,off\n2.5,21.75,\"on\"\n0.5,19.5, on\n");
+  check_fails(read(spec, "bar,celsius,pump\n1,2,broken\n"), ErrorKind::Mismatch,
+              {"t.csv:2: column 3 ('pump')", "'broken' is none of the job's classes 'off', 'on'"});
+  spec.class_names = {"1", "2"};
+  check_clean(spec, "bar,celsius,pump\n1.5,20.25,1\n2.5,21.75,2.0\n0.5,19.5,2\n");
+}
+
+TEST_CASE("columns are found by their names, in any letter case", "[core][data][csv]") {
+  check_clean(pump_spec(), "BAR,Celsius,PUMP\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n");
+  // One column is meant: the other one has the very name.
+  DataSpec spec = pump_spec();
+  spec.ignored_columns = {"note"};
+  check_clean(spec, "bar,celsius,pump,NOTE\n1.5,20.25,0,a\n2.5,21.75,1,b\n0.5,19.5,1,c\n");
+  check_fails(read(pump_spec(), "x,y,Pump,PUMP\n1,2,0,1\n"), ErrorKind::Mismatch,
+              {"the label column 'pump' is not in the header"});
+}
+
+TEST_CASE("a column of words is ignored if the model needs just the others", "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  spec.input = {2};
+  const std::string text =
+      "bar,celsius,pump,remark\n1.5,20.25,0,\n2.5,21.75,1,checked\n0.5,19.5,1,\n";
+  check_clean(spec, text);
+  const auto data = read(spec, text);
+  REQUIRE(data);
+  CHECK(data->notes().unused == std::vector<std::string>{"remark"});
+  CHECK(data->notes().remarks ==
+        std::vector<std::string>{"column 'remark' holds words and is left out"});
+  // Here it could be a column of numbers that are broken.
+  spec.input = {3};
+  check_fails(read(spec, text), ErrorKind::Malformed, {"t.csv:3: column 4 ('remark'): 'checked'"});
+}
+
+TEST_CASE("gathered classes are numbered by their names, in any order of appearance",
+          "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  spec.gathers_classes = true;
+  auto data = read(spec, "x,y,pump\n1,1,on\n2,2,jammed\n3,3,off\n");
+  if (!data) FAIL(data.error().message);
+  CHECK(data->summarise(0).classes == std::vector<std::string>{"jammed", "off", "on"});
+  CHECK(all_of(data).labels == std::vector<std::int32_t>{2, 0, 1});
+  Normalisation known;
+  known.classes = {"dry", "jammed", "off", "on"};
+  REQUIRE(data->align(known));
+  CHECK(all_of(data).labels == std::vector<std::int32_t>{3, 1, 2});
+  known.classes = {"off", "on"};
+  auto other = read(spec, "x,y,pump\n1,1,jammed\n");
+  check_fails(Result<int>(other->align(known).error()), ErrorKind::Mismatch,
+              {"'jammed'", "'off', 'on'"});
+}
+
+TEST_CASE("columns are put in everybody's order by their names", "[core][data][csv]") {
+  Normalisation order;
+  order.columns = {"bar", "celsius"};
+  auto turned = read(pump_spec(), "celsius,pump,bar\n20.25,0,1.5\n21.75,1,\n");
+  REQUIRE(turned->align(order));
+  CHECK(all_of(turned).features == std::vector<float>{1.5F, 20.25F, 1.5F, 21.75F});
+  CHECK(turned->notes().columns == order.columns);
+  order.columns = {"bar", "volt"};
+  check_fails(Result<int>(turned->align(order).error()), ErrorKind::Mismatch,
+              {"'bar', 'celsius'", "'bar', 'volt'"});
+}
+
+TEST_CASE("the job may name the feature columns", "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  spec.feature_columns = {"bar", "celsius"};
+  check_clean(spec, "note,celsius,pump,bar\nx,20.25,0,1.5\ny,21.75,1,2.5\nz,19.5,1,0.5\n");
+  check_fails(read(spec, "celsius,pump\n1,0\n"), ErrorKind::Mismatch, {"feature column 'bar'"});
+}
+
+TEST_CASE("columns of times are ignored, which the notes say", "[core][data][csv]") {
+  for (const char* time : {"2024-05-31 12:00:00", "2024-05-31T12:00:00Z", "31.5.2024", "12:30"}) {
+    INFO(time);
+    const auto data = read(
+        pump_spec(), std::string("at,bar,celsius,pump\n") + time + ",1,2,0\n" + time + ",3,4,1\n");
+    if (!data) FAIL(data.error().message);
+    CHECK(data->notes().unused == std::vector<std::string>{"at"});
+    CHECK(data->notes().remarks.at(0).find("'at' holds times") != std::string::npos);
+  }
+}
+
+/// `good` lines of "i,2i,label".
+std::string lines(std::size_t good) {
+  std::string text = "a,b,pump\n";
+  for (std::size_t i = 0; i < good; ++i)
+    text += std::to_string(i) + "," + std::to_string(2 * i) + "," + std::to_string(i % 2) + "\n";
+  return text;
+}
+
+TEST_CASE("unreadable lines are ignored, up to the job's limit", "[core][data][csv]") {
+  DataSpec spec = pump_spec();
+  for (const std::string& broken :
+       {std::string(8, '\0'), std::string("1,2"), std::string("1,2,"), std::string("1,x,1"),
+        std::string("1,\"2,1"), std::string("1,2,0,7"), std::string("1,2,9")}) {
+    INFO(broken);
+    const auto data = read(spec, lines(200) + broken + "\n5,6,1\n");
+    if (!data) FAIL(data.error().message);
+    CHECK(data->size() == 201);
+    CHECK(data->notes().lines_left_out == 1);
+    REQUIRE(data->notes().causes.size() == 1);
+    CHECK(data->notes().causes[0].find("t.csv:202: ") == 0);
+    CHECK(data->summarise(0).lines_left_out == 1);
+    CHECK(all_of(data).features.back() == 6);
+  }
+  const std::string three = lines(200) + "x,1,1\ny,1,1\nz,1,1\n";
+  check_fails(read(spec, three), ErrorKind::Malformed,
+              {"more than 2 of about 204 lines", "data.bad_lines", "t.csv:202: column 1 ('a')"});
+  spec.unreadable_max = 0.1;
+  CHECK(read(spec, three)->size() == 200);
+  spec.unreadable_max = 0;
+  check_fails(read(spec, lines(200) + "x,1,1\n"), ErrorKind::Malformed, {"t.csv:202: "});
+}
+
+TEST_CASE("a label that comes again and again is a class that the job lacks", "[core][data][csv]") {
+  check_fails(read(pump_spec(), lines(2000) + "1,2,2\n1,2,2\n1,2,2\n"), ErrorKind::Mismatch,
+              {"t.csv:2002: ", "is 2, allowed are 0 to 1"});
+}
+
+/// Ways to write one table, each of which may be combined with the others.
+struct Form {
+  char separator = ',';
+  bool comma = false, quotes = false, numbering = false, mark = false, wide = false, title = false;
+  std::string line_end = "\n";
+};
+
+std::string written(const std::vector<std::vector<std::string>>& cells, const Form& form) {
+  std::string text = form.mark ? "\xEF\xBB\xBF" : "";
+  if (form.title) text += "All readings" + form.line_end;
+  for (std::size_t row = 0; row < cells.size(); ++row) {
+    std::string line = !form.numbering ? "" : row == 0 ? "" : std::to_string(row);
+    for (std::size_t i = 0; i < cells[row].size(); ++i) {
+      std::string cell = cells[row][i];
+      if (form.comma && row > 0) std::replace(cell.begin(), cell.end(), '.', ',');
+      if (form.quotes) cell = '"' + cell + '"';
+      if (i > 0 || form.numbering) line += form.separator;
+      line += cell;
+    }
+    if (form.wide) line += std::string(2, form.separator);
+    text += line + (row + 1 < cells.size() ? form.line_end : "");
+  }
+  return text;
+}
+
+TEST_CASE("a table has the same result in all supported notations", "[core][data][csv]") {
+  Rng rng(11);
+  const auto coin = [&rng] { return rng.below(2) == 1; };
+  for (int trial = 0; trial < 300; ++trial) {
+    std::vector<std::vector<std::string>> cells{{"bar", "celsius", "pump"}};
+    const std::size_t rows = 3 + static_cast<std::size_t>(rng.below(30));
+    for (std::size_t i = 0; i < rows; ++i)
+      cells.push_back({std::to_string(rng.below(100)) + "." + std::to_string(rng.below(10)),
+                       coin() ? "NA" : std::to_string(rng.below(90)) + ".25",
+                       std::to_string(rng.below(2))});
+    const Batch clean = all_of(read(pump_spec(), written(cells, {})));
+    Form form;
+    form.separator = std::array{',', ';', '\t'}[static_cast<std::size_t>(rng.below(3))];
+    form.comma = form.separator != ',' && coin();
+    form.quotes = coin();
+    form.numbering = coin();
+    form.mark = coin();
+    form.wide = coin();
+    form.title = coin();
+    form.line_end = std::array{"\n", "\r\n", "\r"}[static_cast<std::size_t>(rng.below(3))];
+    const std::string text = written(cells, form);
+    INFO(text);
+    const Batch other = all_of(read(pump_spec(), text));
+    CHECK(other.features == clean.features);
+    CHECK(other.labels == clean.labels);
+  }
+}
+
+}  // namespace tables_test
+}  // namespace signet
