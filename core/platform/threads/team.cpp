@@ -12,6 +12,8 @@ namespace {
 // Shorter tasks stay on one thread, as waking another and waiting for it takes about 50 us on a
 // small board.
 constexpr Duration kWorthWaking = std::chrono::microseconds(100);
+// Limit of the time that a thread polls before it sleeps.
+constexpr Duration kPollMax = std::chrono::milliseconds(1);
 
 }  // namespace
 
@@ -26,6 +28,18 @@ Team::~Team() {
   }
   begun_.notify_all();
   for (std::thread& helper : helpers_) helper.join();
+}
+
+template <typename Ready>
+void Team::wait(std::condition_variable& signal, std::unique_lock<std::mutex>& lock, Ready ready) {
+  const Instant end = steady_now() + round_.poll;
+  while (!ready() && steady_now() < end) {
+    const unsigned seen = changes_;
+    lock.unlock();
+    while (changes_ == seen && steady_now() < end) std::this_thread::yield();
+    while (!lock.try_lock()) std::this_thread::yield();
+  }
+  signal.wait(lock, ready);
 }
 
 void Team::run(std::size_t count, const Step& compute, const Step& merge) {
@@ -44,17 +58,18 @@ void Team::run(std::size_t count, const Step& compute, const Step& merge) {
   }
   while (helpers_.size() + 1 < std::min(threads_, count))
     helpers_.emplace_back([this, thread = helpers_.size() + 1] { help(thread); });
-  round_ = {count, 0, 0, &compute, &merge};
+  round_ = {count, 0, 0, &compute, &merge, std::min(kPollMax, task_time_ / 4)};
+  ++changes_;
   begun_.notify_all();
   const std::size_t own = work(0, lock);
   task_time_ = (steady_now() - begun) / static_cast<Duration::rep>(own);
-  merged_.wait(lock, [this] { return round_.merged == round_.count; });
+  wait(merged_, lock, [this] { return round_.merged == round_.count; });
 }
 
 void Team::help(std::size_t thread) {
   std::unique_lock lock(mutex_);
   while (true) {
-    begun_.wait(lock, [this, thread] {
+    wait(begun_, lock, [this, thread] {
       return ending_ || (round_.taken < round_.count && thread < round_.count);
     });
     if (ending_) return;
@@ -69,11 +84,12 @@ std::size_t Team::work(std::size_t thread, std::unique_lock<std::mutex>& lock) {
     lock.unlock();
     (*round_.compute)(task, thread);
     lock.lock();
-    merged_.wait(lock, [this, task] { return round_.merged == task; });
+    wait(merged_, lock, [this, task] { return round_.merged == task; });
     lock.unlock();
     (*round_.merge)(task, thread);
     lock.lock();
     ++round_.merged;
+    ++changes_;
     merged_.notify_all();
   }
   return done;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <cstddef>
 #include <functional>
@@ -39,8 +40,13 @@ class Team {
     std::size_t count = 0, taken = 0, merged = 0;  // tasks
     const Step* compute = nullptr;
     const Step* merge = nullptr;
+    Duration poll{};
   };
 
+  /// Waits until ready(). Polls for a fraction of a task's time first: most waits are short, and a
+  /// sleeping thread may wake late or on the core of another.
+  template <typename Ready>
+  void wait(std::condition_variable& signal, std::unique_lock<std::mutex>& lock, Ready ready);
   void help(std::size_t thread);
   /// Runs tasks until all are taken, and returns their number.
   std::size_t work(std::size_t thread, std::unique_lock<std::mutex>& lock);
@@ -50,6 +56,7 @@ class Team {
   std::mutex mutex_;
   std::condition_variable begun_, merged_;
   Round round_;
+  std::atomic<unsigned> changes_ = 0;  // of round_, for polling without the mutex
   bool ending_ = false;
   std::vector<std::thread> helpers_;  // last, because they use all other members
 };
