@@ -126,6 +126,8 @@ def main():
                        stdout=subprocess.DEVNULL)
         names = sorted(file[:-13] for file in os.listdir(folder) if file.endswith(".missing.onnx"))
         assert len(names) >= 13, names
+        # The shape of time series in docs/model.md.
+        assert Case(folder, "conv1d").samples.shape == (1000, 3, 1, 20)
         probe = Case(folder, names[0])
         readers = [r for r in (by_opencv, by_reference, by_runtime)
                    if usable(r, probe.model, probe.samples, probe.names)]
