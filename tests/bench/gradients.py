@@ -1,10 +1,11 @@
 #!/usr/bin/python3
 """Processor time of one gradient on one thread, and time and memory of votes with several.
 
-./dev bench gradients [--peer | --beside BUILD] [--json FILE] [--seconds 0.3] [--repeats 5]
+./dev bench gradients [--peer | --peer-python PYTHON] [--beside BUILD] [--json FILE] [--seconds 0.3] [--repeats 5]
 
-With --peer the same gradients in PyTorch, in turn: the ratio is PyTorch's time divided by Signet's,
-the median over the repeats. With --beside those of another build, whose target gradient_timer is
+With --peer the same gradients in Debian's PyTorch, in turn, and with --peer-python in the PyTorch of
+that interpreter: the ratio is the other's time divided by Signet's, the median over the repeats.
+With --beside those of another build, whose target gradient_timer is
 compiled, such as build/amd64. The agent trains the paper's network on one of two shards of 60,000
 images; its memory is the peak of the whole process.
 """
@@ -51,25 +52,24 @@ class Timer:
 
 
 def compare(options):
-    timers = [Timer(f"{options.build}/tests/bench/gradient_timer")]
-    peer = "PyTorch"
-    if options.peer:
-        timers.append(Timer(sys.executable, os.path.join(HERE, "peer_torch.py")))
-    elif options.beside:
-        peer = os.path.basename(os.path.abspath(options.beside))
-        timers.append(Timer(f"{options.beside}/tests/bench/gradient_timer"))
+    peers = {}
+    if options.peer or options.peer_python:
+        peers["PyTorch"] = Timer(options.peer_python or sys.executable, os.path.join(HERE, "peer_torch.py"))
+    if options.beside:
+        peers[os.path.basename(os.path.abspath(options.beside))] = Timer(f"{options.beside}/tests/bench/gradient_timer")
+    timers = [Timer(f"{options.build}/tests/bench/gradient_timer"), *peers.values()]
     rows = []
-    print(f"{'model':>8} {'batch':>6} {'Signet ms':>10} {peer + ' ms':>11} {'ratio':>6}")
+    print(f"{'model':>8} {'batch':>6} {'Signet ms':>10}" + "".join(f" {peer + ' ms':>11}  ratio" for peer in peers))
     for model in MODELS:
         for batch in BATCHES:
             times = [[timer.ask(model, batch, options.seconds) for timer in timers] for _ in range(options.repeats)]
             row = {"model": model, "batch": batch, "ms": statistics.median(t[0] for t in times)}
-            text = f"{'-':>11} {'-':>6}"
-            if len(timers) > 1:
-                row["peer_ms"] = statistics.median(t[1] for t in times)
-                row["ratio_to_peer"] = statistics.median(t[1] / t[0] for t in times)
-                text = f"{row['peer_ms']:>11.3f} {row['ratio_to_peer']:>6.2f}"
-            print(f"{model:>8} {batch:>6} {row['ms']:>10.3f} {text}", flush=True)
+            text = ""
+            for i, key in enumerate(["peer", "second_peer"][:len(peers)], 1):
+                row[f"{key}_ms"] = ms = statistics.median(t[i] for t in times)
+                row[f"ratio_to_{key}"] = ratio = statistics.median(t[i] / t[0] for t in times)
+                text += f" {ms:>11.3f} {ratio:>6.2f}"
+            print(f"{model:>8} {batch:>6} {row['ms']:>10.3f}{text}", flush=True)
             rows.append(row)
     for timer in timers:
         timer.end()
@@ -142,8 +142,9 @@ def main():
     parser.add_argument("--build", required=True, help="build folder (./dev fills it in)")
     parser.add_argument("--json", metavar="FILE")
     peers = parser.add_mutually_exclusive_group()
-    peers.add_argument("--peer", action="store_true", help="beside PyTorch with OpenBLAS")
-    peers.add_argument("--beside", metavar="BUILD", help="beside the program of another build folder")
+    peers.add_argument("--peer", action="store_true", help="beside Debian's PyTorch with OpenBLAS")
+    peers.add_argument("--peer-python", metavar="PYTHON", help="beside the PyTorch of this interpreter")
+    parser.add_argument("--beside", metavar="BUILD", help="beside the program of another build folder")
     parser.add_argument("--only-memory", action="store_true")
     parser.add_argument("--memory-max", type=float, metavar="MIB", help="fail if an agent with one thread takes more")
     parser.add_argument("--seconds", type=float, default=0.3)
@@ -152,7 +153,7 @@ def main():
     figures = {}
     if not options.only_memory:
         figures["gradients"] = rows = compare(options)
-        if options.peer or options.beside:
+        if "ratio_to_peer" in rows[0]:
             figures["median_ratio"] = statistics.median(row["ratio_to_peer"] for row in rows)
             print(f"median ratio {figures['median_ratio']:.2f}, least {min(row['ratio_to_peer'] for row in rows):.2f}")
         figures["votes"] = compare_threads(options)

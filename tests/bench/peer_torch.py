@@ -21,6 +21,9 @@ def model_of(name):
 def median_ms(name, samples, seconds):
     model, loss = model_of(name), nn.CrossEntropyLoss()
     images, labels = torch.rand(samples, 1, 28, 28), torch.randint(0, 10, (samples,))
+    if name == "cnn":  # PyTorch's faster layout for convolutions
+        model = model.to(memory_format=torch.channels_last)
+        images = images.to(memory_format=torch.channels_last)
 
     def gradient():
         model.zero_grad()
