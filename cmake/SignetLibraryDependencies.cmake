@@ -9,4 +9,12 @@ find_package(Eigen3 3.4 REQUIRED NO_MODULE)
 add_library(signet_eigen INTERFACE)
 add_library(signet::eigen ALIAS signet_eigen)
 target_link_libraries(signet_eigen INTERFACE Eigen3::Eigen)
-target_compile_definitions(signet_eigen INTERFACE Eigen=SignetEigen EIGEN_MPL2_ONLY EIGEN_DONT_PARALLELIZE)
+target_compile_definitions(signet_eigen INTERFACE Eigen=SignetEigen EIGEN_MPL2_ONLY EIGEN_DONT_PARALLELIZE
+  # The order of sums must not depend on the caches of the core that the program starts on.
+  EIGEN_NO_CPUID
+  # Enough for the blocks of core/model/products/products.cpp.
+  EIGEN_STACK_ALLOCATION_LIMIT=300000)
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "^arm" AND CMAKE_SIZEOF_VOID_P EQUAL 4)
+  # 32-bit NEON flushes denormals and only estimates quotients: a value would depend on the alignment of its address.
+  target_compile_definitions(signet_eigen INTERFACE EIGEN_DONT_VECTORIZE)
+endif()

@@ -64,7 +64,7 @@ if(SIGNET_CPU STREQUAL "host" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND N
       if(signet_cpu_flags MATCHES " avx512_vpopcntdq ")
         set(signet_has_avx512 ON)
       endif()
-      # For core/model/products/products.inc, which calls nothing that other files would share.
+      # For core/model/products/kernel.inc, which calls nothing that other files would share.
       set(signet_matrix_options -mavx512f -mavx512bw -mavx512cd -mavx512dq -mavx512vl)
     endif()
   endif()

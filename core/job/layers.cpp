@@ -1,125 +1,35 @@
 #include "core/job/layers.hpp"
 
 #include <algorithm>
-#include <array>
-#include <span>
 
-#include "core/base/check.hpp"
 #include "core/config/checks.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 #include "core/job/job.hpp"
+#include "core/model/layers/layer_type.hpp"
 
 namespace signet {
 
 namespace layers_detail {
 
-/// An integer key of a layer. If the default is 0, the key is optional, and `otherwise` describes
-/// its meaning.
-struct SizeKey {
-  const char* name;
-  std::size_t LayerSpec::*field;
-  std::int64_t low, high;
-  const char* unit;
-  const char* otherwise;  ///< null if the key is required
-  const char* meaning;
-  /// Set if the key also accepts a list [height, width].
-  std::optional<std::size_t> LayerSpec::*height = nullptr;
-};
-
-/// A type of layer. Only dropout has a rate, which is not an integer.
-struct Form {
-  LayerKind kind;
-  std::vector<SizeKey> sizes;
-  const char* meaning;
-};
-
-const config::NumberRange& rate_range() {
+const config::NumberRange& fraction_range() {
   static const config::NumberRange range{0, 1, "", false, true};
   return range;
 }
 
-const std::vector<Form>& forms() {
-  static const SizeKey channels{"channels", &LayerSpec::channels,   1, 65536, "channels",
-                                nullptr,    "outputs at each place"};
-  static const SizeKey window{"kernel",
-                              &LayerSpec::kernel,
-                              1,
-                              1024,
-                              "values",
-                              nullptr,
-                              "height and width of the window",
-                              &LayerSpec::kernel_height};
-  static const SizeKey step{"stride",
-                            &LayerSpec::stride,
-                            1,
-                            1024,
-                            "values",
-                            "as the kernel",
-                            "step from window to window",
-                            &LayerSpec::stride_height};
-  static const SizeKey length{"kernel", &LayerSpec::kernel,    1, 1024, "values",
-                              nullptr,  "length of the window"};
-  static const SizeKey length_step{"stride",        &LayerSpec::stride,          1, 1024, "values",
-                                   "as the kernel", "step from window to window"};
-  static const std::vector<Form> all = {
-      {LayerKind::Dense,
-       {{"units", &LayerSpec::units, 1, 1048576, "units", nullptr, "outputs"}},
-       "every output sees every input"},
-      {LayerKind::Conv1d,
-       {channels,
-        {"kernel", &LayerSpec::kernel, 1, 1024, "values", nullptr, "length"},
-        {"stride", &LayerSpec::stride, 1, 1024, "values", "1", "step from place to place"},
-        {"padding", &LayerSpec::padding, 0, 1024, "values", "0", "zeros at both ends"}},
-       "convolution of {channels, length}"},
-      {LayerKind::Conv2d,
-       {channels,
-        {"kernel", &LayerSpec::kernel, 1, 1024, "values", nullptr, "height and width",
-         &LayerSpec::kernel_height},
-        {"stride", &LayerSpec::stride, 1, 1024, "values", "1", "step from place to place",
-         &LayerSpec::stride_height},
-        {"padding", &LayerSpec::padding, 0, 1024, "values", "0", "zeros around the input",
-         &LayerSpec::padding_height}},
-       "convolution of {channels, height, width}"},
-      {LayerKind::MaxPool1d, {length, length_step}, "largest value of each window"},
-      {LayerKind::AveragePool1d, {length, length_step}, "mean of each window"},
-      {LayerKind::MaxPool, {window, step}, "largest value of each window"},
-      {LayerKind::AveragePool, {window, step}, "mean of each window"},
-      {LayerKind::Relu, {}, "max(x, 0)"},
-      {LayerKind::Tanh, {}, "hyperbolic tangent"},
-      {LayerKind::Sigmoid, {}, "1 / (1 + exp(-x))"},
-      {LayerKind::Flatten, {}, "{channels, height, width} becomes {features}"},
-      {LayerKind::Dropout, {}, "sets a random share of the inputs to 0 in training"},
-      {LayerKind::External,
-       {{"parameters", &LayerSpec::units, 1, 268435456, "parameters", nullptr, "size"}},
-       "a model that your own program trains ([trainer.md](trainer.md)); must be the only layer"},
-  };
-  return all;
-}
-
-std::string word_of(const Form& form) {
-  return std::string(layer_kind_name(form.kind));
-}
-
-const Form& form_of(LayerKind kind) {
-  const auto found = std::find_if(forms().begin(), forms().end(),
-                                  [kind](const Form& form) { return form.kind == kind; });
-  SIGNET_CHECK(found != forms().end(), "every kind of layer has its form");
-  return *found;
-}
-
-std::vector<std::string> form_words() {
+std::vector<std::string> type_names() {
   std::vector<std::string> words;
-  for (const auto& form : forms()) words.push_back(word_of(form));
+  words.reserve(kLayerTable.size());
+  for (const auto& row : kLayerTable) words.emplace_back(row.name);
   return words;
 }
 
 /// All keys except "type".
-std::vector<std::string> key_names(const Form& form) {
+std::vector<std::string> key_names(const LayerRow& row) {
   std::vector<std::string> names;
-  for (const auto& key : form.sizes) names.emplace_back(key.name);
-  if (form.kind == LayerKind::Dropout) names.emplace_back("rate");
-  if (has_parameters(form.kind)) names.emplace_back("trainable");
+  for (const auto& key : row.type->sizes) names.emplace_back(key.name);
+  for (const auto& key : row.type->fractions) names.emplace_back(key.name);
+  if (has_parameters(row.kind)) names.emplace_back("trainable");
   return names;
 }
 
@@ -133,8 +43,9 @@ config::Place inside(const config::Place& place, std::string_view key, std::size
   return {place.problems, place.path + "." + std::string(key), line};
 }
 
-void refuse_unknown_keys(const config::Table& table, const Form& form, const config::Place& place) {
-  const auto names = key_names(form);
+void refuse_unknown_keys(const config::Table& table, const LayerRow& row,
+                         const config::Place& place) {
+  const auto names = key_names(row);
   for (const auto& entry : table) {
     if (entry.key == "type" || std::find(names.begin(), names.end(), entry.key) != names.end())
       continue;
@@ -142,7 +53,7 @@ void refuse_unknown_keys(const config::Table& table, const Form& form, const con
     const std::string known =
         names.empty() ? "it has none but type" : "it has " + config::join(names);
     inside(place, config::printable(entry.key), entry.line)
-        .refuse("unknown key of " + word_of(form) + "; " +
+        .refuse("unknown key of " + std::string(row.name) + "; " +
                 (meant ? "did you mean " + *meant + "?" : known));
   }
 }
@@ -159,15 +70,16 @@ void read_pair(const config::Value& value, const SizeKey& key, const config::Int
   if ((*sizes)[0] != (*sizes)[1]) layer.*key.height = static_cast<std::size_t>((*sizes)[0]);
 }
 
-void read_sizes(const config::Table& table, const Form& form, const config::Place& place,
+void read_sizes(const config::Table& table, const LayerRow& row, const config::Place& place,
                 LayerSpec& layer) {
-  for (const auto& key : form.sizes) {
+  for (const auto& key : row.type->sizes) {
     const config::IntegerRange range{key.low, key.high, key.unit};
     const auto* entry = find_entry(table, key.name);
     if (entry == nullptr) {
       if (key.otherwise == nullptr)
         inside(place, key.name, place.line)
-            .refuse("is missing in " + word_of(form) + "; allowed: " + config::allowed_text(range));
+            .refuse("is missing in " + std::string(row.name) +
+                    "; allowed: " + config::allowed_text(range));
       continue;
     }
     const config::Place at = inside(place, key.name, entry->line);
@@ -179,16 +91,19 @@ void read_sizes(const config::Table& table, const Form& form, const config::Plac
   }
 }
 
-void read_rate(const config::Table& table, const config::Place& place, LayerSpec& layer) {
-  const auto* entry = find_entry(table, "rate");
-  if (entry == nullptr) {
-    inside(place, "rate", place.line)
-        .refuse("is missing in dropout; allowed: " + config::allowed_text(rate_range()));
-    return;
+void read_fractions(const config::Table& table, const LayerRow& row, const config::Place& place,
+                    LayerSpec& layer) {
+  for (const auto& key : row.type->fractions) {
+    const auto* entry = find_entry(table, key.name);
+    if (entry == nullptr) {
+      inside(place, key.name, place.line)
+          .refuse("is missing in " + std::string(row.name) +
+                  "; allowed: " + config::allowed_text(fraction_range()));
+      continue;
+    }
+    const config::Place at = inside(place, key.name, entry->line);
+    layer.*key.field = config::read_number(entry->value, fraction_range(), at).value_or(0);
   }
-  const auto rate =
-      config::read_number(entry->value, rate_range(), inside(place, "rate", entry->line));
-  if (rate) layer.rate = *rate;
 }
 
 void read_trainable(const config::Table& table, const config::Place& place, LayerSpec& layer) {
@@ -219,7 +134,7 @@ LayerSpec read_layer(const config::Value& value, const config::Place& place) {
                  "; expected a layer such as { type = \"dense\", units = 10 }");
     return layer;
   }
-  const auto words = form_words();
+  const auto words = type_names();
   const auto* type = find_entry(*table, "type");
   if (type == nullptr) {
     inside(place, "type", place.line).refuse("is missing; allowed: " + config::join(words));
@@ -227,26 +142,27 @@ LayerSpec read_layer(const config::Value& value, const config::Place& place) {
   }
   const auto index = config::read_word(type->value, words, inside(place, "type", type->line));
   if (!index) return layer;
-  const auto& form = forms()[*index];
-  layer.kind = form.kind;
-  refuse_unknown_keys(*table, form, place);
-  read_sizes(*table, form, place, layer);
-  if (form.kind == LayerKind::Dropout) read_rate(*table, place, layer);
-  if (has_parameters(form.kind)) read_trainable(*table, place, layer);
+  const auto& row = kLayerTable[*index];
+  layer.kind = row.kind;
+  refuse_unknown_keys(*table, row, place);
+  read_sizes(*table, row, place, layer);
+  read_fractions(*table, row, place, layer);
+  if (has_parameters(row.kind)) read_trainable(*table, place, layer);
   return layer;
 }
 
 std::string layer_text(const LayerSpec& layer) {
-  const auto& form = form_of(layer.kind);
-  std::string out = "{ type = " + config::toml_text(word_of(form));
-  for (const auto& key : form.sizes) {
+  const LayerType& type = layer_type(layer.kind);
+  std::string out = "{ type = " + config::toml_text(std::string(layer_kind_name(layer.kind)));
+  for (const auto& key : type.sizes) {
     const std::string size = std::to_string(layer.*key.field);
     const bool is_pair = key.height != nullptr && (layer.*key.height).has_value();
     if (size == "0" && key.otherwise != nullptr && !is_pair) continue;
     out += ", " + std::string(key.name) + " = " +
            (is_pair ? "[" + std::to_string(*(layer.*key.height)) + ", " + size + "]" : size);
   }
-  if (layer.kind == LayerKind::Dropout) out += ", rate = " + config::toml_number(layer.rate);
+  for (const auto& key : type.fractions)
+    out += ", " + std::string(key.name) + " = " + config::toml_number(layer.*key.field);
   if (!layer.trainable) out += layer.local ? ", trainable = \"local\"" : ", trainable = false";
   return out + " }";
 }
@@ -297,19 +213,19 @@ std::string layers_text_long(const std::vector<LayerSpec>& layers) {
 
 std::string layer_markdown() {
   std::string out = "| type | keys | what it does |\n| --- | --- | --- |\n";
-  for (const auto& form : layers_detail::forms()) {
+  for (const auto& row : kLayerTable) {
     std::string keys;
-    for (const auto& key : form.sizes)
+    for (const auto& key : row.type->sizes)
       keys += (keys.empty() ? "" : "; ") + layers_detail::size_row(key);
-    if (form.kind == LayerKind::Dropout)
-      keys = "`rate`: share of the inputs, " + config::allowed_text(layers_detail::rate_range()) +
-             ", required";
-    if (has_parameters(form.kind))
+    for (const auto& key : row.type->fractions)
+      keys += (keys.empty() ? "`" : "; `") + std::string(key.name) + "`: " + key.meaning + ", " +
+              config::allowed_text(layers_detail::fraction_range()) + ", required";
+    if (has_parameters(row.kind))
       keys +=
           "; `trainable`: false leaves its parameters as they are, \"local\" gives each board its "
           "own, default: true";
-    out += "| `" + layers_detail::word_of(form) + "` | " + (keys.empty() ? "none" : keys) + " | " +
-           form.meaning + " |\n";
+    out += "| `" + std::string(row.name) + "` | " + (keys.empty() ? "none" : keys) + " | " +
+           row.type->meaning + " |\n";
   }
   return out;
 }

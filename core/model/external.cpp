@@ -22,11 +22,27 @@ class External final : public Layer {
   std::size_t parameters_;
 };
 
-}  // namespace
-
 MadeLayer make_external(const LayerSpec& spec, const Shape& input, std::size_t index) {
   if (index > 0) return Error{ErrorKind::Mismatch, "must be the only layer"};
   return std::unique_ptr<Layer>(std::make_unique<External>(input, spec.units));
 }
+
+OnnxOperator external_onnx(const LayerSpec&) {
+  SIGNET_CHECK(false, "the structure of this model is unknown");
+}
+
+constexpr SizeKey kExternalKeys[] = {
+    {"parameters", "size", &LayerSpec::units, 1, kElementsMax, "parameters"}};
+
+}  // namespace
+
+constinit const LayerType kExternalLayer = {
+    .meaning =
+        "a model that your own program trains ([trainer.md](trainer.md)); must be the only layer",
+    .sizes = kExternalKeys,
+    .has_parameters = true,
+    .make = make_external,
+    .onnx = external_onnx,
+};
 
 }  // namespace signet

@@ -4,19 +4,15 @@
 #include <cmath>
 
 #include "core/base/check.hpp"
-#include "core/model/functions.hpp"
+#include "core/model/matrix.hpp"
 
 namespace signet {
 namespace {
 
-/// Largest value of a row, or NaN if it contains one.
-float largest_of(const float* row, std::size_t count) {
-  float most = row[0];
-  for (std::size_t i = 1; i < count; ++i) {
-    const bool better = (row[i] > most) | (row[i] != row[i]);
-    most = better ? row[i] : most;
-  }
-  return most;
+/// Subtracts its maximum from each row, which prevents an overflow of exp(). A NaN stays, and later
+/// spreads through the sum of its row.
+void subtract_maxima(Eigen::Map<Matrix>& Z) {
+  for (auto row : Z.rowwise()) row.array() -= row.maxCoeff();
 }
 
 bool is_hit(const float* row, std::size_t classes, std::size_t label) {
@@ -33,39 +29,30 @@ double softmax_cross_entropy(std::span<const float> outputs, std::span<const std
                              float scale, std::span<float> gradient) {
   const std::size_t samples = labels.size(), classes = outputs.size() / samples;
   SIGNET_CHECK(gradient.size() == outputs.size(), "one gradient for each output");
+  // With Z = Y - max(Y), the loss is log(sum(exp(Z))) - Z[label], and dY = softmax(Z) - 1 at the
+  // label.
+  const auto label = as_array(labels);
+  auto Z = as_matrix(gradient, samples, classes);
+  Z = as_matrix(outputs, samples, classes);
+  subtract_maxima(Z);
   double loss = 0;
-  // Subtracting the maximum of the row prevents an overflow of exp().
-  for (std::size_t sample = 0; sample < samples; ++sample) {
-    const float* row = outputs.data() + sample * classes;
-    float* shifted = gradient.data() + sample * classes;
-    const float most = largest_of(row, classes);
-    for (std::size_t i = 0; i < classes; ++i) shifted[i] = row[i] - most;
-    loss -= static_cast<double>(shifted[static_cast<std::size_t>(labels[sample])]);
-  }
-  exp_of_each(gradient, gradient);
-  for (std::size_t sample = 0; sample < samples; ++sample) {
-    float* row = gradient.data() + sample * classes;
-    double sum = 0;
-    for (std::size_t i = 0; i < classes; ++i) sum += static_cast<double>(row[i]);
+  for (Index i = 0; i < Z.rows(); ++i) loss -= double{Z(i, label[i])};
+  apply_in_blocks(gradient, gradient, [](const auto& z) { return z.exp(); });
+  for (Index i = 0; i < Z.rows(); ++i) {
+    const double sum = Z.row(i).cast<double>().sum();
     loss += std::log(sum);
-    const auto factor = static_cast<float>(static_cast<double>(scale) / sum);
-    for (std::size_t i = 0; i < classes; ++i) row[i] *= factor;
-    row[static_cast<std::size_t>(labels[sample])] -= scale;
+    Z.row(i) *= static_cast<float>(double{scale} / sum);
+    Z(i, label[i]) -= scale;
   }
   return loss;
 }
 
 void softmax(std::span<float> outputs, std::size_t classes) {
-  for (std::size_t first = 0; first < outputs.size(); first += classes) {
-    const auto row = outputs.subspan(first, classes);
-    const float most = largest_of(row.data(), classes);
-    double sum = 0;
-    for (float& value : row) {
-      value = std::exp(value - most);
-      sum += static_cast<double>(value);
-    }
-    for (float& value : row) value = static_cast<float>(static_cast<double>(value) / sum);
-  }
+  auto Z = as_matrix(outputs, outputs.size() / classes, classes);
+  subtract_maxima(Z);
+  // Users read these values, and Eigen's exp() never falls below 3e-39.
+  Z = Z.unaryExpr([](float z) { return std::exp(z); });
+  for (auto row : Z.rowwise()) row = (row.cast<double>() / row.cast<double>().sum()).cast<float>();
 }
 
 double squared_error(std::span<const float> outputs, std::span<const float> targets,
@@ -74,15 +61,13 @@ double squared_error(std::span<const float> outputs, std::span<const float> targ
   SIGNET_CHECK(targets.size() == outputs.size(), "one target for each output");
   SIGNET_CHECK(gradient.size() == outputs.size(), "one gradient for each output");
   SIGNET_CHECK(units.empty() || units.size() == outputs_count, "a unit for each output");
-  const float factor = 2 * scale / static_cast<float>(outputs_count);
-  double sum = 0;
-  for (std::size_t i = 0; i < outputs.size(); ++i) {
-    const float difference = outputs[i] - targets[i];
-    const double unit = units.empty() ? 1 : static_cast<double>(units[i % outputs_count]);
-    const double error = static_cast<double>(difference) * unit;
-    sum += error * error;
-    gradient[i] = difference * factor;
-  }
+  const std::size_t samples = outputs.size() / outputs_count;
+  auto E = as_matrix(gradient, samples, outputs_count);
+  E = as_matrix(outputs, samples, outputs_count) - as_matrix(targets, samples, outputs_count);
+  const double sum =
+      units.empty() ? E.cast<double>().squaredNorm()
+                    : (E.cast<double>() * as_row(units).cast<double>().asDiagonal()).squaredNorm();
+  E *= 2 * scale / static_cast<float>(outputs_count);
   return sum / static_cast<double>(outputs_count);
 }
 

@@ -70,15 +70,8 @@ Status check_outputs(const ModelSpec& spec, const Shape& shape, std::size_t want
 /// True if a ReLU follows before any other activation or layer with parameters.
 bool is_before_relu(const std::vector<LayerSpec>& layers, std::size_t index) {
   for (std::size_t i = index + 1; i < layers.size(); ++i) {
-    switch (layers[i].kind) {
-      case LayerKind::MaxPool1d:
-      case LayerKind::AveragePool1d:
-      case LayerKind::MaxPool:
-      case LayerKind::AveragePool:
-      case LayerKind::Flatten:
-      case LayerKind::Dropout: continue;
-      default: return layers[i].kind == LayerKind::Relu;
-    }
+    const LayerType& type = layer_type(layers[i].kind);
+    if (type.has_parameters || type.is_activation) return layers[i].kind == LayerKind::Relu;
   }
   return false;
 }
@@ -98,21 +91,17 @@ std::vector<std::size_t> computing_order(const std::vector<LayerSpec>& layers) {
 
 /// Floats of a sample in a pipeline that computes the layers in their own order and shares no
 /// memory. The parts of large batches are chosen by it, and with them the order of the sums in a
-/// gradient, which therefore does not change when memory is saved.
-std::size_t values_per_sample(const std::vector<LayerSpec>& layers, std::size_t features,
-                              const std::vector<std::size_t>& outputs) {
+/// gradient, which therefore does not change when memory is saved. Layers that only reshape are
+/// null.
+std::size_t values_per_sample(const std::vector<const Layer*>& layers, std::size_t features) {
   std::size_t values = 0, width = features, widest = layers.empty() ? features : 0;
   bool keeps_input = true;
-  for (std::size_t i = 0; i < layers.size(); ++i) {
-    const LayerKind kind = layers[i].kind;
-    if (kind == LayerKind::Flatten) continue;
-    const bool is_activation =
-        kind == LayerKind::Relu || kind == LayerKind::Tanh || kind == LayerKind::Sigmoid;
-    const bool is_elementwise = is_activation || kind == LayerKind::Dropout;
-    if (!is_elementwise) width = outputs[i];
-    if (!is_elementwise || keeps_input) values += width;
+  for (const Layer* layer : layers) {
+    if (layer == nullptr) continue;
+    if (!layer->is_elementwise()) width = elements_of(layer->output_shape());
+    if (!layer->is_elementwise() || keeps_input) values += width;
     widest = std::max(widest, width);
-    keeps_input = is_activation;
+    keeps_input = layer->needs_output();
   }
   return values + 2 * widest;
 }
@@ -214,21 +203,18 @@ Result<Network> Network::create(const ModelSpec& spec) {
   Network network;
   network.body_ = std::make_unique<Body>(spec.loss, features);
   Shape shape = spec.input;
-  std::vector<std::size_t> outputs(spec.layers.size());
+  std::vector<const Layer*> computed(spec.layers.size());
   for (const std::size_t i : computing_order(spec.layers)) {
-    if (spec.layers[i].kind == LayerKind::Flatten) {
-      shape = {elements_of(shape)};
-      continue;
-    }
     auto layer = make_layer(spec.layers[i], shape, i);
     if (!layer) return layer.error();
     shape = (*layer)->output_shape();
-    outputs[i] = elements_of(shape);
+    if ((*layer)->only_reshapes()) continue;
+    computed[i] = layer->get();
     const auto status = network.append(std::move(*layer), spec.layers, i);
     if (!status) return status.error();
   }
   if (const auto status = check_outputs(spec, shape, *wanted); !status) return status.error();
-  network.body_->values_per_sample = values_per_sample(spec.layers, features, outputs);
+  network.body_->values_per_sample = values_per_sample(computed, features);
   return network;
 }
 
@@ -312,7 +298,6 @@ double Network::add_gradient(std::span<const float> parameters, const BatchView&
 double Network::loss_and_gradient(std::span<const float> parameters, const BatchView& batch,
                                   std::uint64_t noise_seed, std::span<float> gradient) {
   SIGNET_CHECK(gradient.size() == trained_count(), "one gradient for each trained parameter");
-  std::fill(gradient.begin(), gradient.end(), 0.0F);
   return add_gradient(parameters, batch, noise_seed, gradient);
 }
 

@@ -133,7 +133,7 @@ void Pipeline::backward(const Pass& pass, std::span<const float> parameters,
   go_back(pass, parameters, features, [](Stage& stage, std::span<const float> output_gradient) {
     if (stage.gradients_count == 0) return std::span<float>();
     if (!stage.layer->gives_pieces()) {
-      stage.gradient.assign(stage.gradients_count, 0.0F);
+      stage.gradient.resize(stage.gradients_count);
       return std::span(stage.gradient);
     }
     stage.gradient.assign(output_gradient.begin(), output_gradient.end());

@@ -37,8 +37,8 @@ class Pipeline {
   /// Memory for the gradient of the loss with respect to the outputs, [samples, outputs_count].
   std::span<float> output_gradient(std::size_t samples);
 
-  /// Adds the gradient of the trainable parameters to `gradient`. Uses output_gradient() and the
-  /// state of forward() for the same pass. Skips the layers before the first one with such
+  /// Writes or adds (Pass::adds()) the gradient of the trainable parameters. Uses output_gradient()
+  /// and the state of forward() for the same pass. Skips the layers before the first one with such
   /// parameters, and the gradient of that layer's input.
   void backward(const Pass& pass, std::span<const float> parameters,
                 std::span<const float> features, std::span<float> gradient);

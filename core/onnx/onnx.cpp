@@ -11,8 +11,8 @@
 
 #include <protozero/pbf_writer.hpp>
 
-#include "core/base/check.hpp"
 #include "core/base/version.hpp"
+#include "core/model/layers/layer_type.hpp"
 
 namespace signet {
 namespace onnx_detail {
@@ -36,12 +36,6 @@ enum TensorField { kDimension = 1, kDataType = 2, kTensorName = 8, kRawData = 9 
 constexpr std::int32_t kFloat = 1;                           // TensorProto.DataType
 constexpr std::int32_t kIntegerType = 2, kIntegersType = 7;  // AttributeProto.AttributeType
 
-struct Attribute {
-  std::string_view name;
-  std::vector<std::int64_t> values;
-  bool is_list = true;
-};
-
 std::int64_t to_int(std::size_t size) {
   return static_cast<std::int64_t>(size);
 }
@@ -56,21 +50,21 @@ class GraphWriter {
 
   /// With `output` "", a name is generated. Constants and other inputs follow the current value.
   void add(std::string_view op, const std::vector<std::string>& more = {},
-           const std::vector<Attribute>& attributes = {}, std::string output = "") {
+           const std::vector<OnnxAttribute>& attributes = {}, std::string output = "") {
     std::vector<std::string> inputs{current_};
     inputs.insert(inputs.end(), more.begin(), more.end());
     add_node(op, inputs, attributes, std::move(output));
   }
 
   void add_node(std::string_view op, const std::vector<std::string>& inputs,
-                const std::vector<Attribute>& attributes = {}, std::string output = "") {
+                const std::vector<OnnxAttribute>& attributes = {}, std::string output = "") {
     if (output.empty()) output = "value" + std::to_string(count_);
     pbf_writer node(graph_, kNode);
     for (const std::string& input : inputs) node.add_string(kNodeInput, input);
     node.add_string(kNodeOutput, output);
     node.add_string(kNodeName, "node" + std::to_string(count_++));
     node.add_string(kOperator, op.data(), op.size());
-    for (const Attribute& attribute : attributes) {
+    for (const OnnxAttribute& attribute : attributes) {
       pbf_writer entry(node, kAttribute);
       entry.add_string(kAttributeName, attribute.name.data(), attribute.name.size());
       for (const std::int64_t value : attribute.values)
@@ -147,37 +141,6 @@ void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   graph.add("Mul", {graph.constant("scale", shape, reciprocals(card.normalisation.deviation))});
 }
 
-std::vector<std::int64_t> to_ints(const HeightWidth& extent) {
-  return {to_int(extent.height), to_int(extent.width)};
-}
-
-void add_layer(GraphWriter& graph, const LayerSpec& layer,
-               const std::vector<std::string>& weights) {
-  const std::vector<Attribute> window{{"kernel_shape", to_ints(kernel_of(layer))},
-                                      {"strides", to_ints(stride_of(layer))}};
-  switch (layer.kind) {
-    case LayerKind::Dense: return graph.add("Gemm", weights, {{"transB", {1}, false}});
-    case LayerKind::Conv1d:
-    case LayerKind::Conv2d: {
-      auto attributes = window;
-      auto pads = to_ints(padding_of(layer));
-      pads.insert(pads.end(), {pads[0], pads[1]});  // first all beginnings, then all ends
-      attributes.push_back({"pads", std::move(pads)});
-      return graph.add("Conv", weights, attributes);
-    }
-    case LayerKind::MaxPool1d:
-    case LayerKind::MaxPool: return graph.add("MaxPool", {}, window);
-    case LayerKind::AveragePool1d:
-    case LayerKind::AveragePool: return graph.add("AveragePool", {}, window);
-    case LayerKind::Relu: return graph.add("Relu");
-    case LayerKind::Tanh: return graph.add("Tanh");
-    case LayerKind::Sigmoid: return graph.add("Sigmoid");
-    case LayerKind::Flatten: return graph.add("Flatten", {}, {{"axis", {1}, false}});
-    case LayerKind::Dropout: return;  // only used in training
-    case LayerKind::External: SIGNET_CHECK(false, "the structure of this model is unknown");
-  }
-}
-
 /// Adds all layers with their parameters, which have the order of the layers.
 void add_layers(GraphWriter& graph, const TrainedModel& model) {
   const auto& blocks = model.network.blocks();
@@ -189,13 +152,15 @@ void add_layers(GraphWriter& graph, const TrainedModel& model) {
     for (; next < blocks.size() && blocks[next].name.starts_with(prefix); ++next) {
       auto shape = blocks[next].shape;
       // Samples in the graph have the height 1.
-      if (layers[i].kind == LayerKind::Conv1d && shape.size() == 3)
-        shape.insert(shape.end() - 1, 1);
+      if (is_one_dimensional(layers[i].kind) && shape.size() == 3) shape.insert(shape.end() - 1, 1);
       weights.push_back(graph.constant(
           blocks[next].name, shape,
           std::span(model.parameters).subspan(blocks[next].offset, blocks[next].size)));
     }
-    add_layer(graph, layers[i], weights);
+    const LayerType& type = layer_type(layers[i].kind);
+    if (type.onnx == nullptr) continue;
+    const OnnxOperator node = type.onnx(layers[i]);
+    graph.add(node.name, weights, node.attributes);
   }
 }
 

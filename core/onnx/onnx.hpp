@@ -9,7 +9,8 @@ namespace signet {
 /// The trained model as an ONNX file (onnx.ai; IR version 8, operators of version 13) for other
 /// programs. Input values are those of the data files, and outputs those of `signet predict`.
 ///
-/// Input: "input", [samples, inputs] or [samples, channels, height, width].
+/// Input: "input", [samples, inputs] or [samples, channels, height, width]. A job's input
+/// [features, rows] becomes [samples, features, 1, rows].
 /// Outputs: "probabilities" [samples, classes]; or "targets" [samples, targets]; or
 /// "reconstruction" [samples, inputs] and "score" [samples, 1], which is larger for unusual
 /// samples. All except the score are in the units of the data.

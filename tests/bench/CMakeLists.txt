@@ -74,7 +74,6 @@ add_executable(gradient_timer EXCLUDE_FROM_ALL gradient_timer.cpp)
 target_link_libraries(gradient_timer PRIVATE signet::agent_bench signet::platform signet::agent_trainer signet::warnings)
 
 add_executable(bench_products EXCLUDE_FROM_ALL products_bench.cpp)
-target_compile_options(bench_products PRIVATE -ffp-contract=fast)
 target_link_libraries(bench_products PRIVATE signet::core_model signet::warnings)
 
 # The agent of rounds.py, which times rounds of real processes.

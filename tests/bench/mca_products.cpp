@@ -1,6 +1,6 @@
 // The inner loops of the matrix products of core/model on NEON, with marks for llvm-mca as in
 // mca_loops.cpp.
-#include "core/model/products/products.inc"
+#include "core/model/products/kernel.inc"
 #include "tests/bench/mca_turns.hpp"
 
 namespace signet::mca {

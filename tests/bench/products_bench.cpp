@@ -1,6 +1,5 @@
-// Matrix products of the sizes that gradients of jobs/fashion-mlp.toml and jobs/fashion-cnn.toml
-// need, beside the most that the same core multiplies and adds while all values stay in its
-// registers.
+// Matrix products of layers by Eigen and by our own kernel, in turn. Products::method_for()
+// follows this table.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -12,101 +11,76 @@
 namespace signet {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
-#if defined(__AVX512F__)
-using Vector = float __attribute__((vector_size(64)));
-#elif defined(__AVX2__)
-using Vector = float __attribute__((vector_size(32)));
-#else
-using Vector = float __attribute__((vector_size(16)));
-#endif
-
-/// Enough independent sums to hide the latency of each.
-constexpr std::size_t kSums = 12;
-
-struct Size {
-  const char* use;
-  std::size_t rows, depth, columns;
+struct DenseSize {
+  std::size_t inputs, units;
 };
-constexpr Size kSizes[] = {{"mlp: first layer", 64, 784, 256},
-                           {"mlp: its weights' gradient", 784, 64, 256},
-                           {"cnn: second convolution", 3136, 800, 64},
-                           {"cnn: dense layer", 16, 3136, 512},
-                           {"cnn: its weights' gradient", 3136, 16, 512}};
+constexpr DenseSize kSizes[] = {{8, 16},    {64, 1},    {64, 64},   {784, 10},
+                                {256, 128}, {784, 256}, {1024, 512}};
 
-double seconds_since(Clock::time_point begun) {
-  return std::chrono::duration<double>(Clock::now() - begun).count();
+std::vector<float> random_floats(std::size_t count) {
+  Rng rng(count);
+  std::vector<float> values(count);
+  for (float& value : values) value = rng.uniform();
+  return values;
 }
 
-/// Products of floats a second, in registers.
-double peak() {
-  constexpr std::size_t kTurns = 2'000'000;
-  Vector sums[kSums] = {};
-  volatile float unknown = 0.999F;  // so that the compiler does not compute ahead
-  const Vector factor = Vector{} + unknown;
+template <typename Work>
+double seconds_of(std::size_t calls, Work work) {
+  using Clock = std::chrono::steady_clock;
   const auto begun = Clock::now();
-  for (std::size_t turn = 0; turn < kTurns; ++turn) {
-#pragma GCC unroll 12
-    for (Vector& sum : sums) sum = sum * factor + factor;
-  }
-  const double seconds = seconds_since(begun);
-  for (const Vector& sum : sums) unknown = sum[0];
-  return kTurns * kSums * sizeof(Vector) / sizeof(float) / seconds;
+  for (std::size_t call = 0; call < calls; ++call) work();
+  return std::chrono::duration<double>(Clock::now() - begun).count() / static_cast<double>(calls);
 }
 
-/// The same for a product of this size.
-class Product {
- public:
-  explicit Product(const Size& size)
-      : size_(size),
-        left_(size.rows * size.depth),
-        right_(size.depth * size.columns),
-        target_(size.rows * size.columns) {
-    Rng rng(1);
-    for (float& value : left_) value = rng.uniform();
-    for (float& value : right_) value = rng.uniform();
+/// Prints Eigen's speed, and the ratio of the shortest times.
+void compare(const Product& product, ProductMethod method = ProductMethod::Kernel) {
+  const std::size_t terms = product.a.rows * product.a.columns * product.b.columns;
+  const std::size_t calls = 1 + 1'000'000 / (terms + 1000);
+  Products products;
+  double eigen = 1e9, kernel = 1e9;
+  for (int repeat = 0; repeat < 15; ++repeat) {
+    eigen = std::min(eigen,
+                     seconds_of(calls, [&] { products.compute(product, ProductMethod::Library); }));
+    kernel = std::min(kernel, seconds_of(calls, [&] { products.compute(product, method); }));
   }
-  double speed() {
-    constexpr double kSeconds = 0.02;
-    std::size_t done = 0;
-    const auto begun = Clock::now();
-    do {
-      const LeftMatrix left{left_.data(), size_.depth, nullptr, size_.depth};
-      products_.multiply(left, size_.rows, {right_.data(), size_.columns, 1, size_.columns},
-                         {target_.data(), size_.columns, 1, false});
-      done += size_.rows * size_.depth * size_.columns;
-    } while (seconds_since(begun) < kSeconds);
-    return static_cast<double>(done) / seconds_since(begun);
-  }
+  std::printf(" | %5.1f %5.2f%c", 2e-9 * static_cast<double>(terms) / eigen, eigen / kernel,
+              products.method_for(product) == method ? '*' : ' ');
+}
 
- private:
-  Size size_;
-  Products products_;
-  std::vector<float> left_, right_, target_;
-};
-
-double median(std::vector<double> values) {
-  std::ranges::sort(values);
-  return values[values.size() / 2];
+void compare_dense(std::size_t inputs, std::size_t units, std::size_t samples) {
+  const auto x = random_floats(samples * inputs), w = random_floats(units * inputs);
+  auto dy = random_floats(samples * units);
+  auto dx = x, dw = w, y = dy;
+  std::printf("%6zu %5zu %7zu", inputs, units, samples);
+  compare({{x.data(), samples, inputs, inputs},
+           {w.data(), inputs, units, 1, inputs},
+           {y.data(), samples, units, units},
+           true});
+  compare({{dy.data(), samples, units, units},
+           {w.data(), units, inputs, inputs},
+           {dx.data(), samples, inputs, inputs},
+           false});
+  compare({{dy.data(), units, samples, 1, units},
+           {x.data(), samples, inputs, inputs},
+           {dw.data(), units, inputs, inputs},
+           false});
+  for (float& value : dy) value = std::max(value - 0.5F, 0.0F);
+  compare({{dy.data(), units, samples, 1, units},
+           {x.data(), samples, inputs, inputs},
+           {dw.data(), units, inputs, inputs},
+           false},
+          ProductMethod::SparseKernel);
+  std::printf("\n");
 }
 
 }  // namespace
 }  // namespace signet
 
 int main() {
-  using namespace signet;
-  constexpr int kRepeats = 15;
-  std::printf("%-28s %5s %5s %5s %8s %14s\n", "product", "rows", "depth", "cols", "GFLOP/s",
-              "share of peak");
-  for (const Size& size : kSizes) {
-    Product product(size);
-    std::vector<double> speeds, shares;
-    for (int repeat = 0; repeat < kRepeats; ++repeat) {
-      speeds.push_back(product.speed());
-      shares.push_back(speeds.back() / peak());
-    }
-    std::printf("%-28s %5zu %5zu %5zu %8.1f %12.0f %%\n", size.use, size.rows, size.depth,
-                size.columns, 2e-9 * median(speeds), 100 * median(shares));
-  }
+  std::printf("Eigen's GFLOP/s, and its time divided by the kernel's; *: the kernel is used\n");
+  std::printf(
+      "inputs units samples | Y += X W'    | dX = dY W    | dW = dY' X   | half of dY is 0\n");
+  for (const auto& [inputs, units] : signet::kSizes)
+    for (const std::size_t samples : {1U, 4U, 16U, 64U, 256U})
+      signet::compare_dense(inputs, units, samples);
 }

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/data/array.hpp"
+#include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {
@@ -19,56 +20,17 @@ namespace model_card_detail {
 using Json = nlohmann::ordered_json;
 
 /// The limits of a job, so that a model file cannot request more memory than a job.
-constexpr std::size_t kLayersMax = 1000, kExtentMax = 65536, kValuesMax = std::size_t{1} << 24,
-                      kUnitsMax = std::size_t{1} << 20, kWindowMax = 1024;
+constexpr std::size_t kLayersMax = 1000, kExtentMax = 65536, kValuesMax = std::size_t{1} << 24;
 
-constexpr std::array kLayerKinds = {
-    LayerKind::Dense,         LayerKind::Conv1d,  LayerKind::Conv2d,      LayerKind::MaxPool1d,
-    LayerKind::AveragePool1d, LayerKind::MaxPool, LayerKind::AveragePool, LayerKind::Relu,
-    LayerKind::Tanh,          LayerKind::Sigmoid, LayerKind::Flatten,     LayerKind::Dropout};
 constexpr std::string_view kExternal = layer_kind_name(LayerKind::External);
 constexpr std::array kLossKinds = {LossKind::SoftmaxCrossEntropy, LossKind::MeanSquaredError,
                                    LossKind::Reconstruction};
 
-struct SizeKey {
-  const char* name;
-  std::size_t LayerSpec::*field;
-  std::size_t low, high;
-  /// Set if the key may be a list [height, width].
-  std::optional<std::size_t> LayerSpec::*height = nullptr;
-  /// The sizes with their defaults.
-  HeightWidth (*meaning)(const LayerSpec&) = nullptr;
-};
-
-/// The sizes of a layer, named as in the job file.
-std::span<const SizeKey> size_keys(LayerKind kind) {
-  static constexpr std::array<SizeKey, 1> dense = {{{"units", &LayerSpec::units, 1, kUnitsMax}}};
-  static constexpr SizeKey kernel{"kernel",   &LayerSpec::kernel,        1,
-                                  kWindowMax, &LayerSpec::kernel_height, kernel_of};
-  static constexpr SizeKey stride{"stride",   &LayerSpec::stride,        1,
-                                  kWindowMax, &LayerSpec::stride_height, stride_of};
-  static constexpr SizeKey padding{"padding",  &LayerSpec::padding,        0,
-                                   kWindowMax, &LayerSpec::padding_height, padding_of};
-  static constexpr std::array<SizeKey, 4> convolution = {
-      {{"channels", &LayerSpec::channels, 1, kExtentMax}, kernel, stride, padding}};
-  static constexpr std::array<SizeKey, 2> pool = {{kernel, stride}};
-  switch (kind) {
-    case LayerKind::Dense: return dense;
-    case LayerKind::Conv1d:
-    case LayerKind::Conv2d: return convolution;
-    case LayerKind::MaxPool1d:
-    case LayerKind::AveragePool1d:
-    case LayerKind::MaxPool:
-    case LayerKind::AveragePool: return pool;
-    default: return {};
-  }
-}
-
 /// The stride including its default, so that other programs need not know the default.
 Json written_size(const LayerSpec& layer, const SizeKey& key) {
-  if (key.meaning == nullptr) return layer.*key.field;
-  const HeightWidth extent = key.meaning(layer);
-  if (is_one_dimensional(layer.kind) || extent.height == extent.width) return extent.width;
+  if (key.resolved == nullptr) return layer.*key.field;
+  const HeightWidth extent = key.resolved(layer);
+  if (key.height == nullptr || extent.height == extent.width) return extent.width;
   return Json::array({extent.height, extent.width});
 }
 
@@ -95,8 +57,11 @@ std::string layers_json(const std::vector<LayerSpec>& layers) {
   Json list = Json::array();
   for (const LayerSpec& layer : layers) {
     Json one = {{"type", layer_kind_name(layer.kind)}};
-    for (const SizeKey& key : size_keys(layer.kind)) one[key.name] = written_size(layer, key);
-    if (layer.kind == LayerKind::Dropout) one["rate"] = layer.rate;
+    const LayerType& type = layer_type(layer.kind);
+    // The tensors of an external model give its size.
+    if (layer.kind != LayerKind::External)
+      for (const SizeKey& key : type.sizes) one[key.name] = written_size(layer, key);
+    for (const FractionKey& key : type.fractions) one[key.name] = layer.*key.field;
     list.push_back(std::move(one));
   }
   return text_of(list);
@@ -218,17 +183,13 @@ class CardReader {
   std::optional<Error> error_;
 };
 
-std::optional<LayerKind> layer_kind_of(const std::string& name) {
-  for (const LayerKind kind : kLayerKinds)
-    if (layer_kind_name(kind) == name) return kind;
-  return std::nullopt;
-}
-
-void read_rate(CardReader& reader, const Json& json, const std::string& place, LayerSpec& layer) {
-  const auto rate = json.find("rate");
-  layer.rate = rate != json.end() && rate->is_number() ? rate->get<double>() : -1;
-  if (!(layer.rate >= 0 && layer.rate < 1))
-    reader.refuse(malformed(place + ".rate", "is no number from 0 to below 1"));
+double read_fraction(CardReader& reader, const Json& json, const std::string& place,
+                     const char* key) {
+  const auto found = json.find(key);
+  const double value = found != json.end() && found->is_number() ? found->get<double>() : -1;
+  if (!(value >= 0 && value < 1))
+    reader.refuse(malformed(place + "." + key, "is no number from 0 to below 1"));
+  return value;
 }
 
 LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
@@ -243,17 +204,17 @@ LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
                    "file there (docs/trainer.md)"});
     return layer;
   }
-  const auto kind = layer_kind_of(type);
-  if (!kind) {
+  const auto row = std::ranges::find(kLayerTable, std::string_view(type), &LayerRow::name);
+  if (row == kLayerTable.end()) {
     reader.refuse(malformed(place, "is of the unknown type " + quoted_text(type)));
     return layer;
   }
-  layer.kind = *kind;
-  for (const SizeKey& key : size_keys(layer.kind)) {
+  layer.kind = row->kind;
+  for (const SizeKey& key : row->type->sizes) {
     const auto size = json.find(key.name);
     const std::string at = place + "." + key.name;
-    const bool is_pair = size != json.end() && size->is_array() && size->size() == 2 &&
-                         key.height != nullptr && !is_one_dimensional(layer.kind);
+    const bool is_pair =
+        size != json.end() && size->is_array() && size->size() == 2 && key.height != nullptr;
     if (size == json.end()) {
       reader.refuse(malformed(at, "is missing"));
     } else if (is_pair) {
@@ -263,7 +224,8 @@ LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
       layer.*key.field = reader.size(at, *size, key.low, key.high);
     }
   }
-  if (layer.kind == LayerKind::Dropout) read_rate(reader, json, place, layer);
+  for (const FractionKey& key : row->type->fractions)
+    layer.*key.field = read_fraction(reader, json, place, key.name);
   return layer;
 }
 

@@ -1,29 +1,33 @@
-#include <algorithm>
-
-#include "core/base/check.hpp"
-#include "core/model/functions.hpp"
 #include "core/model/layers/layer.hpp"
+#include "core/model/matrix.hpp"
 
 namespace signet {
 namespace {
 
-/// max(x, 0); the derivative at 0 is 0. This form of the comparison preserves NaN.
+// Each function has y = value(x) and dx = gradient(y, dy), for Eigen arrays.
+
+/// The derivative at 0 is 0. These comparisons preserve NaN and, unlike select(), need no branches.
 struct ReluFunction {
-  static void apply(std::span<const float> x, std::span<float> y) {
-    for (std::size_t i = 0; i < x.size(); ++i) y[i] = x[i] < 0 ? 0.0F : x[i];
+  static constexpr std::string_view kOnnx = "Relu";
+  static auto value(const auto& x) {
+    return x.unaryExpr([](float input) { return input < 0 ? 0.0F : input; });
   }
-  static float through(float y, float gradient) { return y <= 0 ? 0.0F : gradient; }
+  static auto gradient(const auto& y, const auto& dy) {
+    return y.binaryExpr(dy, [](float output, float slope) { return output <= 0 ? 0.0F : slope; });
+  }
 };
 
 struct TanhFunction {
-  static void apply(std::span<const float> x, std::span<float> y) { tanh_of_each(x, y); }
-  static float through(float y, float gradient) { return gradient * (1 - y * y); }
+  static constexpr std::string_view kOnnx = "Tanh";
+  static auto value(const auto& x) { return x.tanh(); }
+  static auto gradient(const auto& y, const auto& dy) { return dy * (1.0F - y.square()); }
 };
 
-/// 1 / (1 + exp(-x)).
+/// Eigen's logistic() has fewer correct digits for negative x.
 struct SigmoidFunction {
-  static void apply(std::span<const float> x, std::span<float> y) { sigmoid_of_each(x, y); }
-  static float through(float y, float gradient) { return gradient * y * (1 - y); }
+  static constexpr std::string_view kOnnx = "Sigmoid";
+  static auto value(const auto& x) { return 1.0F / (1.0F + (-x).exp()); }
+  static auto gradient(const auto& y, const auto& dy) { return dy * y * (1.0F - y); }
 };
 
 /// An elementwise function whose derivative can be computed from its value, so that the input is
@@ -38,26 +42,35 @@ class Activation final : public Layer {
 
   void forward(const Pass&, std::span<const float>, std::span<const float> input,
                std::span<float> output) override {
-    Function::apply(input, output);
+    apply_in_blocks(input, output, [](const auto& x) { return Function::value(x); });
   }
 
   void backward(const Pass&, const BackwardPass& flow) override {
-    const std::size_t count = flow.input_gradient.size();
-    for (std::size_t i = 0; i < count; ++i) {
-      flow.input_gradient[i] = Function::through(flow.output[i], flow.output_gradient[i]);
-    }
+    if (flow.input_gradient.empty()) return;
+    as_array(flow.input_gradient) =
+        Function::gradient(as_array(flow.output), as_array(flow.output_gradient));
   }
 };
 
+template <typename Function>
+MadeLayer make_activation(const LayerSpec&, const Shape& input, std::size_t) {
+  return std::unique_ptr<Layer>(std::make_unique<Activation<Function>>(input));
+}
+
+template <typename Function>
+constexpr LayerType activation_type(const char* meaning) {
+  return {
+      .meaning = meaning,
+      .is_activation = true,
+      .make = make_activation<Function>,
+      .onnx = [](const LayerSpec&) { return OnnxOperator{Function::kOnnx}; },
+  };
+}
+
 }  // namespace
 
-MadeLayer make_activation(const LayerSpec& spec, const Shape& input) {
-  std::unique_ptr<Layer> layer;
-  if (spec.kind == LayerKind::Relu) layer = std::make_unique<Activation<ReluFunction>>(input);
-  if (spec.kind == LayerKind::Tanh) layer = std::make_unique<Activation<TanhFunction>>(input);
-  if (spec.kind == LayerKind::Sigmoid) layer = std::make_unique<Activation<SigmoidFunction>>(input);
-  SIGNET_CHECK(layer != nullptr, "only relu, tanh and sigmoid are activations");
-  return layer;
-}
+constinit const LayerType kReluLayer = activation_type<ReluFunction>("max(x, 0)");
+constinit const LayerType kTanhLayer = activation_type<TanhFunction>("hyperbolic tangent");
+constinit const LayerType kSigmoidLayer = activation_type<SigmoidFunction>("1 / (1 + exp(-x))");
 
 }  // namespace signet

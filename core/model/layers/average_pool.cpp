@@ -1,7 +1,6 @@
-#include <algorithm>
-
 #include "core/model/layers/layer.hpp"
 #include "core/model/layers/window.hpp"
+#include "core/model/matrix.hpp"
 
 namespace signet {
 namespace {
@@ -17,30 +16,20 @@ class AveragePool final : public Layer {
 
   void forward(const Pass& pass, std::span<const float>, std::span<const float> input,
                std::span<float> output) override {
-    std::fill(output.begin(), output.end(), 0.0F);
-    for_each_row_pair(pass, [&](std::size_t in_row, std::size_t out_row) {
-      const float* from = input.data() + in_row;
-      float* to = output.data() + out_row;
-      for (std::size_t x = 0; x < window_.out_width; ++x) {
-        for (std::size_t kx = 0; kx < window_.kernel.width; ++kx)
-          to[x] += from[x * window_.stride.width + kx];
-      }
-    });
-    for (float& value : output) value *= share();
+    const auto X = rows_of(pass, input);
+    auto y = as_array(output);
+    for_each_window(pass,
+                    [&](Index i, auto rows, auto columns) { y[i] = sum_of(X(rows, columns)); });
+    y *= share();
   }
 
   void backward(const Pass& pass, const BackwardPass& flow) override {
     if (flow.input_gradient.empty()) return;
-    std::fill(flow.input_gradient.begin(), flow.input_gradient.end(), 0.0F);
-    for_each_row_pair(pass, [&](std::size_t in_row, std::size_t out_row) {
-      const float* from = flow.output_gradient.data() + out_row;
-      float* to = flow.input_gradient.data() + in_row;
-      for (std::size_t x = 0; x < window_.out_width; ++x) {
-        const float value = from[x] * share();
-        for (std::size_t kx = 0; kx < window_.kernel.width; ++kx)
-          to[x * window_.stride.width + kx] += value;
-      }
-    });
+    const auto dy = as_array(flow.output_gradient) * share();
+    auto dx = rows_of(pass, flow.input_gradient);
+    dx.setZero();
+    for_each_window(pass,
+                    [&](Index i, auto rows, auto columns) { dx(rows, columns).array() += dy[i]; });
   }
 
  private:
@@ -48,29 +37,59 @@ class AveragePool final : public Layer {
     return 1.0F / static_cast<float>(window_.kernel.height * window_.kernel.width);
   }
 
-  /// Calls work(offset of an input row, offset of an output row whose windows contain it).
+  /// The rows of all channels of all samples, one below the other.
+  template <typename Value>
+  ViewOf<Matrix, Value> rows_of(const Pass& pass, std::span<Value> input) const {
+    return as_matrix(input, pass.samples * window_.channels * window_.height, window_.width);
+  }
+
+  /// Calls work(index of an output, rows of its window, columns of its window).
   template <typename Work>
-  void for_each_row_pair(const Pass& pass, Work work) const {
-    const std::size_t planes = pass.samples * window_.channels;
-    for (std::size_t plane = 0; plane < planes; ++plane) {
-      for (std::size_t y = 0; y < window_.out_height; ++y) {
-        const std::size_t out_row = (plane * window_.out_height + y) * window_.out_width;
-        for (std::size_t ky = 0; ky < window_.kernel.height; ++ky) {
-          work((plane * window_.height + y * window_.stride.height + ky) * window_.width, out_row);
-        }
-      }
-    }
+  void for_each_window(const Pass& pass, Work work) const {
+    const auto visit = [&](auto height, auto width) {
+      Index i = 0;
+      for (std::size_t plane = 0; plane < pass.samples * window_.channels; ++plane)
+        for (std::size_t y = 0; y < window_.out_height; ++y)
+          for (std::size_t x = 0; x < window_.out_width; ++x)
+            work(i++,
+                 Eigen::seqN(to_index(plane * window_.height + y * window_.stride.height), height),
+                 Eigen::seqN(to_index(x * window_.stride.width), width));
+    };
+    // Small windows are several times as fast with sizes known at compile time.
+    const HeightWidth kernel = window_.kernel;
+    if (kernel == HeightWidth{2, 2}) return visit(Eigen::fix<2>, Eigen::fix<2>);
+    if (kernel == HeightWidth{1, 2}) return visit(Eigen::fix<1>, Eigen::fix<2>);
+    visit(to_index(kernel.height), to_index(kernel.width));
   }
 
   Window window_;
 };
 
-}  // namespace
-
-MadeLayer make_average_pool(const LayerSpec& spec, const Shape& input) {
+MadeLayer make_average_pool(const LayerSpec& spec, const Shape& input, std::size_t) {
   const auto window = make_pool_window(spec, input);
   if (!window) return window.error();
   return std::unique_ptr<Layer>(std::make_unique<AveragePool>(*window));
 }
+
+OnnxOperator average_pool_onnx(const LayerSpec& spec) {
+  return {"AveragePool", onnx_window(spec)};
+}
+
+}  // namespace
+
+constinit const LayerType kAveragePool1dLayer = {
+    .meaning = "mean of each window",
+    .sizes = kPool1dKeys,
+    .window_dimensions = 1,
+    .make = make_average_pool,
+    .onnx = average_pool_onnx,
+};
+constinit const LayerType kAveragePoolLayer = {
+    .meaning = "mean of each window",
+    .sizes = kPool2dKeys,
+    .window_dimensions = 2,
+    .make = make_average_pool,
+    .onnx = average_pool_onnx,
+};
 
 }  // namespace signet

@@ -1,10 +1,10 @@
 #include <algorithm>
 
 #include "core/model/layers/layer.hpp"
+#include "core/model/matrix.hpp"
 #include "core/model/products/patches.hpp"
 #include "core/model/products/products.hpp"
 #include "core/model/products/sparse_convolution.hpp"
-#include "core/model/sums.hpp"
 
 namespace signet {
 namespace {
@@ -48,19 +48,18 @@ class Conv2d final : public Layer {
   void forward(const Pass& pass, std::span<const float> parameters, std::span<const float> input,
                std::span<float> output) override {
     const LeftMatrix weight = weight_rows(parameters);
-    const float* bias = parameters.data() + weights_count();
+    const auto b = as_array(parameters.last(channels_));
+    ProductKernel& kernel = products_.kernel();
     for (std::size_t sample = 0; sample < pass.samples; ++sample) {
       const float* image = padded_image(input.data() + sample * input_size());
-      float* y = output.data() + sample * output_size();
-      for (std::size_t o = 0; o < channels_; ++o) {
-        std::fill_n(y + o * window_.positions(), window_.positions(), bias[o]);
-      }
+      auto Y = output_of(output, sample);
+      for (Index o = 0; o < Y.rows(); ++o) Y.row(o).setConstant(b[o]);
       for_each_strip([&](std::size_t first_row, std::size_t rows) {
         const std::size_t columns = rows * window_.out_width;
-        pack_patches(window_, offsets_, image, first_row, rows, products_.width(),
-                     products_.panels(window_.patch_size(), columns));
-        products_.multiply_panels(weight, channels_, columns,
-                                  {y + first_row * window_.out_width, window_.positions()});
+        pack_patches(window_, offsets_, image, first_row, rows, kernel.width(),
+                     kernel.panels(window_.patch_size(), columns));
+        kernel.multiply_panels(weight, channels_, columns,
+                               {Y.data() + first_row * window_.out_width, window_.positions()});
       });
     }
   }
@@ -70,24 +69,28 @@ class Conv2d final : public Layer {
     const auto zeros = std::ranges::count(flow.output_gradient, 0.0F);
     const std::size_t values = flow.output_gradient.size();
     const bool sparse = sparse_.is_faster(values, values - static_cast<std::size_t>(zeros));
+    if (trains && !pass.adds()) as_array(flow.parameters_gradient).setZero();
     weight_gradient_.assign(trains ? weights_count() : 0, 0.0F);
     if (sparse)
       sparse_.begin(flow.parameters.first(passes ? weights_count() : 0), weight_gradient_);
     for (std::size_t sample = 0; sample < pass.samples; ++sample) {
-      const float* y_gradient = flow.output_gradient.data() + sample * output_size();
+      const auto dy = output_of(flow.output_gradient, sample);
       if (trains) {
         const float* image = padded_image(flow.input.data() + sample * input_size());
-        sparse ? sparse_.add_weight_gradient(image, y_gradient)
-               : add_weight_gradient(image, y_gradient);
-        add_bias_gradient(y_gradient, flow.parameters_gradient.subspan(weights_count()));
+        sparse ? sparse_.add_weight_gradient(image, dy.data())
+               : add_weight_gradient(image, dy.data());
+        auto db = as_array(flow.parameters_gradient.last(channels_));
+        for (Index o = 0; o < dy.rows(); ++o) db[o] += sum_of(dy.row(o));
       }
       if (passes)
-        write_input_gradient(flow.parameters, y_gradient, sparse,
+        write_input_gradient(flow.parameters, dy, sparse,
                              flow.input_gradient.data() + sample * input_size());
     }
     if (!trains) return;
     const auto weight_gradient = flow.parameters_gradient.first(weights_count());
-    sparse ? sparse_.end(weight_gradient) : put_weight_gradient(weight_gradient);
+    if (sparse) return sparse_.end(weight_gradient);
+    as_matrix(weight_gradient, channels_, window_.patch_size()) +=
+        as_matrix(std::span(weight_gradient_), window_.patch_size(), channels_).transpose();
   }
 
  private:
@@ -97,6 +100,12 @@ class Conv2d final : public Layer {
   std::size_t input_width() const { return window_.width - 2 * padding_.width; }
   std::size_t input_size() const { return window_.channels * input_height() * input_width(); }
   std::size_t output_size() const { return channels_ * window_.positions(); }
+
+  /// Y or dY of one sample: [channels out, positions].
+  template <typename Value>
+  ViewOf<Matrix, Value> output_of(std::span<Value> batch, std::size_t sample) const {
+    return as_matrix(batch.subspan(sample * output_size()), channels_, window_.positions());
+  }
 
   LeftMatrix weight_rows(std::span<const float> parameters) const {
     return {parameters.data(), window_.patch_size(), nullptr, window_.patch_size()};
@@ -139,48 +148,33 @@ class Conv2d final : public Layer {
       patches.runs = rows;
       patches.run_step = window_.stride.height * window_.width;
       const float* strip = y_gradient + first_row * window_.out_width;
-      products_.multiply(patches, window_.patch_size(), {strip, 1, window_.positions(), channels_},
-                         {weight_gradient_.data(), channels_});
+      products_.kernel().multiply(patches, window_.patch_size(),
+                                  {strip, 1, window_.positions(), channels_},
+                                  {weight_gradient_.data(), channels_});
     });
   }
 
-  void add_bias_gradient(const float* y_gradient, std::span<float> bias_gradient) const {
-    for (std::size_t o = 0; o < channels_; ++o) {
-      bias_gradient[o] += sum_in_order(y_gradient + o * window_.positions(), window_.positions());
-    }
-  }
-
-  /// weight_gradient_ is [patch, channels out] unless it is that of sparse_.
-  void put_weight_gradient(std::span<float> gradient) const {
-    const std::size_t patch = window_.patch_size();
-    for (std::size_t o = 0; o < channels_; ++o)
-      for (std::size_t i = 0; i < patch; ++i)
-        gradient[o * patch + i] += weight_gradient_[i * channels_ + o];
-  }
-
-  void write_input_gradient(std::span<const float> parameters, const float* y_gradient, bool sparse,
-                            float* input_gradient) {
+  void write_input_gradient(std::span<const float> parameters, const Eigen::Map<const Matrix>& dy,
+                            bool sparse, float* input_gradient) {
     float* image = is_padded() ? padded_gradient() : input_gradient;
-    sparse ? sparse_.write_image_gradient(y_gradient, image)
-           : write_image_gradient(parameters, y_gradient, image);
+    sparse ? sparse_.write_image_gradient(dy.data(), image)
+           : write_image_gradient(parameters, dy, image);
     if (!is_padded()) return;
     for_each_image_row([&](std::size_t inner, std::size_t padded) {
       std::copy_n(image + padded, input_width(), input_gradient + inner);
     });
   }
 
-  void write_image_gradient(std::span<const float> parameters, const float* y_gradient,
+  void write_image_gradient(std::span<const float> parameters, const Eigen::Map<const Matrix>& dy,
                             float* image) {
     std::fill_n(image, window_.image_size(), 0.0F);
     const std::size_t patch = window_.patch_size();
-    const LeftMatrix weight{parameters.data(), 1, nullptr, channels_, patch};
+    const auto W = as_matrix(parameters, channels_, patch);
     for_each_strip([&](std::size_t first_row, std::size_t rows) {
       const std::size_t columns = rows * window_.out_width;
       patches_.resize(std::max(patches_.size(), patch * columns));
-      products_.multiply(
-          weight, patch,
-          {y_gradient + first_row * window_.out_width, window_.positions(), 1, columns},
-          {patches_.data(), columns, 1, false});
+      const auto strip = dy.middleCols(to_index(first_row * window_.out_width), to_index(columns));
+      products_.multiply(W.transpose(), strip, as_matrix(std::span(patches_), patch, columns));
       scatter_patches(window_, patches_.data(), first_row, rows, image);
     });
   }
@@ -197,12 +191,11 @@ class Conv2d final : public Layer {
   std::vector<std::uint32_t> offsets_;  ///< of the elements of a patch
   Products products_;
   SparseConvolution sparse_;
-  std::vector<float> weight_gradient_, patches_, padded_, padded_gradient_;
+  std::vector<float> weight_gradient_;  ///< [patch, channels out], unless it is that of sparse_
+  std::vector<float> patches_, padded_, padded_gradient_;
 };
 
-}  // namespace
-
-MadeLayer make_conv2d(const LayerSpec& spec, const Shape& input) {
+MadeLayer make_conv2d(const LayerSpec& spec, const Shape& input, std::size_t) {
   if (spec.channels == 0) {
     return Error{ErrorKind::Mismatch, "channels is 0, must be at least 1"};
   }
@@ -217,5 +210,37 @@ MadeLayer make_conv2d(const LayerSpec& spec, const Shape& input) {
   }
   return std::unique_ptr<Layer>(std::make_unique<Conv2d>(*window, spec));
 }
+
+OnnxOperator conv_onnx(const LayerSpec& spec) {
+  return {"Conv", onnx_window(spec)};
+}
+
+constexpr SizeKey kChannelsKey{"channels", "outputs at each place", &LayerSpec::channels, 1, 65536,
+                               "channels"};
+constexpr SizeKey kConv1dKeys[] = {kChannelsKey, kernel_key(1, "length"),
+                                   stride_key(1, "step from place to place", "1"),
+                                   padding_key(1, "zeros at both ends")};
+constexpr SizeKey kConv2dKeys[] = {kChannelsKey, kernel_key(2, "height and width"),
+                                   stride_key(2, "step from place to place", "1"),
+                                   padding_key(2, "zeros around the input")};
+
+}  // namespace
+
+constinit const LayerType kConv1dLayer = {
+    .meaning = "convolution of {channels, length}",
+    .sizes = kConv1dKeys,
+    .has_parameters = true,
+    .window_dimensions = 1,
+    .make = make_conv2d,
+    .onnx = conv_onnx,
+};
+constinit const LayerType kConv2dLayer = {
+    .meaning = "convolution of {channels, height, width}",
+    .sizes = kConv2dKeys,
+    .has_parameters = true,
+    .window_dimensions = 2,
+    .make = make_conv2d,
+    .onnx = conv_onnx,
+};
 
 }  // namespace signet

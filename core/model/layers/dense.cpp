@@ -1,18 +1,20 @@
 #include <algorithm>
 
 #include "core/model/layers/layer.hpp"
+#include "core/model/matrix.hpp"
 #include "core/model/products/products.hpp"
 
 namespace signet {
 namespace {
 
-/// Limit of a piece of the gradient in floats: 256 KiB fit into the second-level cache of small
+/// Size of a piece of the gradient in floats: 256 KiB fit into the second-level cache of small
 /// boards.
 constexpr std::size_t kPieceMax = std::size_t{1} << 16;
-/// Whole tiles of all instruction sets, see products.inc.
+/// Whole tiles of all instruction sets, see kernel.inc.
 constexpr std::size_t kTileRows = 24;
 
-/// Y = X W' + b. Shapes: X [samples, inputs], W [units, inputs], b [units], Y [samples, units].
+/// Y = X W' + b, so that dX = dY W, dW = dY' X, and db is the sum of the rows of dY.
+/// Shapes: X [samples, inputs], W [units, inputs], b [units], Y [samples, units].
 class Dense final : public Layer {
  public:
   Dense(std::size_t inputs, std::size_t units) : Layer({units}), inputs_(inputs), units_(units) {}
@@ -23,69 +25,84 @@ class Dense final : public Layer {
 
   void forward(const Pass& pass, std::span<const float> parameters, std::span<const float> input,
                std::span<float> output) override {
-    const float* weight = parameters.data();
-    const float* bias = weight + units_ * inputs_;
-    for (std::size_t sample = 0; sample < pass.samples; ++sample)
-      std::copy_n(bias, units_, output.data() + sample * units_);
-    // The smaller factor is the one that is rearranged.
-    if (units_ >= pass.samples) {
-      products_.multiply({weight, inputs_, nullptr, inputs_}, units_,
-                         {input.data(), 1, inputs_, pass.samples}, {output.data(), 1, units_});
+    const auto X = as_matrix(input, pass.samples, inputs_);
+    const auto W = weight(parameters);
+    auto Y = as_matrix(output, pass.samples, units_);
+    Y.rowwise() = bias(parameters);
+    if (pass.training) {
+      products_.multiply_add(X, W.transpose(), Y);
     } else {
-      products_.multiply({input.data(), inputs_, nullptr, inputs_}, pass.samples,
-                         {weight, 1, inputs_, units_}, {output.data(), units_});
+      // A prediction must not depend on the samples that happen to arrive with it.
+      products_.multiply_add_rows(X, W.transpose(), Y);
     }
+  }
+
+  void backward(const Pass& pass, const BackwardPass& flow) override {
+    const auto X = as_matrix(flow.input, pass.samples, inputs_);
+    const auto dy = as_matrix(flow.output_gradient, pass.samples, units_);
+    if (!flow.input_gradient.empty())
+      products_.multiply(dy, weight(flow.parameters),
+                         as_matrix(flow.input_gradient, pass.samples, inputs_));
+    if (flow.parameters_gradient.empty()) return;
+    auto dw = weight(flow.parameters_gradient);
+    auto db = bias(flow.parameters_gradient);
+    for_each_piece(pass, [&](Index first, Index rows) {
+      auto piece = dw.middleRows(first, rows);
+      products_.compute(Product::of(dy.middleCols(first, rows).transpose(), X, piece, pass.adds()));
+    });
+    if (!pass.adds()) db.setZero();
+    for (const auto& row : dy.rowwise()) db += row;
   }
 
   bool gives_pieces() const override { return true; }
 
-  void backward(const Pass& pass, const BackwardPass& flow) override {
-    if (!flow.parameters_gradient.empty()) add_parameters_gradient(pass, flow);
-    if (flow.input_gradient.empty()) return;
-    products_.multiply({flow.output_gradient.data(), units_, nullptr, units_}, pass.samples,
-                       {flow.parameters.data(), inputs_, 1, inputs_},
-                       {flow.input_gradient.data(), inputs_, 1, false});
-  }
-
   void write_pieces(const Pass& pass, const BackwardPass& flow, std::vector<float>& room,
                     const GradientPieces& take) override {
-    std::size_t rows_max = std::clamp<std::size_t>(kPieceMax / inputs_, 1, units_);
-    if (rows_max > kTileRows) rows_max -= rows_max % kTileRows;
-    room.resize(std::max({room.size(), rows_max * inputs_, units_}));
-    for (std::size_t first = 0; first < units_; first += rows_max) {
-      const std::size_t rows = std::min(rows_max, units_ - first);
-      multiply_weight_gradient(pass, flow, first, rows, {room.data(), inputs_, 1, false});
-      take(std::span(room).first(rows * inputs_));
-    }
-    std::fill_n(room.begin(), units_, 0.0F);
-    add_bias_gradient(pass, flow, room.data());
-    take(std::span(room).first(units_));
+    const auto X = as_matrix(flow.input, pass.samples, inputs_);
+    const auto dy = as_matrix(flow.output_gradient, pass.samples, units_);
+    room.resize(std::max({room.size(), piece_rows(pass) * inputs_, units_}));
+    for_each_piece(pass, [&](Index first, Index rows) {
+      auto dw = Matrix::Map(room.data(), rows, X.cols());
+      products_.multiply(dy.middleCols(first, rows).transpose(), X, dw);
+      take({dw.data(), static_cast<std::size_t>(dw.size())});
+    });
+    auto db = as_row(std::span(room).first(units_));
+    db.setZero();
+    for (const auto& row : dy.rowwise()) db += row;
+    take({db.data(), units_});
   }
 
  private:
-  void add_parameters_gradient(const Pass& pass, const BackwardPass& flow) {
-    multiply_weight_gradient(pass, flow, 0, units_, {flow.parameters_gradient.data(), inputs_});
-    add_bias_gradient(pass, flow, flow.parameters_gradient.data() + units_ * inputs_);
+  // Views of the parameters, or of their gradient.
+  template <typename Value>
+  ViewOf<Matrix, Value> weight(std::span<Value> values) const {
+    return as_matrix(values, units_, inputs_);
   }
-  /// For some rows of the weights.
-  void multiply_weight_gradient(const Pass& pass, const BackwardPass& flow, std::size_t first,
-                                std::size_t rows, const ProductTarget& target) {
-    products_.multiply({flow.output_gradient.data() + first, 1, nullptr, pass.samples, units_},
-                       rows, {flow.input.data(), inputs_, 1, inputs_}, target);
+  template <typename Value>
+  ViewOf<Eigen::RowVectorXf, Value> bias(std::span<Value> values) const {
+    return as_row(values.last(units_));
   }
-  void add_bias_gradient(const Pass& pass, const BackwardPass& flow, float* gradient) const {
-    const float* y_gradient = flow.output_gradient.data();
-    for (std::size_t sample = 0; sample < pass.samples; ++sample)
-      for (std::size_t i = 0; i < units_; ++i) gradient[i] += y_gradient[sample * units_ + i];
+
+  /// Rows of dW in a piece. Each product copies X, so that a piece is not smaller than X.
+  std::size_t piece_rows(const Pass& pass) const {
+    const std::size_t rows = std::max(kPieceMax / inputs_, pass.samples);
+    if (rows >= units_) return units_;
+    return rows > kTileRows ? rows - rows % kTileRows : rows;
+  }
+  /// Calls work(first row, rows). backward() and write_pieces() give the same bits because they
+  /// compute the same products.
+  template <typename Work>
+  void for_each_piece(const Pass& pass, Work work) const {
+    const std::size_t rows = piece_rows(pass);
+    for (std::size_t first = 0; first < units_; first += rows)
+      work(to_index(first), to_index(std::min(rows, units_ - first)));
   }
 
   std::size_t inputs_, units_;
   Products products_;
 };
 
-}  // namespace
-
-MadeLayer make_dense(const LayerSpec& spec, const Shape& input) {
+MadeLayer make_dense(const LayerSpec& spec, const Shape& input, std::size_t) {
   if (spec.units == 0) {
     return Error{ErrorKind::Mismatch, "units is 0, must be at least 1"};
   }
@@ -101,5 +118,20 @@ MadeLayer make_dense(const LayerSpec& spec, const Shape& input) {
   }
   return std::unique_ptr<Layer>(std::make_unique<Dense>(input[0], spec.units));
 }
+
+constexpr SizeKey kDenseKeys[] = {{"units", "outputs", &LayerSpec::units, 1, 1U << 20, "units"}};
+
+}  // namespace
+
+constinit const LayerType kDenseLayer = {
+    .meaning = "every output sees every input",
+    .sizes = kDenseKeys,
+    .has_parameters = true,
+    .make = make_dense,
+    .onnx =
+        [](const LayerSpec&) {
+          return OnnxOperator{"Gemm", {{"transB", {1}, false}}};
+        },
+};
 
 }  // namespace signet

@@ -3,6 +3,7 @@
 
 #include "core/base/random.hpp"
 #include "core/model/layers/layer.hpp"
+#include "core/model/matrix.hpp"
 
 namespace signet {
 namespace {
@@ -44,9 +45,8 @@ class Dropout final : public Layer {
  private:
   /// Multiplies even if the factor is 0, so that NaN values are not hidden.
   void apply(std::span<const float> from, std::span<float> to) const {
-    for (std::size_t i = 0; i < from.size(); ++i) {
-      to[i] = from[i] * (static_cast<float>(kept_[i]) * scale_);
-    }
+    const auto kept = as_array(std::span(kept_).first(from.size()));
+    as_array(to) = as_array(from) * (kept.cast<float>() * scale_);
   }
 
   std::size_t width_, index_;
@@ -55,8 +55,6 @@ class Dropout final : public Layer {
   std::vector<std::uint8_t> kept_;
 };
 
-}  // namespace
-
 MadeLayer make_dropout(const LayerSpec& spec, const Shape& input, std::size_t index) {
   if (!(spec.rate >= 0 && spec.rate < 1)) {
     return Error{ErrorKind::Mismatch,
@@ -64,5 +62,15 @@ MadeLayer make_dropout(const LayerSpec& spec, const Shape& input, std::size_t in
   }
   return std::unique_ptr<Layer>(std::make_unique<Dropout>(input, spec.rate, index));
 }
+
+constexpr FractionKey kDropoutKeys[] = {{"rate", "share of the inputs", &LayerSpec::rate}};
+
+}  // namespace
+
+constinit const LayerType kDropoutLayer = {
+    .meaning = "sets a random share of the inputs to 0 in training",
+    .fractions = kDropoutKeys,
+    .make = make_dropout,
+};
 
 }  // namespace signet

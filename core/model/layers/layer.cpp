@@ -3,28 +3,27 @@
 #include <string>
 
 namespace signet {
-namespace {
 
-MadeLayer make_unplaced_layer(const LayerSpec& spec, const Shape& input, std::size_t index) {
-  switch (spec.kind) {
-    case LayerKind::Dense: return make_dense(spec, input);
-    case LayerKind::Conv1d:
-    case LayerKind::Conv2d: return make_conv2d(spec, input);
-    case LayerKind::MaxPool1d:
-    case LayerKind::MaxPool: return make_max_pool(spec, input);
-    case LayerKind::AveragePool1d:
-    case LayerKind::AveragePool: return make_average_pool(spec, input);
-    case LayerKind::Relu:
-    case LayerKind::Tanh:
-    case LayerKind::Sigmoid: return make_activation(spec, input);
-    case LayerKind::Flatten: break;
-    case LayerKind::Dropout: return make_dropout(spec, input, index);
-    case LayerKind::External: return make_external(spec, input, index);
-  }
-  SIGNET_CHECK(false, "this kind of layer only changes the shape");
+static_assert(
+    [] {
+      std::size_t index = 0;
+      for (const LayerRow& row : kLayerTable)
+        if (static_cast<std::size_t>(row.kind) != index++) return false;
+      return true;
+    }(),
+    "kLayerTable has the order of LayerKind");
+
+bool has_parameters(LayerKind kind) {
+  return layer_type(kind).has_parameters;
 }
 
-}  // namespace
+bool is_convolution(LayerKind kind) {
+  return has_parameters(kind) && layer_type(kind).window_dimensions > 0;
+}
+
+bool is_one_dimensional(LayerKind kind) {
+  return layer_type(kind).window_dimensions == 1;
+}
 
 std::string layer_place(const LayerSpec& spec, std::size_t index) {
   std::string place;
@@ -35,7 +34,7 @@ std::string layer_place(const LayerSpec& spec, std::size_t index) {
 }
 
 MadeLayer make_layer(const LayerSpec& spec, const Shape& input, std::size_t index) {
-  auto layer = make_unplaced_layer(spec, input, index);
+  auto layer = layer_type(spec.kind).make(spec, input, index);
   if (!layer) {
     return Error{layer.error().kind, layer_place(spec, index) + ": " + layer.error().message};
   }

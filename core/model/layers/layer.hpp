@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
-#include "core/model/spec.hpp"
 
 namespace signet {
 
@@ -22,6 +22,9 @@ struct Pass {
   std::size_t first_sample = 0;  ///< index of the first one in the batch
   bool training = false;         ///< false: dropout has no effect
   std::uint64_t noise_seed = 0;
+
+  /// The first part of a batch overwrites the gradient of the parameters, and the others add to it.
+  bool adds() const { return first_sample > 0; }
 };
 
 /// Inputs and outputs of a backward pass. "Gradient of x" means d loss / d x.
@@ -31,7 +34,7 @@ struct BackwardPass {
   std::span<const float> output;      ///< the output of forward(), only if needs_output() is true
   std::span<const float> output_gradient;  ///< [samples, outputs]
   std::span<float> input_gradient;  ///< [samples, inputs], overwritten; empty if it is not needed
-  /// For this layer's parameters; the gradient is added. Empty if it is not needed.
+  /// For this layer's parameters; see Pass::adds(). Empty if it is not needed.
   std::span<float> parameters_gradient;
 };
 
@@ -59,6 +62,8 @@ class Layer {
 
   /// The parameters of the layer in the order of memory.
   virtual std::vector<LayerBlock> blocks() const { return {}; }
+  /// True if the output is the input in another shape. A network does not compute such a layer.
+  virtual bool only_reshapes() const { return false; }
   /// True if each output depends only on the input at the same position. Input and output may then
   /// share memory, as may both gradients, and backward() does not read the input.
   virtual bool is_elementwise() const { return false; }
@@ -83,22 +88,8 @@ class Layer {
   Shape output_;
 };
 
-/// Constructors of all layers. They fail with Mismatch; the message does not name the layer.
-using MadeLayer = Result<std::unique_ptr<Layer>>;
-MadeLayer make_dense(const LayerSpec& spec, const Shape& input);
-MadeLayer make_conv2d(const LayerSpec& spec, const Shape& input);
-MadeLayer make_max_pool(const LayerSpec& spec, const Shape& input);
-MadeLayer make_average_pool(const LayerSpec& spec, const Shape& input);
-MadeLayer make_activation(const LayerSpec& spec, const Shape& input);
-/// `index` is the position of the layer in the model, so that layers with the same seed drop
-/// different units.
-MadeLayer make_dropout(const LayerSpec& spec, const Shape& input, std::size_t index);
-
-MadeLayer make_external(const LayerSpec& spec, const Shape& input, std::size_t index);
-
-/// Creates layer `index` of a model for samples of shape `input`. Flatten only changes the shape
-/// and needs no layer. Fails with Mismatch: "job line 14: layer 3 (conv2d): kernel 5 does not fit
-/// ...".
+/// Creates layer `index` of a model for samples of shape `input`. Fails with Mismatch: "job line
+/// 14: layer 3 (conv2d): kernel 5 does not fit ...".
 MadeLayer make_layer(const LayerSpec& spec, const Shape& input, std::size_t index);
 
 /// Description for errors: "job line 14: layer 3 (conv2d)", without the line if it is unknown.

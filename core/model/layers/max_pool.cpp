@@ -1,7 +1,6 @@
-#include <algorithm>
-
 #include "core/model/layers/layer.hpp"
 #include "core/model/layers/window.hpp"
+#include "core/model/matrix.hpp"
 
 namespace signet {
 namespace {
@@ -35,7 +34,7 @@ class MaxPool final : public Layer {
 
   void backward(const Pass& pass, const BackwardPass& flow) override {
     if (flow.input_gradient.empty()) return;
-    std::fill(flow.input_gradient.begin(), flow.input_gradient.end(), 0.0F);
+    as_array(flow.input_gradient).setZero();
     const std::size_t planes = pass.samples * window_.channels;
     for (std::size_t plane = 0; plane < planes; ++plane) {
       float* to = flow.input_gradient.data() + plane * plane_size();
@@ -80,12 +79,31 @@ class MaxPool final : public Layer {
   std::vector<std::uint32_t> places_;  ///< indices of the largest values within their planes
 };
 
-}  // namespace
-
-MadeLayer make_max_pool(const LayerSpec& spec, const Shape& input) {
+MadeLayer make_max_pool(const LayerSpec& spec, const Shape& input, std::size_t) {
   const auto window = make_pool_window(spec, input);
   if (!window) return window.error();
   return std::unique_ptr<Layer>(std::make_unique<MaxPool>(*window));
 }
+
+OnnxOperator max_pool_onnx(const LayerSpec& spec) {
+  return {"MaxPool", onnx_window(spec)};
+}
+
+}  // namespace
+
+constinit const LayerType kMaxPool1dLayer = {
+    .meaning = "largest value of each window",
+    .sizes = kPool1dKeys,
+    .window_dimensions = 1,
+    .make = make_max_pool,
+    .onnx = max_pool_onnx,
+};
+constinit const LayerType kMaxPoolLayer = {
+    .meaning = "largest value of each window",
+    .sizes = kPool2dKeys,
+    .window_dimensions = 2,
+    .make = make_max_pool,
+    .onnx = max_pool_onnx,
+};
 
 }  // namespace signet

@@ -70,6 +70,37 @@ Result<Window> make_window(const LayerSpec& spec, const Shape& input) {
 
 }  // namespace
 
+HeightWidth kernel_of(const LayerSpec& layer) {
+  if (is_one_dimensional(layer.kind)) return {1, layer.kernel};
+  return {layer.kernel_height.value_or(layer.kernel), layer.kernel};
+}
+
+HeightWidth stride_of(const LayerSpec& layer) {
+  const HeightWidth usual = is_convolution(layer.kind) ? HeightWidth{1, 1} : kernel_of(layer);
+  const std::size_t height =
+      is_one_dimensional(layer.kind) ? 1 : layer.stride_height.value_or(layer.stride);
+  return {height == 0 ? usual.height : height, layer.stride == 0 ? usual.width : layer.stride};
+}
+
+HeightWidth padding_of(const LayerSpec& layer) {
+  if (is_one_dimensional(layer.kind)) return {0, layer.padding};
+  return {layer.padding_height.value_or(layer.padding), layer.padding};
+}
+
+std::vector<OnnxAttribute> onnx_window(const LayerSpec& layer) {
+  const auto list = [](const HeightWidth& extent) {
+    return std::vector{static_cast<std::int64_t>(extent.height),
+                       static_cast<std::int64_t>(extent.width)};
+  };
+  std::vector<OnnxAttribute> attributes{{"kernel_shape", list(kernel_of(layer))},
+                                        {"strides", list(stride_of(layer))}};
+  if (is_convolution(layer.kind)) {
+    const auto pads = list(padding_of(layer));
+    attributes.push_back({"pads", {pads[0], pads[1], pads[0], pads[1]}});  // beginnings, then ends
+  }
+  return attributes;
+}
+
 Result<Window> make_conv_window(const LayerSpec& spec, const Shape& input) {
   return make_window(spec, input);
 }

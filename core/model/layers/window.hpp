@@ -1,12 +1,42 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
+#include <vector>
 
 #include "core/base/result.hpp"
+#include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
-#include "core/model/spec.hpp"
 
 namespace signet {
+
+// Sizes of a convolution or pool over {channels, height, width}, with their defaults.
+HeightWidth kernel_of(const LayerSpec& layer);
+HeightWidth stride_of(const LayerSpec& layer);
+HeightWidth padding_of(const LayerSpec& layer);
+
+// Their keys, for a window of 1 or 2 dimensions.
+constexpr SizeKey kernel_key(int dimensions, const char* meaning) {
+  const auto height = dimensions == 2 ? &LayerSpec::kernel_height : nullptr;
+  return {"kernel", meaning, &LayerSpec::kernel, 1, 1024, "values", nullptr, height, kernel_of};
+}
+constexpr SizeKey stride_key(int dimensions, const char* meaning, const char* otherwise) {
+  const auto height = dimensions == 2 ? &LayerSpec::stride_height : nullptr;
+  return {"stride", meaning, &LayerSpec::stride, 1, 1024, "values", otherwise, height, stride_of};
+}
+constexpr SizeKey padding_key(int dimensions, const char* meaning) {
+  const auto height = dimensions == 2 ? &LayerSpec::padding_height : nullptr;
+  return {"padding", meaning, &LayerSpec::padding, 0, 1024, "values", "0", height, padding_of};
+}
+inline constexpr std::array kPool1dKeys = {
+    kernel_key(1, "length of the window"),
+    stride_key(1, "step from window to window", "as the kernel")};
+inline constexpr std::array kPool2dKeys = {
+    kernel_key(2, "height and width of the window"),
+    stride_key(2, "step from window to window", "as the kernel")};
+
+/// The same sizes for ONNX, always in two dimensions.
+std::vector<OnnxAttribute> onnx_window(const LayerSpec& layer);
 
 /// A window that moves over each channel of an image, for convolutions and pools. The size of the
 /// image includes the padding.

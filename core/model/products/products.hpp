@@ -1,92 +1,79 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <span>
-#include <string_view>
-#include <vector>
+
+#include "core/model/products/kernel.hpp"
 
 namespace signet {
 
-/// Left factor of a matrix product, which is read in place. Element (row, k), with k = run *
-/// run_length + i, is data[offset of the row + run * run_step + i * step]. This also describes the
-/// patches of an image.
-struct LeftMatrix {
-  const float* data = nullptr;
-  std::size_t row_step = 0;                    ///< the offset of row r is r * row_step, or
-  const std::uint32_t* row_offsets = nullptr;  ///< row_offsets[r], if given
-  std::size_t run_length = 0, step = 1;
-  std::size_t runs = 1, run_step = 0;
+/// A matrix in memory: element (i, j) is data[i * row_step + j * column_step]. One step is 1.
+template <typename Value>
+struct Strided {
+  Value* data = nullptr;
+  std::size_t rows = 0, columns = 0, row_step = 0, column_step = 1;
 
-  std::size_t depth() const { return runs * run_length; }
+  /// Describes an Eigen view, a block of one, or its transpose.
+  template <typename View>
+  static Strided of(View& view) {
+    return {view.data(), static_cast<std::size_t>(view.rows()),
+            static_cast<std::size_t>(view.cols()), static_cast<std::size_t>(view.rowStride()),
+            static_cast<std::size_t>(view.colStride())};
+  }
 };
 
-/// Right factor: element (k, column) is data[k * row_step + column * column_step].
-struct RightMatrix {
-  const float* data = nullptr;
-  std::size_t row_step = 0, column_step = 1, columns = 0;
+/// c = a b, or c += a b. The rows of c are contiguous, and c overlaps neither factor.
+struct Product {
+  Strided<const float> a, b;
+  Strided<float> c;
+  bool adds = false;
+
+  template <typename A, typename B, typename C>
+  static Product of(const A& left, const B& right, C& result, bool adding) {
+    return {Strided<const float>::of(left), Strided<const float>::of(right),
+            Strided<float>::of(result), adding};
+  }
 };
 
-/// Result of a product, which is added or written.
-struct ProductTarget {
-  float* data = nullptr;
-  std::size_t row_step = 0, column_step = 1;
-  bool adds = true;
+enum class ProductMethod {
+  Library,  ///< Eigen
+  Kernel,
+  SparseKernel,  ///< skips the zeros of a; the rows of b must be contiguous
 };
 
-/// A value that is not 0, and the offset of the row that it is multiplied by.
-struct SparseTerm {
-  std::uint32_t offset = 0;
-  float factor = 0;
-};
-
-/// The inner loops of matrix products for one instruction set. Each file products_*.cpp compiles
-/// products.inc with its own options. That file calls no inline functions of other headers, because
-/// the linker keeps only one copy of each, which could need instructions that the processor lacks.
-struct ProductLevel {
-  std::string_view name;
-  bool (*available)();
-  /// Columns of the right factor that lie side by side: column j of panel p is column p * width +
-  /// j, and row k of a panel begins at k * width.
-  std::size_t width;
-  void (*multiply)(const LeftMatrix& left, std::size_t rows, const float* panels,
-                   std::size_t columns, const ProductTarget& target);
-  /// target[i] += sum of factor * from[offset + i] over `count` terms in order, for i < length. May
-  /// read kReadsBeyond more values of each row.
-  void (*add_terms)(const SparseTerm* terms, std::size_t count, const float* from,
-                    std::size_t length, float* target);
-};
-inline constexpr std::size_t kReadsBeyond = 15;
-
-/// Fastest first; the last one runs on every processor.
-std::span<const ProductLevel> product_levels();
-/// The first one that this processor supports, or the one that SIGNET_KERNELS names.
-const ProductLevel& product_level();
-
-/// Matrix products, with memory for the panels of the right factor.
-///
-/// The order of each sum depends only on the sizes, so that equal calls give equal bits.
+/// Matrix products of Eigen views. Eigen computes them, except where ProductKernel is at least 10 %
+/// faster (`./dev bench products`). Equal values in equal layouts give equal bits at any address.
+/// Eigen takes up to 550 KiB of stack, and no heap.
 class Products {
  public:
-  explicit Products(const ProductLevel& level = product_level()) : level_(&level) {}
+  explicit Products(const ProductLevel& level = product_level()) : kernel_(level) {}
 
-  const ProductLevel& level() const { return *level_; }
-  std::size_t width() const { return level_->width; }
-  /// Memory for a right factor, for multiply_panels().
-  float* panels(std::size_t depth, std::size_t columns);
-
-  /// target += or = left * right, for `rows` rows.
-  void multiply(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
-                ProductTarget target);
-  /// The same with the right factor that panels() contains.
-  void multiply_panels(const LeftMatrix& left, std::size_t rows, std::size_t columns,
-                       const ProductTarget& target) const {
-    level_->multiply(left, rows, panels_.data(), columns, target);
+  /// c = a b
+  template <typename A, typename B, typename C>
+  void multiply(const A& a, const B& b, C&& c) {
+    compute(Product::of(a, b, c, false));
   }
+  /// c += a b
+  template <typename A, typename B, typename C>
+  void multiply_add(const A& a, const B& b, C&& c) {
+    compute(Product::of(a, b, c, true));
+  }
+  /// c += a b, where the bits of a row depend neither on its position nor on the number of rows.
+  /// Eigen's do, so that this always uses the kernel.
+  template <typename A, typename B, typename C>
+  void multiply_add_rows(const A& a, const B& b, C&& c) {
+    compute(Product::of(a, b, c, true), ProductMethod::Kernel);
+  }
+  void compute(const Product& product) { compute(product, method_for(product)); }
+
+  // For tests and benchmarks, which compare the methods.
+  ProductMethod method_for(const Product& product) const;
+  void compute(const Product& product, ProductMethod method);
+
+  /// For products with the patches of an image, which no Eigen view describes.
+  ProductKernel& kernel() { return kernel_; }
 
  private:
-  const ProductLevel* level_;
-  std::vector<float> panels_;
+  ProductKernel kernel_;
 };
 
 }  // namespace signet

@@ -10,9 +10,7 @@ constexpr std::size_t kRunMin = 32;
 
 /// [outer, channels, pixels] to [outer, pixels, channels].
 void put_channels_last(const float* from, std::size_t channels, std::size_t pixels, float* to) {
-  for (std::size_t channel = 0; channel < channels; ++channel)
-    for (std::size_t i = 0; i < pixels; ++i)
-      to[i * channels + channel] = from[channel * pixels + i];
+  transpose(from, pixels, channels, pixels, to, channels);
 }
 
 }  // namespace
@@ -71,9 +69,7 @@ void SparseConvolution::write_image_gradient(const float* y_gradient, float* ima
                           &image_[corner(y, x) + ky * row()]);
   }
   const std::size_t pixels = window_.height * window_.width;
-  for (std::size_t channel = 0; channel < window_.channels; ++channel)
-    for (std::size_t i = 0; i < pixels; ++i)
-      image_gradient[channel * pixels + i] = image_[i * window_.channels + channel];
+  transpose(image_.data(), window_.channels, pixels, window_.channels, image_gradient, pixels);
 }
 
 void SparseConvolution::end(std::span<float> weight_gradient) const {

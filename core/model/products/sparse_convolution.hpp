@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/model/layers/window.hpp"
-#include "core/model/products/products.hpp"
+#include "core/model/products/kernel.hpp"
 
 namespace signet {
 

@@ -1,9 +1,13 @@
+#include "core/job/layers.hpp"
+
 #include <string>
 #include <vector>
 
 #include "core/job/job.hpp"
+#include "core/model/layers/window.hpp"
 #include "tests/core/config/source_tree.hpp"
 #include "tests/core/job/some_jobs.hpp"
+#include "tests/core/model/layer_examples.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -39,6 +43,18 @@ TEST_CASE("layers are read in order, each with its keys and its line", "[core][j
   CHECK(layers[5] == LayerSpec{LayerKind::Flatten, 0, 0, 0, 0, 0, 0, 18});
   CHECK(layers[6] == LayerSpec{LayerKind::Dropout, 0, 0, 0, 0, 0, 0.30000000000000004, 19});
   CHECK(layers[7] == LayerSpec{LayerKind::Dense, 3, 0, 0, 0, 0, 0, 20});
+}
+
+TEST_CASE("every layer of the table is read as it is written", "[core][job]") {
+  for (const auto& [name, spec] : test::layer_examples()) {
+    INFO(name);
+    const std::string text =
+        "name = \"x\"\ndata.classes = 3\nmodel.input = [2, 1, 9]\nmodel.layers = ";
+    auto job = parse_job(text + layers_text(spec.layers), "x.toml");
+    REQUIRE(job);
+    for (LayerSpec& layer : job->model.layers) layer.line = 0;
+    CHECK(job->model.layers == spec.layers);
+  }
 }
 
 TEST_CASE("sizes of two dimensions may differ", "[core][job]") {

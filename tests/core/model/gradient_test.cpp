@@ -1,7 +1,7 @@
 #include <cmath>
 #include <string>
 
-#include "tests/core/model/model_samples.hpp"
+#include "tests/core/model/layer_examples.hpp"
 #include "tests/core/model/reference_network.hpp"
 
 namespace signet::test {
@@ -17,7 +17,7 @@ constexpr auto kSquared = LossKind::MeanSquaredError;
 constexpr auto kReconstruction = LossKind::Reconstruction;
 
 std::vector<GradientCase> gradient_cases() {
-  return {
+  std::vector<GradientCase> cases = {
       {"softmax regression", model({7}, {dense(4)}, 4), 5},
       {"one sample", model({7}, {dense(4)}, 4), 1},
       {"linear regression", model({6}, {dense(3)}, 3, kSquared)},
@@ -79,6 +79,8 @@ std::vector<GradientCase> gradient_cases() {
        model({1, 6, 5}, {conv(3, 3, 1, 1), tanh_layer(), dropout(0.2), conv(1, 3, 1, 1)}, 0,
              kReconstruction)},
   };
+  for (const auto& [name, spec] : layer_examples()) cases.push_back({name, spec});
+  return cases;
 }
 
 std::vector<double> to_doubles(const std::vector<float>& values) {
@@ -145,6 +147,7 @@ TEST_CASE("the pieces of a gradient are the gradient", "[core][model]") {
   std::vector<GradientCase> cases = gradient_cases();
   // Dense layers of several pieces; and a batch that is processed in parts.
   cases.push_back({"several pieces", model({300}, {dense(700), relu(), dense(9)}, 9), 3});
+  cases.push_back({"large batch", model({520}, {dense(300), relu(), dense(70)}, 70), 100});
   cases.push_back({"several parts", model({1, 28, 28}, {conv(32, 5), flatten(), dense(3)}, 3), 80});
   for (const GradientCase& one : cases) {
     INFO(one.what);
@@ -195,6 +198,26 @@ TEST_CASE("the gradient of a batch is the mean of its samples' gradients", "[cor
       REQUIRE(static_cast<double>(whole[i]) == Approx(mean[i]).epsilon(1e-4).margin(1e-6));
     }
   }
+}
+
+TEST_CASE("the gradients of the parts of a batch add up", "[core][model]") {
+  // 80 samples need several parts, and 20 need one.
+  const ModelSpec spec = model({1, 28, 28}, {conv(32, 5), average_pool(4), flatten(), dense(3)}, 3);
+  Network network = make(spec);
+  const auto parameters = random_parameters(network, 71);
+  const Batch batch = random_batch(spec, 80, 72);
+  std::vector<float> whole(network.dimension(), NAN), quarter = whole, mean(whole.size());
+  network.loss_and_gradient(parameters, batch.view(), 0, whole);
+  constexpr std::size_t kQuarter = 20;
+  for (std::size_t first = 0; first < batch.size; first += kQuarter) {
+    BatchView part = batch.view();
+    part.size = kQuarter;
+    part.features = part.features.subspan(first * 784, kQuarter * 784);
+    part.labels = part.labels.subspan(first, kQuarter);
+    network.loss_and_gradient(parameters, part, 0, quarter);
+    for (std::size_t i = 0; i < mean.size(); ++i) mean[i] += quarter[i] / 4;
+  }
+  for (std::size_t i = 0; i < mean.size(); ++i) REQUIRE(whole[i] == Approx(mean[i]).margin(1e-5));
 }
 
 TEST_CASE("a batch too large for the scratch passes in parts with the same mean", "[core][model]") {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/file/trained_model.hpp"
+#include "core/model/layers/window.hpp"
 #include "tests/core/model/model_samples.hpp"
 
 namespace signet::test {

@@ -1,6 +1,7 @@
 // With whole numbers every order of a sum gives the same float, so that results are exact.
 #include "core/model/products/products.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "core/base/random.hpp"
@@ -20,55 +21,94 @@ struct Sizes {
   std::size_t rows, depth, columns;
 };
 
-/// Which factors lie column by column, and the target too.
-struct Layout {
-  bool left, right, target;
+/// The memory of a product. Bits 0 and 1 of `layout` store a and b column by column, and bit 2 adds
+/// to c. Each row or column is followed by a gap, as in a block of a larger matrix.
+struct Operands {
+  static constexpr std::size_t kGap = 3;
+  Sizes n;
+  unsigned layout;
+  std::vector<float> a = whole_numbers((n.rows + kGap) * (n.depth + kGap), 1);
+  std::vector<float> b = whole_numbers((n.depth + kGap) * (n.columns + kGap), 2);
+  std::vector<float> c = whole_numbers(n.rows * (n.columns + kGap), 3);
+
+  Product product(std::size_t offset = 0) {
+    const auto factor = [](const float* data, std::size_t rows, std::size_t columns, bool turned) {
+      return Strided<const float>{data, rows, columns, turned ? 1 : columns + kGap,
+                                  turned ? rows + kGap : 1};
+    };
+    return {factor(&a[offset], n.rows, n.depth, (layout & 1U) != 0),
+            factor(&b[offset], n.depth, n.columns, (layout & 2U) != 0),
+            {&c[offset], n.rows, n.columns, n.columns + kGap},
+            (layout & 4U) != 0};
+  }
 };
 
-void check_product(const ProductLevel& level, const Sizes& n, const Layout& turned, bool adds) {
-  INFO(level.name << ": " << n.rows << " x " << n.depth << " x " << n.columns << ", turned "
-                  << turned.left << turned.right << turned.target << ", adds " << adds);
-  const std::vector<float> a = whole_numbers(n.rows * n.depth, 1);
-  const std::vector<float> b = whole_numbers(n.depth * n.columns, 2);
-  std::vector<float> c = whole_numbers(n.rows * n.columns, 3), wanted = c;
-  const auto place = [&](std::size_t i, std::size_t j) {
-    return turned.target ? j * n.rows + i : i * n.columns + j;
-  };
-  for (std::size_t i = 0; i < n.rows; ++i)
-    for (std::size_t j = 0; j < n.columns; ++j) {
-      float sum = adds ? wanted[place(i, j)] : 0;
-      for (std::size_t k = 0; k < n.depth; ++k)
-        sum += a[turned.left ? k * n.rows + i : i * n.depth + k] *
-               b[turned.right ? j * n.depth + k : k * n.columns + j];
-      wanted[place(i, j)] = sum;
+/// Calls check(operands) for all layouts of sizes around tiles and blocks, and of random ones.
+template <typename Check>
+void for_each_product(Check check) {
+  std::vector<Sizes> all{{1, 1, 1},     {1, 9, 33},   {1, 70, 1},   {45, 70, 1},   {2, 5, 12},
+                         {5, 3, 16},    {6, 16, 17},  {7, 1, 64},   {24, 50, 100}, {3, 2500, 40},
+                         {9, 1025, 70}, {265, 81, 9}, {5, 20, 529}, {33, 50, 515}};
+  Rng rng(7);
+  const auto size = [&] { return static_cast<std::size_t>(1 + rng.below(40)); };
+  for (int i = 0; i < 20; ++i) all.push_back({size(), size(), size()});
+  for (const Sizes& n : all)
+    for (unsigned layout = 0; layout < 8; ++layout) {
+      INFO(n.rows << " x " << n.depth << " x " << n.columns << ", layout " << layout);
+      check(Operands{n, layout});
     }
-  Products products(level);
-  const LeftMatrix left{a.data(), turned.left ? 1 : n.depth, nullptr, n.depth,
-                        turned.left ? n.rows : 1};
-  const RightMatrix right{b.data(), turned.right ? 1 : n.columns, turned.right ? n.depth : 1,
-                          n.columns};
-  products.multiply(left, n.rows, right,
-                    {c.data(), turned.target ? 1 : n.columns, turned.target ? n.rows : 1, adds});
-  CHECK(c == wanted);
 }
 
-TEST_CASE("a product is its definition at every level, for all sizes and layouts",
-          "[core][model]") {
-  for (const ProductLevel& level : product_levels()) {
-    if (!level.available()) continue;
-    for (const Sizes& sizes : {Sizes{1, 1, 1},
-                               {1, 9, 33},
-                               {5, 3, 16},
-                               {6, 16, 17},
-                               {7, 1, 64},
-                               {13, 37, 29},
-                               {24, 50, 100},
-                               {3, 2500, 40},
-                               {9, 1025, 70}})
-      for (int layout = 0; layout < 8; ++layout)
-        check_product(level, sizes, {(layout & 1) != 0, (layout & 2) != 0, (layout & 4) != 0},
-                      layout % 3 != 0);
-  }
+std::vector<float> result_of(Operands operands, ProductMethod method,
+                             const ProductLevel& level = product_level()) {
+  Products(level).compute(operands.product(), method);
+  return operands.c;
+}
+
+TEST_CASE("a product by Eigen is its definition, for all sizes and layouts", "[core][model]") {
+  for_each_product([](Operands operands) {
+    const auto found = result_of(operands, ProductMethod::Library);
+    const auto [a, b, c, adds] = operands.product();
+    for (std::size_t i = 0; i < c.rows; ++i)
+      for (std::size_t j = 0; j < c.columns; ++j) {
+        float& sum = c.data[i * c.row_step + j];
+        if (!adds) sum = 0;
+        for (std::size_t k = 0; k < b.rows; ++k)
+          sum += a.data[i * a.row_step + k * a.column_step] *
+                 b.data[k * b.row_step + j * b.column_step];
+      }
+    CHECK((found == operands.c));
+  });
+}
+
+TEST_CASE("the kernels of every level give the products of Eigen", "[core][model]") {
+  for_each_product([](Operands operands) {
+    const auto wanted = result_of(operands, ProductMethod::Library);
+    for (const ProductLevel& level : product_levels()) {
+      if (!level.available()) continue;
+      INFO(level.name);
+      CHECK((result_of(operands, ProductMethod::Kernel, level) == wanted));
+      if (operands.product().b.column_step == 1)
+        CHECK((result_of(operands, ProductMethod::SparseKernel, level) == wanted));
+    }
+  });
+}
+
+TEST_CASE("a product has the same bits at any address", "[core][model]") {
+  // This level has the instructions of Eigen, which is therefore used.
+  Products products(product_levels().back());
+  for_each_product([&](Operands operands) {
+    for (float& value : operands.a) value = std::max(value / 7, 0.0F);  // so that sums are rounded
+    const auto result_at = [&](std::size_t offset) {
+      Operands moved = operands;
+      for (auto* values : {&moved.a, &moved.b, &moved.c})
+        values->insert(values->begin(), offset, 0.0F);
+      products.compute(moved.product(offset));
+      return std::vector<float>(moved.c.data() + offset, moved.c.data() + moved.c.size());
+    };
+    const auto first = result_at(0);
+    for (const std::size_t offset : {1U, 2U, 4U, 7U}) CHECK((result_at(offset) == first));
+  });
 }
 
 TEST_CASE("sparse rows are added at every level as their definition says", "[core][model]") {

@@ -10,6 +10,7 @@
 #include "core/base/check.hpp"
 #include "core/base/random.hpp"
 #include "core/data/batch.hpp"
+#include "core/model/layers/window.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet::test {

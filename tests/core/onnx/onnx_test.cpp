@@ -8,7 +8,7 @@
 #include <protozero/pbf_reader.hpp>
 
 #include "core/predict/predictor.hpp"
-#include "tests/core/model/model_samples.hpp"
+#include "tests/core/model/layer_examples.hpp"
 
 namespace signet::test {
 namespace onnx_test {
@@ -25,7 +25,7 @@ std::vector<Sample> samples() {
   constexpr auto kClasses = LossKind::SoftmaxCrossEntropy;
   constexpr auto kTargets = LossKind::MeanSquaredError;
   constexpr auto kInput = LossKind::Reconstruction;
-  return {
+  std::vector<Sample> all = {
       {"dense", model({7}, {dense(9), relu(), dense(4)}, 4, kClasses), 2},
       {"raw", model({3}, {dense(2)}, 2, kClasses), 0},
       {"tanh", model({5}, {dense(6), tanh_layer(), dropout(0.5), dense(3)}, 3, kClasses), 1},
@@ -56,6 +56,8 @@ std::vector<Sample> samples() {
       // As the one of docs/model.md.
       {"state", model({3}, {dense(16), relu(), dense(3)}, 3, kClasses), 2},
   };
+  for (const auto& [name, spec] : layer_examples()) all.push_back({name, spec});
+  return all;
 }
 
 TrainedModel trained(const Sample& sample) {

@@ -1,5 +1,5 @@
 // Included by one file for each instruction set (see ProductLevel), with vectors of its size.
-#include "core/model/products/products.hpp"
+#include "core/model/products/kernel.hpp"
 
 namespace signet {
 namespace {
@@ -43,6 +43,7 @@ struct Place {
 
 template <std::size_t Rows>
 void set_rows(const LeftMatrix& left, std::size_t row, const float* (&rows)[Rows]) {
+#pragma GCC unroll 8
   for (std::size_t r = 0; r < Rows; ++r)
     rows[r] = left.data +
               (left.row_offsets != nullptr ? left.row_offsets[row + r] : (row + r) * left.row_step);
@@ -86,7 +87,7 @@ void multiply_tile(const Place& place) {
 #pragma GCC unroll 8
     for (std::size_t r = 0; r < Rows; ++r) rows[r] += left.run_step;
   }
-  const ProductTarget& to = place.target;
+  const ProductTarget to = place.target;  // a copy, which the stores cannot change
   if (to.column_step == 1 && place.columns == Vectors * kLanes) {
     float* begin = to.data + place.row * to.row_step + place.column;
 #pragma GCC unroll 8
@@ -144,6 +145,8 @@ template <std::size_t Vectors>
 void add_vectors(const SparseTerm* terms, std::size_t count, const float* from, std::size_t last,
                  float* target) {
   Vector sums[Vectors] = {};
+#pragma GCC unroll 10
+  for (std::size_t i = 0; i < Vectors * kLanes; i += 16) __builtin_prefetch(target + i);
   for (std::size_t i = 0; i < count; ++i) {
     const float* row = from + terms[i].offset;
 #pragma GCC unroll 10
@@ -156,7 +159,10 @@ void add_vectors(const SparseTerm* terms, std::size_t count, const float* from, 
   if (last == kLanes) {
     store(load(target) + sums[Vectors - 1], target);
   } else {
-    for (std::size_t i = 0; i < last; ++i) target[i] += sums[Vectors - 1][i];
+    // A copy, because a variable index would move all sums from registers to memory.
+    float rest[kLanes];
+    store(sums[Vectors - 1], rest);
+    for (std::size_t i = 0; i < last; ++i) target[i] += rest[i];
   }
 }
 

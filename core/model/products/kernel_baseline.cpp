@@ -1,0 +1,8 @@
+#include "core/model/products/kernel.inc"
+
+namespace signet {
+
+extern const ProductLevel kProductsBaseline;
+const ProductLevel kProductsBaseline = {kName, available, kLanes, kWidth, multiply, add_terms};
+
+}  // namespace signet
