@@ -108,15 +108,14 @@ SimulateOptions options_of(const SimulateCommand& command, Watcher& watcher) {
 }
 
 /// x_0 from the model file of the job; empty if it names none.
-Result<std::vector<float>> read_start(const SimulateCommand& command, const Job& job,
-                                      const Network& network,
-                                      const std::vector<std::string>& columns) {
-  if (job.start.empty()) return std::vector<float>();
+Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
+                              const Network& network, const std::vector<std::string>& columns) {
+  if (job.start.empty()) return GivenModel();
   auto model = load_given_model(job, command.job_file, network, columns, read_file);
   if (!model) return about_job(command, model.error());
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
-  return std::move(model->parameters);
+  return model;
 }
 
 ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateCommand& command,
@@ -128,7 +127,8 @@ ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateComma
   const std::uint64_t before = memory_now();
   const Instant begun = steady_now();
   SimulateOptions options = options_of(command, watcher);
-  options.start = std::move(*start);
+  options.start = std::move(start->parameters);
+  options.start_tensors = start->tensors;
   auto trace = simulate(job, std::move(data), std::move(test), options);
   watcher.clear();
   if (!trace) return end_with(ExitCode::Data, trace.error());

@@ -53,6 +53,12 @@ class BoardTrainer final : public Trainer {
     await();
     return asks_->measure(parameters, first);
   }
+  void use_terms(const VoteTerms& terms, AgentId agent) override { asks_->use_terms(terms, agent); }
+  void use_tensors(const SharedTensors& tensors) override { asks_->use_tensors(tensors); }
+  ExternalTensors collect_tensors(std::span<const float> parameters) override {
+    await();
+    return asks_->collect_tensors(parameters);
+  }
 
  private:
   void await() const {

@@ -45,6 +45,7 @@ struct SimulateOptions {
   std::function<std::unique_ptr<Trainer>(const Job& job, std::size_t agent)> make_trainer;
   /// Called once for each completed round; may be empty.
   std::function<void(const TraceRow&)> progress;
+  SharedTensors start_tensors = {};  ///< of an external model
 };
 
 /// Trains `job` on `train` in this process, with job.round.agents agents named agent-0, agent-1,

@@ -182,6 +182,10 @@ void Simulation::handle(std::size_t index) {
     case Kind::Trained:
       if (alive(d)) step_agent(d.agent, Trained{computed_[index]});
       return;
+    case Kind::Collected:
+      if (const auto& x = d.collect.replica; alive(d))
+        step_agent(d.agent, TensorsCollected{x, node.trainer->collect_tensors(x->parameters())});
+      return;
     case Kind::Measured:
       if (alive(d)) measure(d);
       return;

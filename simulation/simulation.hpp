@@ -44,7 +44,8 @@ struct FleetOptions {
   std::size_t threads = 1;
   /// Samples per vote of each agent, [agents]; empty: as in the job.
   std::vector<std::size_t> batches;
-  std::vector<float> start = {};  ///< x_0 of the model; empty: from the job's seed
+  std::vector<float> start = {};     ///< x_0 of the model; empty: from the job's seed
+  SharedTensors start_tensors = {};  ///< of an external model
   LiarSpec liars;
   /// An agent that is away has stopped, and starts anew when it returns. Only without faults.
   PresenceSpec presence = {};

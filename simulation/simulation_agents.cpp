@@ -183,6 +183,12 @@ void Simulation::perform_one(std::size_t index, AgentAction& action) {
     schedule(
         now_ + between(static_cast<std::uint32_t>(index), faults_.train_min, faults_.train_max),
         std::move(d));
+  } else if (const auto* merged = std::get_if<UseTensors>(&action)) {
+    node.trainer->use_tensors(merged->tensors);
+  } else if (const auto* collect = std::get_if<CollectTensors>(&action)) {
+    d.kind = Delivery::Kind::Collected;
+    d.collect = *collect;
+    schedule(now_ + faults_.train_min, std::move(d));
   } else if (const auto* remark = std::get_if<Note>(&action)) {
     if (options_.trace) trace(node.name + ": " + remark->text);
   } else if (const auto* exit = std::get_if<Exit>(&action)) {

@@ -58,6 +58,7 @@ bool Simulation::recover_coordinator() {
     violation("recovery failed: " + state.error().message);
     return false;
   }
+  if (!state->tensors) state->tensors = options_.start_tensors;
   state->boards_decide = !evaluator_ && job_.evaluate.holdout;
   if (job->distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(*job, Distribution::Unequal));
@@ -210,6 +211,8 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     }
   } else if (const auto* holdout = std::get_if<SaveHoldout>(&action)) {
     return save_by([&] { return save(*store_, *holdout); });
+  } else if (const auto* tensors = std::get_if<SaveTensors>(&action)) {
+    return save_by([&] { return save(*store_, *tensors); });
   } else if (const auto* judged = std::get_if<BoardsJudged>(&action)) {
     result_.by_boards.push_back(*judged);
     if (!evaluator_ && options_.observer != nullptr) options_.observer->judged(*judged);

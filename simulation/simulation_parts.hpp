@@ -28,6 +28,7 @@ struct Simulation::Delivery {
     Loaded,
     Trained,
     Measured,
+    Collected,
     AgentTick,
     CoordinatorTick,
     AgentStart,
@@ -46,6 +47,7 @@ struct Simulation::Delivery {
   RoundId round;
   std::shared_ptr<const std::vector<Bytes>> frames;
   Measure portion = {};
+  CollectTensors collect = {};
 };
 
 /// One direction of an agent's link, with the messages on their way.

@@ -49,7 +49,8 @@ bool Simulation::postpone(const Delivery& d) {
   using Kind = Delivery::Kind;
   const bool agents = d.kind == Kind::ToAgent || d.kind == Kind::Loaded ||
                       d.kind == Kind::Trained || d.kind == Kind::Measured ||
-                      d.kind == Kind::AgentTick || d.kind == Kind::AgentResumes;
+                      d.kind == Kind::Collected || d.kind == Kind::AgentTick ||
+                      d.kind == Kind::AgentResumes;
   const bool coordinators = d.kind == Kind::ToCoordinator || d.kind == Kind::CoordinatorTick;
   if (!agents && !coordinators) return false;
   const Process& process = agents ? nodes_[d.agent]->process : *coordinator_;

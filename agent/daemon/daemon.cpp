@@ -92,16 +92,20 @@ ExitCode AgentDaemon::run() {
     look_for_trouble();
     look_for_coordinator();
     if (!ended_ && steady_now() >= session_.deadline()) step(TimePassed{});
-    model_.look(steady_now(), good_replica(), trainer_, worker_);
+    model_.look(steady_now(), storable_replica(), trainer_, worker_);
     look_at_data();
     report_status();
   }
-  model_.finish(good_replica(), trainer_);
+  model_.finish(storable_replica(), trainer_);
   return *ended_;
 }
 
-const Replica* AgentDaemon::good_replica() const {
-  return session_.replica() && !session_.replica_is_bad() ? &*session_.replica() : nullptr;
+/// The parameters for the board's model file, or null. Gives their tensors to the keeper.
+const Replica* AgentDaemon::storable_replica() {
+  const bool good = session_.replica() && !session_.replica_is_bad();
+  const auto model = session_.exchange().model(good ? &*session_.replica() : nullptr);
+  model_.use_tensors(model.tensors);
+  return model.replica;
 }
 
 void AgentDaemon::look_at_signals() {
@@ -286,6 +290,22 @@ void AgentDaemon::perform_one(Train& action) {
 
 void AgentDaemon::perform_one(Measure& action) {
   portion_due_ = std::move(action);
+}
+
+void AgentDaemon::perform_one(UseTensors& action) {
+  worker_.post([trainer = trainer_, tensors = action.tensors] {
+    trainer->use_tensors(tensors);
+    return [] {};
+  });
+}
+
+void AgentDaemon::perform_one(CollectTensors& action) {
+  worker_.post([this, trainer = trainer_, replica = action.replica]() -> Worker::Completion {
+    return
+        [this, event = TensorsCollected{replica, trainer->collect_tensors(replica->parameters())}] {
+          if (!ended_) step(event);
+        };
+  });
 }
 
 void AgentDaemon::measure(Measure portion) {

@@ -57,6 +57,8 @@ class AgentDaemon {
   void perform_one(UseNormalisation& action);
   void perform_one(Train& action);
   void perform_one(Measure& action);
+  void perform_one(UseTensors& action);
+  void perform_one(CollectTensors& action);
   void perform_one(Note& action);
   void perform_one(Exit& action);
   void receive();
@@ -65,7 +67,7 @@ class AgentDaemon {
   void look_for_coordinator();
   void found(const Result<std::vector<std::string>>& addresses);
   void report_status();
-  const Replica* good_replica() const;
+  const Replica* storable_replica();
   void look_at_signals();
   void look_at_board();
   void look_at_data();

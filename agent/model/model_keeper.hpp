@@ -26,6 +26,10 @@ class ModelKeeper {
   /// Sets the job and the normalisation of the run.
   void begin(const Job& job);
   void use(RunId run, const Normalisation& normalisation);
+  /// Sets the names and buffers of an external model for the next file.
+  void use_tensors(const SharedTensors& tensors) {
+    if (card_) card_->tensors = tensors;
+  }
   /// After use(): returns the layers that this board trained for itself (trainable = "local") in
   /// the run so far, from the stored model; null if there are none to continue with. The result may
   /// be called on another thread, and returns all parameters, or none.

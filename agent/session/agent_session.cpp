@@ -95,7 +95,10 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
     if (now >= next_hello_) send_hello(now);
     return;
   }
-  if (now - last_heard_ >= job_->round.silence) return rejoin_after_silence(now);
+  const bool silent = now - last_heard_ >= job_->round.silence;
+  if (exchange_.expire(now, silent)) end_if_final(now);
+  if (ended_) return;
+  if (silent) return rejoin_after_silence(now);
   if (now >= next_heartbeat_) {
     const Activity activity = loading_ == Loading::UnderWay ? Activity::Loading
                               : catch_up_.active            ? Activity::CatchingUp
@@ -170,7 +173,7 @@ void AgentSession::advance(Instant now) {
   measure_on(now);
 }
 
-void AgentSession::apply_pending(Instant /*now*/) {
+void AgentSession::apply_pending(Instant now) {
   if (catch_up_.assembly && catch_up_.assembly->complete()) {
     auto replica = catch_up_.assembly->finish();
     const RoundId requested_from = std::exchange(catch_up_, {}).requested_from;
@@ -200,6 +203,7 @@ void AgentSession::apply_pending(Instant /*now*/) {
       replica_->apply(update->rate, update->signs, update->ties);
       // A coordinator that has restarted says them in its welcome only.
       if (update->terms.local_rate > 0) terms_ = update->terms;
+      if (update->merge) exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, *out_);
       if (update->measure) begin_measuring();
       continue;
     }
@@ -410,7 +414,9 @@ void AgentSession::end_when_final(Instant now) {
     note(NoteLevel::Warning, "this replica is not the final one; taking a snapshot");
     return advance(now);
   }
-  if (equal && measures_final(now)) return;
+  if (equal && begun_)
+    exchange_.begin_final(now, *replica_, allowance_.pace == Pace::Paused, *out_);
+  if (equal && (exchange_.is_open() || measures_final(now))) return;
   send(Goodbye{run_, GoodbyeReason::Finished, "final replica", replica_->next_round(),
                replica_->digest(), sent_, received_});
   end(Ending::Finished, std::string("the run is over (") + final_.goodbye->text +

@@ -11,6 +11,7 @@
 #include "agent/session/catch_up.hpp"
 #include "agent/session/events.hpp"
 #include "agent/session/link_pace.hpp"
+#include "agent/session/tensor_exchange.hpp"
 #include "core/base/random.hpp"
 #include "core/base/time.hpp"
 
@@ -42,6 +43,7 @@ class AgentSession {
   const std::optional<Replica>& replica() const { return replica_; }
   /// The replica has a wrong digest. It must not be used; a snapshot will replace it.
   bool replica_is_bad() const { return replica_bad_; }
+  const TensorExchange& exchange() const { return exchange_; }
   std::uint64_t votes() const { return votes_; }
   std::uint64_t resyncs() const { return resyncs_; }
   bool ended() const { return ended_; }
@@ -76,6 +78,7 @@ class AgentSession {
   void on(Instant now, const TrainerFailed& event);
   void on(Instant now, const Trained& event);
   void on(Instant now, const Measured& event);
+  void on(Instant now, const TensorsCollected& event);
   void on(Instant now, const TimePassed& event);
   void on(Instant now, const AllowanceChanged& event);
   void on(Instant now, const Connected& event);
@@ -88,6 +91,7 @@ class AgentSession {
   void on_message(Instant now, const SnapshotChunk& chunk);
   void on_message(Instant now, const Heartbeat& heartbeat);
   void on_message(Instant now, const Goodbye& goodbye);
+  void on_message(Instant now, const Tensors& merged);
   template <typename T>  // messages that only an agent sends
   void on_message(Instant now, const T& message);
 
@@ -113,7 +117,7 @@ class AgentSession {
   void measure_on(Instant now);
   bool may_measure(Instant now) const;
   bool measures_final(Instant now);
-  bool measures_end() const { return final_.goodbye && measuring_; }
+  bool measures_end() const { return final_.goodbye && (measuring_ || exchange_.is_open()); }
   void end_if_final(Instant now);
   void request_catch_up(Instant now, bool anew);
   RoundId end_of_request() const;
@@ -212,6 +216,7 @@ class AgentSession {
   std::optional<Measuring> measuring_;
   bool measuring_now_ = false;
   std::optional<std::uint64_t> measured_;  // digest of the final parameters, once evaluated
+  TensorExchange exchange_;
 
   // Arrival of messages:
   LinkPace pace_;

@@ -24,7 +24,7 @@ void AgentSession::begin_measuring() {
 }
 
 void AgentSession::measure_on(Instant now) {
-  if (!measuring_ || measuring_now_ || !may_measure(now)) return;
+  if (!measuring_ || measuring_now_ || exchange_.is_open() || !may_measure(now)) return;
   // The learner must not be changed while it computes a gradient.
   if (training_ && !normalised_) return;
   if (!std::exchange(normalised_, true)) out_->emplace_back(UseNormalisation{normalisation_});
@@ -45,6 +45,17 @@ void AgentSession::on(Instant now, const Measured& event) {
   if (final_.goodbye) measured_ = measuring_->result.digest;
   measuring_.reset();
   end_if_final(now);
+}
+
+void AgentSession::on(Instant now, const TensorsCollected& event) {
+  exchange_.report(now, event, *out_);
+}
+
+void AgentSession::on_message(Instant now, const Tensors& merged) {
+  if (!exchange_.is_open()) return;
+  exchange_.receive(merged, *out_);
+  end_if_final(now);
+  if (!ended_) measure_on(now);
 }
 
 /// True if the final parameters still have to be evaluated before the session ends. A paused board

@@ -27,7 +27,7 @@ void AgentSession::send_hello(Instant now) {
   Hello hello;
   hello.name = identity_.name;
   hello.software = identity_.software;
-  hello.one_connection = true;
+  hello.one_connection = hello.sends_tensors = true;
   if (replica_) {
     hello.run = run_;
     hello.next_round = replica_->next_round();
@@ -72,6 +72,7 @@ void AgentSession::leave_phase() {
   catch_up_ = {};  // the coordinator may have lost these rounds
   hello_wait_ = kHelloFirst;
   broadcast_.restart();
+  exchange_.cancel();
 }
 
 void AgentSession::hello_again(Instant now) {
@@ -143,6 +144,7 @@ void AgentSession::forget_replica() {
   pending_.clear();
   measuring_.reset();
   measured_.reset();
+  exchange_ = {};
 }
 
 void AgentSession::load_data() {
@@ -168,6 +170,8 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
       return load_data();
     }
   }
+  if (auto joined = exchange_.join(welcome, *job_, *out_); !joined)
+    return end(Ending::BadJob, joined.error().message);
   if (!begun_) {  // a restarted coordinator may continue the run, and will report its end again
     final_ = {};
   }

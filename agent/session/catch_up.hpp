@@ -24,6 +24,7 @@ class PendingUpdates {
     SignVector signs, ties;
     bool measure = false;  ///< the parameters after it
     VoteTerms terms = {};  ///< of the votes at them
+    bool merge = false;    ///< see Update::merge
   };
   static constexpr std::size_t kMax = 64;
 

@@ -12,6 +12,7 @@
 #include "core/base/machine_events.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
+#include "core/optim/replica.hpp"
 #include "core/wire/messages.hpp"
 
 namespace signet {
@@ -48,6 +49,11 @@ struct Measured {
   std::shared_ptr<const std::vector<float>> parameters;  ///< the evaluated parameters
   HoldoutSums sums;
 };
+/// The answer to CollectTensors.
+struct TensorsCollected {
+  std::shared_ptr<const Replica> replica;
+  ExternalTensors tensors;
+};
 /// How much training may use the board from now on. Initially there is no limit.
 struct AllowanceChanged {
   Allowance allowance;
@@ -56,9 +62,9 @@ struct AllowanceChanged {
 struct Connected {};
 /// The coordinator rejects this board's key.
 struct KeyDenied {};
-using AgentEvent =
-    std::variant<Arrived, DataLoaded, DataChanged, DataFailed, TrainerFailed, Trained, Measured,
-                 TimePassed, AllowanceChanged, Connected, KeyDenied, StopRequested>;
+using AgentEvent = std::variant<Arrived, DataLoaded, DataChanged, DataFailed, TrainerFailed,
+                                Trained, Measured, TensorsCollected, TimePassed, AllowanceChanged,
+                                Connected, KeyDenied, StopRequested>;
 
 // Actions for the caller, to be performed in this order.
 
@@ -95,6 +101,14 @@ struct Measure {
   std::shared_ptr<const std::vector<float>> parameters;
   std::size_t first = 0;
 };
+/// Give the run's names and buffers to the trainer, before later work.
+struct UseTensors {
+  SharedTensors tensors;
+};
+/// Get the trainer's tensors for these parameters in the background; answer with TensorsCollected.
+struct CollectTensors {
+  std::shared_ptr<const Replica> replica;
+};
 /// Why the process of an agent ends.
 enum class Ending { Finished, Stopped, Refused, BadData, BadJob, TrainerFailed };
 struct Exit {
@@ -102,7 +116,7 @@ struct Exit {
   std::string text;
 };
 using AgentAction = std::variant<Send, Reconnect, Subscribe, LoadData, UseNormalisation, Train,
-                                 Measure, Note, Exit>;
+                                 Measure, UseTensors, CollectTensors, Note, Exit>;
 using AgentActions = std::vector<AgentAction>;
 
 }  // namespace signet

@@ -76,6 +76,10 @@ class Trainer {
   virtual HoldoutSums measure(std::span<const float> /*parameters*/, std::size_t /*first*/) {
     return {};
   }
+  /// Sets the names and buffers of an external model for the following calls.
+  virtual void use_tensors(const SharedTensors& /*tensors*/) {}
+  /// This board's names and buffers for `parameters`; empty if it has none.
+  virtual ExternalTensors collect_tensors(std::span<const float> /*parameters*/) { return {}; }
 };
 
 /// Creates the trainer for a job and this agent's name. Runs in the background, because reading the

@@ -113,6 +113,7 @@ Status read_given(Run& run) {
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
   run.given = std::move(model->parameters);
+  run.given_tensors = model->tensors;
   return {};
 }
 
@@ -132,6 +133,7 @@ RunPlan plan_of(Run& run, const Job& job) {
       if (auto read = read_given(run); !read) return read.error();
       return *std::exchange(run.given, std::nullopt);
     };
+  plan.given_tensors = [&run] { return run.given_tensors; };
   return plan;
 }
 

@@ -29,6 +29,7 @@ struct Run {
   std::optional<Network> network;
   std::optional<Evaluator> evaluator;        // none without test data
   std::optional<std::vector<float>> given;   // from model.start, until the run begins
+  SharedTensors given_tensors;               // from model.start of an external model
   std::optional<NoCoreDumps> no_core_dumps;  // none without a secret key
   std::optional<OpenedFleet> fleet;          // none without keys
   std::unique_ptr<CoordinatorTransport> transport;

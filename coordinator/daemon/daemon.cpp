@@ -184,6 +184,8 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
     return !failed_;
   } else if (auto* holdout = std::get_if<SaveHoldout>(&action)) {
     return saved(save(parts_.store, *holdout));
+  } else if (auto* tensors = std::get_if<SaveTensors>(&action)) {
+    return saved(save(parts_.store, *tensors));
   } else if (auto* report = std::get_if<Report>(&action)) {
     on_report(report->report);
   } else if (auto* note = std::get_if<Note>(&action)) {

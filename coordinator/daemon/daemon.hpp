@@ -115,6 +115,7 @@ class CoordinatorDaemon {
   struct Offered {
     SharedSnapshot snapshot;
     std::optional<double> accuracy, loss;
+    SharedTensors tensors = {};
   };
 
   Job job_;

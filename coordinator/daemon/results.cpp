@@ -61,7 +61,8 @@ void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
   add_evaluation_to_page(judged.next_round);
   if (!saved(parts_.store.save_evaluation(evaluation_of(judged.next_round, accuracy_, *loss_))))
     return;
-  if (judged.best && judged.snapshot != nullptr) offered_ = {judged.snapshot, accuracy_, loss_};
+  if (judged.best && judged.snapshot != nullptr)
+    offered_ = {judged.snapshot, accuracy_, loss_, parts_.machine.merger().tensors()};
 }
 
 // Without evaluations, each snapshot is exported.
@@ -69,12 +70,18 @@ void CoordinatorDaemon::on_snapshot(const SaveSnapshot& snapshot) {
   const bool judges = (parts_.evaluator || judged_by_boards_) && job_.evaluate.every > 0;
   const bool ends = parts_.machine.finished();
   if (judges || ends || offered_ || steady_now() < next_model_) return;
+  const TensorMerger& merger = parts_.machine.merger();
+  if (merger.has_buffers()) {
+    if (merger.snapshot()) offered_ = {merger.snapshot(), {}, {}, merger.tensors()};
+    return;
+  }
   offered_ = {std::make_shared<const SnapshotRecord>(
                   SnapshotRecord{snapshot.next_round,
                                  snapshot.digest,
                                  {snapshot.parameters.begin(), snapshot.parameters.end()}}),
               {},
-              {}};
+              {},
+              merger.tensors()};
 }
 
 void CoordinatorDaemon::write_offered_model() {
@@ -87,9 +94,9 @@ void CoordinatorDaemon::write_offered_model() {
   worker_.post([this, model = *std::exchange(offered_, std::nullopt),
                 normalisation = parts_.machine.normalisation()]() -> Worker::Completion {
     const SnapshotRecord& x = *model.snapshot;
-    const Status written =
-        parts_.model_file.write({x.next_round, x.digest, x.parameters, model.accuracy, model.loss},
-                                normalisation, test_data());
+    const Status written = parts_.model_file.write(
+        {x.next_round, x.digest, x.parameters, model.accuracy, model.loss, model.tensors},
+        normalisation, test_data());
     return [this, written, round = x.next_round] {
       writing_model_ = false;
       if (!written) return log_warning("the model was not written: {}", written.error().message);
@@ -151,8 +158,19 @@ void CoordinatorDaemon::add_evaluation_to_page(RoundId round) {
 
 Status CoordinatorDaemon::write_final_model(const std::optional<Score>& judged) {
   const Replica& x = parts_.machine.replica();
-  ExportedModel model{x.next_round(), x.digest(), x.parameters(), {}, {}};
-  if (judged) {
+  const TensorMerger& merger = parts_.machine.merger();
+  ExportedModel model{x.next_round(), x.digest(), x.parameters(), {}, {}, merger.tensors()};
+  // Buffers only fit the parameters of their round.
+  if (summary_->stopped && merger.has_buffers() &&
+      model.tensors->buffers_round != model.round.value) {
+    if (const SharedSnapshot& last = merger.snapshot()) {
+      log_info("the model file gets round {}, the last one with merged BatchNorm statistics",
+               last->next_round.value);
+      model = {last->next_round, last->digest, last->parameters, {}, {}, merger.tensors()};
+    } else if (!model_path_.empty()) {
+      return {};
+    }
+  } else if (judged) {
     model.test_accuracy = judged->accuracy;
     model.test_loss = judged->loss;
   }

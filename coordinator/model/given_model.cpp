@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/config/text.hpp"
+#include "core/model/file/external_file.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/model/file/starting_point.hpp"
 
@@ -62,9 +63,12 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
   const auto file = read_file(path);
   if (!file) return about_start(file.error());
   if (const std::size_t count = external_parameters(job.model); count > 0) {
-    auto values = values_of_file(*file, count);
-    if (!values) return about_start(values.error());
-    return GivenModel{std::move(*values), {"the run begins with " + path}, {}};
+    auto model = read_external_file(*file, count);
+    if (!model) return about_start(model.error());
+    return GivenModel{std::move(model->parameters),
+                      {"the run begins with " + path},
+                      {},
+                      std::make_shared<const ExternalTensors>(std::move(model->tensors))};
   }
   auto start = begin_with(*file, network.blocks(), network.initial_parameters(job.seed));
   if (!start) return about_start(start.error());

@@ -7,6 +7,7 @@
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
+#include "core/model/external_tensors.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
@@ -15,7 +16,8 @@ namespace signet {
 struct GivenModel {
   std::vector<float> parameters;  ///< x_0 of the job's model
   std::vector<std::string> about,
-      reservations;  ///< log lines: the layers that were used, and warnings
+      reservations;            ///< log lines: the layers that were used, and warnings
+  SharedTensors tensors = {};  ///< of an external model
 };
 
 /// Reads the file in `job.start`, which must not be empty; `job_file` is the path of the job file.

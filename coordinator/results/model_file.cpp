@@ -11,6 +11,7 @@
 #include "core/base/digest.hpp"
 #include "core/config/text.hpp"
 #include "core/job/job_card.hpp"
+#include "core/model/file/external_file.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/dated_name.hpp"
@@ -97,7 +98,7 @@ Bytes ModelFile::content_of(const ExportedModel& model, const ModelCard& card) c
   for (const auto& [key, value] :
        {std::pair("test_accuracy", model.test_accuracy), std::pair("test_loss", model.test_loss)})
     if (value && std::isfinite(*value)) labels.emplace_back(key, config::toml_number(*value));
-  return to_safetensors(source_.blocks, model.parameters, labels);
+  return to_safetensors(source_.blocks, model.parameters, labels, model.tensors);
 }
 
 Status ModelFile::write(const ExportedModel& model, const Normalisation& normalisation,

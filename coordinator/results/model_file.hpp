@@ -20,6 +20,7 @@ struct ExportedModel {
   std::uint64_t digest = 0;
   std::span<const float> parameters;
   std::optional<double> test_accuracy, test_loss;
+  SharedTensors tensors = {};  ///< of an external model
 };
 
 /// The exported model of a run, a safetensors file. It never overwrites a more valuable model: that

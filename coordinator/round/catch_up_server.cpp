@@ -17,7 +17,8 @@ Update message_of(const UpdateRecord& update, RunId run, std::uint32_t deadline_
           update.signs.bytes(),
           update.ties.empty() ? ByteView{} : update.ties.bytes(),
           update.measure,
-          update.terms};
+          update.terms,
+          update.merge};
 }
 
 void CatchUpServer::remember(SharedUpdate update) {

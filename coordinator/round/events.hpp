@@ -67,6 +67,7 @@ struct UpdateRecord {
   SignVector signs, ties;  ///< ties: only for TieRule::Hold
   bool measure = false;    ///< boards evaluate x_{k+1}; not saved
   VoteTerms terms = {};    ///< of the next votes; not saved with the update
+  bool merge = false;      ///< agents send their tensors for x_{k+1}; not saved
 };
 using SharedUpdate = std::shared_ptr<const UpdateRecord>;
 
@@ -158,6 +159,9 @@ struct BoardsJudged {
 struct SaveHoldout {
   Bytes state;
 };
+struct SaveTensors {
+  SharedTensors tensors;
+};
 struct Report {
   RoundReport report;
 };
@@ -166,8 +170,8 @@ struct FinishRun {
 };
 using CoordinatorAction =
     std::variant<SendTo, Publish, SaveAgent, RenameSavedAgent, SaveNormalisation, SaveDistribution,
-                 SaveRound, SaveSnapshot, Evaluate, BoardsJudged, SaveHoldout, Report, Note,
-                 FinishRun>;
+                 SaveRound, SaveSnapshot, Evaluate, BoardsJudged, SaveHoldout, SaveTensors, Report,
+                 Note, FinishRun>;
 using CoordinatorActions = std::vector<CoordinatorAction>;
 
 }  // namespace signet

@@ -61,7 +61,8 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       expected_(std::move(state.expected), now + job_.round.rejoin),
       best_(state.best),
       boards_decide_(state.boards_decide),
-      clock_(state.elapsed_s) {
+      clock_(state.elapsed_s),
+      merger_(job_, run_, std::move(state.tensors)) {
   for (auto& update : state.recent) catch_up_.remember(std::move(update));
   for (auto& agent : state.agents) roster_.remember(std::move(agent.name), agent.id, agent.samples);
   if (!normalisation_) {
@@ -84,6 +85,7 @@ void RoundMachine::step(Instant now, const CoordinatorEvent& event, CoordinatorA
   // First, so that events never occur between publishing and completing a round.
   complete_round(now);
   std::visit([this, now](const auto& e) { on(now, e); }, event);
+  if (phase_ != Phase::Done && !expected_.waits(now)) merger_.try_close(now, roster_, actions);
   clock_.set_running(now, rounds_can_close(now));
   out_ = nullptr;
 }
@@ -178,6 +180,11 @@ void RoundMachine::on(Instant now, const StopRequested& /*event*/) {
   finish();
 }
 
+void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Tensors& report) {
+  if (const Member* member = roster_.find(peer)) return merger_.add(*member, report, *out_);
+  refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+}
+
 // Messages that only a coordinator sends.
 template <typename T>
 void RoundMachine::on_message(Instant now, const PeerId& peer, const T& /*message*/) {
@@ -207,6 +214,7 @@ void RoundMachine::save_snapshot() {
 }
 
 void RoundMachine::finish() {
+  if (phase_ == Phase::Finishing) merger_.close_final(replica_.next_round(), *out_);
   if (phase_ == Phase::Finishing && judging_) close_judging({});
   phase_ = Phase::Done;
   catch_up_ = CatchUpServer(run_);  // releases memory for writing the model

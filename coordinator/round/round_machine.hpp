@@ -20,6 +20,7 @@
 #include "coordinator/round/expected_agents.hpp"
 #include "coordinator/round/holdout_best.hpp"
 #include "coordinator/round/round_status.hpp"
+#include "coordinator/round/tensor_merger.hpp"
 #include "coordinator/round/training_clock.hpp"
 #include "coordinator/round/weighted_tally.hpp"
 #include "core/base/time.hpp"
@@ -47,6 +48,7 @@ struct RunState {
   bool boards_decide = false;
   /// For Distribution::Auto: the job for agents if the data turn out to be unequal.
   std::string unequal_job_text = {};
+  SharedTensors tensors = {};  ///< of an external model; null if none were given or saved
 };
 
 /// An evaluation by boards that is in progress.
@@ -82,6 +84,7 @@ class RoundMachine {
 
   const Roster& roster() const { return roster_; }
   const Replica& replica() const { return replica_; }
+  const TensorMerger& merger() const { return merger_; }
   bool begun() const { return normalisation_.has_value(); }
   /// Needs begun().
   const Normalisation& normalisation() const { return *normalisation_; }
@@ -131,6 +134,7 @@ class RoundMachine {
   void join_with_key(Instant now, const PeerId& peer, Hello hello, const std::string& name);
   void on_message(Instant now, const PeerId& peer, const Vote& vote);
   void on_message(Instant now, const PeerId& peer, const Holdout& holdout);
+  void on_message(Instant now, const PeerId& peer, const Tensors& report);
   void on_message(Instant now, const PeerId& peer, const CatchUpRequest& request);
   void on_message(Instant now, const PeerId& peer, const Heartbeat& heartbeat);
   void on_message(Instant now, const PeerId& peer, const Goodbye& goodbye);
@@ -241,6 +245,7 @@ class RoundMachine {
   HoldoutBest holdout_best_;
   double last_loss_ = std::numeric_limits<double>::quiet_NaN();
   TrainingClock clock_;
+  TensorMerger merger_;
   Instant finishing_since_ = kNever, finish_until_ = kNever;
   RunSummary summary_;
   std::uint64_t garbage_ = 0;

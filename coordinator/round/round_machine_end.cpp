@@ -55,6 +55,7 @@ void RoundMachine::begin_finish(Instant now, std::string why) {
   save_snapshot();
   judging_.reset();
   if (job_.evaluate.holdout) expect_judgements(now);  // agents evaluate the final parameters
+  if (merger_.tensors()) merger_.open_final(now, catch_up_.freeze(replica_));
   publish(final_goodbye());
   try_finish(now);
 }

@@ -72,6 +72,8 @@ void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello, boo
     ++summary_.agents;
   (*joined)->proven = proven;
   (*joined)->one_connection = hello.one_connection;
+  (*joined)->sends_tensors = hello.sends_tensors;
+  if (!hello.ready) merger_.excuse(**joined);
   if (hello.ready) return become_ready(now, **joined, hello);
   send(peer, welcome_for(**joined));
 }
@@ -204,6 +206,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   welcome.terms = terms_of(replica_.next_round());
   if (member.proven) welcome.name = member.name;
   if (!job_.start.empty()) welcome.digest = replica_.digest();
+  if (begun() && member.sends_tensors && merger_.tensors()) welcome.tensors = *merger_.tensors();
   return welcome;
 }
 

@@ -168,6 +168,12 @@ Status MemoryStore::save_holdout(ByteView state) {
   return {};
 }
 
+Status MemoryStore::save_tensors(ByteView tensors) {
+  if (auto room = take_room(); !room) return room;
+  disk_->written_.tensors = to_bytes(tensors);
+  return {};
+}
+
 Result<std::optional<RoundId>> MemoryStore::last_round() {
   const auto& rounds = disk_->written_.rounds;
   return rounds.empty() ? std::nullopt : std::optional(rounds.rbegin()->first);

@@ -36,7 +36,7 @@ class MemoryDisk {
     std::map<RoundId, std::shared_ptr<const StoredSnapshot>> snapshots;
     std::map<RoundId, StoredEvaluation> evaluations;
     std::optional<StoredEnding> ending;
-    Bytes holdout;
+    Bytes holdout, tensors;
   };
 
   Content written_, synchronised_;
@@ -68,6 +68,7 @@ class MemoryStore final : public Store {
   Status save_evaluation(const StoredEvaluation& evaluation) override;
   Status save_ending(const StoredEnding& ending) override;
   Status save_holdout(ByteView state) override;
+  Status save_tensors(ByteView tensors) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -77,6 +78,7 @@ class MemoryStore final : public Store {
   Result<std::optional<RoundId>> last_round() override;
   Result<std::optional<StoredEnding>> ending() override { return disk_->written_.ending; }
   Result<Bytes> holdout() override { return disk_->written_.holdout; }
+  Result<Bytes> tensors() override { return disk_->written_.tensors; }
 
  private:
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk) : disk_(std::move(disk)) {}

@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/model/network.hpp"
+#include "core/wire/tensors_codec.hpp"
 
 namespace signet {
 
@@ -89,7 +90,10 @@ Status replay(Store& store, const ModelSpec& model, RunState& state) {
 }
 
 /// Saves a given x_0 before the first round, because the seed does not determine it.
-Status save_given(Store& store, const std::vector<float>& x) {
+Status save_given(Store& store, const RunState& state) {
+  if (state.tensors)
+    if (auto saved = save(store, SaveTensors{state.tensors}); !saved) return saved;
+  const std::vector<float>& x = state.parameters;
   return store.save_snapshot({RoundId{0}, digest(std::span<const float>(x)), x});
 }
 
@@ -99,6 +103,19 @@ Status take_given(const RunPlan& plan, RunState& state) {
   if (!given) return given.error();
   SIGNET_CHECK(given->size() == state.parameters.size(), "a given model has the job's dimension");
   state.parameters = std::move(*given);
+  if (plan.given_tensors) state.tensors = plan.given_tensors();
+  return {};
+}
+
+Status restore_tensors(Store& store, RunState& state) {
+  const auto bytes = store.tensors();
+  if (!bytes) return bytes.error();
+  if (bytes->empty()) return {};
+  auto saved = decode_tensors(*bytes);
+  if (!saved || !check_tensors(saved->tensors, state.parameters.size()))
+    return Error{ErrorKind::Corrupt,
+                 "the saved tensors cannot be read; restore a copy or start over with --fresh"};
+  state.tensors = std::make_shared<const ExternalTensors>(std::move(saved->tensors));
   return {};
 }
 
@@ -124,7 +141,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
     const RunHeader fresh{state.run, canonical_text(plan.job), state.parameters.size(), {}};
     if (auto begun = store.begin_run(fresh); !begun) return begun.error();
     if (plan.given_parameters)
-      if (auto done = save_given(store, state.parameters); !done) return done.error();
+      if (auto done = save_given(store, state); !done) return done.error();
     return state;
   }
   const RunHeader& saved = **header;
@@ -145,7 +162,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
     state.parameters = std::move((*snapshot)->parameters);
   } else if (plan.given_parameters) {  // ended between its first two steps
     if (auto taken = take_given(plan, state); !taken) return taken.error();
-    if (auto done = save_given(store, state.parameters); !done) return done.error();
+    if (auto done = save_given(store, state); !done) return done.error();
   }
   if (auto replayed = replay(store, plan.job.model, state); !replayed) return replayed.error();
 
@@ -172,6 +189,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   auto holdout = store.holdout();
   if (!holdout) return holdout.error();
   state.holdout = *std::move(holdout);
+  if (auto restored = restore_tensors(store, state); !restored) return restored.error();
   return state;
 }
 
@@ -220,6 +238,10 @@ Status save(Store& store, const SaveSnapshot& action) {
 
 Status save(Store& store, const SaveHoldout& action) {
   return store.save_holdout(action.state);
+}
+
+Status save(Store& store, const SaveTensors& action) {
+  return store.save_tensors(encode_tensors({{}, {}, 0, *action.tensors}));
 }
 
 }  // namespace signet

@@ -20,6 +20,8 @@ struct RunPlan {
   /// Returns x_0 if the run begins with a given model; empty otherwise. Called until a snapshot
   /// contains it.
   std::function<Result<std::vector<float>>()> given_parameters = {};
+  /// Returns the tensors of a given external model, or null. Called after `given_parameters`.
+  std::function<SharedTensors()> given_tensors = {};
 };
 
 /// Replaces omitted keys of `job` by the values of the saved run (see continued()); no change if
@@ -42,5 +44,6 @@ Status save(Store& store, const SaveDistribution& action);
 Status save(Store& store, const SaveRound& action);
 Status save(Store& store, const SaveSnapshot& action);
 Status save(Store& store, const SaveHoldout& action);
+Status save(Store& store, const SaveTensors& action);
 
 }  // namespace signet

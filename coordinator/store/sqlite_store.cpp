@@ -63,7 +63,14 @@ class SqliteStore final : public Store {
         evaluation.next_round.value, evaluation.test_accuracy, evaluation.test_loss);
   }
   Status save_ending(const StoredEnding& ending) override;
-  Status save_holdout(ByteView state) override;
+  Status save_holdout(ByteView state) override {
+    return save_blob(kCreateHoldout, "INSERT OR REPLACE INTO holdout (id, state) VALUES (1, ?)",
+                     state);
+  }
+  Status save_tensors(ByteView tensors) override {
+    return save_blob(kCreateTensors, "INSERT OR REPLACE INTO tensors (id, state) VALUES (1, ?)",
+                     tensors);
+  }
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -75,7 +82,8 @@ class SqliteStore final : public Store {
     return last_in_file();
   }
   Result<std::optional<StoredEnding>> ending() override;
-  Result<Bytes> holdout() override;
+  Result<Bytes> holdout() override { return blob("holdout", "SELECT state FROM holdout"); }
+  Result<Bytes> tensors() override { return blob("tensors", "SELECT state FROM tensors"); }
 
  private:
   Error corrupt(const std::string& what) const {
@@ -87,6 +95,9 @@ class SqliteStore final : public Store {
     return changed;
   }
   Result<std::optional<RoundId>> last_in_file();
+  // Tables with one row, which are created when they are first needed.
+  Status save_blob(const char* create, const char* insert, ByteView state);
+  Result<Bytes> blob(std::string_view table, const char* select);
   Result<RoundId> oldest_needed();
   Status check_follows(RoundId round);
   Status move_rounds(RoundId oldest, RoundId end);
@@ -439,21 +450,19 @@ Status SqliteStore::save_ending(const StoredEnding& ending) {
   return transaction.commit();
 }
 
-Status SqliteStore::save_holdout(ByteView state) {
+Status SqliteStore::save_blob(const char* create, const char* insert, ByteView state) {
   logged_ += kRowSize + state.size();
   SqliteTransaction transaction(file_);
   if (auto begun = transaction.begin(); !begun) return begun;
-  if (auto made = file_.execute(kCreateHoldout); !made) return made;
-  if (auto saved = file_.run("INSERT OR REPLACE INTO holdout (id, state) VALUES (1, ?)", state);
-      !saved)
-    return saved;
+  if (auto made = file_.execute(create); !made) return made;
+  if (auto saved = file_.run(insert, state); !saved) return saved;
   return transaction.commit();
 }
 
-Result<Bytes> SqliteStore::holdout() {
-  if (const auto there = has_table("holdout"); !there || !*there)
+Result<Bytes> SqliteStore::blob(std::string_view table, const char* select) {
+  if (const auto there = has_table(table); !there || !*there)
     return there ? Result<Bytes>(Bytes()) : Result<Bytes>(there.error());
-  auto rows = file_.query("SELECT state FROM holdout");
+  auto rows = file_.query(select);
   if (!rows) return rows.error();
   const auto any = rows->next();
   if (!any) return any.error();

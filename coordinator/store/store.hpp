@@ -133,6 +133,8 @@ class Store {
   virtual Status save_ending(const StoredEnding& ending) = 0;
   /// Saves the state of HoldoutBest, replacing the previous one.
   virtual Status save_holdout(ByteView state) = 0;
+  /// Saves the names and buffers of an external model, replacing the previous ones.
+  virtual Status save_tensors(ByteView tensors) = 0;
 
   /// The newest snapshot with a valid digest. nullopt if there are no snapshots; Corrupt if all are
   /// damaged.
@@ -148,6 +150,7 @@ class Store {
   /// nullopt if the file is from an earlier release.
   virtual Result<std::optional<StoredEnding>> ending() = 0;
   virtual Result<Bytes> holdout() = 0;  ///< empty: none was saved
+  virtual Result<Bytes> tensors() = 0;  ///< empty: none were saved
 };
 // Pruning: the two newest snapshots are kept. Rounds before the older one lose their signs, ties,
 // controller and agents, but keep their figures (rate, loss, voters).

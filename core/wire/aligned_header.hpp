@@ -28,9 +28,9 @@ class AlignedHeader {
   }
   /// The root table, or null if verification fails.
   template <typename Root>
-  const Root* open(const char* identifier) const {
+  const Root* open(const char* identifier, flatbuffers::uoffset_t tables_max = 64) const {
     const auto* data = reinterpret_cast<const std::uint8_t*>(words_.data());
-    flatbuffers::Verifier verifier(data, size_, /*max_depth=*/8, /*max_tables=*/64);
+    flatbuffers::Verifier verifier(data, size_, /*max_depth=*/8, tables_max);
     return verifier.VerifyBuffer<Root>(identifier) ? flatbuffers::GetRoot<Root>(data) : nullptr;
   }
   bool is(const char* identifier) const {

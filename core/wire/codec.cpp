@@ -6,6 +6,7 @@
 
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/aligned_header.hpp"
+#include "core/wire/tensors_codec.hpp"
 #include "schemas/catch_up_generated.h"
 #include "schemas/join_generated.h"
 #include "schemas/presence_generated.h"
@@ -53,10 +54,11 @@ Bytes header_of(const Hello& m) {
   const auto columns = texts_if_any(b, m.data.columns);
   const auto classes = texts_if_any(b, m.data.classes);
   const auto class_samples = vector_if_any(b, m.data.class_samples);
-  const auto body = fb::CreateHello(
-      b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
-      m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
-      m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples);
+  const auto body = fb::CreateHello(b, m.protocol_min, m.protocol_max, name, software, m.run.value,
+                                    m.next_round.value, m.digest, m.ready, m.data.samples, mean,
+                                    variance, target_mean, target_variance, columns, classes,
+                                    m.data.lines_left_out, optional_of(m.data.held_out),
+                                    m.one_connection, class_samples, m.sends_tensors);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -70,10 +72,15 @@ Bytes header_of(const Welcome& m) {
   const auto target_deviation = vector_if_any(b, m.normalisation.target_deviation);
   const auto columns = texts_if_any(b, m.normalisation.columns);
   const auto classes = texts_if_any(b, m.normalisation.classes);
+  const Bytes packed = m.tensors ? encode_tensors({{}, {}, 0, *m.tensors}) : Bytes();
+  const auto tensors =
+      packed.empty()
+          ? 0
+          : b.CreateVector(reinterpret_cast<const std::uint8_t*>(packed.data()), packed.size());
   const auto body = fb::CreateWelcome(
       b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, m.update_port, mean,
       deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
-      m.terms.width, m.terms.local_rate, m.terms.remember);
+      m.terms.width, m.terms.local_rate, m.terms.remember, tensors);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -98,7 +105,7 @@ Bytes header_of(const Update& m) {
   Builder b;
   const auto body =
       fb::CreateUpdate(b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters,
-                       m.measure, m.terms.width, m.terms.local_rate, m.terms.remember);
+                       m.measure, m.terms.width, m.terms.local_rate, m.terms.remember, m.merge);
   return wrap<fb::Round>(b, fb::RoundBody::Update, body.Union(), fb::RoundIdentifier());
 }
 
@@ -110,6 +117,10 @@ Bytes header_of(const Holdout& m) {
   const auto body = fb::CreateHoldout(b, m.run.value, m.round.value, m.digest, m.sums.samples,
                                       m.sums.correct, m.sums.loss_sum, samples, correct, confusion);
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
+}
+
+Bytes header_of(const Tensors& m) {
+  return encode_tensors(m);
 }
 
 Bytes header_of(const CatchUpRequest& m) {
@@ -229,6 +240,7 @@ Result<Message> read(const fb::Hello& t) {
   auto columns = texts_of(t.columns()), classes = texts_of(t.classes());
   if (!columns || !classes) return (columns ? classes : columns).error();
   m.one_connection = t.updates_here();
+  m.sends_tensors = t.sends_tensors();
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);
   m.data.class_samples = numbers_of(t.class_samples());
@@ -273,6 +285,11 @@ Result<Message> read(const fb::Welcome& t) {
   const auto terms = terms_of(t);
   if (!terms) return terms.error();
   m.terms = *terms;
+  if (const auto* packed = t.tensors()) {
+    auto inner = decode_tensors(std::as_bytes(std::span(packed->data(), packed->size())));
+    if (!inner) return inner.error();
+    m.tensors = std::move(inner->tensors);
+  }
   return Message{std::move(m)};
 }
 
@@ -320,7 +337,8 @@ Result<Message> read(const fb::Update& t) {
                         {},
                         {},
                         t.measure(),
-                        *terms}};
+                        *terms,
+                        t.merge()}};
 }
 
 Result<Message> read(const fb::Holdout& t) {
@@ -369,7 +387,13 @@ Result<Message> read(const fb::Goodbye& t) {
                          t.bytes_received()}};
 }
 
-Result<Message> read_header(const AlignedHeader& header) {
+Result<Message> read_header(ByteView frame) {
+  if (is_tensors_frame(frame)) {
+    auto tensors = decode_tensors(frame);
+    if (!tensors) return tensors.error();
+    return Message{*std::move(tensors)};
+  }
+  const AlignedHeader header(frame);
   if (header.is(fb::JoinIdentifier())) {
     const auto* root = header.open<fb::Join>(fb::JoinIdentifier());
     if (root == nullptr) return malformed("join message: the verifier refused it");
@@ -443,7 +467,7 @@ Result<Message> decode(std::span<const ByteView> frames) {
                      std::to_string(kFramesMax));
   if (frames[0].size() > kHeaderMax)
     return malformed("header of " + std::to_string(frames[0].size()) + " bytes is too large");
-  auto message = read_header(AlignedHeader(frames[0]));
+  auto message = read_header(frames[0]);
   if (!message) return message;
   if (!attach(*message, frames.subspan(1)))
     return malformed(std::string(kind_of(*message)) + ": raw frames do not fit");

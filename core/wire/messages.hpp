@@ -10,6 +10,7 @@
 #include "core/base/ids.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout.hpp"
+#include "core/model/external_tensors.hpp"
 
 namespace signet {
 
@@ -76,6 +77,7 @@ struct Hello {
   bool ready = false;  ///< `data` is filled
   DataSummary data;
   bool one_connection = false;  ///< wants updates over this connection
+  bool sends_tensors = false;   ///< knows the message Tensors
 };
 
 struct Welcome {
@@ -93,6 +95,7 @@ struct Welcome {
   std::uint64_t digest = 0;
   double holdout = 0;  ///< evaluate.holdout: older agents do not know that key of the job
   VoteTerms terms;     ///< of the open round
+  std::optional<ExternalTensors> tensors = {};  ///< of an external model
 };
 
 struct Refuse {
@@ -125,6 +128,7 @@ struct Update {
   ByteView signs, ties;
   bool measure = false;  ///< boards with held-out samples evaluate x_{k+1} on them
   VoteTerms terms = {};  ///< of the next round
+  bool merge = false;    ///< agents send their Tensors for x_{k+1}
 };
 
 /// Result of x_k on the held-out samples of a board.
@@ -133,6 +137,14 @@ struct Holdout {
   RoundId round;
   std::uint64_t digest = 0;  ///< of x_k
   HoldoutSums sums;
+};
+
+/// Names and buffers of an external model for x_k: the report of an agent, or the merged answer.
+struct Tensors {
+  RunId run;
+  RoundId round;
+  std::uint64_t digest = 0;  ///< of x_k
+  ExternalTensors tensors;
 };
 
 struct CatchUpRequest {
@@ -171,7 +183,7 @@ struct Goodbye {
 };
 
 using Message = std::variant<Hello, Welcome, Refuse, Vote, Update, CatchUpRequest, SnapshotChunk,
-                             Heartbeat, Goodbye, Holdout>;
+                             Heartbeat, Goodbye, Holdout, Tensors>;
 
 /// Name of a message's kind for logs, such as "vote".
 const char* kind_of(const Message& message);

@@ -12,6 +12,7 @@
 #include "core/input/formats/csv.hpp"
 #include "core/input/formats/idx.hpp"
 #include "core/input/formats/npy.hpp"
+#include "core/model/file/external_file.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
 #include "core/pictures/picture.hpp"
@@ -181,6 +182,8 @@ std::vector<Bytes> safetensors_seeds() {
 }
 
 void fuzz_model_file(ByteView input) {
+  if (const auto external = read_external_file(input, 5))
+    SIGNET_CHECK(external->parameters.size() == 5, "all of them");
   const auto model = read_model_file(input);
   if (model) SIGNET_CHECK(model->parameters.size() == model->network.dimension(), "all of them");
 }

@@ -12,14 +12,16 @@ namespace signet::test {
 // All fields of a message. A field that is added breaks these, so that it cannot be left out of
 // what follows.
 inline auto fields_of(const Hello& m) {
-  const auto& [low, high, name, software, run, round, digest, ready, data, one_connection] = m;
-  return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection);
+  const auto& [low, high, name, software, run, round, digest, ready, data, one_connection,
+               tensors] = m;
+  return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
+                  tensors);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
-               terms] = m;
+               terms, tensors] = m;
   return std::tie(protocol, agent, run, job, begun, round, port, normalisation, name, digest,
-                  holdout, terms);
+                  holdout, terms, tensors);
 }
 inline auto fields_of(const Refuse& m) {
   const auto& [reason, text, round, low, high] = m;
@@ -32,12 +34,16 @@ inline auto fields_of(const Vote& m) {
                   curvature, remembers);
 }
 inline auto fields_of(const Update& m) {
-  const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms] = m;
-  return std::tie(run, round, rate, digest, deadline, voters, signs, ties, measure, terms);
+  const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge] = m;
+  return std::tie(run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge);
 }
 inline auto fields_of(const Holdout& m) {
   const auto& [run, round, digest, sums] = m;
   return std::tie(run, round, digest, sums);
+}
+inline auto fields_of(const Tensors& m) {
+  const auto& [run, round, digest, tensors] = m;
+  return std::tie(run, round, digest, tensors);
 }
 inline auto fields_of(const CatchUpRequest& m) {
   const auto& [run, has_replica, next, digest, snapshot, chunk, end] = m;

@@ -16,6 +16,10 @@ inline std::vector<Message> sample_messages() {
   static const SignVector plane = random_signs(kSampleDimension, 2);
   static const Bytes chunk(1000, std::byte{0x5a});
   const RunId run{0x1122334455667788};
+  const ExternalTensors tensors{{{"words", {3, 2}, {0.5F, 0}, 2}, {"scale", {}}},
+                                {{"running_var", {2}, {1, 4}}},
+                                32,
+                                TensorMatching::ByName};
   return {
       Hello{1,
             2,
@@ -64,6 +68,10 @@ inline std::vector<Message> sample_messages() {
       Holdout{run, {42}, 0xfeed, {6, 4, 2.5, {4, 2}, {3, 1}, {3, 1, 0, 1}}},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, true, {0.25F, 0.5F, true}},
+      Tensors{run, {42}, 0xfeed, tensors},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true},
+      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, {}, tensors},
+      Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, {}, true},
   };
 }
 

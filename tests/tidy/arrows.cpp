@@ -35,7 +35,7 @@ const std::vector<Module>& modules_of_core() {
       {"core/predict",
        {"core/base", "core/input", "core/pictures", "core/data", "core/model", "core/config",
         "core/job"}},
-      {"core/wire", {"core/base", "core/data", "core/kernels", "core/signs"}},
+      {"core/wire", {"core/base", "core/data", "core/kernels", "core/model", "core/signs"}},
       {"core/platform", {"core/base"}},
   };
   return modules;

@@ -8,6 +8,7 @@
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/spec.hpp"
+#include "core/model/external_tensors.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/model/spec.hpp"
 
@@ -52,6 +53,7 @@ struct ModelCard {
   /// The layers that each board trains for itself have their initial values: the model cannot be
   /// used, but another training can begin with it.
   bool shared_layers_only = false;
+  SharedTensors tensors = {};  ///< names and buffers for the file of an external model; may be null
 
   std::size_t inputs_count() const;
   /// Number of inputs of one row if samples are windows, else of all inputs.

@@ -166,23 +166,4 @@ Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock
   return start;
 }
 
-Result<std::vector<float>> values_of_file(ByteView file, std::size_t count) {
-  auto tensors = tensors_in_safetensors(file);
-  if (!tensors) return tensors.error();
-  std::ranges::sort(*tensors, {}, [](const TensorView& tensor) { return tensor.data.data(); });
-  std::vector<float> values;
-  for (const TensorView& tensor : *tensors) {
-    const auto floats = floats_of(tensor);
-    if (!floats) return floats.error();
-    values.insert(values.end(), floats->begin(), floats->end());
-  }
-  if (values.size() != count)
-    return Error{ErrorKind::Mismatch, "has " + std::to_string(values.size()) +
-                                          " values, and model.parameters is " +
-                                          std::to_string(count)};
-  if (!std::ranges::all_of(values, [](float value) { return std::isfinite(value); }))
-    return Error{ErrorKind::Malformed, "has values that are not finite"};
-  return values;
-}
-
 }  // namespace signet

@@ -32,8 +32,4 @@ struct StartingPoint {
 Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock>& blocks,
                                  std::vector<float> random);
 
-/// All values of a safetensors file in the order in which they lie there: x_0 of a model that
-/// another program trains. Fails as begin_with() does, or with Mismatch where they are not `count`.
-Result<std::vector<float>> values_of_file(ByteView file, std::size_t count);
-
 }  // namespace signet

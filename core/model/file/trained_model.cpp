@@ -4,11 +4,13 @@
 #include <cmath>
 #include <utility>
 
+#include "core/model/file/external_file.hpp"
+
 namespace signet {
 
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters) {
-  return to_safetensors(blocks, parameters, to_metadata(card));
+  return to_safetensors(blocks, parameters, to_metadata(card), card.tensors);
 }
 
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
@@ -23,6 +25,11 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
         "model, as /var/lib/signet-agent/model.safetensors"};
   auto network = Network::create(card->model);
   if (!network) return network.error();
+  if (external_parameters(card->model) > 0) {
+    auto external = read_external_file(file, network->dimension());
+    if (!external) return external.error();
+    return TrainedModel{std::move(*card), std::move(*network), std::move(external->parameters)};
+  }
   auto parameters = parameters_from_safetensors(file, network->blocks());
   if (!parameters) return parameters.error();
   const auto odd = std::find_if_not(parameters->begin(), parameters->end(),

@@ -88,6 +88,8 @@ class SessionFixture {
   double holdout = 0;                     ///< share that the coordinator tells
   std::optional<std::uint64_t> held_out;  ///< samples that the board keeps
   std::optional<Measure> portion;         ///< that is being judged
+  SharedTensors tensors;                  ///< that the trainer has
+  std::optional<CollectTensors> collecting;
 
   void step(const AgentEvent& event) {
     actions.clear();
@@ -285,6 +287,8 @@ class SessionFixture {
     REQUIRE_FALSE(portion.has_value());
     portion = action;
   }
+  void look_at(const UseTensors& action) { tensors = action.tensors; }
+  void look_at(const CollectTensors& action) { collecting = action; }
   void look_at(const Note& action) {
     if (action.level == NoteLevel::Warning) warnings.push_back(action.text);
   }

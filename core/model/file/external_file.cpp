@@ -1,0 +1,187 @@
+#include "core/model/file/external_file.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+namespace signet {
+namespace {
+
+/// A list in a JSON object; an empty one if the key is absent, null if it is of another type.
+const nlohmann::json* list_in(const nlohmann::json& object, const char* key) {
+  static const nlohmann::json empty = nlohmann::json::array();
+  const auto found = object.find(key);
+  if (found == object.end()) return &empty;
+  return found->is_array() ? &*found : nullptr;
+}
+
+bool is_size(const nlohmann::json& value) {
+  return value.is_number_unsigned() && value.get<std::uint64_t>() <= kElementsMax;
+}
+
+/// NaN for anything that is not a finite float.
+float float_of(const nlohmann::json& value) {
+  using Limits = std::numeric_limits<float>;
+  const bool fits = value.is_number() && std::abs(value.get<double>()) <= double{Limits::max()};
+  return fits ? value.get<float>() : Limits::quiet_NaN();
+}
+
+std::optional<NamedTensor> tensor_of(const nlohmann::json& entry) {
+  const auto name = entry.find("name"), row = entry.find("fixed_row");
+  const nlohmann::json *shape = list_in(entry, "shape"), *values = list_in(entry, "values");
+  if (name == entry.end() || !name->is_string() || shape == nullptr || values == nullptr ||
+      (row != entry.end() && !is_size(*row)))
+    return std::nullopt;
+  NamedTensor tensor{name->get<std::string>(), {}};
+  for (const nlohmann::json& size : *shape) {
+    if (!is_size(size)) return std::nullopt;
+    tensor.shape.push_back(size.get<std::size_t>());
+  }
+  for (const nlohmann::json& value : *values) tensor.values.push_back(float_of(value));
+  if (row != entry.end() && !values->empty()) tensor.fixed_row = row->get<std::uint32_t>();
+  return tensor;
+}
+
+bool read_list(const nlohmann::json* list, std::vector<NamedTensor>& tensors) {
+  if (list == nullptr) return false;
+  for (const nlohmann::json& entry : *list) {
+    auto tensor = tensor_of(entry);
+    if (!tensor) return false;
+    tensors.push_back(*std::move(tensor));
+  }
+  return true;
+}
+
+bool is_statistic(const TensorView& tensor) {
+  return tensor.name.ends_with("running_mean") || tensor.name.ends_with("running_var");
+}
+
+/// Counters, indices and masks cannot be parameters.
+bool is_integer(const TensorView& tensor) {
+  return tensor.dtype.starts_with('I') || tensor.dtype.starts_with('U') || tensor.dtype == "BOOL";
+}
+
+/// True for the names that Signet gives to a whole vector.
+bool is_unnamed(const std::vector<NamedTensor>& parameters) {
+  return parameters.size() == 1 &&
+         (parameters[0].name == "parameters" || parameters[0].name.ends_with(".parameters"));
+}
+
+/// signet.save() puts buffers into the metadata, because older coordinators take every tensor for a
+/// parameter.
+Status add_saved_buffers(ByteView file, ExternalTensors& tensors) {
+  const auto metadata = metadata_from_safetensors(file);
+  if (!metadata) return metadata.error();
+  const auto found = std::ranges::find(*metadata, "signet_tensors", &Metadata::value_type::first);
+  if (found == metadata->end() || !tensors.buffers.empty()) return {};
+  auto saved = tensors_from_json(found->second);
+  if (!saved) return saved.error();
+  tensors.buffers = std::move(saved->buffers);
+  return {};
+}
+
+Result<ExternalFile> split_tensors(std::vector<TensorView> views, std::size_t dimension) {
+  std::erase_if(views, is_integer);
+  std::ranges::stable_sort(views, {}, [](const TensorView& view) { return view.data.data(); });
+  std::uint64_t count = 0;
+  for (const TensorView& view : views) count += count_elements(view.shape).value_or(0);
+  ExternalFile model;
+  for (TensorView& view : views) {
+    auto values = floats_of(view);
+    if (!values) return values.error();
+    if (count != dimension && is_statistic(view)) {
+      model.tensors.buffers.push_back({view.name, view.shape, *std::move(values)});
+    } else {
+      model.tensors.parameters.push_back({view.name, view.shape});
+      model.parameters.insert(model.parameters.end(), values->begin(), values->end());
+    }
+  }
+  return model;
+}
+
+}  // namespace
+
+Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
+  auto views = tensors_in_safetensors(file);
+  if (!views) return views.error();
+  auto model = split_tensors(*std::move(views), dimension);
+  if (!model) return model;
+  if (model->parameters.size() != dimension)
+    return Error{ErrorKind::Mismatch,
+                 "has " + std::to_string(model->parameters.size()) +
+                     " values, and model.parameters is " + std::to_string(dimension) +
+                     "; correct that number, or, if the file has tensors that are not trained, "
+                     "read it with signet.load and write it with signet.save"};
+  if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
+    return Error{ErrorKind::Malformed, "has values that are not finite"};
+  if (is_unnamed(model->tensors.parameters)) model->tensors.parameters.clear();
+  if (auto added = add_saved_buffers(file, model->tensors); !added) return added.error();
+  if (auto valid = check_tensors(model->tensors, dimension); !valid) return valid.error();
+  return model;
+}
+
+Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
+                     Metadata metadata, const SharedTensors& tensors) {
+  if (!tensors || tensors->parameters.empty() || tensors->matching == TensorMatching::ByPosition)
+    return to_safetensors(blocks, parameters, metadata);
+  std::vector<ParameterBlock> named;
+  std::vector<float> values(parameters.begin(), parameters.end());
+  std::size_t offset = 0;
+  const auto add_block = [&](const NamedTensor& tensor) {
+    ParameterBlock& block = named.emplace_back();
+    block.name = tensor.name;
+    block.shape = tensor.shape;
+    block.offset = offset;
+    block.size = elements_of(tensor.shape);
+    offset += block.size;
+  };
+  for (const NamedTensor& tensor : tensors->parameters) {
+    const std::size_t row = offset + tensor.fixed_row * tensor.values.size();
+    std::ranges::copy(tensor.values, std::span(values).subspan(row).begin());
+    add_block(tensor);
+  }
+  for (const NamedTensor& tensor : tensors->buffers) {
+    values.insert(values.end(), tensor.values.begin(), tensor.values.end());
+    add_block(tensor);
+  }
+  if (!tensors->buffers.empty())
+    metadata.emplace_back("buffers_round", std::to_string(tensors->buffers_round));
+  return to_safetensors(named, values, metadata);
+}
+
+std::string tensors_to_json(const ExternalTensors& tensors) {
+  nlohmann::json json{{"parameters", nlohmann::json::array()},
+                      {"buffers", nlohmann::json::array()}};
+  for (const NamedTensor& tensor : tensors.parameters) {
+    nlohmann::json entry{{"name", tensor.name}, {"shape", tensor.shape}};
+    if (!tensor.values.empty()) {
+      entry["fixed_row"] = tensor.fixed_row;
+      entry["values"] = tensor.values;
+    }
+    json["parameters"].push_back(std::move(entry));
+  }
+  for (const NamedTensor& tensor : tensors.buffers)
+    json["buffers"].push_back(
+        nlohmann::json{{"name", tensor.name}, {"shape", tensor.shape}, {"values", tensor.values}});
+  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+Result<ExternalTensors> tensors_from_json(std::string_view text) {
+  // Bounds the nesting and the number of lists, each of which takes much more memory than text.
+  constexpr auto kListsMax =
+      static_cast<std::ptrdiff_t>(4 * kTensorBytesMax / tensor_bytes(0, 0, 0));
+  const Error invalid{ErrorKind::Malformed, "the list of tensors is invalid (docs/trainer.md)"};
+  if (std::ranges::count(text, '[') + std::ranges::count(text, '{') > kListsMax) return invalid;
+  const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+  ExternalTensors tensors;
+  if (!json.is_object() || !read_list(list_in(json, "parameters"), tensors.parameters) ||
+      !read_list(list_in(json, "buffers"), tensors.buffers))
+    return invalid;
+  return tensors;
+}
+
+}  // namespace signet

@@ -1,0 +1,94 @@
+#include "tests/agent/session/session_fixture.hpp"
+
+namespace signet {
+namespace {
+
+ExternalTensors tensors_with_mean(float mean, std::uint64_t round = 0) {
+  return {{{"weight", {test::kAgentDimension}}}, {{"running_mean", {1}, {mean}}}, round};
+}
+
+/// The session of an external model with held-out samples; in round 0, with its vote sent.
+class ExchangingSession : public test::SessionFixture {
+ public:
+  explicit ExchangingSession(std::optional<ExternalTensors> start = tensors_with_mean(0)) {
+    job_text = "name = 'mine'\n[model]\ntype = 'external'\nparameters = 21\n";
+    holdout = 0.25;
+    held_out = 50;
+    step(TimePassed{});
+    welcome(0, false);
+    load();
+    Welcome begun;
+    begun.run = run;
+    begun.job = job_text;
+    begun.holdout = holdout;
+    begun.begun = true;
+    begun.update_port = update_port;
+    begun.tensors = std::move(start);
+    hear(begun);
+    trained();
+  }
+  void collected() {
+    REQUIRE(collecting);
+    step(TensorsCollected{collecting->replica, tensors_with_mean(2)});
+    REQUIRE(last_sent<Tensors>() != nullptr);
+  }
+  void measured() {
+    REQUIRE(portion);
+    step(Measured{portion->parameters, {50, 0, 1, {}, {}, {}}});
+  }
+};
+
+TEST_CASE("an agent evaluates and stores a model with its merged buffers", "[agent][session]") {
+  ExchangingSession agent;
+  const SignVector signs = agent.other.signs_of(0);
+  agent.hear(Update{agent.run,
+                    {0},
+                    test::kAgentRate,
+                    agent.other.at(0).digest(),
+                    2000,
+                    3,
+                    signs.bytes(),
+                    {},
+                    true,
+                    {},
+                    true});
+  agent.collected();
+  agent.trained();
+  agent.update(1);
+  CHECK_FALSE(agent.portion);
+  agent.hear(Tensors{agent.run, {1}, agent.other.at(1).digest(), tensors_with_mean(5, 1)});
+  CHECK(*agent.tensors == tensors_with_mean(5, 1));
+  CHECK(agent.portion);
+  const auto model = agent.session().exchange().model(&*agent.session().replica());
+  CHECK(model.replica->digest() == agent.other.at(1).digest());
+  CHECK(model.tensors == agent.tensors);
+}
+
+TEST_CASE("an agent waits for the final merge, but not for ever", "[agent][session]") {
+  ExchangingSession agent;
+  agent.goodbye(GoodbyeReason::Finished, 0);
+  agent.collected();
+  CHECK_FALSE(agent.portion);
+  SECTION("the coordinator is gone") {
+    agent.pass(std::chrono::seconds(11));
+  }
+  SECTION("its answer is invalid") {
+    agent.hear(Tensors{agent.run, {0}, 0, {{{"weight", {1}}}, {}}});
+    CHECK(agent.warned("the tensors have 1 parameters, the model 21"));
+  }
+  agent.measured();
+  REQUIRE(agent.exit);
+  CHECK(agent.exit->ending == Ending::Finished);
+  CHECK(*agent.tensors == tensors_with_mean(0));
+}
+
+TEST_CASE("an agent sends no tensors to an older coordinator", "[agent][session]") {
+  ExchangingSession agent(std::nullopt);
+  agent.goodbye(GoodbyeReason::Finished, 0);
+  agent.measured();
+  CHECK(agent.exit);
+  CHECK_FALSE(agent.collecting);
+}
+
+}  // namespace
+}  // namespace signet

@@ -1,0 +1,124 @@
+#include <limits>
+
+#include "tests/coordinator/round/round_fixture.hpp"
+
+namespace signet {
+namespace {
+
+Job merging_job(std::uint64_t rounds) {
+  Job job = test::round_job();
+  job.model.layers.emplace_back().kind = LayerKind::External;
+  job.model.layers.back().units = test::kRoundDimension;
+  job.stop.rounds = rounds;
+  return job;
+}
+
+ExternalTensors batch_norm(float mean, float variance) {
+  return {{{"bias", {1}}, {"weight", {test::kRoundDimension - 1}}},
+          {{"running_mean", {1}, {mean}}, {"running_var", {1}, {variance}}}};
+}
+
+class MergingRun : public test::RoundFixture {
+ public:
+  explicit MergingRun(std::uint64_t rounds = 10, RunState state = test::round_state())
+      : RoundFixture(merging_job(rounds), std::move(state)) {}
+
+  void join_new(const std::string& name) {
+    Hello hello = hello_of(name, true);
+    hello.sends_tensors = true;
+    tell(peer_of(name), hello);
+  }
+  void first_round() {
+    for (const char* name : {"ada", "bob", "cy"}) join_new(name);
+    vote_all();
+  }
+  void vote_all() {
+    for (const char* name : {"ada", "bob", "cy"}) vote(name);
+  }
+  void report(const std::string& name, ExternalTensors tensors) {
+    tell(peer_of(name),
+         Tensors{test::kRoundRun, open(), machine().replica().digest(), std::move(tensors)});
+  }
+  bool answered(const std::string& name, float mean, float variance) const {
+    const auto* answer = last_to<Tensors>(name);
+    return answer != nullptr && answer->tensors.buffers == batch_norm(mean, variance).buffers;
+  }
+};
+
+TEST_CASE("buffers are merged, saved and sent back after the last report", "[coordinator][round]") {
+  MergingRun run(GENERATE(1U, 10U));
+  run.first_round();
+  run.report("ada", batch_norm(0, 1));
+  run.report("bob", batch_norm(3, 2));
+  CHECK(run.sent.empty());
+  run.report("cy", batch_norm(6, 3));
+  CHECK(run.count<SaveTensors>() == 1);
+  for (const char* name : {"ada", "bob", "cy"}) CHECK(run.answered(name, 3, 2 + 6));
+  CHECK(run.machine().merger().snapshot()->next_round == RoundId{1});
+}
+
+TEST_CASE("a board with unusable buffers is named and left out", "[coordinator][round]") {
+  std::vector<ExternalTensors> bad(3, batch_norm(1, 1));
+  bad[0].parameters[0].name = "other";
+  bad[1].buffers.pop_back();
+  bad[2].buffers.push_back({"large", {800'000}, std::vector<float>(800'000)});
+  bad.push_back(batch_norm(std::numeric_limits<float>::quiet_NaN(), 1));
+  bad.push_back(batch_norm(1, -1));
+  bad.push_back(batch_norm(3e38F, 1));
+  for (const ExternalTensors& tensors : bad) {
+    RunState state = test::round_state();
+    state.tensors = std::make_shared<const ExternalTensors>(batch_norm(0, 1));
+    MergingRun run(10, state);
+    run.first_round();
+    run.report("ada", tensors);
+    run.report("bob", batch_norm(2, 1));
+    run.report("cy", batch_norm(4, 1));
+    CHECK(run.warned("the tensors of agent ada are left out"));
+    CHECK(run.answered("ada", 3, 2));
+  }
+  const auto frames = encode(Tensors{{}, {}, 0, bad[2]});
+  CHECK_FALSE(decode(std::vector<ByteView>(frames.begin(), frames.end())));
+}
+
+TEST_CASE("a merge waits for a slow board until its deadline", "[coordinator][round]") {
+  MergingRun run;
+  run.first_round();
+  run.report("ada", batch_norm(2, 1));
+  for (int second = 0; second < 15; ++second) {
+    CHECK_FALSE(run.machine().merger().has_buffers());
+    run.pass(std::chrono::seconds(1));
+    for (const char* name : {"ada", "bob", "cy"}) run.beat(name);
+  }
+  run.report("bob", batch_norm(9, 9));
+  CHECK(run.answered("bob", 2, 1));
+}
+
+TEST_CASE("older agents delay no merge, and confirm no names", "[coordinator][round]") {
+  RunState state = test::round_state();
+  state.tensors = std::make_shared<const ExternalTensors>(batch_norm(0, 1));
+  MergingRun run(10, state);
+  run.join_all({"ada", "bob", "cy"});
+  run.vote_all();
+  CHECK(run.machine().merger().tensors()->matching == TensorMatching::ByPosition);
+  CHECK(run.warned("are sorted by name"));
+  run.join_new("ada");
+  run.vote_all();
+  run.report("ada", batch_norm(2, 1));
+  CHECK(run.answered("ada", 2, 1));
+  CHECK(run.machine().merger().tensors()->matching == TensorMatching::ByName);
+}
+
+TEST_CASE("a finished run that is started again keeps its buffers", "[coordinator][round]") {
+  ExternalTensors saved = batch_norm(5, 7);
+  saved.buffers_round = 10;
+  RunState state = test::restarted_state(10, {"ada"});
+  state.tensors = std::make_shared<const ExternalTensors>(saved);
+  MergingRun run(10, state);
+  run.step(TimePassed{});
+  run.join_new("ada");
+  run.report("ada", batch_norm(1, 1));
+  CHECK(run.answered("ada", 5, 7));
+}
+
+}  // namespace
+}  // namespace signet
