@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "cli/evaluation_text.hpp"
+#include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/onnx/onnx.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
@@ -20,31 +22,18 @@ ExitCode fail(ExitCode code, const Error& error) {
 }
 
 ExitCode run(const PredictOptions& options) {
-  auto input = InputPipe::open(options.data);
-  if (!input) return fail(ExitCode::Data, input.error());
-  return predict(options, {read_file, [&] { return input->read(); }, write_to_reader,
+  return predict(options, {machine_files(), write_to_reader,
                            [](const std::string& text) { log_warning("{}", text); },
-                           [](const std::string& text) { log_error_lines(text); }, list_folder});
-}
-
-/// Loads test data from a folder or a single file.
-Result<Dataset> load_labelled(const ModelCard& card, const std::string& path) {
-  const bool one_file = is_table(path);
-  DataSpec spec = card.data;
-  if (spec.format == "csv") {
-    spec.feature_columns = card.feature_names;
-    if (spec.classes > 0) spec.class_names = card.class_names;
-  }
-  if (spec.format == "images") spec.class_names = card.class_names;
-  return load_dataset(spec, path, one_file ? Part::Train : Part::Test,
-                      DataFiles{read_data_file, list_folder});
+                           [](const std::string& text) { log_error_lines(text); }});
 }
 
 ExitCode run(const EvaluateCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
   if (!model) return fail(ExitCode::Configuration, model.error());
-  const auto data = load_labelled(model->card, command.data);
+  const auto data =
+      load_dataset(input_settings(model->card), command.data, Part::Any, machine_files());
   if (!data) return fail(ExitCode::Data, data.error());
+  for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   const ModelCard card = model->card;
   const auto evaluation = evaluate(std::move(*model), *data);
   if (!evaluation)

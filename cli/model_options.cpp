@@ -39,7 +39,7 @@ ModelOptions::ModelOptions(CLI::App& app) : raw_(std::make_unique<Raw>()) {
   add_model(*evaluate, raw_->evaluate.model, raw_->evaluate.job);
   evaluate
       ->add_option("data", raw_->evaluate.data,
-                   "Folder with the test data of the job's format, or one CSV file")
+                   "A file, a pattern, or a folder, of which the test files are used")
       ->required()
       ->type_name("DATA");
   evaluate->add_flag("--json", raw_->evaluate.json, "Print the figures as JSON");

@@ -94,7 +94,7 @@ CLI::App* add_simulate(CLI::App& app, Raw& raw) {
       ->type_name("JOB");
   simulate
       ->add_option("--data", raw.command.data_path,
-                   "Folder of training and test data; default for a job with format idx: "
+                   "Folder, file or pattern of the data; default for a job with format idx: "
                    "where Debian puts Fashion-MNIST")
       ->type_name("DIR");
   simulate->add_option("--agents", raw.agents, "In place of the job's round.agents")

@@ -13,8 +13,10 @@
 #include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 
 namespace signet {
@@ -36,8 +38,9 @@ Error about_job(const SimulateCommand& command, const Error& error) {
 /// The test data, if there are some, with the columns and classes of the training data.
 Result<std::optional<Dataset>> load_test(const Job& job, const std::string& folder,
                                          const DataNotes& training) {
-  auto test = load_dataset(job.data, folder, Part::Test, DataFiles{read_data_file, list_folder});
+  auto test = load_dataset(job.data, folder, Part::Test, machine_files());
   if (test) {
+    for (const std::string& line : reservations(test->notes())) log_warning("test data: {}", line);
     Normalisation order;
     order.columns = training.columns;
     order.classes = training.classes;
@@ -159,9 +162,14 @@ ExitCode train_externally(SimulateCommand command, const Job& job, const Network
 
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::string& folder) {
-  DataSpec training = job.data;
-  training.outliers = OutlierRule::Replace;
-  auto data = load_dataset(training, folder, Part::Train, DataFiles{read_data_file, list_folder});
+  // Each agent has a replica, a gradient, momentum and statistics.
+  const std::uint64_t needed_mb =
+      std::uint64_t{21} * network.dimension() * (job.round.agents + 1) / 1'000'000 + 1;
+  exit_when_out_of_memory(static_cast<int>(ExitCode::Configuration),
+                          "the " + std::to_string(network.dimension()) + " parameters need about " +
+                              std::to_string(needed_mb) +
+                              " MB besides the data: use a smaller model, or fewer agents");
+  auto data = load_dataset(job.data, folder, Part::Train, machine_files());
   if (!data) return end_with(ExitCode::Data, data.error());
   for (const std::string& line : describe(*data)) log_info("{}", line);
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
@@ -185,7 +193,8 @@ ControllerKind controller_for(std::optional<Schedule> schedule) {
 
 Result<std::string> data_folder(const SimulateCommand& command, const Job& job) {
   if (command.data_path) {
-    if (exists(*command.data_path)) return *command.data_path;
+    if (exists(*command.data_path) || stands_for_files(*command.data_path, list_folder))
+      return *command.data_path;
     return Error{ErrorKind::Missing, "--data: there is no " + *command.data_path};
   }
   if (job.data.format != "idx")

@@ -27,6 +27,10 @@ signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xx
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp
   MODULES data model_file model base LINK xxhash)
+# Only this target needs zlib, libjpeg and libpng.
+signet_add_library(input
+  SOURCES input.cpp ../core/platform/files/data_files.cpp ../core/platform/files/files.cpp ../core/platform/system_error.cpp
+  MODULES input pictures LINK signet_library_model jpeg png z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ../core/platform/system_error.cpp
@@ -42,7 +46,7 @@ string(REGEX REPLACE "[+].*" "" signet_plain_version ${SIGNET_VERSION})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/signetConfigVersion.cmake
   VERSION ${signet_plain_version} COMPATIBILITY AnyNewerVersion)
 configure_file(signetConfig.cmake ${PROJECT_BINARY_DIR}/signetConfig.cmake COPYONLY)
-install(TARGETS signet_library_vote signet_library_model signet_library_trainer EXPORT signet
+install(TARGETS signet_library_vote signet_library_model signet_library_input signet_library_trainer EXPORT signet
         ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library)
 install(DIRECTORY include/signet DESTINATION include COMPONENT library)
 install(EXPORT signet NAMESPACE signet:: FILE signetTargets.cmake DESTINATION ${signet_config_dir} COMPONENT library)
@@ -50,4 +54,4 @@ install(FILES signetConfig.cmake ${PROJECT_BINARY_DIR}/signetConfigVersion.cmake
         COMPONENT library)
 # find_package() also finds the build folder.
 export(EXPORT signet NAMESPACE signet:: FILE ${PROJECT_BINARY_DIR}/signetTargets.cmake)
-add_custom_target(signet_library DEPENDS signet_library_vote signet_library_model signet_library_trainer)
+add_custom_target(signet_library DEPENDS signet_library_vote signet_library_model signet_library_input signet_library_trainer)

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
@@ -8,7 +9,7 @@
 
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
-#include "core/predict/predictor.hpp"
+#include "library/model_state.hpp"
 
 namespace signet {
 namespace library_model_detail {
@@ -42,12 +43,6 @@ TrainedModel load(const std::string& path) {
 
 inline namespace v1 {
 
-struct Model::State {
-  Predictor predictor;
-
-  bool reconstructs() const { return predictor.card().model.loss == LossKind::Reconstruction; }
-};
-
 Model::Model(const std::string& path)
     : state_(new State{Predictor(library_model_detail::load(path))}) {}
 Model::Model(Model&&) noexcept = default;
@@ -80,7 +75,11 @@ std::vector<float> Model::predict(std::span<const float> inputs) {
   while (!inputs.empty()) {
     const std::size_t count = std::min(inputs.size() / width, state_->predictor.samples_at_once());
     const auto part = inputs.first(count * width);
-    const Dataset data({width}, std::vector<float>(part.begin(), part.end()), {}, {});
+    std::vector<float> values(part.begin(), part.end());
+    for (const std::vector<float>& code : state_->missing_codes)
+      for (std::size_t i = 0; i < values.size(); ++i)
+        if (values[i] == code[i % width]) values[i] = NAN;
+    const Dataset data({width}, std::move(values), {}, {});
     const Predictions& found = state_->predictor.predict(data, 0, count);
     if (state_->reconstructs()) {
       for (const double error : found.errors) outputs.push_back(static_cast<float>(error));

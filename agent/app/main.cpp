@@ -22,6 +22,7 @@
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/local_socket.hpp"
+#include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
 #include "core/platform/threads/team.hpp"
@@ -84,6 +85,16 @@ std::size_t threads_of(const AgentConfig& config) {
   return config.threads > 0 ? config.threads : processors > 2 ? processors - 1 : 1;
 }
 
+void warn_of_odd_holdout(const Dataset& data, double share) {
+  const std::size_t held = split_holdout(data, share).held.size();
+  const double ratio = static_cast<double>(held) / (share * static_cast<double>(data.size()));
+  if (ratio < 0.5 || ratio > 2)
+    log_warning(
+        "{} of {} samples are held out, far from evaluate.holdout = {}, because there are few "
+        "different samples; collect more data, or give the coordinator test data",
+        held, data.size(), share);
+}
+
 TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
                                std::shared_ptr<BoardData> kept, Waker& waker) {
   const auto team = std::make_shared<Team>(threads_of(config));
@@ -103,6 +114,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
           "of the configuration file, or give --data"};
     auto data = kept->load(job.data);
     if (!data) return data.error();
+    if (job.evaluate.holdout) warn_of_odd_holdout(**data, *job.evaluate.holdout);
     auto learner = Learner::create(job, name, std::move(*data));
     if (!learner) return learner.error();
     learner->compute_by(
@@ -153,7 +165,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                                                 parse_memory(config.data_memory).value_or(0));
   AgentDaemon daemon(config, **transport, waker, signals,
                      trainer_factory(config, options.trainer_command, data, waker));
-  daemon.renew_data_by([data] { return data->renew(); });
+  daemon.renew_data_by([data] { return data->renew(); },
+                       [data](std::size_t samples) { data->confirm(samples); });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });
@@ -171,7 +184,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
 
 Status check_data(const AgentConfig& config) {
   if (config.data_path.empty() || exists(config.data_path) ||
-      !table_files(config.data_path, false).empty())
+      stands_for_files(config.data_path, list_folder))
     return {};
   return Error{ErrorKind::Missing, "data.path: there is no " + config.data_path +
                                        "; give the folder or file of this board's data"};
@@ -222,6 +235,7 @@ ExitCode run_agent(const AgentOptions& options) {
 }  // namespace signet
 
 int main(int argc, char** argv) {
+  signet::exit_when_out_of_memory(static_cast<int>(signet::ExitCode::Data));
   signet::keep_freed_memory();
   auto parsed = signet::parse_agent_options({argv + 1, argv + argc});
   if (const auto* now = std::get_if<signet::ExitNow>(&parsed))

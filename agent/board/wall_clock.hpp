@@ -1,8 +1,13 @@
 #pragma once
 
-#include "core/input/features/recent.hpp"
+#include <cstdint>
 
 namespace signet {
+
+struct WallClock {
+  std::int64_t utc_ms = 0;     ///< since 1970
+  std::int32_t offset_ms = 0;  ///< of local time from UTC
+};
 
 /// Date and time of the board, for comparison with those in its data. May be wrong, because boards
 /// without a battery start at any time.

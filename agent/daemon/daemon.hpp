@@ -36,7 +36,9 @@ class AgentDaemon {
   using Find = std::function<Result<std::vector<std::string>>()>;
   void find_by(Find find);
   /// Sets the function that reads changed data again. Without it, the initial data are kept.
-  void renew_data_by(DataWatch::Renew renew) { data_.renew_by(std::move(renew)); }
+  void renew_data_by(DataWatch::Renew renew, DataWatch::Confirm confirm) {
+    data_.renew_by(std::move(renew), std::move(confirm));
+  }
   /// Replaces the rules for pausing.
   void set_guest(GuestRules rules);
   /// Runs until the end of the run, a signal, or a permanent error.

@@ -15,7 +15,7 @@ constexpr int kTimesAsLong = 20;
 
 }  // namespace
 
-DataWatch::Found DataWatch::find(const Renew& renew, Trainer& trainer) {
+DataWatch::Found DataWatch::find(const Renew& renew, const Confirm& confirm, Trainer& trainer) {
   const Instant begun = steady_now();
   Found found;
   auto data = trainer.renews() ? renew() : Result<std::shared_ptr<const Dataset>>(nullptr);
@@ -27,6 +27,8 @@ DataWatch::Found DataWatch::find(const Renew& renew, Trainer& trainer) {
   } else if (!data) {
     found.remark = data.error().message;
   }
+  if (trainer.renews() && trainer.data() != nullptr)
+    confirm(found.remark.empty() ? trainer.data()->size() : 0);
   found.took = steady_now() - begun;
   return found;
 }
@@ -35,8 +37,8 @@ void DataWatch::look(Instant now, const std::shared_ptr<Trainer>& trainer, Worke
                      const Tell& tell) {
   if (now < due() || trainer == nullptr) return;
   looking_ = true;
-  worker.post([this, trainer, renew = renew_, tell]() -> Worker::Completion {
-    return [this, tell, found = find(renew, *trainer)] { take(found, tell); };
+  worker.post([this, trainer, renew = renew_, confirm = confirm_, tell]() -> Worker::Completion {
+    return [this, tell, found = find(renew, confirm, *trainer)] { take(found, tell); };
   });
 }
 

@@ -24,7 +24,13 @@ class DataWatch {
   /// Reports the summary of changed data to the coordinator, at most once a minute.
   using Tell = std::function<void(const DataSummary&)>;
 
-  void renew_by(Renew renew) { renew_ = std::move(renew); }
+  /// Follows each Renew with the number of samples that the run uses; 0 if it refused the new data.
+  using Confirm = std::function<void(std::size_t samples)>;
+
+  void renew_by(Renew renew, Confirm confirm) {
+    renew_ = std::move(renew);
+    confirm_ = std::move(confirm);
+  }
   Instant due() const { return renew_ && !looking_ ? due_ : kNever; }
   /// `trainer` may be null. `tell` must stay valid until the worker's completions have run.
   void look(Instant now, const std::shared_ptr<Trainer>& trainer, Worker& worker, const Tell& tell);
@@ -36,10 +42,11 @@ class DataWatch {
     std::string remark;  ///< reason if some or all of them are not used
     Duration took{};
   };
-  static Found find(const Renew& renew, Trainer& trainer);
+  static Found find(const Renew& renew, const Confirm& confirm, Trainer& trainer);
   void take(const Found& found, const Tell& tell);
 
   Renew renew_;
+  Confirm confirm_;
   bool looking_ = false, unreported_ = false;
   Instant due_, next_report_;
   DataSummary summary_;

@@ -1,16 +1,15 @@
 #include "agent/data/board_data.hpp"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
-#include "agent/data/sources.hpp"
-#include "agent/data/tables.hpp"
+#include "core/base/random.hpp"
 #include "core/base/version.hpp"
 #include "core/data/saved_dataset.hpp"
 #include "core/input/description.hpp"
+#include "core/model/file/model_card.hpp"
 #include "core/platform/board.hpp"
-#include "core/platform/files/file_reader.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
@@ -19,10 +18,25 @@ namespace signet {
 
 namespace {
 
-auto fields_of(const DataSpec& s) {
-  return std::tie(s.format, s.classes, s.label_column, s.target_columns, s.ignored_columns, s.input,
-                  s.class_names, s.gathers_classes, s.feature_columns, s.missing_codes,
-                  s.unreadable_max, s.channels_last, s.series);
+/// Identifies the settings and files of a saved data set. A model file has all settings.
+std::string cache_key(const DataSpec& spec, const std::string& shard,
+                      const std::vector<Source>& files) {
+  std::uint64_t hash = spec.gathers_classes ? 1 : 0;
+  for (const Source& file : files) {
+    const FileStamp stamp = stamp_of(file.path);
+    hash =
+        mix(mix(hash, hash_text(file.path)),
+            mix(stamp.size, static_cast<std::uint64_t>(stamp.changed.time_since_epoch().count())));
+  }
+  ModelCard card;
+  card.data = spec;
+  card.model.input = spec.input;
+  card.model.outputs = spec.classes;
+  card.feature_names = spec.feature_columns;
+  card.class_names = spec.class_names;
+  std::string key = std::string(kVersion) + "," + shard + "," + std::to_string(hash);
+  for (const auto& [name, value] : to_metadata(card)) key += "," + name + "=" + value;
+  return key;
 }
 
 void log_data(const std::string& path, const Dataset& data) {
@@ -45,13 +59,6 @@ void give_back_freed() {
   keep_freed_memory();
 }
 
-Result<OpenedFile> open_pieces(const std::string& path) {
-  auto opened = FileReader::open(path);
-  if (!opened) return opened.error();
-  auto reader = std::make_shared<FileReader>(std::move(*opened));
-  return OpenedFile{reader->size(), [reader] { return reader->read(); }};
-}
-
 }  // namespace
 
 BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::uint64_t memory)
@@ -68,27 +75,32 @@ BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::u
   };
 }
 
-std::vector<std::string> BoardData::tables() const {
-  if (spec_.format != "csv") return {};
-  return table_files(path_, keep_.any());
-}
-
-/// True if rows can become too old without a change of their file.
+/// True if rows or files can become too old without a change.
 bool BoardData::ages() const {
   constexpr auto often = std::chrono::hours(1);
-  return keep_.age > Duration::zero() && std::chrono::steady_clock::now() - read_at_ > often;
+  return retention_ && (keep_.age > Duration::zero() || keep_.deletes) &&
+         std::chrono::steady_clock::now() - read_at_ > often;
 }
 
 bool BoardData::unchanged() const {
-  return !ages() && files_ == tables() &&
+  if (!format_->file_is_sample) {
+    const auto now = find_sources(spec_.format, {path_}, Part::Train, list_folder, keep_.any());
+    if (now ? now->files != files_ : !files_.empty()) return false;
+  }
+  return !ages() &&
          std::ranges::all_of(stamps_, [](const FileStamp& s) { return s == stamp_of(s.path); });
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
-  if (data_ != nullptr && fields_of(spec) == fields_of(spec_) && unchanged()) return data_;
+  if (data_ != nullptr && spec == spec_ && unchanged()) return data_;
   data_.reset();
   give_back_freed();
+  const auto format = find_format(spec.format);
+  if (!format) return format.error();
+  format_ = *format;
   spec_ = spec;
+  retention_.reset();
+  if (keep_.any() && format_->has_columns()) retention_.emplace(keep_, spec);
   first_stamps_.clear();
   auto data = read();
   if (!data) return data.error();
@@ -109,6 +121,10 @@ Result<std::shared_ptr<const Dataset>> BoardData::renew() {
   auto data = read();
   if (!data) return data.error();
   const std::size_t before = data_->size();
+  // Remarks contain counts, so they are logged again only if there are more of them.
+  if (const auto lines = reservations(data->notes());
+      lines.size() > reservations(data_->notes()).size())
+    for (const std::string& line : lines) log_warning("{}", line);
   data_ = std::make_shared<const Dataset>(std::move(*data));
   give_back_freed();
   log_growth(path_, before, data_->size());
@@ -128,56 +144,65 @@ bool BoardData::is_written(const std::string& path) {
   return first == first_stamps_.end() || first->second != now;
 }
 
+void BoardData::confirm(std::size_t samples) {
+  if (std::exchange(may_delete_, false) && samples == data_->size())
+    retention_->delete_old(data_->notes().columns, header_files_);
+}
+
 Result<Dataset> BoardData::read() {
   read_at_ = std::chrono::steady_clock::now();
-  files_ = tables();
+  may_delete_ = false;
+  files_.clear();
   stamps_.clear();
-  // Without a table, also checks the folder, because a new file may take precedence over those that
-  // were read.
-  if (files_.empty()) stamps_.push_back(stamp_of(path_));
-  DataSpec training = spec_;
-  training.outliers = OutlierRule::Replace;
-  if (files_.empty()) return read_whole(training, path_);
-  const auto written = [this](const std::string& path) { return is_written(path); };
-  const bool is_plain = files_.size() == 1 && !keep_.any() && is_table(files_[0]);
-  if (is_plain && !is_written(files_[0])) return read_whole(training, files_[0]);
-  std::vector<std::string> spent;
-  auto data = read_tables(training, files_, keep_, written, stamped_files().read, spent);
-  if (data && keep_.deletes) delete_spent(spent, files_, keep_);
-  if (!data) return data;
-  if (storage_.shards > 1) data = data->shard(storage_.shard, storage_.shards);
-  if (auto moved = data->move_to_storage(storage_); !moved) return moved.error();
-  file_.reset();
-  return data;
+  const DataFiles files = stamped_files();
+  auto sources = find_sources(spec_.format, {path_}, Part::Train, files.list, keep_.any());
+  if (!sources) return sources.error();
+  if (!format_->file_is_sample) files_ = sources->files;
+  for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
+  auto data = read(*std::move(sources), files);
+  may_delete_ = data && retention_ && keep_.deletes;
+  if (data || data_ != nullptr || !format_->has_columns() || keep_.any()) return data;
+  // A board must be able to start just after its log was rotated.
+  auto all = find_sources(spec_.format, {path_}, Part::Train, files.list, true);
+  if (!all || all->files == files_) return data;
+  all->remarks.push_back(
+      "rotated files are read as well, because the current ones are not enough: " +
+      data.error().message);
+  auto with_rotated = read(*std::move(all), files);
+  return with_rotated ? std::move(with_rotated) : std::move(data);
 }
 
-/// Functions that record the stamp of each file they read.
+/// Functions that record the stamp of each file, or of each folder if each file is a sample.
 DataFiles BoardData::stamped_files() {
-  const auto stamped = [this](auto* open) {
-    return [this, open](const std::string& name) {
-      const std::string path = path_in_any_case(name);
-      stamps_.push_back(stamp_of(path));
-      return open(path);
+  DataFiles files = machine_files();
+  const auto stamp = [this](auto& access) {
+    access = [this, access](const std::string& path) {
+      stamps_.push_back(stamp_of(path_in_any_case(path)));
+      return access(path);
     };
   };
-  return {stamped(read_file), list_folder, stamped(open_pieces)};
+  if (format_->file_is_sample) {
+    stamp(files.list);
+  } else {
+    stamp(files.open);
+  }
+  return files;
 }
 
-/// Reads one table or folder, or the service's saved copy of it.
-Result<Dataset> BoardData::read_whole(const DataSpec& spec, const std::string& path) {
-  const bool images = spec.format == "images";
-  const std::string key = std::string(kVersion) + "," + path + "," + shard_ + "," +
-                          std::to_string(stamp_of_sources(spec.format, path)) + "," +
-                          spec_key(spec);
-  auto kept = restore(key);
-  if (kept) {
-    stamps_ = images ? stamps_of_folders(path) : std::vector{stamp_of(path)};
+/// Reads the files, or the service's saved copy of their samples.
+Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
+  Reading reading{spec_, files};
+  reading.selection.is_growing = [this](const std::string& path) { return is_written(path); };
+  const std::string key = retention_ ? "" : cache_key(spec_, shard_, sources.files);
+  if (retention_) {
+    if (auto selected = retention_->select(sources.files, reading.selection); !selected)
+      return selected.error();
+  } else if (auto kept = restore(key)) {
     return kept;
   }
-  auto data = load_dataset(spec, path, Part::Train, stamped_files(), storage_);
-  // The stamps of folders change when a picture is added or removed.
-  if (images) stamps_ = stamps_of_folders(path);
-  if (data) keep_file(spec, *data, key);
+  auto data = load_dataset(reading, std::move(sources), Part::Train, storage_);
+  header_files_ = std::move(reading.header_files);
+  if (data && !retention_) keep_file(*data, key);
   file_.reset();
   return data;
 }
@@ -209,12 +234,11 @@ Result<Dataset> BoardData::restore(const std::string& key) const {
 }
 
 /// Saves pictures and large tables for the next start, because decoding and parsing take long.
-void BoardData::keep_file(const DataSpec& spec, const Dataset& data, const std::string& key) {
+void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const std::string path = kept_data_file();
   const std::shared_ptr<DataFile> own = std::exchange(file_, nullptr);
-  const bool images = spec.format == "images";
-  const bool large = spec.format == "csv" && data.in_file();
-  if (path.empty() || !(images || large)) return;
+  if (path.empty() || !(format_->file_is_sample || (format_->has_columns() && data.in_file())))
+    return;
   if (data.window_rows() != nullptr || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();
   Status kept = file ? Status() : Status(file.error());

@@ -4,12 +4,15 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "agent/config/config.hpp"
 #include "agent/data/data_file.hpp"
 #include "agent/data/file_stamps.hpp"
+#include "agent/data/retention.hpp"
 #include "core/base/result.hpp"
+#include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 
 namespace signet {
@@ -37,15 +40,18 @@ class BoardData {
   /// Fails like load(); the next change is read again.
   Result<std::shared_ptr<const Dataset>> renew();
 
+  /// Tells how many samples of the last load() or renew() the run uses. Only if these are all of
+  /// them, data.delete_old deletes files.
+  void confirm(std::size_t samples);
+
  private:
   bool unchanged() const;
   bool ages() const;
-  std::vector<std::string> tables() const;
   bool is_written(const std::string& path);
   Result<Dataset> read();
-  Result<Dataset> read_whole(const DataSpec& spec, const std::string& path);
+  Result<Dataset> read(Sources sources, const DataFiles& files);
   Result<Dataset> restore(const std::string& key) const;
-  void keep_file(const DataSpec& spec, const Dataset& data, const std::string& key);
+  void keep_file(const Dataset& data, const std::string& key);
   Result<std::shared_ptr<DataFile>> new_file();
   DataFiles stamped_files();
 
@@ -54,8 +60,12 @@ class BoardData {
   DataStorage storage_;
   std::shared_ptr<DataFile> file_;  // for the data that are being read
   DataSpec spec_;
-  std::vector<std::string> files_;  // tables that path_ selects
-  std::vector<FileStamp> stamps_;   // of all files that were read
+  const Format* format_ = nullptr;
+  std::optional<Retention> retention_;  // for tables with data.keep
+  bool may_delete_ = false;             // the last reading succeeded, and is not confirmed yet
+  std::map<std::string, std::string> header_files_;
+  std::vector<Source> files_;      // that path_ selects, unless each is a sample
+  std::vector<FileStamp> stamps_;  // of these and all that were read; else of all folders
   std::map<std::string, FileStamp> first_stamps_;
   std::chrono::steady_clock::time_point read_at_;
   std::shared_ptr<const Dataset> data_;

@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "agent/config/config_paths.hpp"
-#include "agent/data/file_stamps.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "agent/finder/finder.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
@@ -107,15 +107,17 @@ Finding look_at_kernels() {
 
 Finding look_at_own_data(const CheckContext& context) {
   bool denied = false;
-  const auto watched = [&denied](auto* read) {
+  const auto watched = [&denied](const auto& read) {
     return [&denied, read](const std::string& path) {
       auto got = read(path);
       denied = denied || (!got && got.error().kind == ErrorKind::Denied);
       return got;
     };
   };
-  Finding finding = look_at_data(example_of(context.config.data_path), watched(read_data_file),
-                                 watched(list_folder));
+  const DataFiles files = machine_files();
+  Finding finding = look_at_data(context.config.data_path,
+                                 {watched(files.read), watched(files.list), watched(files.open)},
+                                 context.config.keep.any());
   if (!denied || !context.limited) return finding;
   return {"data", Level::Unseen, context.config.data_path + " may not be read by this user"};
 }

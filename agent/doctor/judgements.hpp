@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "agent/doctor/finding.hpp"
+#include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
-#include "core/input/load.hpp"
 #include "core/platform/net/reach.hpp"
 
 namespace signet {
@@ -18,12 +18,9 @@ namespace signet {
 /// statistics, the rest for a snapshot or update that arrives.
 inline constexpr std::uint64_t kBytesPerParameter = 32;
 
-/// Summary of a board's data without a job: tries load_dataset() with each format, pictures only if
-/// `list` is given. All columns of a CSV file count as features.
-Finding look_at_data(const std::string& path, const ReadFile& read_file,
-                     const ListFolder& list = {});
-/// The classes of a folder of pictures, some of which are read; none if there are no pictures.
-std::optional<Finding> look_at_pictures(const std::string& path, const DataFiles& files);
+/// Summary of a board's data without a job, in the first format that has files at `path`. All
+/// columns of a table count as features. `rotated`: data.keep is set.
+Finding look_at_data(const std::string& path, const DataFiles& files, bool rotated = false);
 
 Finding judge_memory(const Result<std::uint64_t>& available);
 

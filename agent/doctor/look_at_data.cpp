@@ -1,84 +1,113 @@
-#include <array>
-#include <optional>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "agent/doctor/judgements.hpp"
+#include "core/data/array.hpp"
+#include "core/input/bytes/composed_text.hpp"
 #include "core/input/description.hpp"
-#include "core/input/formats/csv.hpp"
+#include "core/input/formats/format.hpp"
+#include "core/input/load.hpp"
+#include "core/input/survey.hpp"
+#include "core/input/table/row_parser.hpp"
 
 namespace signet {
+namespace {
 
-namespace look_at_data_detail {
-
-using Level = Finding::Level;
-
-std::string shape_text(const std::vector<std::size_t>& shape) {
-  std::string text;
-  for (const std::size_t size : shape) text += (text.empty() ? "" : "x") + std::to_string(size);
-  return text;
+/// For formats with a file for each sample: counts the files of each class, and reads some.
+Finding look_at_folders(const std::string& path, const Format& format, DataSpec spec,
+                        const std::vector<Source>& all, const DataFiles& files) {
+  constexpr std::size_t tried_max = 100;
+  spec.input = {1, 8, 8};
+  std::map<std::string, std::size_t> classes;
+  for (const Source& file : all)
+    ++classes[file.label.empty() ? "(not in a folder)" : composed(file.label)];
+  const std::string items(format.items);
+  Finding finding{"data", Finding::Level::Ok,
+                  path + ": " + std::to_string(all.size()) + " " + items + " in " +
+                      std::to_string(classes.size()) +
+                      (classes.size() == 1 ? " folder" : " folders")};
+  for (const auto& [name, count] : classes)
+    finding.details.push_back(name + "  " + std::to_string(count));
+  std::size_t tried = 0, broken = 0;
+  for (std::size_t i = 0; i < all.size(); i += (all.size() + tried_max - 1) / tried_max, ++tried) {
+    const auto survey = survey_file(spec, all[i], files);
+    if ((!survey || survey->unreadable > 0) && ++broken <= kCausesMax)
+      finding.details.push_back(survey ? survey->first_problem : survey.error().message);
+  }
+  if (broken == 0) return finding;
+  finding.text += ", of which " + std::to_string(tried) + " were tried and " +
+                  std::to_string(broken) + " cannot be read";
+  finding.advice = "copy these " + items + " again, convert them, or remove them";
+  finding.level = broken == tried ? Finding::Level::Problem : Finding::Level::Warning;
+  finding.code = ExitCode::Data;
+  return finding;
 }
 
-Finding describe(const std::string& path, const std::string& format, const Dataset& data) {
+Finding finding_of_data(const std::string& path, const Dataset& data) {
   std::string text =
       path + ": " + std::to_string(data.size()) + " samples of " + shape_text(data.sample_shape());
-  if (format == "csv") text += " columns";
+  if (!data.notes().columns.empty()) text += " columns";
   const std::set<std::int32_t> classes(data.labels().begin(), data.labels().end());
   if (!classes.empty())
     text += ", " + std::to_string(classes.size()) + " classes from " +
             std::to_string(*classes.begin()) + " to " + std::to_string(*classes.rbegin());
   if (data.targets_count() > 0) text += ", " + std::to_string(data.targets_count()) + " targets";
-  return {"data", Level::Ok, text};
+  Finding finding{"data", Finding::Level::Ok, text};
+  finding.details = describe(data);
+  return finding;
 }
 
-/// For a table, the contents of each column, because only the job knows their roles.
-std::vector<std::string> details_of(const std::string& path, bool table, const Dataset& data,
-                                    const ReadFile& read_file) {
-  std::vector<std::string> lines = signet::describe(data);
-  if (table)
-    if (auto columns = describe_table(path, read_file)) lines = *std::move(columns);
-  const auto more = reservations(data.notes());
-  lines.insert(lines.end(), more.begin(), more.end());
-  return lines;
+Finding look_at_rows(const std::string& path, const Format& format, DataSpec spec,
+                     const Sources& sources, const DataFiles& files) {
+  const auto load = [&](std::size_t classes) {
+    spec.classes = classes;
+    Reading reading{spec, files};
+    return load_dataset(reading, sources, Part::Any, {});
+  };
+  constexpr std::size_t any_label = std::size_t{1} << 30;
+  auto data = load(format.has_columns() ? 0 : any_label);
+  if (!data && data.error().kind == ErrorKind::Missing) data = load(0);
+  // The job is unknown here, and may ignore a column of words or use it as the label.
+  if (!data && !data.error().message.ends_with(kIgnoreIt))
+    return problem_of("data", data.error(), ExitCode::Data);
+  Finding finding =
+      data ? finding_of_data(path, *data)
+           : Finding{"data", Finding::Level::Warning, data.error().message,
+                     "nothing, where the job has that column in data.label or data.ignore"};
+  if (format.has_columns())
+    if (auto columns = describe_tables(sources, files)) finding.details = *std::move(columns);
+  if (data)
+    for (std::string& line : reservations(data->notes()))
+      finding.details.push_back(std::move(line));
+  return finding;
 }
 
-DataSpec spec_of(const std::string& format, std::size_t classes) {
-  DataSpec spec;
-  spec.format = format;
-  spec.classes = classes;
-  return spec;
-}
+}  // namespace
 
-}  // namespace look_at_data_detail
-
-Finding look_at_data(const std::string& path, const ReadFile& read_file, const ListFolder& list) {
-  using look_at_data_detail::spec_of;
-  constexpr std::size_t kAnyLabel = std::size_t{1} << 30;
-  const std::array specs = {spec_of("idx", kAnyLabel), spec_of("idx", 0), spec_of("csv", 0),
-                            spec_of("npy", kAnyLabel), spec_of("npy", 0)};
-  for (const DataSpec& spec : specs) {
-    const auto data = load_dataset(spec, path, Part::Train, read_file);
-    const bool table = spec.format == "csv";
-    if (data) {
-      Finding finding = look_at_data_detail::describe(path, spec.format, *data);
-      finding.details = look_at_data_detail::details_of(path, table, *data, read_file);
-      return finding;
+Finding look_at_data(const std::string& path, const DataFiles& files, bool rotated) {
+  std::string usual;
+  for (const Format& format : formats()) {
+    usual += (usual.empty() ? "" : ", ") + (format.file_is_sample
+                                                ? std::string(format.items) + " in folders"
+                                                : std::string(format.train_file));
+    DataSpec spec;
+    spec.format = format.name;
+    const auto sources = find_sources(spec.format, {path}, Part::Train, files.list, rotated);
+    const auto first = sources ? ByteStream::open(sources->files[0].path, files) : sources.error();
+    if (!first && first.error().kind == ErrorKind::Missing) continue;
+    if (!first) return problem_of("data", first.error(), ExitCode::Data);
+    const Format* found = format_of(first->name(), first->start());
+    if ((found != nullptr ? found : &text_format()) != &format) continue;
+    if (format.file_is_sample) return look_at_folders(path, format, spec, sources->files, files);
+    Finding finding = look_at_rows(path, format, spec, *sources, files);
+    if (rotated && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
+      finding.level = Finding::Level::Warning;
+      finding.details.emplace_back("this does not matter if the file is outside data.keep");
     }
-    // The job is unknown here, and may ignore a column of words or use it as the label.
-    if (table && data.error().message.ends_with(kIgnoreIt)) {
-      Finding finding{"data", Finding::Level::Warning, data.error().message,
-                      "nothing, where the job has that column in data.label or data.ignore"};
-      if (auto lines = describe_table(path, read_file)) finding.details = *std::move(lines);
-      return finding;
-    }
-    if (data.error().kind != ErrorKind::Missing)
-      return problem_of("data", data.error(), ExitCode::Data);
+    return finding;
   }
-  if (list)
-    if (auto pictures = look_at_pictures(path, {read_file, list})) return *std::move(pictures);
-  return {"data", Finding::Level::Problem,
-          path +
-              " has no training data: none of train-images-idx3-ubyte, train.csv and "
-              "train-features.npy, nor any with .gz, and no pictures in folders",
+  return {"data", Finding::Level::Problem, path + " has no training data, such as " + usual,
           "put this board's data there, or set path in [data] of the configuration",
           ExitCode::Data};
 }

@@ -15,6 +15,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"
+#include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
 
@@ -148,6 +149,7 @@ ExitCode run_coordinator(const CoordinatorOptions& options) {
 }  // namespace signet
 
 int main(int argc, char** argv) {
+  signet::exit_when_out_of_memory(static_cast<int>(signet::ExitCode::Data));
   signet::keep_freed_memory();
   signet::raise_descriptor_limit();
   const auto parsed = signet::parse_coordinator_options({argv + 1, argv + argc});

@@ -11,6 +11,7 @@
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/disk_use.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -29,7 +30,7 @@ Result<std::optional<Evaluator>> load_evaluator(const Job& job, const std::strin
         path);
     return std::optional<Evaluator>();
   }
-  auto test = load_dataset(job.data, path, Part::Test, DataFiles{read_data_file, list_folder});
+  auto test = load_dataset(job.data, path, Part::Evaluation, machine_files());
   if (!test) return test.error();
   for (const std::string& line : reservations(test->notes())) log_warning("test data: {}", line);
   auto evaluator = Evaluator::create(job.model, std::move(*test));
@@ -108,7 +109,7 @@ Status read_given(Run& run) {
   if (run.job.start.empty() || run.given) return {};
   auto model = load_given_model(
       run.job, run.options.job_file, *run.network,
-      run.evaluator ? run.evaluator->notes().columns : run.job.data.feature_columns, read_file);
+      run.evaluator ? run.evaluator->notes().columns : named_features(run.job.data), read_file);
   if (!model) return model.error();
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);

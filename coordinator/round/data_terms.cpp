@@ -44,7 +44,7 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
   }
   for (const DataSummary* other : others)
     if (terms.columns.empty()) terms.columns = other->columns;
-  if (terms.columns.empty()) terms.columns = job.data.feature_columns;
+  if (terms.columns.empty()) terms.columns = named_features(job.data);
   if (!job.data.gathers_classes) return terms;
   terms.classes = job.data.class_names;
   for (const DataSummary* other : others) add_classes(other->classes, terms.classes);

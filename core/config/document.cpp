@@ -56,7 +56,9 @@ Table table_from(const toml::table& source) {
 }  // namespace document_detail
 
 Result<Table> parse_document(std::string_view bytes, const std::string& file) {
-  const std::string text = document_text(bytes);
+  const auto clean = document_text(bytes);
+  if (!clean) return Error{clean.error().kind, file + ":" + clean.error().message};
+  const std::string& text = *clean;
   try {
     return document_detail::table_from(toml::parse(text));
   } catch (const toml::parse_error& error) {

@@ -10,14 +10,23 @@ namespace document_text_detail {
 
 constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
 
+/// toml++ limits nested values, but overflows the stack with nested keys.
+constexpr std::size_t kKeyPartsMax = 16;
+
 /// Goes through TOML as far as it takes to tell strings and comments from the rest.
 class Walk {
  public:
   explicit Walk(std::string text) : text_(std::move(text)) {}
 
-  std::string clean() && {
+  Result<std::string> clean() && {
     while (at_ < text_.size()) {
       const char c = text_[at_];
+      dots_ = c == '.' ? dots_ + 1 : c == '\n' || c == '=' || c == ',' ? 0 : dots_;
+      if (dots_ == kKeyPartsMax)
+        return Error{ErrorKind::Malformed,
+                     std::to_string(std::ranges::count(out_, '\n') + 1) + ": a key has more than " +
+                         std::to_string(kKeyPartsMax) +
+                         " dotted parts, which is the limit; correct the key"};
       if (c == '#') {
         take_comment();
       } else if (c == '"' || c == '\'') {
@@ -57,17 +66,19 @@ class Walk {
       copy(quote == '"' && text_[at_] == '\\' ? 2 : 1);
     }
     copy(end.size());
+    // A string of several lines may end with quotes of its own.
+    while (several_lines && rest().starts_with(quote)) copy(1);
   }
 
   std::string text_, out_;
-  std::size_t at_ = 0;
+  std::size_t at_ = 0, dots_ = 0;
 };
 
 }  // namespace document_text_detail
 
-std::string document_text(std::string_view bytes) {
-  const FileText decoded(view_bytes(bytes));
-  std::string text(decoded.text());
+Result<std::string> document_text(std::string_view bytes) {
+  std::string text;
+  TextDecoder().append(view_bytes(bytes), text);
   if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
   return document_text_detail::Walk(std::move(text)).clean();
 }

@@ -1,7 +1,7 @@
 add_library(signet_data STATIC
-  array.cpp batch.cpp dataset.cpp dataset_windows.cpp feature_rows.cpp holdout.cpp join.cpp names.cpp sampler.cpp
+  array.cpp batch.cpp dataset.cpp dataset_windows.cpp feature_rows.cpp holdout.cpp names.cpp sampler.cpp
   saved_dataset.cpp spec.cpp summary.cpp)
 add_library(signet::data ALIAS signet_data)
-target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::warnings)
+target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 # Every round copies its batch with functions of this file.
 set_source_files_properties(dataset.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")

@@ -1,9 +1,10 @@
 #include "core/data/dataset.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
+
+#include <Eigen/Core>
 
 #include "core/base/check.hpp"
 #include "core/data/array.hpp"
@@ -16,52 +17,46 @@ namespace {
 /// first-level cache and on the stack, so that rounds need no allocation.
 constexpr std::size_t kGatherBlock = 256;
 
+using Block = Eigen::Array<float, Eigen::Dynamic, 1, Eigen::ColMajor, kGatherBlock>;
+
+template <typename T>
+auto array_of(const T* values, std::size_t count) {
+  return Eigen::Map<const Eigen::Array<T, Eigen::Dynamic, 1>>(values,
+                                                              static_cast<Eigen::Index>(count));
+}
+
+/// The normalisation of features [first, first + count).
 struct BlockScale {
-  std::array<float, kGatherBlock> mean;
-  std::array<float, kGatherBlock> scale;
-  std::array<float, kGatherBlock> gap;  ///< replacements of missing values
+  Block mean, scale;
+  Block gap;  ///< replacements of missing values
 
   /// `column_means` are in raw units, and only needed if values are missing.
-  void load(const Normalisation& normalisation, std::span<const float> column_means,
-            std::size_t first, std::size_t count) {
-    gap.fill(0);
-    load_scale(normalisation, first, count);
+  BlockScale(const Normalisation& normalisation, std::span<const float> column_means,
+             std::size_t first, std::size_t count) {
+    const auto entries = [&](std::span<const float> all, float without) -> Block {
+      if (all.size() > 1) return array_of(all.data() + first, count);
+      return Block::Constant(static_cast<Eigen::Index>(count), all.empty() ? without : all[0]);
+    };
+    mean = entries(normalisation.mean, 0);
+    // Eigen's division is only an estimate on 32-bit ARM, so this one is not vectorised.
+    scale = entries(normalisation.deviation, 1).unaryExpr([](float value) { return 1 / value; });
+    gap.setZero(mean.size());
     // If the column has its own normalisation, its mean is 0 afterwards.
     if (column_means.empty() || normalisation.mean.size() == column_means.size()) return;
-    for (std::size_t i = 0; i < count; ++i)
-      if (const float own = column_means[first + i]; !std::isnan(own))
-        gap[i] = (own - mean[i]) * scale[i];
+    const Block own = entries(column_means, 0);
+    gap = own.isNaN().select(0.0F, (own - mean) * scale);
   }
 
- private:
-  void load_scale(const Normalisation& normalisation, std::size_t first, std::size_t count) {
-    if (normalisation.mean.empty()) {
-      mean.fill(0);
-      scale.fill(1);
-      return;
-    }
-    // Multiplies by the reciprocal, because some boards have no vector division.
-    const bool shared = normalisation.mean.size() == 1;
-    for (std::size_t i = 0; i < count; ++i) {
-      const std::size_t entry = shared ? 0 : first + i;
-      mean[i] = normalisation.mean[entry];
-      scale[i] = 1.0F / normalisation.deviation[entry];
-    }
+  template <typename T>
+  void normalise(const T* raw, float* out) const {
+    const auto x = array_of(raw, static_cast<std::size_t>(mean.size()));
+    Eigen::Map<Eigen::ArrayXf> y(out, mean.size());
+    y = (x.template cast<float>() - mean) * scale;
+    // The sum finds a missing value without a branch for each.
+    if constexpr (std::is_floating_point_v<T>)
+      if (std::isnan(y.sum())) y = x.isNaN().select(gap, y);
   }
 };
-
-void normalise_block(const std::uint8_t* raw, std::size_t count, const BlockScale& block,
-                     float* out) {
-  for (std::size_t i = 0; i < count; ++i)
-    out[i] = (static_cast<float>(raw[i]) - block.mean[i]) * block.scale[i];
-}
-
-void normalise_block(const float* raw, std::size_t count, const BlockScale& block, float* out) {
-  for (std::size_t i = 0; i < count; ++i) {
-    const float value = (raw[i] - block.mean[i]) * block.scale[i];
-    out[i] = raw[i] == raw[i] ? value : block.gap[i];  // NaN: a missing value
-  }
-}
 
 /// Normalises the samples `place(0)`, `place(1)` ... of `raw`. The features of a sample are
 /// contiguous, so they are processed in blocks.
@@ -69,13 +64,12 @@ template <typename T, typename Place>
 void gather_features(std::span<const T> raw, std::size_t features_count, const Place& place,
                      const Normalisation& normalisation, std::span<const float> column_means,
                      std::vector<float>& out) {
-  BlockScale block;
   const std::size_t rows = out.size() / features_count;
   for (std::size_t first = 0; first < features_count; first += kGatherBlock) {
     const std::size_t count = std::min(kGatherBlock, features_count - first);
-    block.load(normalisation, column_means, first, count);
+    const BlockScale block(normalisation, column_means, first, count);
     for (std::size_t row = 0; row < rows; ++row)
-      normalise_block(raw.data() + place(row) * features_count + first, count, block,
+      block.normalise(raw.data() + place(row) * features_count + first,
                       out.data() + row * features_count + first);
   }
 }
@@ -338,6 +332,27 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   picked.column_means_ = column_means_;  // Missing values get the means of the whole data set.
   picked.notes_ = notes_;
   return picked;
+}
+
+Dataset Dataset::of_classes(const std::vector<std::string>& classes) const {
+  auto notes = std::make_shared<DataNotes>(*notes_);
+  notes->classes.clear();
+  std::vector<std::int32_t> numbers;  // -1: ignored
+  for (const std::string& name : notes_->classes) {
+    const bool known = std::ranges::count(classes, name) > 0;
+    numbers.push_back(known ? static_cast<std::int32_t>(notes->classes.size()) : -1);
+    if (known) notes->classes.push_back(name);
+  }
+  const auto number_of = [&](std::int32_t label) {
+    return numbers[static_cast<std::size_t>(label)];
+  };
+  std::vector<std::size_t> kept;
+  for (std::size_t i = 0; i < size_; ++i)
+    if (number_of(labels_[i]) >= 0) kept.push_back(i);
+  Dataset known = pick(kept);
+  for (std::int32_t& label : known.labels_) label = number_of(label);
+  known.notes_ = std::move(notes);
+  return known;
 }
 
 }  // namespace signet

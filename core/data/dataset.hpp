@@ -41,9 +41,6 @@ class Dataset {
   static Dataset windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
                          std::vector<std::size_t> sample_shape, const std::string& about = "");
 
-  /// Concatenates data sets of windows; see joined().
-  static Dataset joined_windows(std::vector<Dataset> parts, const DataNotes& notes);
-
   std::size_t size() const { return size_; }
   std::size_t features_count() const { return features_count_; }
   std::size_t targets_count() const { return size_ == 0 ? 0 : targets_.size() / size_; }

@@ -6,7 +6,6 @@
 #include "core/base/check.hpp"
 #include "core/data/array.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/join.hpp"
 
 namespace signet {
 
@@ -34,28 +33,6 @@ Dataset Dataset::windows(Dataset rows, std::size_t length, std::vector<std::uint
   samples.first_rows_ = std::move(first_rows);
   samples.rows_ = std::make_shared<const Dataset>(std::move(rows));
   return samples;
-}
-
-Dataset Dataset::joined_windows(std::vector<Dataset> parts, const DataNotes& notes) {
-  Dataset all = parts.front();
-  all.notes_ = std::make_shared<const DataNotes>(notes);
-  all.first_rows_.clear();
-  all.labels_.clear();
-  all.targets_.clear();
-  std::vector<Dataset> rows;
-  std::size_t before = 0;
-  for (Dataset& part : parts) {
-    for (const std::uint32_t first : part.first_rows_)
-      all.first_rows_.push_back(static_cast<std::uint32_t>(before + first));
-    all.labels_.insert(all.labels_.end(), part.labels_.begin(), part.labels_.end());
-    all.targets_.insert(all.targets_.end(), part.targets_.begin(), part.targets_.end());
-    before += part.rows_->size_;
-    rows.push_back(*std::exchange(part.rows_, nullptr));
-  }
-  SIGNET_CHECK(before <= std::numeric_limits<std::uint32_t>::max(), "rows that can be numbered");
-  all.size_ = all.first_rows_.size();
-  all.rows_ = std::make_shared<const Dataset>(joined_rows(std::move(rows), notes));
-  return all;
 }
 
 void Dataset::gather_windows(std::span<const std::size_t> indices,

@@ -1,13 +1,16 @@
 #include "core/data/holdout.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <numeric>
 #include <span>
+#include <utility>
 #include <variant>
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/data/names.hpp"
 
 namespace signet {
 
@@ -35,18 +38,31 @@ std::uint64_t total(std::span<const std::uint32_t> counts) {
   return std::accumulate(counts.begin(), counts.end(), std::uint64_t{0});
 }
 
+/// The columns by their names, so that neither the order of a file nor that of a run matters. Empty
+/// if they have no names.
+std::vector<std::size_t> columns_by_name(const std::vector<std::string>& names) {
+  std::vector<std::size_t> order(names.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {},
+                    [&](std::size_t i) { return std::pair(lower_case(names[i]), names[i]); });
+  return order;
+}
+
 /// Hashes of the features of each row, before normalisation.
 std::vector<std::uint64_t> hashes_of(const Dataset& rows) {
   std::vector<std::uint64_t> hashes;
   const std::size_t width = rows.features_count();
-  const Status read = rows.rows().for_each([&](const FeatureView& view) {
-    std::visit(
-        [&](const auto values) {
-          for (std::size_t at = 0; at < values.size(); at += width)
-            hashes.push_back(mix(digest(std::as_bytes(values.subspan(at, width))), kHoldoutCoin));
-        },
-        view);
-  });
+  const std::vector<std::size_t> order = columns_by_name(rows.notes().columns);
+  const auto hash_rows = [&]<typename T>(std::span<const T> values) {
+    std::vector<T> sorted(order.size());
+    for (std::size_t at = 0; at < values.size(); at += width) {
+      for (std::size_t i = 0; i < order.size(); ++i) sorted[i] = values[at + order[i]];
+      const auto row = order.empty() ? values.subspan(at, width) : std::span<const T>(sorted);
+      hashes.push_back(mix(digest(std::as_bytes(row)), kHoldoutCoin));
+    }
+  };
+  const Status read =
+      rows.rows().for_each([&](const FeatureView& view) { std::visit(hash_rows, view); });
   // Without the hashes, samples that were held out before a restart would be used for training.
   SIGNET_CHECK(read, "data that were written to a file a moment ago can be read");
   return hashes;
@@ -70,8 +86,13 @@ std::vector<bool> held_stretches(const Dataset& rows, std::uint64_t bound, std::
   constexpr std::size_t windows_each = 8;
   std::vector<bool> held;
   bool side = false;
-  for (const std::uint64_t hash : hashes_of(rows)) {
-    if (mix(hash, kStretchCoin) % (windows_each * length) == 0) side = hash < bound;
+  const std::vector<std::uint64_t> hashes = hashes_of(rows);
+  std::uint64_t recent = 0;
+  for (std::size_t row = 0; row < hashes.size(); ++row) {
+    // The hash covers the last 16 rows, because single rows of switches have few values.
+    recent = (recent << 4U) + hashes[row];
+    const std::uint64_t hash = mix(recent, kHoldoutCoin);
+    if (row >= 15 && mix(hash, kStretchCoin) % (windows_each * length) == 0) side = hash < bound;
     held.push_back(side);
   }
   return held;
@@ -90,11 +111,14 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
   const std::vector<bool> held = rows == nullptr
                                      ? held_rows(data, bound_of(share))
                                      : held_stretches(*rows, bound_of(share), length_of(data));
+  std::vector<std::uint32_t> section(held.size());
+  for (std::size_t row = 1; row < held.size(); ++row)
+    section[row] = section[row - 1] + (held[row] != held[row - 1] ? 1U : 0U);
   for (std::size_t i = 0; i < data.size(); ++i) {
     const std::size_t last = rows == nullptr ? i : data.last_row(i);
     const std::size_t first = rows == nullptr ? i : last + 1 - length_of(data);
     // Windows with rows of both parts would reveal held-out rows to the training.
-    if (held[first] != held[last]) continue;
+    if (section[first] != section[last]) continue;
     (held[last] ? split.held : split.training).push_back(static_cast<std::uint32_t>(i));
   }
   if (split.training.empty()) split.held.clear();

@@ -32,10 +32,13 @@ Error names_differ(const std::vector<std::string>& wanted, const std::vector<std
   return {ErrorKind::Mismatch, text + "; give them the same names everywhere"};
 }
 
-std::string in_lower_case(std::string name) {
-  for (char& c : name)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return name;
+/// For the letters that have two bytes in UTF-8.
+unsigned lower_letter(unsigned c) {
+  const auto in = [c](unsigned first, unsigned last) { return c >= first && c <= last; };
+  if ((in(0xC0, 0xDE) && c != 0xD7) || in(0x391, 0x3AB) || in(0x410, 0x42F)) return c + 0x20;
+  if (in(0x400, 0x40F)) return c + 0x50;
+  if (in(0x100, 0x12F) || in(0x132, 0x137) || in(0x14A, 0x177)) return c | 1U;
+  return in(0x139, 0x148) || in(0x179, 0x17E) ? c + c % 2 : c;
 }
 
 std::optional<double> number_in(const std::string& name) {
@@ -46,6 +49,20 @@ std::optional<double> number_in(const std::string& name) {
 }
 
 }  // namespace
+
+std::string lower_case(std::string name) {
+  for (char& c : name)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  for (std::size_t i = 0; i + 1 < name.size(); ++i) {
+    const unsigned first = static_cast<unsigned char>(name[i]),
+                   second = static_cast<unsigned char>(name[i + 1]);
+    if ((first & 0xE0U) != 0xC0U || (second & 0xC0U) != 0x80U) continue;
+    const unsigned letter = lower_letter((first & 0x1FU) << 6U | (second & 0x3FU));
+    name[i] = static_cast<char>(0xC0U | letter >> 6U);
+    name[i + 1] = static_cast<char>(0x80U | (letter & 0x3FU));
+  }
+  return name;
+}
 
 std::string names_text(const std::vector<std::string>& names) {
   constexpr std::size_t shown_max = 8;
@@ -62,15 +79,15 @@ void spell_as(const std::vector<std::string>& wanted, std::vector<std::string>& 
   // Maps lower-case names to the only name with this spelling.
   std::unordered_map<std::string, std::string*> free;
   for (const std::string& name : missing_from(wanted, there))
-    free.emplace(in_lower_case(name), nullptr);
+    free.emplace(lower_case(name), nullptr);
   for (std::string& name : there)
-    if (const auto found = free.find(in_lower_case(name)); found != free.end()) {
+    if (const auto found = free.find(lower_case(name)); found != free.end()) {
       const bool again = found->second != nullptr;
       found->second = &name;
       if (again) free.erase(found);
     }
   for (const std::string& name : missing)
-    if (const auto found = free.find(in_lower_case(name)); found != free.end()) {
+    if (const auto found = free.find(lower_case(name)); found != free.end()) {
       *found->second = name;
       free.erase(found);
     }

@@ -8,6 +8,9 @@
 
 namespace signet {
 
+/// Changes the usual Latin, Greek and Cyrillic letters of UTF-8, whatever the locale.
+std::string lower_case(std::string name);
+
 /// "'age', 'height', ... (13 in all)".
 std::string names_text(const std::vector<std::string>& names);
 

@@ -1,8 +1,10 @@
 add_library(signet_input STATIC
-  description.cpp left_out.cpp load.cpp bytes/composed_text.cpp bytes/file_pieces.cpp bytes/file_text.cpp
-  bytes/gunzip.cpp bytes/zip.cpp features/outliers.cpp features/recent.cpp features/series.cpp features/windows.cpp
-  formats/csv.cpp formats/idx.cpp formats/idx_rows.cpp formats/npy.cpp formats/npy_header.cpp
-  formats/picture_folder.cpp formats/picture_tree.cpp table/csv_columns.cpp table/csv_number.cpp table/csv_reader.cpp
-  table/label_words.cpp table/table_text.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
+  description.cpp load.cpp outliers.cpp reading.cpp sources.cpp stream.cpp survey.cpp arrays/feature_array.cpp
+  arrays/idx_file.cpp arrays/npy_file.cpp arrays/npy_header.cpp bytes/byte_stream.cpp bytes/composed_text.cpp
+  bytes/file_names.cpp bytes/file_text.cpp bytes/gunzip.cpp bytes/zip.cpp features/column_order.cpp
+  features/labels.cpp features/missing.cpp features/recent.cpp features/row_order.cpp features/step.cpp
+  features/time_features.cpp features/windows.cpp formats/csv.cpp formats/format.cpp formats/idx.cpp
+  formats/images.cpp formats/npy.cpp table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp
+  table/header.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
 add_library(signet::core_input ALIAS signet_input)
-target_link_libraries(signet_input PUBLIC signet::data PRIVATE signet::pictures signet::warnings ZLIB::ZLIB)
+target_link_libraries(signet_input PUBLIC signet::data PRIVATE signet::pictures signet::warnings $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)

@@ -6,10 +6,9 @@
 #include <utility>
 
 #include "core/data/array.hpp"
-#include "core/input/bytes/file_text.hpp"
-#include "core/input/table/csv_columns.hpp"
+#include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
-#include "core/input/table/csv_reader.hpp"
+#include "core/input/table/csv_table.hpp"
 
 namespace signet {
 namespace {
@@ -17,7 +16,7 @@ namespace {
 constexpr std::size_t kRowsMax = 24, kWordsMax = 12, kNameMax = 24;
 
 /// Name, role, values, missing values.
-using Row = std::array<std::string, 4>;
+using TextRow = std::array<std::string, 4>;
 
 /// Width on a terminal: continuation bytes of UTF-8 do not count.
 std::size_t width_of(const std::string& text) {
@@ -34,17 +33,17 @@ std::string short_name(const std::string& name) {
   return shown.substr(0, end) + "...";
 }
 
-std::vector<std::string> aligned(std::vector<Row> rows) {
+std::vector<std::string> aligned(std::vector<TextRow> rows) {
   if (rows.size() > kRowsMax) {
     const std::size_t more = rows.size() - kRowsMax;
     rows.resize(kRowsMax);
     rows.push_back({"... " + std::to_string(more) + " more", "", "", ""});
   }
   std::array<std::size_t, 4> widths{};
-  for (const Row& row : rows)
+  for (const TextRow& row : rows)
     for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
   std::vector<std::string> lines;
-  for (const Row& row : rows) {
+  for (const TextRow& row : rows) {
     std::string line;
     for (std::size_t i = 0; i < row.size(); ++i)
       line += row[i] + std::string(widths[i] - width_of(row[i]) + 2, ' ');
@@ -73,7 +72,7 @@ std::string counts_text(const std::vector<std::pair<std::string, std::size_t>>& 
   return text;
 }
 
-Row label_row(const Dataset& data) {
+TextRow label_row(const Dataset& data) {
   const DataNotes& notes = data.notes();
   std::map<std::int32_t, std::size_t> counts;
   for (const std::int32_t label : data.labels()) ++counts[label];
@@ -89,12 +88,12 @@ Row label_row(const Dataset& data) {
           ""};
 }
 
-std::vector<Row> feature_rows(const Dataset& data) {
+std::vector<TextRow> feature_rows(const Dataset& data) {
   const auto ranges = data.feature_ranges();
   const DataNotes& notes = data.notes();
   const std::size_t lines =
       data.window_rows() == nullptr ? data.size() : data.window_rows()->size();
-  std::vector<Row> rows;
+  std::vector<TextRow> rows;
   if (!notes.columns.empty()) {
     for (std::size_t i = 0; i < ranges.size(); ++i)
       rows.push_back({short_name(notes.columns[i]), "feature", range_text(ranges[i], lines),
@@ -127,18 +126,17 @@ struct Content {
       ++numbers;
     } else if (is_missing(text)) {
       ++range.missing;
-    } else if (looks_like_time(text)) {
+    } else if (is_value(text)) {
       ++times;
     } else if (words.size() < words_max) {
       ++words[std::string(text.substr(0, 64))];
     }
   }
 
-  Row row(const std::string& name, CsvRole role) const {
+  TextRow row(const std::string& name) const {
     std::vector<std::pair<std::string, std::size_t>> counts(words.begin(), words.end());
     const std::string gaps = gaps_text(range.missing);
-    if (role == CsvRole::Nameless || (name.empty() && role == CsvRole::Unused))
-      return {"(no name)", "left out", "", ""};
+    if (name.empty()) return {"(no name)", "left out", "", ""};
     if (times > numbers && times > words.size())
       return {short_name(name), "times", "left out", gaps};
     if (numbers == 0 && !words.empty())
@@ -153,7 +151,7 @@ struct Content {
 
 std::vector<std::string> describe(const Dataset& data) {
   const DataNotes& notes = data.notes();
-  std::vector<Row> rows = feature_rows(data);
+  std::vector<TextRow> rows = feature_rows(data);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
   const auto targets = data.target_ranges();
   for (std::size_t i = targets.size(); i-- > 0;)
@@ -181,25 +179,36 @@ std::vector<std::string> reservations(const DataNotes& notes) {
   return lines;
 }
 
-Result<std::vector<std::string>> describe_csv(ByteView bytes, const std::string& file) {
-  const FileText decoded(bytes);
-  const auto columns = find_columns(DataSpec{}, decoded.text(), file);
-  if (!columns) return columns.error();
-  std::vector<Content> contents(columns->roles.size());
-  CsvReader reader(decoded.text(), file);
-  CsvRecord record;
+Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files) {
+  const DataSpec spec;
+  Reading reading{.spec = spec, .files = files, .several = sources.files.size() > 1};
+  std::map<std::string, Content> contents;
+  Cells names;
   std::size_t broken = 0;
-  while (true) {
-    const auto more = reader.next(record);
-    if (more && !*more) break;
-    if (record.line <= columns->header_line) continue;
-    const bool fits = more && record.fields.size() == contents.size();
-    broken += fits ? 0 : 1;
-    for (std::size_t i = 0; fits && i < contents.size(); ++i) contents[i].add(record.fields[i]);
+  for (const Source& source : sources.files) {
+    auto bytes = ByteStream::open(source.path, files);
+    if (!bytes) return bytes.error();
+    CsvTable table(reading, *bytes);
+    const auto start = table.read_start();
+    if (start && start->header.empty()) continue;
+    const auto columns = start ? find_columns(reading, *start) : start.error();
+    if (!columns) return columns.error();
+    std::vector<Content*> own;
+    for (const TableColumn& column : columns->all) {
+      if (!contents.contains(column.name)) names.push_back(column.name);
+      own.push_back(&contents[column.name]);
+    }
+    const auto add = [&](const CsvRecord& record) {
+      const bool fits = record.fields.size() >= own.size() &&
+                        (record.fields.size() == own.size() || record.fields.back().empty());
+      broken += fits ? 0 : 1;
+      for (std::size_t i = 0; fits && i < own.size(); ++i) own[i]->add(record.fields[i]);
+      return Status();
+    };
+    if (auto read = table.read_records(add, [] { return Status(); }); !read) return read.error();
   }
-  std::vector<Row> rows;
-  for (std::size_t i = 0; i < contents.size(); ++i)
-    rows.push_back(contents[i].row(columns->roles[i].name, columns->roles[i].role));
+  std::vector<TextRow> rows;
+  for (const std::string& name : names) rows.push_back(contents[name].row(name));
   std::vector<std::string> lines = aligned(std::move(rows));
   if (broken > 0)
     lines.push_back(std::to_string(broken) + (broken == 1 ? " line has" : " lines have") +

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
+#include "core/input/sources.hpp"
 
 namespace signet {
 
@@ -17,8 +17,8 @@ std::vector<std::string> describe(const Dataset& data);
 /// and other remarks.
 std::vector<std::string> reservations(const DataNotes& notes);
 
-/// Summary of a table without a job: the range of each column, or its words with their number of
-/// lines. Fails like parse_csv() if there is no header.
-Result<std::vector<std::string>> describe_csv(ByteView bytes, const std::string& file);
+/// Summary of tables without a job: the range of each column, or its words with their number of
+/// lines. Fails like CsvTable.
+Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files);
 
 }  // namespace signet

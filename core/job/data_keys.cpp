@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/input/formats/format.hpp"
 #include "core/job/series_keys.hpp"
 
 namespace signet {
@@ -130,11 +131,11 @@ Key<Job> features_key() {
 
 Key<Job> bad_lines_key() {
   static const config::NumberRange range{0, 1, ""};
-  KeyInfo info{
-      "data.bad_lines",
-      "Share of unreadable lines in a file, or of unreadable pictures, that a board may skip; with "
-      "more it stops (csv, images).",
-      config::toml_number(kUnreadableMax)};
+  KeyInfo info{"data.bad_lines",
+               "Share of unreadable lines in all files, or of unreadable pictures, that a board "
+               "may skip; with "
+               "more it stops (csv, images).",
+               config::toml_number(kUnreadableMax)};
   info.type = "number";
   info.allowed = config::allowed_text(range);
   info.default_text = config::toml_number(kUnreadableMax);
@@ -165,6 +166,27 @@ Key<Job> channels_key() {
           },
           [](const Job& job) {
             return job.data.channels_last ? std::string("\"last\"") : std::string();
+          }};
+}
+
+Key<Job> outliers_key() {
+  static const std::vector<std::string> words{"auto", "replace", "keep"};
+  KeyInfo info{
+      "data.outliers",
+      "Training values that are far from all others of their column: replace them by the nearest "
+      "other value, or keep them; auto keeps those that may be rare events (csv, npy).",
+      "\"keep\""};
+  info.type = "word";
+  info.allowed = config::join(words);
+  info.default_text = "\"auto\"";
+  return {info,
+          [](Job& job, const Value& value, const Place& place) {
+            if (const auto word = config::read_word(value, words, place))
+              job.data.outliers = static_cast<OutlierRule>(*word);
+          },
+          [](const Job& job) {
+            if (job.data.outliers == OutlierRule::Auto) return std::string();
+            return config::toml_text(words[static_cast<std::size_t>(job.data.outliers)]);
           }};
 }
 
@@ -222,9 +244,10 @@ void add_distribution(Keys& keys) {
 
 void add_data_keys(config::KeyTable<Job>& keys) {
   namespace detail = data_keys_detail;
+  std::vector<std::pair<std::string, std::string>> names;
+  for (const Format& format : formats()) names.emplace_back(format.name, format.name);
   keys.word<std::string>(
-      {"data.format", "Format of the data files on all boards."},
-      {{"idx", "idx"}, {"csv", "csv"}, {"npy", "npy"}, {"images", "images"}},
+      {"data.format", "Format of the data files on all boards."}, names,
       [](auto& job) -> auto& { return job.data.format; });
   keys.custom(detail::classes_key());
   detail::add_columns(keys);
@@ -234,6 +257,7 @@ void add_data_keys(config::KeyTable<Job>& keys) {
   keys.custom(detail::missing_key());
   keys.custom(detail::bad_lines_key()).may_change = true;
   keys.custom(detail::channels_key());
+  keys.custom(detail::outliers_key());
   add_series_keys(keys);
 }
 

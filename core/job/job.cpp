@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/input/formats/format.hpp"
 #include "core/job/external_model.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/job/job_keys.hpp"
@@ -23,7 +24,7 @@ ModelSpec without_lines(ModelSpec model) {
 Normalise usual_normalisation(const Job& job) {
   if (external_parameters(job.model) > 0)
     return Normalise::None;  // only the trainer reads the data
-  const bool columns = job.data.format != "idx" &&
+  const bool columns = format_named(job.data.format).supports("missing") &&
                        (job.model.input.size() == 1 || job.data.series.windows()) &&
                        columns_count(job) <= kOwnStatisticsMax;
   return columns ? Normalise::Feature : Normalise::All;
@@ -161,7 +162,7 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   job.normalise_follows = !given.has("data.normalise");
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
-  if (job.data.format == "images" && !given.has("data.classes"))
+  if (format_named(job.data.format).file_is_sample && !given.has("data.classes"))
     job.data.gathers_classes = job.model.loss == LossKind::SoftmaxCrossEntropy;
   if (job.data.gathers_classes) job.data.classes = job_detail::last_units(job.model);
   check_job(job, given, problems);

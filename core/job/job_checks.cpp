@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/config/text.hpp"
+#include "core/input/formats/format.hpp"
 #include "core/model/accuracy.hpp"
 
 namespace signet {
@@ -47,8 +48,17 @@ std::string seconds_text(Duration duration) {
   return config::toml_number(static_cast<double>(duration.count()) / 1e6) + " s";
 }
 
+/// The formats that support a key, such as "csv or npy", each between `quote`.
+std::string formats_with(std::string_view key, const std::string& quote = "\"") {
+  std::string text;
+  for (const Format& format : formats())
+    if (format.supports(key))
+      text += (text.empty() ? "" : " or ") + quote + std::string(format.name) + quote;
+  return text;
+}
+
 void check_labels(const Job& job, Rules& rules) {
-  const bool csv = job.data.format == "csv";
+  const bool table = format_named(job.data.format).supports("label");
   const bool softmax = job.model.loss == LossKind::SoftmaxCrossEntropy;
   const auto classes = std::to_string(job.data.classes);
   rules.need(
@@ -60,12 +70,14 @@ void check_labels(const Job& job, Rules& rules) {
              "is " + classes +
                  ", but only model.loss = \"softmax_cross_entropy\" has classes: "
                  "leave data.classes out");
-  rules.need(!csv || !softmax || !job.data.label_column.empty(), {"data.label", "data.format"},
-             "is missing, but data.format = \"csv\" with classes needs the label's column");
-  rules.need(job.data.label_column.empty() || (csv && softmax),
+  rules.need(!table || !softmax || !job.data.label_column.empty(), {"data.label", "data.format"},
+             "is missing, but data.format = \"" + job.data.format +
+                 "\" with classes needs the label's column");
+  rules.need(job.data.label_column.empty() || (table && softmax),
              {"data.label", "data.format", "model.loss"},
-             "is given, but only data.format = \"csv\" with classes has a label column: leave it "
-             "out, or name the column in data.ignore");
+             "is given, but only data.format = " + formats_with("label") +
+                 " with classes has a label column: leave it "
+                 "out, or name the column in data.ignore");
 }
 
 void check_columns(const Job& job, Rules& rules) {
@@ -78,13 +90,11 @@ void check_columns(const Job& job, Rules& rules) {
   rules.need(
       regression || targets.empty(), {"data.targets", "model.loss"},
       "is given, but only model.loss = \"mean_squared_error\" predicts targets: leave it out");
-  const bool images = format == "images";
-  rules.need(!regression || (format != "idx" && !images), {"data.format", "model.loss"},
-             std::string("is ") + (images ? "images" : "idx") +
-                 ", which has labels only, but model.loss = \"mean_squared_error\" needs "
-                 "targets: use csv or npy");
-  rules.need(ignored.empty() || format == "csv", {"data.ignore", "data.format"},
-             "is given, but only data.format = \"csv\" has columns to ignore: leave it out");
+  rules.need(
+      !regression || format_named(format).supports("targets"), {"data.format", "model.loss"},
+      "is " + format +
+          ", which has labels only, but model.loss = \"mean_squared_error\" needs targets: use " +
+          formats_with("targets", ""));
   for (const auto& column : ignored) {
     const bool used =
         column == label || std::find(targets.begin(), targets.end(), column) != targets.end();
@@ -96,26 +106,29 @@ void check_columns(const Job& job, Rules& rules) {
 /// Keys that only some formats use.
 void check_formats(const Job& job, Rules& rules) {
   const DataSpec& data = job.data;
-  const bool csv = data.format == "csv", npy = data.format == "npy";
-  const bool images = data.format == "images";
-  const auto only = [&](bool holds, const char* key, const char* what) {
-    rules.need(holds, {key, "data.format"},
-               std::string("is given, but ") + what + ": leave it out");
+  const Format& format = format_named(data.format);
+  const auto only = [&](bool given, const std::string& key, const char* what) {
+    const std::string path = key == "gather" ? "data.classes" : "data." + key;
+    rules.need(!given || format.supports(key), {path, "data.format"},
+               "is given, but only data.format = " + formats_with(key) + " has " + what +
+                   ": leave it out");
   };
-  only(data.feature_columns.empty() || csv, "data.features",
-       "only data.format = \"csv\" has columns with names");
-  only(data.missing_codes.empty() || csv || npy, "data.missing", "bytes are never missing");
-  only(data.unreadable_max == kUnreadableMax || csv || images, "data.bad_lines",
-       "only data.format = \"csv\" has lines, and only \"images\" has pictures");
-  only(!data.channels_last || npy, "data.channels",
-       "only data.format = \"npy\" has its channels last");
-  only(!data.gathers_classes || csv || images, "data.classes",
-       "only data.format = \"csv\" and \"images\" have names of classes to gather");
-  const std::vector<std::size_t>& input = job.model.input;
-  rules.need(!images || (input.size() == 3 && (input[0] == 1 || input[0] == 3)),
-             {"model.input", "data.format"},
-             "must be [1, height, width] for grey pictures or [3, height, width] for colour with "
-             "data.format = \"images\"");
+  only(!data.ignored_columns.empty(), "ignore", "columns to ignore");
+  only(!data.feature_columns.empty(), "features", "columns with names");
+  only(!data.missing_codes.empty(), "missing", "missing values");
+  only(data.unreadable_max != kUnreadableMax, "bad_lines", "samples that can be skipped");
+  only(data.channels_last, "channels", "its channels last");
+  only(data.outliers != OutlierRule::Auto, "outliers", "outliers");
+  only(data.gathers_classes, "gather", "names of classes to gather");
+  only(data.series.windows(), "window", "rows");
+  only(!data.series.group_column.empty(), "group", "such columns");
+  only(data.series.gap_s > 0, "gap_s", "such columns");
+  only(!data.series.time_features.empty(), "time", "such columns");
+  only(!data.series.time_columns.empty(), "time_column", "such columns");
+  const std::string input(format.input_needed == nullptr ? ""
+                                                         : format.input_needed(job.model.input));
+  rules.need(input.empty(), {"model.input", "data.format"},
+             "must be " + input + " with data.format = \"" + data.format + "\"");
   rules.need(!data.channels_last || job.model.input.size() != 1, {"data.channels", "model.input"},
              "is last, but model.input has no channels: give it as [channels, height, width]");
   for (const auto& column : data.feature_columns) {
@@ -129,16 +142,6 @@ void check_formats(const Job& job, Rules& rules) {
 
 void check_series(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
-  const bool csv = job.data.format == "csv", npy = job.data.format == "npy";
-  rules.need(!series.windows() || csv || npy, {"data.window", "data.format"},
-             "is given, but only data.format = \"csv\" and \"npy\" have rows: leave it out");
-  const auto only_csv = [&](bool given, const char* key) {
-    rules.need(!given || csv, {key, "data.format"},
-               "is given, but only data.format = \"csv\" has such columns: leave it out");
-  };
-  only_csv(!series.group_column.empty(), "data.group");
-  only_csv(series.gap_s > 0, "data.gap_s");
-  only_csv(!series.time_features.empty(), "data.time");
   rules.need(series.windows() || (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
              "is given, but without data.window each row is a sample of its own: leave it out");

@@ -121,6 +121,28 @@ Key<Job> time_key() {
       }};
 }
 
+void read_time_columns(Job& job, const Value& value, const Place& place) {
+  const bool one = std::holds_alternative<std::string>(value.data);
+  auto names = config::read_texts(one ? Value{config::List{value}, value.line} : value, {}, place);
+  if (!names) return;
+  if (names->size() > 2) return place.refuse("names more than the columns of date and time of day");
+  job.data.series.time_columns = std::move(*names);
+}
+
+Key<Job> time_column_key() {
+  KeyInfo info{"data.time_column",
+               "Column with the times of the rows, or the columns of date and time of day; by "
+               "default they are found by their contents (csv).",
+               "\"timestamp\""};
+  info.type = "text or list of texts";
+  info.allowed = "one or two names of columns";
+  return {info, read_time_columns, [](const Job& job) {
+            std::vector<std::string> names = job.data.series.time_columns;
+            for (std::string& name : names) name = config::toml_text(name);
+            return names.size() > 1 ? "[" + config::join(names) + "]" : config::join(names);
+          }};
+}
+
 Key<Job> dates_key() {
   static const std::vector<std::string> words{"day_first", "month_first"};
   KeyInfo info{"data.dates",
@@ -148,6 +170,7 @@ void add_series_keys(config::KeyTable<Job>& keys) {
   keys.custom(detail::group_key());
   keys.custom(detail::gap_key());
   keys.custom(detail::time_key());
+  keys.custom(detail::time_column_key());
   keys.custom(detail::dates_key());
 }
 

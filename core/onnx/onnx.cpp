@@ -12,6 +12,7 @@
 #include <protozero/pbf_writer.hpp>
 
 #include "core/base/version.hpp"
+#include "core/input/formats/format.hpp"
 #include "core/model/layers/layer_type.hpp"
 
 namespace signet {
@@ -127,14 +128,21 @@ std::vector<float> reciprocals(std::vector<float> values) {
 void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   const std::vector<float>& mean = card.normalisation.mean;
   const auto shape = constant_shape(mean.size(), card.model.input);
-  const bool bytes = card.data.format == "idx" || card.data.format == "images";
-  if (missing && !bytes) {
+  const auto format = find_format(card.data.format);
+  if (missing && (!format || (*format)->supports("missing"))) {
     const std::string input = graph.current();
     const std::vector<float> values = card.missing_values();
     const std::string filler =
         graph.constant("missing", constant_shape(values.size(), card.model.input), values);
     graph.add_node("Equal", {input, input});  // false only for NaN
     graph.add_node("Where", {graph.current(), input, filler});
+    std::size_t count = 0;
+    for (const std::vector<float>& code : card.missing_codes()) {
+      const std::string before = graph.current();
+      graph.add_node("Equal", {input, graph.constant("code" + std::to_string(count++),
+                                                     card.model.input, code)});
+      graph.add_node("Where", {graph.current(), filler, before});
+    }
   }
   if (mean.empty()) return;
   graph.add("Sub", {graph.constant("mean", shape, mean)});

@@ -111,8 +111,8 @@ class JpegDecoder {
   void warn() {
     const int code = errors_.msg_code;
     const bool harmless = code == JWRN_EXTRANEOUS_DATA || code == JWRN_ADOBE_XFORM ||
-                          code == JWRN_JFIF_MAJOR || code == JWRN_BOGUS_PROGRESSION ||
-                          (code == JWRN_JPEG_EOF && !many_scans_);
+                          code == JWRN_JFIF_MAJOR || code == JWRN_NOT_SEQUENTIAL ||
+                          code == JWRN_BOGUS_PROGRESSION || (code == JWRN_JPEG_EOF && !many_scans_);
     if (harmless) return;
     keep_message();
     damaged_ = true;

@@ -1,11 +1,11 @@
 # The only module of core/ that accesses the machine.
 add_library(signet_platform STATIC
   board.cpp log.cpp system_error.cpp terminal.cpp
-  files/dated_name.cpp files/disk_use.cpp files/file_reader.cpp files/files.cpp files/pipe.cpp files/plain_file.cpp
+  files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/files.cpp files/pipe.cpp files/plain_file.cpp
   net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/metered.cpp net/own_addresses.cpp
   net/reach.cpp
   process/last_line.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
-  process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
+  process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
   threads/team.cpp threads/waker.cpp threads/worker.cpp
   zmq/zmq_agent.cpp zmq/zmq_authenticator.cpp zmq/zmq_bind.cpp zmq/zmq_connections.cpp zmq/zmq_control_client.cpp
   zmq/zmq_coordinator.cpp zmq/zmq_enrolment_client.cpp zmq/zmq_handshake.cpp zmq/zmq_monitor.cpp zmq/zmq_socket.cpp)

@@ -1,7 +1,6 @@
 add_library(signet_predict STATIC
-  csv_stream.cpp data_figures.cpp evaluation.cpp normal_errors.cpp pictures.cpp predict.cpp predict_options.cpp
-  prediction_text.cpp predictor.cpp window_stream.cpp)
+  data_figures.cpp evaluation.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::core_input signet::job signet::model_file
-  PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::warnings nlohmann_json::nlohmann_json)

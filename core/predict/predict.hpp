@@ -18,7 +18,7 @@ namespace signet {
 /// Options of the command `predict`.
 struct PredictOptions {
   std::string model, data = "-";         ///< files; "-" is the standard input
-  std::vector<std::string> others = {};  ///< more files than `data`; all are pictures
+  std::vector<std::string> others = {};  ///< more files, folders or patterns than `data`
   std::optional<std::string> job;     ///< job file, for a model without a description of its layers
   std::optional<std::string> normal;  ///< normal data, to compute the threshold
   std::optional<double> false_alarms;  ///< accepted share of normal samples, in (0, 1)
@@ -27,22 +27,15 @@ struct PredictOptions {
 
 /// Input and output of the command.
 struct PredictIo {
-  ReadFile read_file;
-  /// Returns the next bytes of the data as soon as there are some; empty at the end.
-  std::function<Result<Bytes>()> read_data;
+  DataFiles files;
   /// Returns false if the reader has closed the output; the command then ends without an error.
   std::function<Result<bool>(std::string_view text)> write;
   std::function<void(const std::string&text)> warn, fail;
-  ListFolder list = {};  ///< for folders of pictures
 };
 
 /// Reads a model file and, if it is given, its job file. Errors name the file.
 Result<TrainedModel> load_model(const std::string& path, const std::optional<std::string>& job,
                                 const ReadFile& read_file);
-
-/// Features of a complete file (CSV, IDX or NPY, optionally with gzip), in the order of the model's
-/// inputs. Ignores labels and targets.
-Result<Dataset> parse_features(const ModelCard& card, ByteView bytes, const std::string& file);
 
 /// Writes a prediction for each sample. Tables are read while they arrive: each line gives its
 /// output immediately. An invalid line causes a warning and a line of empty fields, and the exit

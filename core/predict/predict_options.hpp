@@ -27,10 +27,8 @@ App* add_predict(App& app, PredictArguments& into) {
       ->required()
       ->type_name("MODEL");
   predict
-      ->add_option(
-          "data", into.data,
-          "CSV, IDX or NPY file, plain or .gz, or pictures and folders of pictures; default: "
-          "-, the standard input")
+      ->add_option("data", into.data,
+                   "Files, folders or patterns, as for training; default: -, the standard input")
       ->type_name("DATA");
   predict->add_flag("--json", options.json, "Print an object a line in place of CSV");
   predict->add_flag("--probabilities", options.all_probabilities,

@@ -117,15 +117,20 @@ std::string csv_value(const Field& field) {
   return field.is_text ? csv_field(field.value) : field.value;
 }
 
-/// Fields that precede the prediction of a window.
-std::vector<Field> place_fields(const ModelCard& card, const WindowEnd& end) {
-  std::vector<Field> fields{{"line", std::to_string(end.line), false}};
+/// Fields that precede a prediction: its file, and the end of its window.
+std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& format,
+                                const SamplePlace* end) {
+  std::vector<Field> fields;
+  if (format.file) fields.push_back({"file", *format.file, true});
+  if (end == nullptr || !card.data.series.windows()) return fields;
+  fields.push_back({"line", std::to_string(end->line), false});
   if (!card.data.series.group_column.empty())
-    fields.push_back({card.data.series.group_column, end.group, true});
+    fields.push_back({card.data.series.group_column, end->group, true});
   return fields;
 }
 
 std::vector<Field> joined(std::vector<Field> fields, std::vector<Field> more) {
+  if (fields.empty()) return more;
   for (Field& field : more) fields.push_back(std::move(field));
   return fields;
 }
@@ -150,18 +155,19 @@ std::string name_or_number(const std::vector<std::string>& names, std::size_t in
 std::string prediction_header(const ModelCard& card, const PredictionFormat& format) {
   using namespace prediction_text_detail;
   if (format.json) return "";
-  auto fields = blank_fields(card, format);
-  if (card.data.series.windows()) fields = joined(place_fields(card, {}), std::move(fields));
+  const SamplePlace any;
+  const auto fields = joined(place_fields(card, format, &any), blank_fields(card, format));
   return csv_line(fields, [](const Field& field) { return csv_field(field.name); });
 }
 
 std::string prediction_lines(const ModelCard& card, const PredictionFormat& format,
-                             const Predictions& predictions, std::span<const WindowEnd> ends) {
+                             const Predictions& predictions, std::span<const SamplePlace> ends) {
   using namespace prediction_text_detail;
   std::string text;
   for (std::size_t sample = 0; sample < predictions.samples; ++sample) {
     auto fields = fields_of(card, format, predictions, sample);
-    if (!ends.empty()) fields = joined(place_fields(card, ends[sample]), std::move(fields));
+    fields = joined(place_fields(card, format, ends.empty() ? nullptr : &ends[sample]),
+                    std::move(fields));
     text += format.json ? json_line(fields) : csv_line(fields, csv_value);
   }
   return text;
@@ -170,8 +176,9 @@ std::string prediction_lines(const ModelCard& card, const PredictionFormat& form
 std::string unreadable_line(const ModelCard& card, const PredictionFormat& format,
                             const std::string& problem) {
   using namespace prediction_text_detail;
-  if (format.json) return "{\"error\": " + json_text(problem) + "}\n";
-  return csv_line(blank_fields(card, format), csv_value);
+  const auto place = place_fields(card, format, nullptr);
+  if (format.json) return json_line(joined(place, {{"error", problem, true}}));
+  return csv_line(joined(place, blank_fields(card, format)), csv_value);
 }
 
 }  // namespace signet

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/input/stream.hpp"
 #include "core/predict/predictor.hpp"
-#include "core/predict/window_stream.hpp"
 
 namespace signet {
 
@@ -15,6 +15,7 @@ struct PredictionFormat {
   bool json = false;                ///< one JSON object per line instead of CSV with a header
   bool all_probabilities = false;   ///< of all classes, not only of the most likely one
   std::optional<double> threshold;  ///< of a reconstruction: larger errors are anomalies
+  std::optional<std::string> file;  ///< begins each line, if the data are several files
 };
 
 /// A field of a CSV file, quoted if necessary. If a spreadsheet would evaluate the text as a
@@ -30,7 +31,8 @@ std::string prediction_header(const ModelCard& card, const PredictionFormat& for
 /// One line per sample. Classes and features without names are numbered from 0. For a model with
 /// windows, each line begins with the end of the sample from `ends`.
 std::string prediction_lines(const ModelCard& card, const PredictionFormat& format,
-                             const Predictions& predictions, std::span<const WindowEnd> ends = {});
+                             const Predictions& predictions,
+                             std::span<const SamplePlace> ends = {});
 
 /// The line for a sample that could not be read: empty fields, or a JSON object with the reason.
 std::string unreadable_line(const ModelCard& card, const PredictionFormat& format,

@@ -101,7 +101,15 @@ void Predictor::normalise(const T* raw, std::size_t count) {
 void Predictor::count_odd(float value, std::size_t input) {
   missing_ += std::isnan(value) ? 1 : 0;
   const auto& [low, high] = card().seen;
-  if (low.empty()) return;
+  if (low.empty()) {
+    // Boards do not send their smallest and largest values, which are single cells.
+    constexpr float deviations_max = 10;
+    const std::vector<float>& mean = card().normalisation.mean;
+    if (mean.empty() || (card().model.input.size() > 1 && !card().data.series.windows())) return;
+    outside_ +=
+        std::abs(value - entry_of(mean, input)) * entry_of(scale_, input) > deviations_max ? 1 : 0;
+    return;
+  }
   outside_ += value < entry_of(low, input) || value > entry_of(high, input) ? 1 : 0;
 }
 
@@ -124,6 +132,16 @@ std::size_t most_likely(const Predictions& predictions, std::size_t sample) {
   const std::size_t width = predictions.outputs.size() / predictions.samples;
   const auto row = std::span(predictions.outputs).subspan(sample * width, width);
   return static_cast<std::size_t>(std::max_element(row.begin(), row.end()) - row.begin());
+}
+
+DataSpec input_settings(const ModelCard& card) {
+  DataSpec spec = card.data;
+  spec.input = card.model.input;
+  if (!card.feature_names.empty()) spec.feature_columns = card.feature_names;
+  if (card.class_names.empty()) return spec;
+  spec.class_names = card.class_names;
+  spec.gathers_classes = false;
+  return spec;
 }
 
 }  // namespace signet

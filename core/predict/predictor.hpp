@@ -40,7 +40,7 @@ class Predictor {
   Judgement judge(BatchView answers);
 
   /// Number of missing values in the last call, and of values outside the range of the training
-  /// data (card().seen).
+  /// data (card().seen), or without one more than ten deviations from the mean of their column.
   std::uint64_t missing() const { return missing_; }
   std::uint64_t outside() const { return outside_; }
 
@@ -60,6 +60,9 @@ class Predictor {
   Predictions predictions_;
   std::uint64_t missing_ = 0, outside_ = 0;
 };
+
+/// The settings with which data are read for a model: its columns and classes, in its order.
+DataSpec input_settings(const ModelCard& card);
 
 /// Errors of a reconstruction on all samples of `data`.
 std::vector<double> errors_on(Predictor& predictor, const Dataset& data);

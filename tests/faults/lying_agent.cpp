@@ -14,6 +14,7 @@
 #include "agent/daemon/daemon.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/input/load.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
@@ -62,7 +63,7 @@ class LyingTrainer final : public Trainer {
 TrainerFactory lying_factory(const AgentConfig& config, const std::string& lie) {
   return
       [config, lie](const Job& job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
-        auto data = load_dataset(job.data, config.data_path, Part::Train, read_file);
+        auto data = load_dataset(job.data, config.data_path, Part::Train, machine_files());
         if (!data) return data.error();
         const auto shard = parse_shard(config.shard);
         if (!shard) return Error{ErrorKind::Malformed, config.shard + ": is no INDEX/COUNT"};

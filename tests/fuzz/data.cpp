@@ -6,17 +6,17 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/data/saved_dataset.hpp"
+#include "core/input/arrays/idx_file.hpp"
+#include "core/input/arrays/npy_file.hpp"
 #include "core/input/bytes/gunzip.hpp"
 #include "core/input/bytes/zip.hpp"
 #include "core/input/description.hpp"
-#include "core/input/formats/csv.hpp"
-#include "core/input/formats/idx.hpp"
-#include "core/input/formats/npy.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
 #include "core/pictures/picture.hpp"
 #include "tests/core/data/memory_file.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/core/pictures/made_pictures.hpp"
 #include "tests/fuzz/input.hpp"
 #include "tests/fuzz/targets.hpp"
@@ -108,7 +108,7 @@ void fuzz_csv(ByteView input) {
   gathered.gathers_classes = true;
   gathered.feature_columns = {"x"};
   gathered.unreadable_max = 1;
-  static_cast<void>(bool{describe_csv(input, "fuzz.csv")});
+  static_cast<void>(bool{describe_tables({{{"t"}}}, files_of({{"t", to_bytes(input)}}))});
   for (const DataSpec& spec : {classes, targets, words, gathered}) {
     const auto data = parse_csv(spec, input, "fuzz.csv");
     if (data) static_cast<void>(data->size());
@@ -121,6 +121,43 @@ std::vector<Bytes> csv_seeds() {
                    "a;\"b;\"\"c\";class\r\n1;2;0\r\n;NaN;1\r\n"),
           bytes_of("a\tclass\ty\n1\t0\tinf\n"),
           bytes_of("May;;;\n;x;class;\n1;1.234,5;on;\n2;#N/A;off;\n3;-200;\"on\";\n")};
+}
+
+/// The first byte selects the settings and the size of the pieces.
+void fuzz_stream(ByteView input) {
+  if (input.empty()) return;
+  const auto choice = std::to_integer<std::size_t>(input[0]);
+  DataSpec spec;
+  spec.format = "csv";
+  spec.missing_codes = {"-1"};
+  if ((choice & 1U) != 0) spec.feature_columns = {"x", "y"};
+  if ((choice & 2U) != 0) spec.series.rows = 3;
+  if ((choice & 6U) == 6) spec.series.group_column = "g";
+  if ((choice & 8U) != 0) spec.series.time_features = {TimeFeature::Weekday};
+  spec.input = {(2 + 2 * spec.series.time_features.size()) *
+                std::max<std::size_t>(1, spec.series.rows)};
+  const Disk disk{{"-", to_bytes(input.subspan(1))}};
+  const std::size_t piece = 1 + choice / 16 * 3;
+  const Streamed whole(spec, "-", files_of(disk)), parts(spec, "-", files_of(disk, piece)),
+      pipe(spec, "-", files_of(disk, piece, true));
+  for (const Streamed* each : {&whole, &parts, &pipe})
+    SIGNET_CHECK(each->values.size() == each->lines.size() * spec.input[0],
+                 "samples suit the model");
+  if (whole.error.empty() && parts.error.empty())
+    SIGNET_CHECK(same_values(whole.values, parts.values) && whole.problems == parts.problems,
+                 "the size of the pieces does not matter");
+  static_cast<void>(bool{load_dataset(spec, "-", Part::Train, files_of(disk))});
+}
+
+std::vector<Bytes> stream_seeds() {
+  const std::string table =
+      "May\r\ntime;g;x;y\r\n1.5.2025 10:00;a;1,5;-1\r\n1.5.2025 "
+      "10:01;\"a\";2;3\r\n\"torn\r\n1.5.2025 10:02;a;;4\r\ny;x;g;time\r\n5;6;a;1.5.2025 10:03";
+  std::vector<Bytes> seeds{bytes_of("\x23ts,x,y\n1700000030,1,2\n1700000020,3,4\n1700000010,5,6\n"),
+                           bytes_of("\x12" + to_text(npy_of("<f4", "(4, 2)", 32)))};
+  for (const char choice : {'\x00', '\x11', '\x23', '\x3f', '\x4a'})
+    seeds.push_back(bytes_of(choice + table));
+  return seeds;
 }
 
 void fuzz_npy(ByteView input) {

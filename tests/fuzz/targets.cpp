@@ -14,6 +14,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"saved-data", fuzz_saved_data, saved_data_seeds},
       {"idx", fuzz_idx, idx_seeds},
       {"csv", fuzz_csv, csv_seeds},
+      {"stream", fuzz_stream, stream_seeds},
       {"npy", fuzz_npy, npy_seeds},
       {"zip", fuzz_zip, zip_seeds},
       {"gunzip", fuzz_gunzip, gunzip_seeds},

@@ -47,6 +47,8 @@ void fuzz_idx(ByteView input);
 std::vector<Bytes> idx_seeds();
 void fuzz_csv(ByteView input);
 std::vector<Bytes> csv_seeds();
+void fuzz_stream(ByteView input);
+std::vector<Bytes> stream_seeds();
 void fuzz_npy(ByteView input);
 std::vector<Bytes> npy_seeds();
 void fuzz_zip(ByteView input);

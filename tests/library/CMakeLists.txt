@@ -12,3 +12,14 @@ if(NOT CMAKE_CROSSCOMPILING AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
   endforeach()
 endif()
+
+if(NOT CMAKE_CROSSCOMPILING)
+  add_executable(predict_file predict_file.cpp)
+  target_link_libraries(predict_file PRIVATE signet::input)
+  set_target_properties(predict_file PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  set(name "input: all commands, the library and ONNX get the same samples")
+  add_test(NAME ${name}
+    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/same_samples_test.py $<TARGET_FILE:signet>
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
+  set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+endif()

@@ -58,6 +58,12 @@ TEST_CASE("a reconstruction has the error of each sample as its output", "[libra
   CHECK(model.predict(std::vector<float>{5, 2, 1, 2, 3, 6}) == std::vector<float>{2, 0, 1});
 }
 
+TEST_CASE("a code of data.missing is a missing value", "[library]") {
+  ModelCard card = card_of(LossKind::Reconstruction, 2);
+  card.data.missing_codes = {"off", "999.9"};
+  CHECK(model_of(card).predict(std::vector<float>{5, 999.9F}) == std::vector<float>{2});
+}
+
 TEST_CASE("a regression has targets in their own units", "[library]") {
   ModelCard card = card_of(LossKind::MeanSquaredError, 1);
   card.target_normalisation.mean = {20};

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/input/load.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "tests/remarks/trial.hpp"
 
@@ -83,7 +84,7 @@ class Study {
       DataSpec spec;
       spec.classes = 10;
       spec.input = {28, 28};
-      auto loaded = load_dataset(spec, options_.images, Part::Train, read_file);
+      auto loaded = load_dataset(spec, options_.images, Part::Train, machine_files());
       if (!loaded) {
         std::fprintf(stderr, "--images: %s\n", loaded.error().message.c_str());
         return 2;

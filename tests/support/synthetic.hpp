@@ -12,7 +12,6 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/check.hpp"
-#include "core/base/data_files.hpp"
 #include "core/base/random.hpp"
 #include "core/data/dataset.hpp"
 
@@ -104,17 +103,6 @@ inline Folder make_idx_set(std::size_t train, std::size_t test, std::size_t side
           {"train-labels-idx1-ubyte", make_idx_labels(l.first(train))},
           {"t10k-images-idx3-ubyte", make_idx_images(test, side, side, p.subspan(train * width))},
           {"t10k-labels-idx1-ubyte", make_idx_labels(l.subspan(train))}};
-}
-
-/// Reads files of `folder` as if it lay at `path`; any other file is Missing.
-inline ReadFile read_from(Folder folder, const std::string& path) {
-  return [folder = std::move(folder), prefix = path + "/"](const std::string& file) {
-    const auto found =
-        file.starts_with(prefix) ? folder.find(file.substr(prefix.size())) : folder.end();
-    return found != folder.end()
-               ? Result<Bytes>(found->second)
-               : Result<Bytes>(Error{ErrorKind::Missing, file + ": no such file"});
-  };
 }
 
 }  // namespace signet::test

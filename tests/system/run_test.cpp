@@ -6,6 +6,7 @@
 #include "core/input/load.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/model/network.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "simulation/simulation.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/system/programs.hpp"
@@ -24,7 +25,7 @@ Job job_of(const Scene& scene) {
 
 /// What the same board sees when it is simulated: the same files, the same shares of them.
 FleetResult simulate(const Scene& scene, const Job& job) {
-  const auto train = load_dataset(job.data, scene.data(), Part::Train, read_file);
+  const auto train = load_dataset(job.data, scene.data(), Part::Train, machine_files());
   REQUIRE(train);
   std::vector<Dataset> shards;
   for (std::size_t i = 0; i < job.round.agents; ++i)
@@ -85,7 +86,7 @@ TEST_CASE("the saved model describes the normalisation of its inputs", "[system]
   const auto file = read_file(scene.model());
   REQUIRE(file);
   const auto network = Network::create(job.model);
-  auto test = load_dataset(job.data, scene.data(), Part::Test, read_file);
+  auto test = load_dataset(job.data, scene.data(), Part::Test, machine_files());
   REQUIRE(network);
   REQUIRE(test);
   const auto numbers = [metadata = metadata_of(*file)](const char* key) {

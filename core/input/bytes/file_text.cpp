@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <utility>
 
 namespace signet {
 
@@ -139,19 +140,18 @@ Utf16 utf16_of(std::string_view bytes) {
   return little ? Utf16::LittleEndian : big ? Utf16::BigEndian : Utf16::None;
 }
 
-std::string from_utf16(std::string_view bytes, Utf16 order) {
-  const std::size_t low = order == Utf16::LittleEndian ? 0 : 1;
+/// Returns the number of bytes that were converted.
+std::size_t from_utf16(std::string_view bytes, std::size_t low, std::string& text) {
   const auto unit = [&](std::size_t i) {
     return static_cast<char32_t>(static_cast<unsigned char>(bytes[i + low]) |
                                  static_cast<unsigned char>(bytes[i + 1 - low]) << 8U);
   };
-  std::string text;
-  text.reserve(bytes.size() / 2);
-  for (std::size_t i = 0; i + 1 < bytes.size(); i += 2) {
+  std::size_t i = 0;
+  for (; i + 1 < bytes.size(); i += 2) {
     char32_t c = unit(i);
-    if (c == 0xFEFF && i == 0) continue;
     const bool high = c >= 0xD800 && c < 0xDC00;
-    if (high && i + 3 < bytes.size() && unit(i + 2) >= 0xDC00 && unit(i + 2) < 0xE000) {
+    if (high && i + 3 >= bytes.size()) break;
+    if (high && unit(i + 2) >= 0xDC00 && unit(i + 2) < 0xE000) {
       c = 0x10000 + ((c - 0xD800) << 10U) + (unit(i + 2) - 0xDC00);
       i += 2;
     } else if (c >= 0xD800 && c < 0xE000) {
@@ -159,19 +159,32 @@ std::string from_utf16(std::string_view bytes, Utf16 order) {
     }
     append_utf8(c, text);
   }
-  return text;
+  return i;
 }
 
 }  // namespace
 
-FileText::FileText(ByteView bytes)
-    : text_(reinterpret_cast<const char*>(bytes.data()), bytes.size()) {
-  constexpr std::string_view mark = "\xEF\xBB\xBF";
-  if (const Utf16 order = utf16_of(text_); order != Utf16::None) {
-    converted_ = from_utf16(text_, order);
-    text_ = converted_;
+void TextDecoder::append(ByteView piece, std::string& text) {
+  const std::string_view bytes(reinterpret_cast<const char*>(piece.data()), piece.size());
+  const bool first = !std::exchange(begun_, true);
+  if (first && utf16_of(bytes) != Utf16::None)
+    low_byte_ = utf16_of(bytes) == Utf16::BigEndian ? 1 : 0;
+  if (low_byte_) {
+    rest_ += bytes;
+    rest_.erase(0, from_utf16(rest_, *low_byte_, text));
+  } else {
+    text += bytes;
   }
-  if (text_.starts_with(mark)) text_.remove_prefix(mark.size());
+  if (first && text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
+}
+
+std::string_view trimmed(std::string_view text) {
+  for (std::size_t before = 0; std::exchange(before, text.size()) != text.size();)
+    for (const std::string_view space : {" ", "\t", "\xC2\xA0", "\xE2\x80\x8B", "\xEF\xBB\xBF"}) {
+      if (text.starts_with(space)) text.remove_prefix(space.size());
+      if (text.ends_with(space)) text.remove_suffix(space.size());
+    }
+  return text;
 }
 
 bool is_utf8(std::string_view text) {
@@ -197,8 +210,9 @@ const CodePage* find_code_page(const std::vector<std::string_view>& texts,
   for (const CodePage& page : kCodePages) {
     std::vector<std::string> names;
     for (const std::string_view text : texts) names.push_back(to_utf8(text, &page));
-    if (std::ranges::all_of(wanted,
-                            [&](const auto& name) { return std::ranges::count(names, name) > 0; }))
+    std::ranges::sort(names);
+    if (std::ranges::all_of(
+            wanted, [&](const auto& name) { return std::ranges::binary_search(names, name); }))
       return &page;
   }
   return kCodePages.data();

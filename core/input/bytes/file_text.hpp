@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,23 +9,22 @@
 
 namespace signet {
 
-/// The text of a file as UTF-8. Converts UTF-16, as some spreadsheets save it, which is detected by
-/// the byte order mark or by zero bytes between ASCII characters.
-class FileText {
+/// Converts a text that arrives in pieces to UTF-8 without a byte order mark. UTF-16, as some
+/// spreadsheets save it, is detected in the first piece: by its mark, or by zero bytes between
+/// ASCII characters.
+class TextDecoder {
  public:
-  /// `bytes` must outlive the object.
-  explicit FileText(ByteView bytes);
-  FileText(const FileText&) = delete;
-  FileText& operator=(const FileText&) = delete;
-
-  /// Without a byte order mark.
-  std::string_view text() const { return text_; }
-  bool was_utf16() const { return !converted_.empty(); }
+  void append(ByteView piece, std::string& text);
+  bool is_utf16() const { return low_byte_.has_value(); }
 
  private:
-  std::string converted_;
-  std::string_view text_;
+  bool begun_ = false;
+  std::optional<std::size_t> low_byte_;  // its position in a unit of UTF-16
+  std::string rest_;                     // an incomplete character
 };
+
+/// `text` without spaces at its ends, including invisible ones and byte order marks.
+std::string_view trimmed(std::string_view text);
 
 /// An 8-bit encoding of programs without Unicode.
 struct CodePage;

@@ -1,17 +1,14 @@
 #include "core/input/bytes/gunzip.hpp"
 
 #include <algorithm>
-#include <new>
 #include <utility>
 
 #include <zlib.h>
 
-#include "core/data/array.hpp"
-
 namespace signet {
 namespace {
 
-constexpr std::size_t kGunzipStep = std::size_t{1} << 20;
+constexpr std::size_t kGunzipStep = std::size_t{1} << 18;
 
 }  // namespace
 
@@ -56,31 +53,6 @@ class Inflater {
 }  // namespace gunzip_detail
 
 using gunzip_detail::Inflater;
-
-namespace {
-
-/// The size in the trailer of the last member, if the compressed size makes it possible. Avoids
-/// copies of a growing buffer. The system provides pages only when they are written.
-std::size_t claimed_size(ByteView compressed, std::size_t expanded_max) {
-  if (compressed.size() < 18) return 0;  // minimum size of header and trailer
-  const auto claimed = load_number<std::uint32_t>(compressed.data() + compressed.size() - 4, false);
-  if (claimed / kDeflateRatioMax > compressed.size()) return 0;
-  return static_cast<std::size_t>(std::min<std::uint64_t>(claimed, expanded_max));
-}
-
-/// Allocates the size from the trailer. That of a truncated file may have any value, and the
-/// allocation may fail; the buffer then grows while data are decoded.
-Bytes room_for(std::size_t claimed) {
-  Bytes room;
-  try {
-    room.reserve(claimed);
-  } catch (const std::bad_alloc&) {
-    room.clear();
-  }
-  return room;
-}
-
-}  // namespace
 
 struct Gunzipper::State {
   std::string file;
@@ -139,54 +111,6 @@ Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
 
 bool is_gzip(ByteView bytes) {
   return bytes.size() >= 2 && bytes[0] == std::byte{0x1f} && bytes[1] == std::byte{0x8b};
-}
-
-Result<Bytes> gunzip(ByteView compressed, const std::string& file, std::size_t expanded_max) {
-  if (!is_gzip(compressed))
-    return Error{ErrorKind::Malformed,
-                 file +
-                     ": not a gzip file, which starts with the bytes 1f 8b; if it is expanded "
-                     "already, take .gz from its name"};
-  Inflater inflater;
-  if (!inflater.ready())
-    return Error{ErrorKind::Full, file + ": no memory to expand it; free some and try again"};
-
-  Bytes expanded = room_for(claimed_size(compressed, expanded_max) +
-                            kGunzipStep);  // one step more, which stays empty
-  ByteView input = compressed;
-  while (true) {
-    const std::size_t before = expanded.size();
-    // One byte more than the limit, to distinguish "exactly full" from "too large".
-    expanded.resize(before + std::min(kGunzipStep, expanded_max - before + 1));
-    std::span<std::byte> output = std::span(expanded).subspan(before);
-    const std::size_t input_before = input.size(), output_before = output.size();
-    const int code = inflater.step(input, output);
-    expanded.resize(expanded.size() - output.size());
-
-    if (expanded.size() > expanded_max)
-      return Error{ErrorKind::Mismatch, file + ": expands to more than " +
-                                            std::to_string(expanded_max) +
-                                            " bytes; expand it with gunzip and keep that"};
-    if (code == Z_STREAM_END) {
-      if (std::all_of(input.begin(), input.end(), [](std::byte b) { return b == std::byte{0}; }))
-        return expanded;
-      if (!is_gzip(input))
-        return Error{ErrorKind::Malformed, file + ": " + std::to_string(input.size()) +
-                                               " bytes after the end of the gzip data are not "
-                                               "gzip; the file is damaged: copy it again"};
-      inflater.restart();
-      continue;
-    }
-    const bool stuck = input.size() == input_before && output.size() == output_before;
-    if (code == Z_BUF_ERROR || (code == Z_OK && stuck))
-      return Error{ErrorKind::Malformed,
-                   file + ": the gzip data end after " + std::to_string(compressed.size()) +
-                       " bytes, in the middle; the file is truncated: copy it again"};
-    if (code != Z_OK)
-      return Error{ErrorKind::Malformed, file + ": the gzip data are damaged near byte " +
-                                             std::to_string(compressed.size() - input.size()) +
-                                             " (" + inflater.message() + "): copy it again"};
-  }
 }
 
 }  // namespace signet

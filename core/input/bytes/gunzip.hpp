@@ -19,15 +19,8 @@ inline constexpr std::size_t kDeflateRatioMax = 1032;
 /// True if the bytes begin with the magic number of gzip (RFC 1952).
 bool is_gzip(ByteView bytes);
 
-/// Expands all members of a gzip file (RFC 1952). Zero bytes may follow, as tapes and block copies
-/// add them. `file` is only used in errors.
-///
-/// Fails with Malformed (not gzip, truncated, or a wrong checksum), Mismatch (more than
-/// `expanded_max` bytes) or Full (no memory for the decoder).
-Result<Bytes> gunzip(ByteView compressed, const std::string& file,
-                     std::size_t expanded_max = kExpandedMax);
-
-/// Decompresses a file that arrives in pieces, without a limit of its length.
+/// Expands all members of a gzip file that arrives in pieces. Zero bytes may follow, as tapes and
+/// block copies add them.
 class Gunzipper {
  public:
   /// `file` only names it in errors.
@@ -36,9 +29,9 @@ class Gunzipper {
   Gunzipper(const Gunzipper&) = delete;
   Gunzipper& operator=(const Gunzipper&) = delete;
 
-  /// Decompresses a part of `packed`, to at most 1 MiB, and removes that part from it. The result
-  /// is empty if more input is needed, or at the end. `last`: no input follows. Fails like
-  /// gunzip().
+  /// Decompresses a part of `packed`, to at most 256 KiB, and removes that part from it. The result
+  /// is empty if more input is needed, or at the end. `last`: no input follows. Fails with
+  /// Malformed (truncated or damaged) or Full (no memory for the decoder).
   Result<Bytes> expand(ByteView& packed, bool last);
 
  private:

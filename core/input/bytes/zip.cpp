@@ -1,7 +1,9 @@
 #include "core/input/bytes/zip.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
+#include <utility>
 
 #include <zlib.h>
 
@@ -35,16 +37,45 @@ std::size_t find_end(ByteView bytes) {
 
 /// The bytes of an entry. They follow a local header, whose length may differ from that in the
 /// directory.
-Result<ByteView> packed_bytes(ByteView bytes, std::size_t header, std::size_t size,
+Result<ByteView> packed_bytes(ByteView bytes, std::uint64_t offset, std::uint64_t size,
                               const std::string& file) {
-  if (header > bytes.size() || bytes.size() - header < kFileSize ||
+  const auto header = static_cast<std::size_t>(offset);
+  if (offset > bytes.size() || bytes.size() - header < kFileSize ||
       number_at<std::uint32_t>(bytes, header) != kFileMark)
     return zip_malformed(file, "a file is not where the archive's directory says");
   const std::size_t start = header + kFileSize + number_at<std::uint16_t>(bytes, header + 26) +
                             number_at<std::uint16_t>(bytes, header + 28);
   if (start > bytes.size() || size > bytes.size() - start)
     return zip_malformed(file, "the archive ends inside a file");
-  return bytes.subspan(start, size);
+  return bytes.subspan(start, static_cast<std::size_t>(size));
+}
+
+/// The number of entries and the position of the directory. ZIP64 has them in a record of its own.
+std::pair<std::uint64_t, std::uint64_t> find_directory(ByteView bytes, std::size_t end) {
+  constexpr std::size_t locator_size = 20, record_size = 56;
+  if (end >= locator_size + record_size &&
+      number_at<std::uint32_t>(bytes, end - locator_size) == 0x07064b50) {
+    const auto offset = number_at<std::uint64_t>(bytes, end - locator_size + 8);
+    const auto at = static_cast<std::size_t>(offset);
+    if (offset <= end - record_size && number_at<std::uint32_t>(bytes, at) == 0x06064b50)
+      return {number_at<std::uint64_t>(bytes, at + 32), number_at<std::uint64_t>(bytes, at + 48)};
+  }
+  return {number_at<std::uint16_t>(bytes, end + 10), number_at<std::uint32_t>(bytes, end + 16)};
+}
+
+/// Size, packed size and position of an entry. Those with all bits set are in its ZIP64 field.
+std::array<std::uint64_t, 3> entry_numbers(ByteView entry, ByteView extra) {
+  std::array<std::uint64_t, 3> numbers{number_at<std::uint32_t>(entry, 24),
+                                       number_at<std::uint32_t>(entry, 20),
+                                       number_at<std::uint32_t>(entry, 42)};
+  std::size_t at = 0;
+  while (at + 4 <= extra.size() && number_at<std::uint16_t>(extra, at) != 1)
+    at += std::size_t{4} + number_at<std::uint16_t>(extra, at + 2);
+  at += 4;
+  for (std::uint64_t& number : numbers)
+    if (number == 0xFFFFFFFF && at + 8 <= extra.size())
+      number = number_at<std::uint64_t>(extra, std::exchange(at, at + 8));
+  return numbers;
 }
 
 }  // namespace
@@ -53,14 +84,15 @@ Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) 
   const std::size_t end = find_end(bytes);
   if (end == bytes.size())
     return zip_malformed(file, "no ZIP archive, or one that was cut off at its end");
-  const std::size_t count = number_at<std::uint16_t>(bytes, end + 10);
-  std::size_t at = number_at<std::uint32_t>(bytes, end + 16);
+  const auto [count, directory] = find_directory(bytes, end);
+  auto at = static_cast<std::size_t>(std::min<std::uint64_t>(directory, end));
   std::vector<ZipEntry> entries;
-  for (std::size_t i = 0; i < count; ++i) {
+  for (std::uint64_t i = 0; i < count; ++i) {
     if (at > end || end - at < kEntrySize || number_at<std::uint32_t>(bytes, at) != kEntryMark)
       return zip_malformed(file, "the archive's directory is damaged");
     const std::size_t name_size = number_at<std::uint16_t>(bytes, at + 28);
-    if (name_size > end - at - kEntrySize)
+    const std::size_t extra_size = number_at<std::uint16_t>(bytes, at + 30);
+    if (name_size + extra_size > end - at - kEntrySize)
       return zip_malformed(file, "the archive's directory is damaged");
     ZipEntry entry;
     entry.name = to_text(bytes.subspan(at + kEntrySize, name_size));
@@ -72,14 +104,14 @@ Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) 
                                             "with numpy.savez or numpy.savez_compressed"};
     entry.deflated = method == 8;
     entry.checksum = number_at<std::uint32_t>(bytes, at + 16);
-    entry.size = number_at<std::uint32_t>(bytes, at + 24);
-    const auto packed = packed_bytes(bytes, number_at<std::uint32_t>(bytes, at + 42),
-                                     number_at<std::uint32_t>(bytes, at + 20), file);
+    const auto [size, packed_size, offset] =
+        entry_numbers(bytes.subspan(at), bytes.subspan(at + kEntrySize + name_size, extra_size));
+    entry.size = size;
+    const auto packed = packed_bytes(bytes, offset, packed_size, file);
     if (!packed) return packed.error();
     entry.packed = *packed;
     entries.push_back(std::move(entry));
-    at += kEntrySize + name_size + number_at<std::uint16_t>(bytes, at + 30) +
-          number_at<std::uint16_t>(bytes, at + 32);
+    at += kEntrySize + name_size + extra_size + number_at<std::uint16_t>(bytes, at + 32);
   }
   return entries;
 }

@@ -18,8 +18,8 @@ struct ZipEntry {
   std::uint32_t checksum = 0;
 };
 
-/// Lists the files of a ZIP archive such as NumPy's .npz (PKWARE's APPNOTE, without encryption,
-/// split archives and ZIP64 directories). `file` is only used in errors. Fails with Malformed.
+/// Lists the files of a ZIP archive such as NumPy's .npz (PKWARE's APPNOTE, with ZIP64, without
+/// encryption and split archives). `file` is only used in errors. Fails with Malformed.
 Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file);
 
 /// Expands a file. Fails with Malformed (damaged, or a wrong checksum) or Mismatch (larger than

@@ -1,116 +1,187 @@
-#include "core/input/features/windows.hpp"
-
+// Marks the rows that end a sample of data.window: consecutive rows of one file and one group,
+// without a gap in time.
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <numeric>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
 #include <utility>
 
-#include "core/base/check.hpp"
 #include "core/data/array.hpp"
-#include "core/data/join.hpp"
+#include "core/input/features/step.hpp"
 
 namespace signet {
 namespace {
 
-/// Finds the series in the rows, and their samples.
-class WindowFinder {
+/// The usual interval is the median of this number of intervals, within the first kRowsAhead rows.
+constexpr std::size_t kIntervals = 1000, kRowsAhead = 10'000;
+
+class WindowStep final : public RowFilter {
  public:
-  WindowFinder(const SeriesSpec& spec, const Dataset& rows, const RowPlaces& places)
-      : spec_(spec), rows_(rows), places_(places) {
-    for (std::size_t row = 1; row <= rows.size(); ++row)
-      if (row == rows.size() || parts(row)) end_series(row);
+  using RowFilter::RowFilter;
+
+  Status begin(const RowLayout& layout) override {
+    file_ = layout.file;
+    blank_.assign(layout.shape.empty() ? 0 : element_count(layout.shape).value_or(0), NAN);
+    intervals_.clear();
+    seen_ = unreadable_ = 0;
+    holds_ = estimates_ = layout.has_times && series_.gap_s == 0;
+    if (!layout.shape.empty())
+      gap_s_ = series_.gap_s > 0 ? static_cast<float>(series_.gap_s) : kNoGap;
+    return RowFilter::begin(layout);
   }
 
-  std::vector<std::uint32_t> first_rows;
-  std::size_t series = 0, longest = 0;
+  Status add(InputRow& row) override {
+    // An unreadable line is a row without values, so that the other rows keep their distances. Its
+    // group is unknown.
+    const bool after_break = unreadable_ >= series_.rows;
+    unreadable_ = row.has_features() ? 0 : unreadable_ + 1;
+    if (unreadable_ > 0 && unreadable_ < series_.rows && series_.group_column.empty() &&
+        !groups_.empty())
+      row.features = std::span<const float>(blank_);
+    Group* group = row.has_features() ? &group_of(row.group) : nullptr;
+    float passed_s = group == nullptr ? 0 : time_passed(*group, row);
+    if (after_break && series_.group_column.empty()) passed_s = INFINITY;
+    if (estimates_) estimate_gap(passed_s);
+    if (!holds_) return place(row, group, passed_s);
+    held_.push_back({HeldRow(row), group, passed_s});
+    return estimates_ ? Status() : release();
+  }
+
+  Status idle() override {
+    const Status released = release();
+    return released ? RowFilter::idle() : released;
+  }
+
+  Status end() override {
+    if (auto released = release(); !released) return released;
+    for (auto& [name, group] : groups_) end_series(group, 0);
+    groups_.clear();
+    return RowFilter::end();
+  }
+
+  Status finish() override {
+    if (auto finished = RowFilter::finish(); !finished || rows_ == 0) return finished;
+    const std::string length = std::to_string(series_.rows);
+    const std::string gap =
+        gap_s_ < kNoGap ? " of more than " + value_text(double{gap_s_}) + " s" : "";
+    const std::string disorder = "the time goes backwards at " + std::to_string(backwards_) +
+                                 " rows, each of which begins a new series; put the rows in order, "
+                                 "or set data.group or data.time_column";
+    const std::string remedy = 2 * backwards_ > count_ ? disorder
+                               : gap.empty() ? "set fewer data.window.rows, or give more data"
+                                             : "a series ends at a gap" + gap +
+                                                   ": set data.gap_s, or fewer data.window.rows";
+    reading().notes.series = "samples of " + length + " rows, from " + std::to_string(count_) +
+                             " series without a gap" + gap;
+    if (longest_ < series_.rows && reading().answers)
+      return Error{ErrorKind::Missing,
+                   file_ + ": no " + length +
+                       " consecutive rows for a sample; the longest series has " +
+                       std::to_string(longest_) + "; " + remedy};
+    if (backwards_ > 0) reading().notes.remarks.push_back(disorder);
+    if (unused_ > rows_ / 20)
+      reading().notes.remarks.push_back(
+          std::to_string(unused_) + " of " + std::to_string(rows_) +
+          " rows are in no sample, because their series have fewer than " + length + " rows; " +
+          remedy);
+    return {};
+  }
 
  private:
-  bool parts(std::size_t row) const {
-    if (places_.places.empty()) return false;
-    const RowPlace& place = places_.places[row];
-    return place.group != places_.places[row - 1].group || place.passed_s > places_.longest_s;
+  static constexpr float kNoGap = std::numeric_limits<float>::max();
+
+  struct Group {
+    std::uint32_t number = 0;
+    std::size_t rows = 0;  ///< of its current series
+    std::optional<WrittenTime> last = {};
+    std::vector<float> passed_s = {};  ///< before each of these rows, while the gap is estimated
+  };
+  struct Held {
+    HeldRow row;
+    Group* group;
+    float passed_s;
+  };
+
+  Group& group_of(std::string_view name) {
+    const auto found = groups_.find(name);
+    return (found != groups_.end() ? found : groups_.emplace(name, Group{numbered_++}).first)
+        ->second;
   }
 
-  void end_series(std::size_t end) {
-    const std::size_t begin = std::exchange(begin_, end);
-    ++series;
-    longest = std::max(longest, end - begin);
-    for (std::size_t first = begin; first + spec_.rows <= end; first += spec_.step)
-      if (has_answer(first + spec_.rows - 1))
-        first_rows.push_back(static_cast<std::uint32_t>(first));
+  /// Seconds since the previous row of the group: infinite if the time goes back, 0 if unknown.
+  float time_passed(Group& group, const InputRow& row) {
+    if (!row.time) return 0;
+    const auto before = std::exchange(group.last, row.time);
+    if (!before) return INFINITY;  // Earlier rows were written before the clock was set.
+    const auto passed_ms = time_between(*before, *row.time);
+    backwards_ += passed_ms ? 0 : 1;
+    return passed_ms ? static_cast<float>(*passed_ms) / 1000 : INFINITY;
   }
 
-  bool has_answer(std::size_t row) const {
-    if (!rows_.labels().empty()) return rows_.labels()[row] >= 0;
-    const auto targets =
-        rows_.targets().subspan(row * rows_.targets_count(), rows_.targets_count());
-    return std::ranges::none_of(targets, [](float target) { return std::isnan(target); });
+  void estimate_gap(float passed_s) {
+    if (passed_s > 0 && std::isfinite(passed_s)) {
+      intervals_.insert(std::ranges::upper_bound(intervals_, passed_s), passed_s);
+      gap_s_ = 3 * intervals_[(intervals_.size() - 1) / 2];
+    }
+    estimates_ = ++seen_ < kRowsAhead && intervals_.size() < kIntervals;
   }
 
-  const SeriesSpec& spec_;
-  const Dataset& rows_;
-  const RowPlaces& places_;
-  std::size_t begin_ = 0;
+  /// The last `kept` rows begin the next series.
+  void end_series(Group& group, std::size_t kept) {
+    const std::size_t rows = std::exchange(group.rows, kept) - kept;
+    count_ += rows > 0 ? 1 : 0;
+    unused_ += rows < series_.rows ? rows : 0;
+    longest_ = std::max(longest_, rows);
+  }
+
+  Status place(InputRow& row, Group* group, float passed_s) {
+    row.ends_sample = false;
+    if (group == nullptr) return RowFilter::add(row);
+    if (passed_s > gap_s_) end_series(*group, 0);
+    ++group->rows;
+    ++rows_;
+    if (estimates_) {
+      // In a pipe, later rows may show that an earlier interval was a gap.
+      group->passed_s.push_back(passed_s);
+      for (std::size_t back = 1; back < std::min(group->rows, series_.rows); ++back)
+        if (group->passed_s[group->passed_s.size() - back] > gap_s_) end_series(*group, back);
+    }
+    row.series = group->number;
+    row.ends_sample =
+        group->rows >= series_.rows && (group->rows - series_.rows) % series_.step == 0;
+    return RowFilter::add(row);
+  }
+
+  Status release() {
+    holds_ = false;
+    for (const Held& held : std::exchange(held_, {})) {
+      InputRow row = held.row.row();
+      if (auto placed = place(row, held.group, held.passed_s); !placed) return placed;
+    }
+    return {};
+  }
+
+  const SeriesSpec& series_ = spec().series;
+  // Of the current file:
+  std::string file_;
+  std::map<std::string, Group, std::less<>> groups_;
+  std::vector<Held> held_;
+  std::vector<float> blank_, intervals_;  // the intervals are sorted
+  float gap_s_ = kNoGap;
+  std::size_t seen_ = 0, unreadable_ = 0;
+  bool estimates_ = false, holds_ = false;
+  // Of all files:
+  std::uint32_t numbered_ = 0;
+  std::size_t rows_ = 0, count_ = 0, longest_ = 0, unused_ = 0, backwards_ = 0;
 };
-
-/// Sorts the rows by group, in the order of the first row of each group.
-Dataset by_group(Dataset rows, std::vector<RowPlace>& places) {
-  if (std::ranges::is_sorted(places, {}, &RowPlace::group)) return rows;
-  std::vector<std::size_t> order(places.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_sort(order, {}, [&](std::size_t row) { return places[row].group; });
-  std::ranges::stable_sort(places, {}, &RowPlace::group);
-  return rows.pick(order);
-}
-
-std::string seconds_text(float seconds) {
-  return value_text(double{seconds}) + " s";
-}
-
-Error no_window(const SeriesSpec& spec, const WindowFinder& found, const RowPlaces& places,
-                const std::string& file) {
-  const bool timed = places.longest_s > 0 && places.longest_s < std::numeric_limits<float>::max();
-  return {ErrorKind::Missing,
-          file + ": no " + std::to_string(spec.rows) +
-              " consecutive rows for a sample; the longest series has " +
-              std::to_string(found.longest) +
-              (timed ? ", for one ends where more than " + seconds_text(places.longest_s) +
-                           " lie between two rows: set data.gap_s, or fewer data.window.rows"
-                     : "; set fewer data.window.rows, or give more data")};
-}
-
-std::string about_series(const SeriesSpec& spec, const WindowFinder& found,
-                         const RowPlaces& places) {
-  std::string text = "samples of " + std::to_string(spec.rows) + " rows, from " +
-                     std::to_string(found.series) + " series without a gap";
-  if (places.longest_s > 0 && places.longest_s < std::numeric_limits<float>::max())
-    text += " of more than " + seconds_text(places.longest_s);
-  return text;
-}
 
 }  // namespace
 
-std::vector<std::size_t> row_shape(const DataSpec& spec) {
-  if (!spec.series.windows() || spec.input.empty()) return spec.input;
-  return {std::max<std::size_t>(1, element_count(spec.input).value_or(0) / spec.series.rows)};
-}
-
-Result<Dataset> into_windows(const DataSpec& spec, Dataset rows, RowPlaces places,
-                             const std::string& file) {
-  if (!spec.series.windows()) return rows;
-  SIGNET_CHECK(places.places.empty() || places.places.size() == rows.size(),
-               "a place for each row");
-  if (rows.size() > std::numeric_limits<std::uint32_t>::max())
-    return Error{ErrorKind::Mismatch, file + ": more than 2^32 rows; split the file"};
-  rows = by_group(std::move(rows), places.places);
-  WindowFinder found(spec.series, rows, places);
-  if (found.first_rows.empty()) return no_window(spec.series, found, places, file);
-  std::vector<std::size_t> shape = spec.input;
-  if (shape.empty()) shape = {rows.features_count(), 1, spec.series.rows};
-  const std::string about = about_series(spec.series, found, places);
-  return Dataset::windows(std::move(rows), spec.series.rows, std::move(found.first_rows),
-                          std::move(shape), about);
+std::unique_ptr<RowSink> make_windows(Reading& reading, RowSink& next) {
+  return reading.spec.series.windows() ? std::make_unique<WindowStep>(reading, next) : nullptr;
 }
 
 }  // namespace signet

@@ -1,86 +1,95 @@
-#include "core/input/formats/idx.hpp"
+// IDX files, as those of MNIST: NAME-images-idx3-ubyte and NAME-labels-idx1-ubyte.
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "core/input/arrays/idx_file.hpp"
+#include "core/input/formats/format.hpp"
 
 namespace signet {
 namespace {
 
-constexpr std::uint8_t kIdxByte = 0x08, kIdxFloat = 0x0D;
-
-Error idx_malformed(const std::string& file, const std::string& what) {
-  return {ErrorKind::Malformed, file + ": " + what};
+Result<std::vector<std::int32_t>> idx_labels(const Reading& reading, const std::string& images,
+                                             std::size_t samples) {
+  if (!reading.has_labels()) return std::vector<std::int32_t>();
+  const auto path = file_beside(images, "images-idx3", "labels-idx1");
+  if (!path) return path.error();
+  const auto bytes = read_expanded(*path, reading.files);
+  if (!bytes) return bytes.error();
+  return checked_labels(reading.spec, parse_idx_labels(*bytes, *path), *path, images, samples);
 }
 
-/// Parses the header and checks the length of the file.
-Result<IdxHeader> read_idx_header(ByteView bytes, const std::string& file) {
-  auto header = parse_idx_header(bytes, file);
-  if (!header) return header;
-  const std::size_t element = header->of_bytes ? 1 : 4;
-  if (auto fits = check_file_size(file, bytes.size(), header->size, header->shape, element); !fits)
-    return fits.error();
-  return header;
+/// Appends pieces until `buffer` has `size` bytes, or the file ends.
+Status fill_buffer(ByteStream& bytes, std::size_t size, Bytes& buffer) {
+  while (buffer.size() < size) {
+    const auto piece = bytes.next();
+    if (!piece) return piece.error();
+    if (piece->empty()) break;
+    buffer.insert(buffer.end(), piece->begin(), piece->end());
+  }
+  return {};
+}
+
+/// Reads images of bytes in pieces, so that a board needs memory only for its shard.
+Status read_idx_bytes(const Reading& reading, ByteStream& bytes, RowSink& sink) {
+  constexpr std::size_t header_max = 4 + 4 * 255;
+  Bytes buffer;
+  if (auto filled = fill_buffer(bytes, header_max, buffer); !filled) return filled;
+  const auto header = parse_idx_header(buffer, bytes.name());
+  if (!header) return header.error();
+  const auto shape = sample_shape_for(bytes.name(), header->shape, {});
+  if (!shape) return shape.error();
+  const std::size_t width = *element_count(*shape), rows = header->shape[0];
+  // The header may be wrong, so the length of the file limits the estimate.
+  const auto expected = std::min<std::uint64_t>(rows, bytes.expected() / width * 9 / 8 + 1);
+  if (auto begun = sink.begin({bytes.name(), *shape, {}, expected}); !begun) return begun;
+  const auto labels = idx_labels(reading, bytes.name(), rows);
+  std::size_t at = header->size, before = 0, index = 0;
+  do {
+    for (; buffer.size() - at >= width; at += width, ++index) {
+      if (!labels || index >= rows) continue;  // Damage of this file is reported first.
+      InputRow row{index + 1, std::span(reinterpret_cast<const std::uint8_t*>(&buffer[at]), width)};
+      if (!labels->empty()) row.label = (*labels)[index];
+      if (auto added = sink.add(row); !added) return added;
+    }
+    buffer.erase(buffer.begin(), buffer.begin() + static_cast<std::ptrdiff_t>(at));
+    before += std::exchange(at, 0);
+    if (auto filled = fill_buffer(bytes, width, buffer); !filled) return filled;
+  } while (buffer.size() >= width);
+  if (auto fits =
+          check_file_size(bytes.name(), before + buffer.size(), header->size, header->shape, 1);
+      !fits)
+    return fits;
+  return labels ? Status() : labels.error();
+}
+
+bool has_idx_type(std::string_view start, char type) {
+  return start.size() > 3 && start[0] == 0 && start[1] == 0 && start[2] == type;
+}
+
+Status read_idx(Reading& reading, const Source& /*source*/, ByteStream& bytes, RowSink& sink) {
+  if (has_idx_type(bytes.start(), 0x08)) return read_idx_bytes(reading, bytes, sink);
+  auto file = bytes.rest();
+  const auto array = file ? parse_idx(std::exchange(*file, {}), bytes.name()) : file.error();
+  if (!array) return array.error();
+  if (auto begun = begin_array(bytes.name(), *array, sink); !begun) return begun;
+  const auto labels = idx_labels(reading, bytes.name(), array->shape[0]);
+  return labels ? add_array(*array, *labels, {}, sink) : labels.error();
 }
 
 }  // namespace
 
-Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
-  if (bytes.size() < 4)
-    return idx_malformed(file, std::to_string(bytes.size()) +
-                                   " bytes there, an IDX header has at least 8; the file is "
-                                   "truncated: copy it again");
-  const auto magic = load_number<std::uint32_t>(bytes.data(), true);
-  IdxHeader header;
-  const auto type = static_cast<std::uint8_t>(magic >> 8 & 0xffU);
-  header.of_bytes = type == kIdxByte;
-  const std::size_t rank = magic & 0xffU;
-  if (magic >> 16 != 0 || rank == 0)
-    return idx_malformed(file, "starts with the number " + std::to_string(magic) +
-                                   ", not as an IDX file does (2051 for images, 2049 for labels); "
-                                   "check that it is the right file, and not compressed");
-  if (type != kIdxByte && type != kIdxFloat)
-    return Error{ErrorKind::Mismatch, file + ": IDX type " + std::to_string(type) +
-                                          " is not supported; save bytes (type 8) or 32-bit floats "
-                                          "(type 13)"};
-  header.size = 4 + 4 * rank;
-  if (bytes.size() < header.size)
-    return idx_malformed(file, std::to_string(header.size) + " bytes expected for its header, " +
-                                   std::to_string(bytes.size()) +
-                                   " there; the file is truncated: copy it again");
-  for (std::size_t i = 0; i < rank; ++i)
-    header.shape.push_back(load_number<std::uint32_t>(bytes.data() + 4 + 4 * i, true));
-  return header;
-}
-
-Result<FeatureArray> parse_idx(ByteView bytes, const std::string& file) {
-  auto header = read_idx_header(bytes, file);
-  if (!header) return header.error();
-  const ByteView data = bytes.subspan(header->size);
-  FeatureArray array{std::move(header->shape), {}};
-  if (header->of_bytes) {
-    std::vector<std::uint8_t> values(data.size());
-    if (!data.empty()) std::memcpy(values.data(), data.data(), data.size());
-    array.values = std::move(values);
-  } else {
-    std::vector<float> values(data.size() / 4);
-    for (std::size_t i = 0; i < values.size(); ++i)
-      values[i] = load_number<float>(data.data() + 4 * i, true);
-    array.values = std::move(values);
-  }
-  return array;
-}
-
-Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::string& file) {
-  const auto header = read_idx_header(bytes, file);
-  if (!header) return header.error();
-  if (header->shape.size() != 1 || !header->of_bytes)
-    return Error{ErrorKind::Mismatch,
-                 file + ": labels are one byte for each sample (IDX 2049); this is IDX type " +
-                     std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) + " of shape " +
-                     shape_text(header->shape) +
-                     ": check that images and labels are not exchanged"};
-  std::vector<std::int64_t> labels;
-  labels.reserve(bytes.size() - header->size);
-  for (const std::byte b : bytes.subspan(header->size))
-    labels.push_back(std::to_integer<std::int64_t>(b));
-  return labels;
+Format idx_format() {
+  static constexpr std::string_view kEndings[] = {"-images-idx3-ubyte"};
+  return {.name = "idx",
+          .endings = kEndings,
+          .train_file = "train-images-idx3-ubyte",
+          .test_file = "t10k-images-idx3-ubyte",
+          .recognises =
+              [](std::string_view start) {
+                return has_idx_type(start, 0x08) || has_idx_type(start, 0x0D);
+              },
+          .read = read_idx};
 }
 
 }  // namespace signet

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstdint>
 #include <cstdlib>
 
 #include "core/data/array.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 namespace {
@@ -128,7 +130,7 @@ DigitGroups groups_of(std::string_view text) {
 
 std::optional<double> parse_number(std::string_view text) {
   if (const auto plain = parse_plain(text)) return plain;
-  return parse_written(text);
+  return parse_written(trimmed(text));
 }
 
 bool is_missing(std::string_view text) {
@@ -157,6 +159,34 @@ bool MissingCodes::has(std::string_view text) const {
 
 bool MissingCodes::has(double value) const {
   return std::ranges::count(numbers_, value) > 0;
+}
+
+std::optional<double> NumberForms::parse(std::string_view field, std::size_t line) {
+  // Up to 15 digits and their power of ten are exact, so one division rounds correctly (Clinger,
+  // 1990).
+  static constexpr std::array powers{1e0, 1e1, 1e2,  1e3,  1e4,  1e5,  1e6, 1e7,
+                                     1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14};
+  const char* const end = field.data() + field.size();
+  const bool negative = field.starts_with('-');
+  const char* at = field.data() + (negative ? 1 : 0);
+  std::int64_t digits = 0;
+  const auto take_digits = [&] {
+    const char* first = at;
+    for (; at != end && is_digit(*at); ++at) digits = digits * 10 + (*at - '0');
+    return static_cast<std::size_t>(at - first);
+  };
+  if (field.size() <= powers.size() && take_digits() > 0) {
+    if (at != end && *at == '.') ++at;
+    const std::size_t decimals = take_digits();
+    if (at == end) {
+      if (decimals > 0 && (!point_ || (decimals == 3 && !either_point_))) add(field, line);
+      const double size = static_cast<double>(digits) / powers[decimals];
+      return negative ? -size : size;
+    }
+  }
+  const auto plain = parse_plain(field), number = plain ? plain : parse_number(field);
+  if (number && !(plain && point_)) add(field, line);
+  return number;
 }
 
 void NumberForms::add(std::string_view field, std::size_t line) {

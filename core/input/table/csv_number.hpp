@@ -22,7 +22,7 @@ bool is_missing(std::string_view text);
 class MissingCodes {
  public:
   explicit MissingCodes(const std::vector<std::string>& codes);
-  bool empty() const { return texts_.empty() && numbers_.empty(); }
+
   bool has(std::string_view text) const;
   bool has(double value) const;
 
@@ -31,19 +31,21 @@ class MissingCodes {
   std::vector<double> numbers_;
 };
 
-/// Detects numbers with two possible meanings, such as 1,234 in a table with 5.5. Only needed if a
-/// number of the table contains a comma.
+/// Detects numbers with two possible meanings, such as 1,234 in a table with 5.5.
 class NumberForms {
  public:
   /// `separator` is that of the table. If fields are separated by commas, a comma inside a field is
   /// not necessarily a decimal separator.
   explicit NumberForms(char separator) : separator_(separator) {}
 
-  void add(std::string_view field, std::size_t line);
+  /// parse_number(), which also notes the form of the number.
+  std::optional<double> parse(std::string_view field, std::size_t line);
   /// Description of an ambiguity, such as "line 7: '1,234' ...", if there is one.
   std::optional<std::string> ambiguity() const;
 
  private:
+  void add(std::string_view field, std::size_t line);
+
   struct Seen {
     std::string text;
     std::size_t line = 0;

@@ -1,7 +1,6 @@
 #include "core/input/table/csv_reader.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "core/data/array.hpp"
@@ -9,174 +8,151 @@
 namespace signet {
 namespace {
 
-/// Limit of unclosed quotes, because the remaining text is searched for each.
-constexpr std::size_t kUnclosedMax = 100;
-
 bool is_line_end(char c) {
   return c == '\n' || c == '\r';
 }
 
-/// Counts how often a character occurs in the first lines of a table, outside quotes.
-class SeparatorCounts {
- public:
-  explicit SeparatorCounts(char separator) : separator_(separator) {}
-
-  void add(char c) { count_ += c == separator_ ? 1 : 0; }
-  void end_line() {
-    if (count_ > 0) ++lines_[count_];
-    count_ = 0;
-  }
-  /// The number of lines with the same count, and the count. This excludes decimal commas, which do
-  /// not occur in the header, and titles, which have no columns.
-  std::pair<std::size_t, std::size_t> score() const {
-    std::pair<std::size_t, std::size_t> best{0, 0};
-    for (const auto& [count, lines] : lines_) best = std::max(best, {lines, count});
-    return best;
-  }
-  char separator() const { return separator_; }
-
- private:
-  char separator_;
-  std::size_t count_ = 0;
-  std::map<std::size_t, std::size_t> lines_;  // count -> lines that have it
-};
-
-char find_separator(std::string_view text) {
-  constexpr std::size_t lines_max = 20;
-  std::array candidates = {SeparatorCounts(','), SeparatorCounts(';'), SeparatorCounts('\t')};
-  bool quoted = false, started = false;
-  std::size_t lines = 0;
-  for (const char c : text) {
-    if (c == '"') quoted = !quoted;
-    if (quoted) continue;
-    if (is_line_end(c) && started) {
-      for (auto& candidate : candidates) candidate.end_line();
-      started = false;
-      if (++lines == lines_max) break;
+/// The largest number of lines with the same count of `separator`. This excludes decimal commas,
+/// which do not occur in the header, and titles, which have no columns.
+std::size_t lines_separated_by(char separator, std::string_view text) {
+  std::map<std::size_t, std::size_t> lines_with;
+  std::size_t best = 0, lines = 0;
+  for (std::size_t at = 0; at < text.size() && lines < kFirstLines && at < kFirstBytes; ++at) {
+    if (is_line_end(text[at])) continue;
+    const bool comment = text[at] == '#';
+    std::size_t count = 0;
+    bool quoted = false;
+    for (char before = 0; at < text.size() && !is_line_end(text[at]); before = text[at++]) {
+      quoted = quoted != (text[at] == '"');
+      const bool padding = separator == '\t' && (before == ',' || before == ';');
+      count += text[at] == separator && !quoted && !padding ? 1 : 0;
     }
-    started = started || !is_line_end(c);
-    for (auto& candidate : candidates) candidate.add(c);
+    ++lines;
+    if (count > 0 && !comment) best = std::max(best, ++lines_with[count]);
   }
-  for (auto& candidate : candidates) candidate.end_line();
-  return std::ranges::max_element(candidates, {}, &SeparatorCounts::score)->separator();
-}
-
-std::string_view trim_field(std::string_view text) {
-  const auto is_space = [](char c) { return c == ' ' || c == '\t'; };
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return text;
+  return best;
 }
 
 }  // namespace
 
-CsvReader::CsvReader(std::string_view text, std::string file)
-    : text_(text), file_(std::move(file)) {
-  constexpr std::string_view mark = "\xEF\xBB\xBF", told = "sep=";
-  if (text_.starts_with(mark)) text_.remove_prefix(mark.size());
-  // Excel's declaration of the separator.
-  if (text_.starts_with(told) && text_.size() > told.size() + 1 && is_line_end(text_[5])) {
-    separator_ = text_[4];
-    at_ = 5;
-    take_line_end();
-  } else {
-    separator_ = find_separator(text_);
-  }
+char find_separator(std::string_view text) {
+  if (text.starts_with("sep=") && text.size() > 5 && is_line_end(text[5]) && !is_line_end(text[4]))
+    return text[4];
+  char found = ',';
+  std::size_t best = 0;
+  for (const char separator : {'\t', ';', ',', '|'})
+    if (const std::size_t lines = lines_separated_by(separator, text); lines > best) {
+      best = lines;
+      found = separator;
+    }
+  return found;
 }
 
-void CsvReader::continue_with(std::string_view text, std::size_t line) {
-  text_ = text;
-  at_ = 0;
-  line_ = line;
-  unclosed_ = unclosed_before_;
+void CsvReader::feed(std::string_view text) {
+  // One byte stays, because \r and \n may arrive separately.
+  const std::size_t used = at_ > 0 ? at_ - 1 : 0;
+  text_.erase(0, used);
+  dropped_ += used;
+  at_ -= used;
+  complete_ -= used;
+  const auto after =
+      static_cast<std::size_t>(text.rend() - std::find_if(text.rbegin(), text.rend(), is_line_end));
+  if (after > 0) complete_ = text_.size() + after;
+  text_ += text;
 }
 
-void CsvReader::take_line_end() {
-  if (at_ >= text_.size()) return;
-  at_ += text_.substr(at_).starts_with("\r\n") ? 2 : 1;
-  ++line_;
+void CsvReader::finish() {
+  finished_ = true;
+  unfinished_ = complete_ < text_.size();
+  if (unfinished_) feed("\n");
 }
 
-void CsvReader::skip_line(std::size_t start, std::size_t line) {
-  at_ = std::min(text_.find_first_of("\r\n", start), text_.size());
-  line_ = line;
-  take_line_end();
+bool CsvReader::begins_line_break(std::size_t at) const {
+  return text_[at] == '\r' || (text_[at] == '\n' && (at == 0 || text_[at - 1] != '\r'));
+}
+
+Error CsvReader::too_large(const std::string& what) const {
+  return {ErrorKind::Malformed,
+          file_ + ":" + std::to_string(line_) + ": the line has more than " + what +
+              ", which is the limit; remove it, or check that the file is a table"};
 }
 
 Result<bool> CsvReader::next(CsvRecord& record) {
-  while (at_ < text_.size() && at_line_end()) take_line_end();
-  reached_end_ = at_ >= text_.size();
-  if (reached_end_) return false;
-  if (!unescaped_.empty()) unescaped_.clear();
-  unclosed_before_ = unclosed_;
+  for (; at_ < complete_ && is_line_end(text_[at_]); ++at_) line_ += begins_line_break(at_) ? 1 : 0;
   record.line = line_;
   record.fields.clear();
-  const std::size_t start = at_;
-  while (true) {
-    std::string_view field;
-    if (auto read = read_field(record.line, field); !read) {
-      skip_line(start, record.line);
-      return read.error();
-    }
-    record.fields.push_back(field);
-    if (at_ >= text_.size() || at_line_end()) break;
-    ++at_;  // skip the separator
+  record.problem.clear();
+  if (!unescaped_.empty()) unescaped_.clear();
+  std::size_t end = at_, breaks = 0;
+  const Split result = at_ < complete_ ? split(record, end, breaks) : Split::Incomplete;
+  if (record.fields.size() > kColumnsMax)
+    return too_large(std::to_string(kColumnsMax) + " columns");
+  if ((result == Split::Incomplete ? text_.size() : end) - at_ > kRecordBytesMax)
+    return too_large("16 MiB");
+  if (result == Split::Incomplete) return false;
+  if (result == Split::Broken) {
+    record.fields.clear();
+    end = text_.find_first_of("\r\n", at_);
+  } else {
+    line_ += breaks;
+    width_ = record.fields.size();
   }
-  take_line_end();
-  reached_end_ = at_ >= text_.size();
+  record.quoted = text_[at_] == '"';
+  record.unfinished = unfinished_ && end + 1 == text_.size();
+  at_ = end;
   return true;
 }
 
-Status CsvReader::read_field(std::size_t start_line, std::string_view& field) {
-  if (at_ < text_.size() && text_[at_] == '"') return read_quoted(start_line, field);
-  const std::size_t first = at_;
-  while (at_ < text_.size()) {
-    const char c = text_[at_];
-    if (c == separator_ || is_line_end(c)) break;
-    if (c == '"')
-      return Error{ErrorKind::Malformed, file_ + ":" + std::to_string(line_) +
-                                             ": a quote inside a field that does not start with "
-                                             "one; quote the whole field and double the quote"};
-    ++at_;
+CsvReader::Split CsvReader::split(CsvRecord& record, std::size_t& at, std::size_t& breaks) {
+  const char* const text = text_.data();
+  for (;; ++at) {
+    while (is_space(text[at])) ++at;
+    if (text[at] == '"') {
+      if (const Split result = split_quoted(record, at, breaks); result != Split::Done)
+        return result;
+    } else {
+      std::size_t end = at;
+      while (text[end] != separator_ && !is_line_end(text[end])) ++end;
+      const std::size_t first = std::exchange(at, end);
+      while (end > first && is_space(text[end - 1])) --end;
+      record.fields.emplace_back(text + first, end - first);
+    }
+    if (is_line_end(text[at]) || record.fields.size() > kColumnsMax) return Split::Done;
   }
-  field = trim_field(text_.substr(first, at_ - first));
-  return {};
 }
 
-Status CsvReader::read_quoted(std::size_t start_line, std::string_view& field) {
-  const std::size_t first = ++at_;
+CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std::size_t& breaks) {
+  const std::size_t first = ++at;
+  // Lines that look like records show that the quote was cut off, without a wait for the end.
+  std::size_t separators = 0, records = 0;
   bool doubled = false;
-  while (at_ < text_.size() && unclosed_ < kUnclosedMax) {
-    const char c = text_[at_++];
-    if (c == '"') {
-      if (at_ < text_.size() && text_[at_] == '"') {
-        doubled = true;
-        ++at_;
-        continue;
-      }
-      field = text_.substr(first, at_ - 1 - first);
-      if (doubled) {
-        std::string& own = unescaped_.emplace_back();
-        for (std::size_t i = 0; i < field.size(); ++i) {
-          own += field[i];
-          if (field[i] == '"') ++i;
-        }
-        field = own;
-      }
-      if (at_ >= text_.size() || text_[at_] == separator_ || at_line_end()) return {};
-      return Error{ErrorKind::Malformed, file_ + ":" + std::to_string(line_) + ": " +
-                                             quoted_text(text_.substr(at_, 1)) +
-                                             " after a closing quote; a separator or the line's "
-                                             "end must follow it"};
+  for (; at == complete_ || text_[at] != '"' || text_[at + 1] == '"'; ++at) {
+    if (at == complete_ && !finished_) return Split::Incomplete;
+    if (at < complete_ && begins_line_break(at)) {
+      records += ++breaks > 1 && width_ > 1 && separators + 1 == width_ ? 1 : 0;
+      separators = 0;
     }
-    const bool ends_line = c == '\n' || (c == '\r' && !text_.substr(at_).starts_with('\n'));
-    if (ends_line) ++line_;
+    if (at == complete_ || records == 2 || breaks == kRecordLinesMax) {
+      record.problem = "a quote in this line is never closed; close it, or remove the line";
+      return Split::Broken;
+    }
+    separators += text_[at] == separator_ ? 1 : 0;
+    if (text_[at] != '"') continue;
+    doubled = true;
+    ++at;
   }
-  ++unclosed_;
-  reached_end_ = true;
-  return Error{ErrorKind::Malformed, file_ + ":" + std::to_string(start_line) +
-                                         ": a quote opened in this record is never closed; close "
-                                         "it, or copy the file again if it is truncated"};
+  std::string_view field(&text_[first], at++ - first);
+  if (doubled) {
+    std::string& own = unescaped_.emplace_back();
+    for (std::size_t i = 0; i < field.size(); i += field[i] == '"' ? 2 : 1) own += field[i];
+    field = own;
+  }
+  record.fields.push_back(field);
+  while (is_space(text_[at])) ++at;
+  if (text_[at] == separator_ || is_line_end(text_[at])) return Split::Done;
+  record.problem = quoted_text(text_.substr(at, 1)) +
+                   " after a closing quote; a separator or the line's end must follow it";
+  return Split::Broken;
 }
 
 }  // namespace signet

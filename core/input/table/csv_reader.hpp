@@ -1,63 +1,69 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/result.hpp"
 
 namespace signet {
 
-/// A record of a table. `line` is its first line (from 1); quoted fields may contain line breaks.
-/// The fields are valid until the next record is read.
+/// Limits of one record.
+inline constexpr std::size_t kRecordBytesMax = std::size_t{16} << 20,
+                             kColumnsMax = std::size_t{1} << 18, kRecordLinesMax = 256;
+/// The structure of a table follows from this number of lines, or of bytes if lines are long.
+inline constexpr std::size_t kFirstLines = 200, kFirstBytes = std::size_t{1} << 20;
+
+/// A record of a table. The fields are valid until the reader is used again.
 struct CsvRecord {
-  std::size_t line = 0;
+  std::size_t line = 0;  ///< its first line, from 1; quoted fields may contain line breaks
   std::vector<std::string_view> fields;
+  std::string problem;      ///< why it cannot be split; it then has no fields
+  bool quoted = false;      ///< it begins with a quote
+  bool unfinished = false;  ///< the text ends without a line break
 };
 
-/// Splits text into records as specified by RFC 4180: quoted fields may contain separators, line
-/// breaks and doubled quotes. Also accepts common deviations: \n or \r as line breaks, blank lines,
-/// spaces around unquoted fields, and a first line "sep=;".
+/// The separator of a table that begins with `text`: that of a line "sep=;", or the one that occurs
+/// equally often in most lines, outside quotes.
+char find_separator(std::string_view text);
+
+/// Splits text that arrives in pieces into records (RFC 4180). Also accepts \n or \r as line
+/// breaks, blank lines, spaces around fields, and quotes inside unquoted fields. A quote that is
+/// not closed costs one line.
 class CsvReader {
  public:
-  /// Selects the separator among comma, semicolon and tab: the one that occurs equally often in
-  /// most of the first lines, outside quotes. `text` must outlive the reader; `file` is only used
-  /// in errors.
-  CsvReader(std::string_view text, std::string file);
+  /// `file` is only used in errors.
+  CsvReader(char separator, std::string file) : file_(std::move(file)), separator_(separator) {}
 
-  /// Reads the next record into `record`, whose memory is reused; false at the end. Fails with
-  /// Malformed at a quote that is not closed or inside an unquoted field, naming the line. Parsing
-  /// can continue with the next line.
+  void feed(std::string_view text);
+  /// Ends the text, so that a last line without a line break is a record.
+  void finish();
+
+  /// Reads the next record; false if none is complete yet. Fails with Malformed past the limits of
+  /// bytes or columns.
   Result<bool> next(CsvRecord& record);
-
-  char separator() const { return separator_; }
-  /// Number of bytes that were read, without a byte order mark.
-  std::size_t position() const { return at_; }
-
-  /// Position after the last record. If it reached the end of the text, it may be incomplete:
-  /// continue_with() then takes the text again, from the beginning of that record, which is in
-  /// `line`.
-  std::size_t at() const { return at_; }
-  std::size_t line() const { return line_; }
-  bool reached_end() const { return reached_end_; }
-  void continue_with(std::string_view text, std::size_t line);
+  /// Bytes of all records so far.
+  std::uint64_t position() const { return dropped_ + at_; }
 
  private:
-  bool at_line_end() const { return text_[at_] == '\n' || text_[at_] == '\r'; }
-  void take_line_end();
-  void skip_line(std::size_t start, std::size_t line);
-  Status read_field(std::size_t start_line, std::string_view& field);
-  Status read_quoted(std::size_t start_line, std::string_view& field);
+  enum class Split { Done, Incomplete, Broken };
+  Split split(CsvRecord& record, std::size_t& at, std::size_t& breaks);
+  Split split_quoted(CsvRecord& record, std::size_t& at, std::size_t& breaks);
+  bool begins_line_break(std::size_t at) const;
+  bool is_space(char c) const { return (c == ' ' || c == '\t') && c != separator_; }
+  Error too_large(const std::string& what) const;
 
-  std::string_view text_;
-  std::string file_;
-  char separator_ = ',';
+  std::string file_, text_;
+  char separator_;
   std::size_t at_ = 0, line_ = 1;
-  std::size_t unclosed_ = 0;         // number of unclosed quotes so far
-  std::size_t unclosed_before_ = 0;  // the same before this record
-  bool reached_end_ = false;
+  std::size_t complete_ = 0;  // end of the last complete line; a line break precedes it
+  std::size_t width_ = 0;     // fields of the previous record
+  std::uint64_t dropped_ = 0;
+  bool finished_ = false, unfinished_ = false;
   std::deque<std::string> unescaped_;  // fields of this record that contained doubled quotes
 };
 

@@ -2,26 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
+#include <tuple>
 
+#include "core/data/names.hpp"
 #include "core/input/table/csv_number.hpp"
 
 namespace signet {
 namespace {
-
-char to_lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
-bool names_time(const std::string& name) {
-  constexpr std::array parts = {"time", "date", "stamp", "epoch", "unix", "zeit", "datum", "fecha"};
-  constexpr std::array wholes = {"t", "ts", "utc"};
-  std::string lower = name;
-  std::ranges::transform(lower, lower.begin(), to_lower);
-  return std::ranges::count(wholes, lower) > 0 || std::ranges::any_of(parts, [&](const char* part) {
-           return lower.find(part) != std::string::npos;
-         });
-}
 
 std::optional<WrittenTime> read_field_time(std::string_view text, DateOrder dates) {
   if (const auto time = parse_time(text, dates)) return time;
@@ -29,43 +16,84 @@ std::optional<WrittenTime> read_field_time(std::string_view text, DateOrder date
   return number ? unix_time(*number) : std::nullopt;
 }
 
-TimeForm form_of(const WrittenTime& time) {
-  if (!time.has_date) return TimeForm::Clock;
-  return time.has_clock ? TimeForm::Moment : TimeForm::Date;
+/// The best candidate with these parts; null if there is none.
+const TimeCandidate* best_time_column(const std::vector<TimeCandidate>& candidates, bool date,
+                                      bool clock, std::optional<std::size_t>& other) {
+  const auto rank = [](const TimeCandidate& each) {
+    return std::tuple(each.content.varies, !each.ignored, each.content.named_time);
+  };
+  std::vector<const TimeCandidate*> found;
+  for (const TimeCandidate& each : candidates)
+    if (each.content.has_date == date && each.content.has_clock == clock) found.push_back(&each);
+  if (found.empty()) return nullptr;
+  const TimeCandidate* best =
+      *std::ranges::max_element(found, {}, [&](auto* each) { return rank(*each); });
+  for (const TimeCandidate* each : found)
+    if (each != best && each->content.varies == best->content.varies &&
+        each->ignored == best->ignored)
+      other = each->column;
+  return best;
 }
 
 }  // namespace
 
-TimeColumn time_column(const std::string& name, const std::vector<std::string_view>& values,
-                       DateOrder dates) {
-  TimeColumn column;
-  std::size_t times = 0, others = 0, numbers = 0;
-  double last = -std::numeric_limits<double>::infinity();
-  for (const std::string_view value : values) {
-    if (is_missing(value)) continue;
-    const auto number = parse_number(value);
-    if (number && !names_time(name)) return {};
-    const auto time = read_field_time(value, dates);
-    numbers += number ? 1 : 0;
-    (time && !(number && *number < last) ? times : others) += 1;
-    if (number) last = *number;
-    if (time && column.form == TimeForm::None) column.form = form_of(*time);
-  }
-  column.is_number = numbers > 0;
-  const bool holds = column.is_number ? others == 0 && times == numbers : times > others;
-  return holds ? column : TimeColumn{};
+bool names_time(const std::string& name) {
+  constexpr std::array parts = {"time", "date", "stamp", "epoch", "unix", "zeit", "datum", "fecha"};
+  const std::string lower = lower_case(name);
+  return lower == "t" || lower == "ts" || lower == "utc" || lower.ends_with("_ts") ||
+         std::ranges::any_of(
+             parts, [&](const char* part) { return lower.find(part) != std::string::npos; });
 }
 
-std::vector<std::size_t> moments_among(const std::vector<TimeColumn>& columns) {
-  const auto first = [&](TimeForm form) -> std::vector<std::size_t> {
-    const auto found = std::ranges::find(columns, form, &TimeColumn::form);
-    if (found == columns.end()) return {};
-    return {static_cast<std::size_t>(found - columns.begin())};
-  };
-  if (auto whole = first(TimeForm::Moment); !whole.empty()) return whole;
-  auto parts = first(TimeForm::Date);
-  const auto clock = first(TimeForm::Clock);
-  parts.insert(parts.end(), clock.begin(), clock.end());
+ColumnContent column_content(const std::string& name, const std::vector<std::string_view>& cells,
+                             DateOrder dates) {
+  constexpr std::size_t enough_numbers = 8;
+  ColumnContent content{.named_time = names_time(name)};
+  std::size_t numbers = 0, times = 0, unix_times = 0, words = 0, last_unix_times = 0;
+  std::string_view first;
+  for (const std::string_view cell : cells) {
+    if (is_missing(cell)) continue;
+    const bool is_number = parse_number(cell).has_value();
+    const auto time =
+        is_number && !content.named_time ? std::nullopt : read_field_time(cell, dates);
+    ++(is_number ? (time ? unix_times : numbers) : (time || looks_like_time(cell) ? times : words));
+    if (is_number) last_unix_times = time ? last_unix_times + 1 : 0;
+    if (!content.named_time && numbers >= enough_numbers && numbers > words + times) break;
+    if (!time) continue;
+    if (first.empty()) first = cell;
+    content.varies = content.varies || cell != first;
+    content.has_date = content.has_date || time->has_date;
+    content.has_clock = content.has_clock || time->has_clock;
+  }
+  if (unix_times > numbers + times || (unix_times > 2 && last_unix_times == unix_times)) {
+    content.kind = CellKind::UnixTimes;
+  } else if (times > numbers && times >= words) {
+    content.kind = CellKind::Times;
+  } else {
+    content.kind = words > 4 * numbers ? CellKind::Words
+                   : numbers > 0       ? CellKind::Numbers
+                                       : CellKind::Empty;
+    content.has_date = content.has_clock = false;
+  }
+  return content;
+}
+
+TimeChoice choose_time_columns(const std::vector<TimeCandidate>& candidates) {
+  TimeChoice whole, parts;
+  bool parts_vary = false;
+  for (const bool date : {true, false})
+    if (const TimeCandidate* part = best_time_column(candidates, date, !date, parts.other)) {
+      parts.columns.push_back(part->column);
+      parts_vary = parts_vary || part->content.varies;
+    }
+  const TimeCandidate* both = best_time_column(candidates, true, true, whole.other);
+  if (both != nullptr && (both->content.varies || !parts_vary))
+    return {{both->column}, whole.other};
+  for (const TimeCandidate& each : candidates) {
+    if (!parts.columns.empty() || !each.content.named_time) continue;
+    if (each.content.kind == CellKind::Empty) return {{each.column}, {}};
+    if (each.ignored || each.content.kind == CellKind::Words) parts.other = each.column;
+  }
   return parts;
 }
 
@@ -76,7 +104,9 @@ std::optional<WrittenTime> time_in(const std::vector<std::string_view>& fields,
     const auto part =
         column < fields.size() ? read_field_time(fields[column], dates) : std::nullopt;
     if (!part) return std::nullopt;
-    whole = whole ? with_clock(*whole, *part) : *part;
+    whole = !whole            ? *part
+            : whole->has_date ? with_clock(*whole, *part)
+                              : with_clock(*part, *whole);
   }
   return whole;
 }

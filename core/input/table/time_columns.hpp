@@ -10,21 +10,36 @@
 
 namespace signet {
 
-enum class TimeForm { None, Date, Clock, Moment };
+enum class CellKind { Empty, Numbers, Words, Times, UnixTimes };
 
-/// Contents of a column, judged by its first values.
-struct TimeColumn {
-  TimeForm form = TimeForm::None;
-  bool is_number = false;  ///< such as Unix seconds
+/// The contents of a column, judged by its first cells.
+struct ColumnContent {
+  CellKind kind = CellKind::Empty;
+  bool has_date = false, has_clock = false;
+  bool varies = false;
+  bool named_time = false;  ///< its name suggests times
 };
 
-/// Numbers are times only if the name of the column suggests it and they never decrease.
-TimeColumn time_column(const std::string& name, const std::vector<std::string_view>& values,
-                       DateOrder dates);
+bool names_time(const std::string& name);
 
-/// The first column with complete times, or the first ones with dates and times of day. None if
-/// there are none.
-std::vector<std::size_t> moments_among(const std::vector<TimeColumn>& columns);
+/// Numbers are times only if the name of the column suggests it, and most of them are Unix times,
+/// or all from some row on, as when a clock is set.
+ColumnContent column_content(const std::string& name, const std::vector<std::string_view>& cells,
+                             DateOrder dates);
+
+struct TimeCandidate {
+  std::size_t column = 0;
+  ColumnContent content;
+  bool ignored = false;  ///< by the job
+};
+
+struct TimeChoice {
+  std::vector<std::size_t> columns;  ///< one with complete times, or dates and times of day
+  std::optional<std::size_t> other;  ///< a column that may be meant instead
+};
+
+/// Constant columns give way to others, then ignored ones, then those without a name of times.
+TimeChoice choose_time_columns(const std::vector<TimeCandidate>& candidates);
 
 /// The time of a row from these columns; none if it is invalid.
 std::optional<WrittenTime> time_in(const std::vector<std::string_view>& fields,

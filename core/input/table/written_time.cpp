@@ -41,6 +41,7 @@ bool set_date(const TimeToken& first, const TimeToken& second, const TimeToken& 
   const auto american = days_of(full_year(year), first.number, second.number);
   if (!european && !american) return false;
   const bool month_first = order == DateOrder::MonthFirst;
+  time.against_order = order != DateOrder::Unknown && !(month_first ? american : european);
   time.day = (month_first ? american : european).value_or(european ? *european : *american);
   time.other_day = order == DateOrder::Unknown && american && european ? *american : time.day;
   return time.has_date = true;
@@ -243,6 +244,11 @@ std::optional<std::int64_t> time_between(const WrittenTime& before, const Writte
   const auto [less, more] = std::minmax(passed, other);
   if (more < 0) return std::nullopt;
   return less < 0 ? more : less;
+}
+
+std::int64_t WrittenTime::latest_utc_ms(std::int32_t local_offset_ms) const {
+  return written_time_detail::moment(std::max(day, other_day), *this) -
+         (has_offset ? 0 : local_offset_ms);
 }
 
 WrittenTime with_clock(const WrittenTime& date, const WrittenTime& clock) {

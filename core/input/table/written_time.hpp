@@ -15,9 +15,12 @@ struct WrittenTime {
   std::int32_t clock_ms = 0;   ///< since midnight, as written
   std::int32_t offset_ms = 0;  ///< offset of the wall clock from UTC; 0 if it is not written
   bool has_date = false, has_clock = false;
-  bool has_offset = false;  ///< there is an offset or "Z"
+  bool has_offset = false;     ///< there is an offset or "Z"
+  bool against_order = false;  ///< the date is only valid in another order than the given one
 
   bool is_ambiguous() const { return day != other_day; }
+  /// Since 1970; the later reading of an ambiguous date. A time without an offset is local.
+  std::int64_t latest_utc_ms(std::int32_t local_offset_ms) const;
   /// 0 is Monday.
   int weekday() const { return static_cast<int>(((day + 3) % 7 + 7) % 7); }
 };

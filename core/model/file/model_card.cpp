@@ -89,6 +89,17 @@ void add_numbers(Metadata& metadata, const char* key, const std::vector<float>& 
   if (!numbers.empty()) metadata.emplace_back(key, list_text(std::span(numbers)));
 }
 
+/// Adds the settings for reading files that differ from their defaults.
+void add_reading(Metadata& metadata, const DataSpec& data) {
+  add_names(metadata, "time_column", data.series.time_columns);
+  add_names(metadata, "missing_codes", data.missing_codes);
+  if (data.channels_last) metadata.emplace_back("channels", "last");
+  if (data.unreadable_max != kUnreadableMax)
+    metadata.emplace_back("bad_lines", text_of(Json(data.unreadable_max)));
+  if (data.outliers != OutlierRule::Auto)
+    metadata.emplace_back("outliers", data.outliers == OutlierRule::Keep ? "keep" : "replace");
+}
+
 std::string quantiles_json(const std::vector<ErrorQuantile>& quantiles) {
   Json list = Json::array();
   for (const auto& [share, error] : quantiles) list.push_back({share, error});
@@ -283,6 +294,20 @@ void read_series(CardReader& reader, std::size_t inputs, SeriesSpec& series) {
   if (dates == "month_first") series.dates = DateOrder::MonthFirst;
 }
 
+void read_reading(CardReader& reader, DataSpec& data) {
+  data.series.time_columns = reader.names("time_column");
+  data.missing_codes = reader.names("missing_codes");
+  data.channels_last = reader.text("channels") == "last";
+  if (reader.text("outliers") == "keep") data.outliers = OutlierRule::Keep;
+  if (reader.text("outliers") == "replace") data.outliers = OutlierRule::Replace;
+  if (const std::string* text = reader.find("bad_lines")) {
+    const Json share = Json::parse(*text, nullptr, false);
+    data.unreadable_max = share.is_number() ? share.get<double>() : -1;
+    if (!(data.unreadable_max >= 0 && data.unreadable_max <= 1))
+      reader.refuse(malformed("bad_lines", "is no number from 0 to 1"));
+  }
+}
+
 void read_data(CardReader& reader, ModelCard& card) {
   card.data.format = reader.text("data_format");
   card.data.input = card.model.input;
@@ -294,6 +319,7 @@ void read_data(CardReader& reader, ModelCard& card) {
   card.feature_names = reader.names("features");
   card.class_names = reader.names("classes");
   read_series(reader, card.inputs_count(), card.data.series);
+  read_reading(reader, card.data);
 }
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
@@ -403,6 +429,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_names(metadata, "targets", card.data.target_columns);
   add_names(metadata, "ignore", card.data.ignored_columns);
   add_series(metadata, card.data.series);
+  add_reading(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
   add_numbers(metadata, "target_deviation", card.target_normalisation.deviation);
   add_numbers(metadata, "missing", card.missing_values());

@@ -31,14 +31,16 @@ class Model {
 
   /// Outputs of one or more samples, one sample after the other.
   ///
-  /// `inputs` are in their original units; NaN is a missing value. If samples are windows, all
-  /// values of the first column come first. The outputs of a classifier are the probabilities of
-  /// the classes, those of a regression the targets in their units. A reconstruction (anomaly
-  /// detector) has one output, the mean squared error of the sample. Throws SignetError if the
-  /// number of values is not a multiple of inputs_count().
+  /// `inputs` are in their original units; NaN and the job's data.missing are missing values. If
+  /// samples are windows, all values of the first column come first. The outputs of a classifier
+  /// are the probabilities of the classes, those of a regression the targets in their units. A
+  /// reconstruction (anomaly detector) has one output, the mean squared error of the sample. Throws
+  /// SignetError if the number of values is not a multiple of inputs_count().
   std::vector<float> predict(std::span<const float> inputs);
 
  private:
+  friend std::vector<float> read_samples(const Model& model, const std::string& path);
+
   struct State;
   std::unique_ptr<State> state_;
 };

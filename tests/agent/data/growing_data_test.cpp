@@ -6,6 +6,7 @@
 
 #include "agent/data/board_data.hpp"
 #include "core/platform/files/files.hpp"
+#include "tests/core/pictures/made_pictures.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
 
@@ -154,9 +155,104 @@ TEST_CASE("data.keep bounds the samples by number and by age", "[agent][growing]
   // Nothing is deleted but by the key that says so.
   BoardData tidy(folder.path(), "", {0, std::chrono::hours(24 * 15), true});
   CHECK(labels_of(tidy.load(one_column())) == Labels{3, 3, 4, 4});
+  CHECK(exists(folder / "day-1.csv"));
+  tidy.confirm(4);
   CHECK_FALSE(exists(folder / "day-1.csv"));
   CHECK_FALSE(exists(folder / "day-2.csv"));
   CHECK(exists(folder / "day-3.csv"));
+}
+
+struct AgedFile {
+  std::string name, text;
+  int days = 0;
+};
+
+/// The files that data.delete_old removes if the run accepts the data, which must have `labels`.
+std::string deleted(const std::vector<AgedFile>& files, KeepRules keep, const Labels& labels,
+                    bool accepted = true) {
+  const test::TemporaryFolder folder;
+  for (const AgedFile& file : files) {
+    append(folder / file.name, file.text);
+    make_older(folder / file.name, file.days);
+  }
+  keep.deletes = true;
+  BoardData data(folder / "*", "", keep);
+  CHECK(labels_of(data.load(one_column())) == labels);
+  data.confirm(accepted ? labels.size() : 0);
+  data.confirm(labels.size());  // The next look finds nothing new.
+  std::string gone;
+  for (const AgedFile& file : files) gone += exists(folder / file.name) ? "" : file.name;
+  return gone;
+}
+
+TEST_CASE("only tables of the job are deleted, and only after the rest was accepted",
+          "[agent][growing]") {
+  const std::vector<AgedFile> files{
+      {"a.csv", "a,y\n1,1\n", 50},         {"gains.csv", "b,y\n1,1\n", 50},
+      {"howto.txt", "Call Ann.\n", 50},    {"test.csv", "a,y\n1,1\n", 50},
+      {"torn.csv", "a,y\n1,1\nx,1\n", 50}, {"unlabelled.csv", "a,y\n1,\n", 50},
+      {"z.csv", "a,y\n2,2\n", 0}};
+  for (const KeepRules& keep : {KeepRules{1}, KeepRules{0, std::chrono::hours(240)}}) {
+    CHECK(deleted(files, keep, {2}) == "a.csv");
+    CHECK(deleted(files, keep, {2}, false).empty());
+  }
+}
+
+TEST_CASE("a file stays if it is recent, or if its name or rows contradict its age",
+          "[agent][growing]") {
+  const std::string one = "a,y\n1,1\n", two = "a,y\n2,2\n";
+  CHECK(deleted({{"1.csv", one, 0}, {"2.csv", two, 0}}, {1}, {2}).empty());
+  CHECK(deleted({{"1.csv", one, 2}, {"2.csv", two, 5}}, {1}, {1}).empty());
+  const auto day = [](const std::string& n) {
+    return "at,a,y\n2020-01-0" + n + " 10:00,1," + n + "\n";
+  };
+  CHECK(deleted({{"1.csv", day("1"), 2}, {"2.csv", day("2"), 9}, {"3.csv", day("3"), 8}}, {1},
+                {3}) == "2.csv");
+  CHECK(deleted({{"1.csv", "at,a,y\n2999-01-01,1,1\n", 50}, {"2.csv", two, 0}},
+                {0, std::chrono::hours(240)}, {2})
+            .empty());
+  // Two loggers, of which one has its newest row first.
+  CHECK(deleted({{"east.csv", day("4") + day("1"), 9}, {"west.csv", day("2") + day("5"), 8}}, {2},
+                {4, 5})
+            .empty());
+}
+
+TEST_CASE("the only file with the header is not deleted", "[agent][growing]") {
+  CHECK(
+      deleted({{"log.csv.2", "a,y\n1,1\n", 9}, {"log.csv.1", "2,2\n", 8}, {"log.csv", "3,3\n", 0}},
+              {1}, {3}) == "log.csv.1");
+}
+
+TEST_CASE("a board starts just after its log was rotated", "[agent][growing]") {
+  for (const KeepRules& keep :
+       {KeepRules{}, KeepRules{100}, KeepRules{0, std::chrono::hours(240)}}) {
+    const test::TemporaryFolder folder;
+    const auto start = [&] {
+      return labels_of(BoardData(folder / "log.csv", "", keep).load(one_column()));
+    };
+    append(folder / "log.csv.1", "a,y\n1,1\n");
+    CHECK(start() == Labels{1});
+    append(folder / "log.csv", "");
+    CHECK(start() == Labels{1});
+    append(folder / "log.csv", "2,2\n3,");
+    CHECK(start() == (keep.any() ? Labels{1, 2} : Labels{2}));
+  }
+}
+
+TEST_CASE("a new picture in a subfolder of a class is noticed", "[agent][growing]") {
+  const test::TemporaryFolder folder;
+  const std::string picture = to_text(test::png_of(test::plain_picture(2, 2, {9})));
+  std::filesystem::create_directories(folder / "4/may");
+  append(folder / "4/may/a.png", picture);
+  make_older(folder / "4/may", 1);
+  DataSpec spec;
+  spec.format = "images";
+  spec.classes = 10;
+  spec.input = {1, 2, 2};
+  BoardData data(folder.path(), "");
+  CHECK(labels_of(data.load(spec)) == Labels{4});
+  append(folder / "4/may/b.png", picture);
+  CHECK(labels_of(data.renew()) == Labels{4, 4});
 }
 
 TEST_CASE("a clock that is wrong deletes no data", "[agent][growing]") {

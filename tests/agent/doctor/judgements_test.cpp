@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "tests/core/input/memory_files.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"
 
@@ -10,12 +11,8 @@ namespace judgements_test {
 
 using Level = Finding::Level;
 
-ReadFile files(std::map<std::string, std::string> contents) {
-  return [contents = std::move(contents)](const std::string& path) -> Result<Bytes> {
-    const auto at = contents.find(path);
-    if (at == contents.end()) return Error{ErrorKind::Missing, path + ": no such file"};
-    return to_bytes(view_bytes(at->second));
-  };
+DataFiles files(const test::TextDisk& contents) {
+  return test::text_files(contents);
 }
 
 bool holds(const std::string& text, const std::string& part) {
@@ -42,6 +39,15 @@ TEST_CASE("doctor counts the samples and classes of each data format", "[agent][
   CHECK(csv.text == "d: 2 samples of 3 columns");
   CHECK(csv.details ==
         std::vector<std::string>{"a  numbers  1 to 4", "b  numbers  2 to 5", "c  numbers  3 to 6"});
+}
+
+TEST_CASE("doctor reads all tables of a pattern, and some pictures of each folder",
+          "[agent][doctor]") {
+  CHECK(look_at_data("d/*.log", files({{"d/1.log", "a\n1\n"}, {"d/2.log", "a\n5\n"}})).details ==
+        std::vector<std::string>{"a  numbers  1 to 5"});
+  const auto pictures = look_at_data("d", files({{"d/a/1.png", ""}}));
+  CHECK(pictures.level == Level::Problem);
+  CHECK(pictures.details == std::vector<std::string>{"a  1", "d/a/1.png: is empty; copy it again"});
 }
 
 TEST_CASE("doctor shows words with their counts, and missing values", "[agent][doctor]") {

@@ -4,6 +4,16 @@
 
 namespace signet::config {
 
+TEST_CASE("a key with too many dotted parts is refused", "[core][config]") {
+  std::string key;
+  for (int i = 0; i < 50'000; ++i) key += "k.'k' . ";
+  for (const std::string& line : {key + "k = 1", "[" + key + "k]", "t = { " + key + "k = 1 }"}) {
+    const auto read = config::parse_document("# .\n" + line, "a.toml");
+    REQUIRE_FALSE(read);
+    CHECK(read.error().message.starts_with("a.toml:2: a key has more than 16 dotted parts"));
+  }
+}
+
 TEST_CASE("parse_document keeps the order and the lines of the file", "[core][config]") {
   const auto document = parse_document(
       "b = 1\n"

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <set>
 
+#include "core/base/random.hpp"
 #include "core/data/sampler.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"
@@ -117,11 +118,27 @@ TEST_CASE("windows that are judged share no row with those that are trained on",
     for (std::size_t i = 0; i < length; ++i) trained[first + i] = true;
   std::size_t both = 0;
   for (std::size_t i = 0; i < judged.size(); ++i) both += judged[i] && trained[i] ? 1 : 0;
-  CHECK(both < 100);  // Only where a stretch is shorter than a window.
+  CHECK(both == 0);
   // Old rows are deleted, and new ones come: whatever was trained on is never judged.
   std::set<std::uint32_t> learnt(split.training.begin(), split.training.end());
   for (const std::uint32_t first : split_holdout(series(7000, 30'000), 0.2).held)
     CHECK(learnt.count(first + 7000) == 0);
+}
+
+TEST_CASE("windows of switches are held out, whatever the order of the columns", "[core][data]") {
+  Rng rng(3);
+  std::vector<float> values(60'000);
+  for (float& value : values) value = static_cast<float>(rng.below(2));
+  std::vector<std::uint32_t> starts(30'000 - 9);
+  std::iota(starts.begin(), starts.end(), 0U);
+  Dataset data = Dataset::windows(Dataset({2}, values, {}, {}, {.columns = {"pump", "fan"}}), 10,
+                                  starts, {2, 1, 10});
+  const auto held = split_holdout(data, 0.2).held;
+  CHECK(static_cast<double>(held.size()) == Approx(6000).epsilon(0.3));
+  Normalisation order;
+  order.columns = {"fan", "pump"};
+  REQUIRE(data.align(order));
+  CHECK(split_holdout(data, 0.2).held == held);
 }
 
 TEST_CASE("a sampler that draws among some samples draws each of them once a pass",

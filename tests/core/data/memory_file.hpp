@@ -4,7 +4,6 @@
 #include <memory>
 
 #include "core/data/data_storage.hpp"
-#include "core/input/load.hpp"
 
 namespace signet::test {
 
@@ -33,21 +32,6 @@ inline DataStorage storage_in(const std::shared_ptr<MemoryFile>& file, std::uint
   storage.memory_max = memory_max;
   storage.open_file = [file] { return Result<std::shared_ptr<ValueFile>>(file); };
   return storage;
-}
-
-/// Opens files that return pieces of this length.
-inline OpenFile pieces_of(ReadFile read, std::size_t length) {
-  return [read = std::move(read), length](const std::string& path) -> Result<OpenedFile> {
-    auto bytes = read(path);
-    if (!bytes) return bytes.error();
-    const std::uint64_t size = bytes->size();
-    return OpenedFile{size, [all = *std::move(bytes), at = std::size_t{0}, length]() mutable {
-                        const std::size_t count = std::min(length, all.size() - at);
-                        const auto from = all.begin() + static_cast<std::ptrdiff_t>(at);
-                        at += count;
-                        return Result(Bytes(from, from + static_cast<std::ptrdiff_t>(count)));
-                      }};
-  };
 }
 
 }  // namespace signet::test

@@ -2,19 +2,13 @@
 #include <iterator>
 
 #include "core/input/load.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace {
 
 const std::string kFashionFolder = "/usr/share/datasets/fashion-mnist";  // dataset-fashion-mnist
-
-Result<Bytes> read_from_disk(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return Error{ErrorKind::Missing, path + ": no such file"};
-  const std::string content((std::istreambuf_iterator<char>(file)), {});
-  return to_bytes(view_bytes(std::string_view(content)));
-}
 
 }  // namespace
 
@@ -24,8 +18,8 @@ TEST_CASE("Fashion-MNIST loads whole, and its shards pool to the whole", "[core]
   DataSpec spec;
   spec.classes = 10;
   spec.input = {1, 28, 28};
-  const auto train = load_dataset(spec, kFashionFolder, Part::Train, read_from_disk);
-  const auto test = load_dataset(spec, kFashionFolder, Part::Test, read_from_disk);
+  const auto train = load_dataset(spec, kFashionFolder, Part::Train, machine_files());
+  const auto test = load_dataset(spec, kFashionFolder, Part::Test, machine_files());
   REQUIRE(train);
   REQUIRE(test);
   CHECK(train->size() == 60000);

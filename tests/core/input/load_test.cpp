@@ -4,6 +4,7 @@
 #include <set>
 
 #include "tests/core/data/data_files.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"
 
@@ -28,8 +29,14 @@ DataSpec spec_of(const std::string& format, std::size_t classes, Shape input = {
   return spec;
 }
 
+DataFiles files_in(const Folder& folder, const std::string& path) {
+  test::Disk disk{{path + "/README", {}}};
+  for (const auto& [name, bytes] : folder) disk[path + "/" + name] = bytes;
+  return test::files_of(disk);
+}
+
 Result<Dataset> load(const DataSpec& spec, const Folder& folder, Part part = Part::Train) {
-  return load_dataset(spec, "dir", part, test::read_from(folder, "dir"));
+  return load_dataset(spec, "dir", part, files_in(folder, "dir"));
 }
 
 Folder idx_folder(Shape shape, std::vector<std::uint8_t> labels) {
@@ -61,7 +68,7 @@ TEST_CASE("load_dataset reads both parts of an IDX set, plain and compressed",
 
 TEST_CASE("load_dataset joins a folder's path with or without a slash at its end",
           "[core][data][source]") {
-  const auto read = test::read_from(test::make_idx_set(4, 2, 2, 2, 1), "dir");
+  const auto read = files_in(test::make_idx_set(4, 2, 2, 2, 1), "dir");
   CHECK(load_dataset(spec_of("idx", 2), "dir/", Part::Train, read));
 }
 
@@ -137,15 +144,15 @@ TEST_CASE("An error of reading other than a missing file is passed on", "[core][
   const ReadFile denied = [](const std::string& path) {
     return Result<Bytes>(Error{ErrorKind::Denied, path + ": permission denied"});
   };
-  check_fails(load_dataset(spec_of("idx", 10), "dir", Part::Train, denied), ErrorKind::Denied,
-              {"dir/" + kImages + ": permission denied"});
+  check_fails(load_dataset(spec_of("idx", 10), "dir", Part::Train,
+                           {denied, test::list_of({{"dir/" + kImages, {}}})}),
+              ErrorKind::Denied, {"dir/" + kImages + ": permission denied"});
 }
 
-TEST_CASE("A file whose name and compression differ is refused", "[core][data][source]") {
-  check_fails(load(spec_of("csv", 2), {{"train.csv", gzip_bytes(text_bytes("x,y\n"))}}),
-              ErrorKind::Malformed, {"dir/train.csv", "add .gz"});
-  check_fails(load(spec_of("csv", 2), {{"train.csv.gz", text_bytes("x,y\n1,0\n")}}),
-              ErrorKind::Malformed, {"dir/train.csv.gz", "take .gz from its name"});
+TEST_CASE("Compression is recognised by the contents of a file", "[core][data][source]") {
+  const Bytes table = text_bytes("x,y\n1,0\n");
+  CHECK(load(spec_of("csv", 2), {{"train.csv", gzip_bytes(table)}}));
+  CHECK(load(spec_of("csv", 2), {{"train.csv.gz", table}}));
 }
 
 TEST_CASE("A truncated compressed file is refused", "[core][data][source]") {
@@ -171,17 +178,17 @@ TEST_CASE("load_dataset reads a CSV folder, and one file for training", "[core][
   CHECK(load(spec, folder)->size() == 2);
   CHECK(load(spec, folder, Part::Test)->size() == 1);
 
-  const auto read = test::read_from({{"a.csv", train}, {"b.csv.gz", gzip_bytes(train)}}, "dir");
+  const auto read = files_in({{"a.csv", train}, {"b.csv.gz", gzip_bytes(train)}}, "dir");
   CHECK(load_dataset(spec, "dir/a.csv", Part::Train, read));
   CHECK(load_dataset(spec, "dir/b.csv", Part::Train, read));
   CHECK(load_dataset(spec, "dir/b.csv.gz", Part::Train, read));
-  const auto both = test::read_from({{"c.csv", test}, {"c.csv.gz", gzip_bytes(train)}}, "dir");
+  const auto both = files_in({{"c.csv", test}, {"c.csv.gz", gzip_bytes(train)}}, "dir");
   CHECK(load_dataset(spec, "dir/c.csv", Part::Train, both)->size() == 1);
   CHECK(load_dataset(spec, "dir/c.csv.gz", Part::Train, both)->size() == 2);
   check_fails(load_dataset(spec, "dir/d.csv.gz", Part::Train, both), ErrorKind::Missing,
               {"no file dir/d.csv.gz; put the data there"});
   check_fails(load_dataset(spec, "dir/a.csv", Part::Test, read), ErrorKind::Missing,
-              {"dir/a.csv", "train.csv and test.csv"});
+              {"dir/a.csv", "only a folder"});
 }
 
 TEST_CASE("load_dataset reads NPY for all three kinds of learning", "[core][data][source]") {
@@ -223,33 +230,17 @@ TEST_CASE("NPY targets must be there when the job names them, and as many",
   CHECK(load(spec, folder));
 }
 
-TEST_CASE("Infinite values and missing targets are named, missing features are kept",
+TEST_CASE("Infinite values are named, rows without targets are skipped, missing features are kept",
           "[core][data][source]") {
   const float inf = std::numeric_limits<float>::infinity();
   const float nan = std::numeric_limits<float>::quiet_NaN();
   Folder folder = {{"train-features.npy", npy_of<float>("<f4", "(2, 2)", {1, nan, 3, 4})}};
   CHECK(load(spec_of("npy", 0), folder));
   folder["train-targets.npy"] = npy_of<float>("<f4", "(2,)", {1, nan});
-  check_fails(load(spec_of("npy", 0), folder), ErrorKind::Malformed,
-              {"dir/train-targets.npy", "sample 1, value 0 is NaN"});
+  CHECK(load(spec_of("npy", 0), folder)->size() == 1);
   folder["train-features.npy"] = npy_of<float>("<f4", "(2, 2)", {1, nan, 3, -inf});
   check_fails(load(spec_of("npy", 0), folder), ErrorKind::Malformed,
               {"dir/train-features.npy", "sample 1, value 1 is infinite"});
-}
-
-TEST_CASE("A job whose keys contradict each other is refused", "[core][data][source]") {
-  DataSpec both = spec_of("csv", 2);
-  both.target_columns = {"t"};
-  check_fails(load(both, {}), ErrorKind::Mismatch, {"both classes and target columns"});
-  DataSpec idx = spec_of("idx", 0);
-  idx.target_columns = {"t"};
-  check_fails(load(idx, {}), ErrorKind::Mismatch, {"IDX", "CSV or NPY"});
-  DataSpec nameless = spec_of("csv", 2);
-  nameless.label_column.clear();
-  check_fails(load(nameless, {}), ErrorKind::Mismatch, {"no label column"});
-  DataSpec no_classes = spec_of("csv", 0);
-  no_classes.label_column = "y";
-  check_fails(load(no_classes, {}), ErrorKind::Mismatch, {"no classes"});
 }
 
 }  // namespace signet

@@ -7,24 +7,13 @@
 
 #include "core/base/random.hpp"
 #include "core/data/saved_dataset.hpp"
-#include "core/input/formats/csv.hpp"
 #include "core/input/load.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/data/memory_file.hpp"
+#include "tests/core/input/memory_files.hpp"
 
 namespace signet::test {
 namespace storage_test {
-
-using Disk = std::map<std::string, Bytes>;
-
-DataFiles in_pieces(const Disk& disk, std::size_t length) {
-  const ReadFile read = [disk](const std::string& path) -> Result<Bytes> {
-    const auto file = disk.find(path);
-    if (file == disk.end()) return Error{ErrorKind::Missing, path + ": does not exist"};
-    return file->second;
-  };
-  return {read, {}, pieces_of(read, length)};
-}
 
 /// Compares bits, so that NaN equals NaN.
 bool same_bits(const std::vector<float>& a, const std::vector<float>& b) {
@@ -95,7 +84,7 @@ TEST_CASE("a table that is read in pieces and kept in a file gives the same samp
   for (const bool packed : {false, true}) {
     Disk disk;
     disk[packed ? "d/train.csv.gz" : "d/train.csv"] = packed ? gzip_bytes(table) : table;
-    const auto parts = load_dataset(sensors(), "d", Part::Train, in_pieces(disk, 300'001),
+    const auto parts = load_dataset(sensors(), "d", Part::Train, files_of(disk, 300'001),
                                     storage_in(file, 200'000));
     if (!parts) FAIL(parts.error().message);
     CHECK(parts->rows().in_memory() == nullptr);
@@ -106,7 +95,7 @@ TEST_CASE("a table that is read in pieces and kept in a file gives the same samp
     }
   }
   const auto roomy = load_dataset(sensors(), "d", Part::Train,
-                                  in_pieces({{"d/train.csv", table}}, 100'000), DataStorage());
+                                  files_of({{"d/train.csv", table}}, 100'000), DataStorage());
   REQUIRE(roomy);
   CHECK(roomy->rows().in_memory() != nullptr);
   check_same(*whole, *roomy);
@@ -144,7 +133,7 @@ TEST_CASE("a board only keeps its shard of the images", "[data]") {
                   {"d/train-labels-idx1-ubyte", text_bytes(labels)}};
   DataSpec spec;
   spec.classes = 10;
-  const auto all = load_dataset(spec, "d", Part::Train, in_pieces(disk, 1000).read);
+  const auto all = load_dataset(spec, "d", Part::Train, files_of(disk, 1000));
   REQUIRE(all);
   for (const std::size_t length : {1U, 5U, 1000U})
     for (std::size_t shard = 0; shard < 3; ++shard) {
@@ -152,12 +141,12 @@ TEST_CASE("a board only keeps its shard of the images", "[data]") {
       DataStorage storage = storage_in(std::make_shared<MemoryFile>(), length == 5 ? 7 : 100);
       storage.shard = shard;
       storage.shards = 3;
-      const auto own = load_dataset(spec, "d", Part::Train, in_pieces(disk, length), storage);
+      const auto own = load_dataset(spec, "d", Part::Train, files_of(disk, length), storage);
       if (!own) FAIL(own.error().message);
       check_same(all->shard(shard, 3), *own);
     }
   const Disk torn{{"d/train-images-idx3-ubyte", text_bytes(images.substr(0, 50))}};
-  check_fails(load_dataset(spec, "d", Part::Train, in_pieces(torn, 7)), ErrorKind::Malformed,
+  check_fails(load_dataset(spec, "d", Part::Train, files_of(torn, 7)), ErrorKind::Malformed,
               {"d/train-images-idx3-ubyte", "58", "50"});
 }
 
@@ -170,7 +159,7 @@ TEST_CASE("a compressed file is also checked if it is read in pieces", "[data]")
     DataSpec spec = sensors();
     spec.ignored_columns.clear();
     return load_dataset(spec, "d", Part::Train,
-                        in_pieces({{"d/train.csv.gz", std::move(packed)}}, length));
+                        files_of({{"d/train.csv.gz", std::move(packed)}}, length));
   };
   for (const std::size_t length : {1U, 7U, 100'000U}) {
     const auto read = load(twice, length);

@@ -1,8 +1,8 @@
-#include "core/predict/pictures.hpp"
 
 #include <map>
 
 #include "core/predict/predict.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/core/pictures/made_pictures.hpp"
 #include "tests/core/predict/some_models.hpp"
 #include "tests/support/catch.hpp"
@@ -34,22 +34,12 @@ struct Album {
 
   ExitCode run(const std::vector<std::string>& data, bool json = false) {
     PredictIo io;
-    io.read_file = [this](const std::string& path) -> Result<Bytes> {
-      const auto found = files.find(path);
-      if (found == files.end()) return Error{ErrorKind::Missing, path + ": does not exist"};
-      return found->second;
-    };
-    io.read_data = [] { return Result<Bytes>(Bytes()); };
+    io.files = files_of(files);
     io.write = [this](std::string_view text) -> Result<bool> {
       out += text;
       return true;
     };
     io.warn = io.fail = [this](const std::string& text) { said += text + "\n"; };
-    io.list = [](const std::string& path) -> Result<std::vector<std::string>> {
-      if (path == "trip" || path == "trip/")
-        return std::vector<std::string>{"day, 2.png", "notes.txt", "torn.png"};
-      return Error{ErrorKind::Missing, path + ": is not a folder"};
-    };
     PredictOptions options;
     options.model = "m";
     options.data = data.front();

@@ -6,6 +6,7 @@
 #include "core/predict/normal_errors.hpp"
 #include "core/predict/predict_options.hpp"
 #include "core/predict/prediction_text.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/core/predict/some_models.hpp"
 
 namespace signet::test {
@@ -22,14 +23,13 @@ struct Machine {
 
   ExitCode run(const PredictOptions& options) {
     PredictIo io;
-    io.read_file = [this](const std::string& path) -> Result<Bytes> {
-      const auto found = files.find(path);
-      if (found == files.end()) return Error{ErrorKind::Missing, path + ": is not there"};
-      return found->second;
-    };
-    io.read_data = [this]() -> Result<Bytes> {
+    io.files = files_of(files);
+    const auto next = [this]() -> Result<Bytes> {
       if (pieces_read == pieces.size()) return Bytes();
       return to_bytes(view_bytes(pieces[pieces_read++]));
+    };
+    io.files.open = [&, open = io.files.open](const std::string& path) {
+      return path == "-" ? OpenedFile{0, next, [] { return true; }} : open(path);
     };
     io.write = [this](std::string_view text) -> Result<bool> {
       if (writes++ == readers_patience) return false;
@@ -136,6 +136,27 @@ TEST_CASE("values outside the range of the training data are counted", "[core][p
   CHECK(has(machine.warnings, "3 values lie outside"));
 }
 
+TEST_CASE("without a known range, values far from the mean are counted", "[core][predict]") {
+  TrainedModel model = threshold_model();
+  model.card.seen = {};
+  Machine machine = machine_with(model, {"a,b\n29,0\n31,0\n"});
+  CHECK(machine.run(options_of()) == ExitCode::Done);
+  CHECK(has(machine.warnings, "1 values lie outside"));
+}
+
+TEST_CASE("predict names the files of several tables, and columns that are missing",
+          "[core][predict]") {
+  Machine machine = machine_with(regression_model(), {"x,a,c\n1,2,3\n"});
+  CHECK(machine.run(options_of()) == ExitCode::Data);
+  CHECK(has(machine.errors, "'b' is not in the header; the columns are 'x', 'a', 'c'"));
+  machine.files["d/1.csv"] = to_bytes(view_bytes("a,b\r10,0\r"));
+  machine.files["d/2.csv"] = to_bytes(view_bytes("May\nB;A\n0;11,5\n"));
+  PredictOptions options = options_of();
+  options.data = "d";
+  CHECK(machine.run(options) == ExitCode::Done);
+  CHECK(machine.out == "file,y\nd/1.csv,100\nd/2.csv,115\n");
+}
+
 TEST_CASE("predict ends without an error when its output is closed", "[core][predict]") {
   Machine machine = machine_with(threshold_model(), {"a,b\n1,2\n", "1,2\n", "1,2\n", "1,2\n"});
   machine.readers_patience = 1;
@@ -166,7 +187,7 @@ TEST_CASE("a model that cannot be used ends with code 3 and the file's name", "[
   CHECK(machine.run(options) == ExitCode::Configuration);
   machine.files["nowhere"] = to_bytes(view_bytes("PK\x03\x04"));
   CHECK(machine.run(options) == ExitCode::Configuration);
-  CHECK(has(machine.errors, "nowhere: is not there\nnowhere: safetensors: the file is a zip"));
+  CHECK(has(machine.errors, "nowhere: does not exist\nnowhere: safetensors: the file is a zip"));
   CHECK(machine.out.empty());
 }
 

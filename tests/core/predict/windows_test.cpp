@@ -1,10 +1,10 @@
 // A model of consecutive rows, applied to a table that arrives line by line.
 #include <numeric>
 
-#include "core/input/formats/csv.hpp"
-#include "core/predict/csv_stream.hpp"
+#include "core/predict/predict.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/predictor.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/core/predict/some_models.hpp"
 
 namespace signet::test {
@@ -25,24 +25,30 @@ TrainedModel sum_model(std::size_t step = 1) {
 }
 
 /// What is printed after each line of the table.
-std::vector<std::string> answers(TrainedModel trained, const std::vector<std::string>& lines) {
-  Predictor predictor(std::move(trained));
-  CsvStream stream(predictor.card(), "t.csv");
+std::vector<std::string> answers(const TrainedModel& trained,
+                                 const std::vector<std::string>& lines) {
   std::vector<std::string> printed;
-  for (const std::string& line : lines) {
-    stream.feed(view_bytes(line));
-    std::string text;
-    while (true) {
-      auto piece = stream.next();
-      if (!piece) FAIL(piece.error().message);
-      if (!*piece) break;
-      if (!(*piece)->problem.empty()) text += "! ";
-      if (!(*piece)->data) continue;
-      const auto& found = predictor.predict(*(*piece)->data, 0, (*piece)->data->size());
-      text += prediction_lines(predictor.card(), {}, found, (*piece)->ends);
-    }
-    printed.push_back(text);
-  }
+  const auto next = [&]() -> Result<Bytes> {
+    if (printed.size() == lines.size()) return Bytes();
+    printed.emplace_back();
+    return to_bytes(view_bytes(lines[printed.size() - 1]));
+  };
+  PredictIo io;
+  io.files = files_of({{"m", file_of(trained)}});
+  io.files.open = [&](const std::string& /*path*/) {
+    return OpenedFile{0, next, [] { return true; }};
+  };
+  io.write = [&](std::string_view text) {
+    printed.back() += text.substr(text.starts_with("line,") ? text.find('\n') + 1 : 0);
+    return true;
+  };
+  io.warn = [&](const std::string& text) {
+    printed.back() += text.starts_with("standard input:") ? "! " : "";
+  };
+  io.fail = [](const std::string& text) { FAIL(text); };
+  PredictOptions options;
+  options.model = "m";
+  predict(options, io);
   return printed;
 }
 
@@ -68,9 +74,8 @@ TEST_CASE("a gap in time and another group begin a new window", "[core][predict]
                               "12:30:02,4\n"}) == Texts{"", "", "", "", "5,9\n"});
   TrainedModel grouped = sum_model();
   grouped.card.data.series.group_column = "machine";
-  CHECK(answers(std::move(grouped), {"machine,a\n", "saw,1\ndrill,10\n", "saw,2\ndrill,20\n",
-                                     "drill,30\n", "saw,3\n"}) ==
-        Texts{"", "", "", "6,drill,60\n", "7,saw,6\n"});
+  CHECK(answers(grouped, {"machine,a\n", "saw,1\ndrill,10\n", "saw,2\ndrill,20\n", "drill,30\n",
+                          "saw,3\n"}) == Texts{"", "", "", "6,drill,60\n", "7,saw,6\n"});
 }
 
 TEST_CASE("a table gives the same windows in pieces as whole", "[core][predict][windows]") {
@@ -88,19 +93,8 @@ TEST_CASE("a table gives the same windows in pieces as whole", "[core][predict][
   if (!whole) FAIL(whole.error().message);
   const auto expected = whole->laid_out(0, whole->size()).features();
   for (const std::size_t size : {7U, 100U, 100000U}) {
-    CsvStream stream(trained.card, "t.csv");
-    std::vector<float> values;
-    for (std::size_t at = 0; at < text.size(); at += size) {
-      stream.feed(view_bytes(std::string_view(text).substr(at, size)));
-      while (true) {
-        const auto piece = stream.next();
-        REQUIRE(piece);
-        if (!*piece) break;
-        const auto& part = std::get<std::vector<float>>((*piece)->data->features());
-        values.insert(values.end(), part.begin(), part.end());
-      }
-    }
-    CHECK(values == std::get<std::vector<float>>(expected));
+    const Streamed found(input_settings(trained.card), "-", text_files({{"-", text}}, size, true));
+    CHECK(found.values == std::get<std::vector<float>>(expected));
   }
 }
 
@@ -110,9 +104,14 @@ TEST_CASE("the card of a model with windows is restored from its metadata",
   card.data.series.group_column = "machine";
   card.data.series.gap_s = 2.5;
   card.data.series.dates = DateOrder::MonthFirst;
+  card.data.series.time_columns = {"day", "clock"};
+  card.data.missing_codes = {"-127", "off"};
+  card.data.unreadable_max = 0.25;
+  card.data.channels_last = true;
+  card.data.outliers = OutlierRule::Keep;
   const auto read = card_from_metadata(to_metadata(card), nullptr);
   if (!read) FAIL(read.error().message);
-  CHECK(read->data.series == card.data.series);
+  CHECK(read->data == card.data);
   CHECK(read->feature_names == card.feature_names);
 }
 

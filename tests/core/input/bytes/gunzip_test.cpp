@@ -7,12 +7,14 @@
 
 #include "core/base/random.hpp"
 #include "tests/core/data/data_files.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace {
 
 using test::check_fails;
+using test::gunzip;
 using test::gzip_bytes;
 using test::text_bytes;
 
@@ -72,7 +74,7 @@ TEST_CASE("gunzip finds damage by the checksum", "[core][data][gunzip]") {
   check_fails(gunzip(checksum, "a.gz"), ErrorKind::Malformed, {"a.gz", "damaged", "data check"});
   Bytes trailer = file;
   trailer.push_back(std::byte{7});
-  check_fails(gunzip(trailer, "a.gz"), ErrorKind::Malformed, {"a.gz", "1 bytes after the end"});
+  check_fails(gunzip(trailer, "a.gz"), ErrorKind::Malformed, {"a.gz", "copy it again"});
 }
 
 TEST_CASE("gunzip never aborts on damaged bytes", "[core][data][gunzip]") {
@@ -84,11 +86,6 @@ TEST_CASE("gunzip never aborts on damaged bytes", "[core][data][gunzip]") {
       const auto expanded = gunzip(damaged, "a.gz");
       CHECK((expanded || !expanded.error().message.empty()));
     }
-}
-
-TEST_CASE("gunzip refuses files of other formats", "[core][data][gunzip]") {
-  check_fails(gunzip(text_bytes("PK zip"), "a.gz"), ErrorKind::Malformed, {"a.gz", "1f 8b"});
-  check_fails(gunzip({}, "a.gz"), ErrorKind::Malformed, {"a.gz", "1f 8b"});
 }
 
 TEST_CASE("gunzip stops at its limit and not before", "[core][data][gunzip]") {

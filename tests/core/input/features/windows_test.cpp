@@ -1,18 +1,18 @@
 // Samples of consecutive rows.
-#include "core/input/features/windows.hpp"
 
 #include <cmath>
 #include <numeric>
 
-#include "core/input/formats/csv.hpp"
 #include "core/input/load.hpp"
 #include "tests/core/data/data_files.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace windows_test {
 
 using test::check_fails;
+using test::parse_csv;
 
 /// Windows of three rows, from each row on.
 DataSpec series_spec(std::size_t step = 1) {
@@ -220,10 +220,9 @@ TEST_CASE("rows of an array become windows, too", "[core][data][windows]") {
   spec.input = {2, 1, 3};
   spec.series.rows = 3;
   spec.series.step = 2;
-  const auto file = [](const std::string& path) -> Result<Bytes> {
-    if (path != "d/train-features.npy") return Error{ErrorKind::Missing, path};
-    return test::npy_of<float>("<f4", "(5, 2)", {1, 10, 2, 20, 3, 30, 4, 40, 5, 50});
-  };
+  const auto file =
+      test::files_of({{"d/train-features.npy",
+                       test::npy_of<float>("<f4", "(5, 2)", {1, 10, 2, 20, 3, 30, 4, 40, 5, 50})}});
   const auto data = load_dataset(spec, "d", Part::Train, file);
   if (!data) FAIL(data.error().message);
   CHECK(all_of(*data).features == std::vector<float>{1, 2, 3, 10, 20, 30, 3, 4, 5, 30, 40, 50});

@@ -1,15 +1,16 @@
-#include "core/input/formats/csv.hpp"
 
 #include <cmath>
 #include <numeric>
 
 #include "tests/core/data/data_files.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace {
 
 using test::check_fails;
+using test::parse_csv;
 
 DataSpec classes_spec() {
   DataSpec spec;
@@ -79,19 +80,12 @@ TEST_CASE("parse_csv makes missing features NaN", "[core][data][csv]") {
   CHECK(summary.variance[1] == 0);
 }
 
-TEST_CASE("parse_csv names the line and column of a missing label or target", "[core][data][csv]") {
-  check_fails(parse_text(classes_spec(), "x,class\n1,0\n2,NA\n"), ErrorKind::Malformed,
-              {"dir/t.csv:3: column 2 ('class')", "label is missing", "'NA'"});
-  check_fails(parse_text(targets_spec({"t"}), "t,x\n,1\n"), ErrorKind::Malformed,
-              {"dir/t.csv:2: column 1 ('t')", "target is missing"});
-}
-
 TEST_CASE("parse_csv names the place, the value and the range of a wrong label",
           "[core][data][csv]") {
   check_fails(parse_text(classes_spec(), "x,class\n1,0\n1,3\n"), ErrorKind::Mismatch,
-              {"dir/t.csv:3: column 2 ('class')", "label 1 is 3", "0 to 2"});
+              {"dir/t.csv:3: column 2 ('class')", "label '3'", "0 to 2"});
   check_fails(parse_text(classes_spec(), "x,class\n1,-1\n"), ErrorKind::Mismatch,
-              {"label 0 is -1", "0 to 2"});
+              {"label '-1'", "0 to 2"});
 }
 
 TEST_CASE("parse_csv requires names in the job for classes that are words", "[core][data][csv]") {
@@ -131,7 +125,7 @@ TEST_CASE("parse_csv shows hostile text cut and without control bytes", "[core][
 
 TEST_CASE("parse_csv names the line whose columns are too few or too many", "[core][data][csv]") {
   check_fails(parse_text(DataSpec{}, "a,b\n1,2\n3\n"), ErrorKind::Malformed,
-              {"dir/t.csv:3: 1 columns", "header has 2"});
+              {"dir/t.csv:3: 1 column,", "header has 2"});
   check_fails(parse_text(DataSpec{}, "a,b\n1,2,3\n"), ErrorKind::Malformed,
               {"dir/t.csv:2: 3 columns", "header has 2"});
 }
@@ -144,7 +138,7 @@ TEST_CASE("parse_csv wants a header line that names the job's columns", "[core][
   check_fails(parse_text(classes_spec(), "class,x,class\n1,2,0\n"), ErrorKind::Mismatch,
               {"'class' is 2 times"});
   check_fails(parse_text(classes_spec(), "5.1,3.5,0\n4.9,3,1\n"), ErrorKind::Malformed,
-              {"dir/t.csv:1: ", "only numbers", "'5.1'", "header line"});
+              {"dir/t.csv:1: ", "holds values", "'5.1'", "header line"});
   check_fails(parse_text(DataSpec{}, "a,,c\n1,2,3\n"), ErrorKind::Malformed,
               {"dir/t.csv:1: column 2 has no name"});
   check_fails(parse_text(classes_spec(), "class\n1\n"), ErrorKind::Mismatch,

@@ -4,14 +4,15 @@
 #include <numeric>
 
 #include "core/base/random.hpp"
-#include "core/input/formats/csv.hpp"
 #include "tests/core/data/data_files.hpp"
+#include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace tables_test {
 
 using test::check_fails;
+using test::parse_csv;
 
 DataSpec pump_spec() {
   DataSpec spec;
@@ -186,7 +187,8 @@ TEST_CASE("a column of words is ignored if the model needs just the others", "[c
   REQUIRE(data);
   CHECK(data->notes().unused == std::vector<std::string>{"remark"});
   CHECK(data->notes().remarks ==
-        std::vector<std::string>{"column 'remark' holds words and is left out"});
+        std::vector<std::string>{"column 'remark' holds words and is left out; data.features or "
+                                 "data.ignore settles this"});
   // Here it could be a column of numbers that are broken.
   spec.input = {3};
   check_fails(read(spec, text), ErrorKind::Malformed, {"t.csv:3: column 4 ('remark'): 'checked'"});
@@ -236,7 +238,7 @@ TEST_CASE("columns of times are ignored, which the notes say", "[core][data][csv
         pump_spec(), std::string("at,bar,celsius,pump\n") + time + ",1,2,0\n" + time + ",3,4,1\n");
     if (!data) FAIL(data.error().message);
     CHECK(data->notes().unused == std::vector<std::string>{"at"});
-    CHECK(data->notes().remarks.at(0).find("'at' holds times") != std::string::npos);
+    CHECK(data->notes().remarks.empty());
   }
 }
 
@@ -251,8 +253,8 @@ std::string lines(std::size_t good) {
 TEST_CASE("unreadable lines are ignored, up to the job's limit", "[core][data][csv]") {
   DataSpec spec = pump_spec();
   for (const std::string& broken :
-       {std::string(8, '\0'), std::string("1,2"), std::string("1,2,"), std::string("1,x,1"),
-        std::string("1,\"2,1"), std::string("1,2,0,7"), std::string("1,2,9")}) {
+       {std::string(8, '\0'), std::string("1,2"), std::string("1,x,1"), std::string("1,\"2,1"),
+        std::string("1,2,0,7"), std::string("1,2,9")}) {
     INFO(broken);
     const auto data = read(spec, lines(200) + broken + "\n5,6,1\n");
     if (!data) FAIL(data.error().message);
@@ -265,7 +267,7 @@ TEST_CASE("unreadable lines are ignored, up to the job's limit", "[core][data][c
   }
   const std::string three = lines(200) + "x,1,1\ny,1,1\nz,1,1\n";
   check_fails(read(spec, three), ErrorKind::Malformed,
-              {"more than 2 of about 204 lines", "data.bad_lines", "t.csv:202: column 1 ('a')"});
+              {"3 of 203 lines", "data.bad_lines", "t.csv:202: column 1 ('a')"});
   spec.unreadable_max = 0.1;
   CHECK(read(spec, three)->size() == 200);
   spec.unreadable_max = 0;
@@ -274,7 +276,7 @@ TEST_CASE("unreadable lines are ignored, up to the job's limit", "[core][data][c
 
 TEST_CASE("a label that comes again and again is a class that the job lacks", "[core][data][csv]") {
   check_fails(read(pump_spec(), lines(2000) + "1,2,2\n1,2,2\n1,2,2\n"), ErrorKind::Mismatch,
-              {"t.csv:2002: ", "is 2, allowed are 0 to 1"});
+              {"t.csv:2002: ", "'2' is outside 0 to 1"});
 }
 
 /// Ways to write one table, each of which may be combined with the others.

@@ -1,0 +1,191 @@
+#include "agent/data/retention.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <limits>
+
+#include "agent/board/wall_clock.hpp"
+#include "core/data/names.hpp"
+#include "core/input/bytes/file_names.hpp"
+#include "core/platform/files/data_files.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace {
+
+/// In microseconds, because data.keep may exceed the range of nanoseconds.
+Duration time_since(const FileStamp& stamp, std::filesystem::file_time_type now =
+                                                std::filesystem::file_time_type::clock::now()) {
+  using std::chrono::duration_cast;
+  return duration_cast<Duration>(now.time_since_epoch()) -
+         duration_cast<Duration>(stamp.changed.time_since_epoch());
+}
+
+/// Equal for the files of one logger, which differ in a date or count.
+std::string series_of_name(const std::string& path) {
+  std::string name = unrotated(path);
+  std::erase_if(name, [](char c) { return c >= '0' && c <= '9'; });
+  return name;
+}
+
+/// Returns why the file stays, or "".
+std::string delete_unchanged(const FileStamp& stamp) {
+  if (stamp_of(stamp.path) != stamp) return "it has just changed";
+  std::error_code failed;
+  std::filesystem::remove(stamp.path, failed);
+  if (!failed) return "";
+  return "it cannot be deleted: " + failed.message() +
+         "; give this user write access to its folder, and for the service add the folder to "
+         "ReadWritePaths= with `systemctl edit signet-agent`";
+}
+
+}  // namespace
+
+const Result<FileSurvey>& Retention::survey_of(const File& file) {
+  const std::string& path = file.stamp.path;
+  auto known = surveys_.find(path);
+  if (known == surveys_.end() || known->second.stamp != file.stamp)
+    known =
+        surveys_
+            .insert_or_assign(
+                path, Surveyed{file.stamp, survey_file(spec_, {path}, machine_files(), offset_ms_)})
+            .first;
+  return known->second.survey;
+}
+
+std::uint64_t Retention::samples_of(const File& file) {
+  const auto& survey = survey_of(file);
+  return survey ? survey->samples : 0;
+}
+
+void Retention::select_newest() {
+  by_time_ = std::ranges::all_of(files_, [&](const File& file) {
+    return samples_of(file) == 0 ||
+           (survey_of(file)->newest_ms && !survey_of(file)->ambiguous_dates);
+  });
+  constexpr auto last = std::numeric_limits<std::int64_t>::max();
+  const auto newest_of = [&](const File& file) {
+    return samples_of(file) > 0 ? *survey_of(file)->newest_ms : last;
+  };
+  if (by_time_) std::ranges::stable_sort(files_, {}, newest_of);
+  std::uint64_t samples = 0;
+  std::int64_t oldest_ms = last;
+  auto changed = std::filesystem::file_time_type::max();
+  for (std::size_t i = files_.size(); i-- > 0;) {
+    File& file = files_[i];
+    if (samples_of(file) == 0) continue;
+    const bool needed = samples < rules_.samples;
+    // The files of several loggers overlap in time.
+    file.selected = needed || (by_time_ && newest_of(file) >= oldest_ms);
+    if (!needed) continue;
+    samples += samples_of(file);
+    changed = std::min(changed, file.stamp.changed);
+    if (by_time_) oldest_ms = std::min(oldest_ms, *survey_of(file)->oldest_ms);
+  }
+  // Recent files without samples are read, so that their errors are reported.
+  for (File& file : files_)
+    if (samples_of(file) == 0) file.selected = samples == 0 || file.stamp.changed >= changed;
+}
+
+Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
+  const WallClock now = wall_clock();
+  offset_ms_ = now.offset_ms;
+  since_ms_ =
+      now.utc_ms - std::chrono::duration_cast<std::chrono::milliseconds>(rules_.age).count();
+  files_.clear();
+  for (const Source& source : files) {
+    const FileStamp stamp = stamp_of(source.path);
+    files_.push_back({stamp, files_.size(), !stamp.exists() || time_since(stamp) <= rules_.age});
+  }
+  std::erase_if(surveys_, [](const auto& known) { return !stamp_of(known.first).exists(); });
+  std::ranges::stable_sort(files_, {}, [](const File& file) { return file.stamp.changed; });
+  if (rules_.samples > 0) select_newest();
+  if (rules_.age > Duration::zero()) selection.since_ms = since_ms_;
+  selection.newest = rules_.samples;
+  selection.by_time = by_time_;
+  selection.local_offset_ms = offset_ms_;
+  files.clear();
+  for (const File& file : files_)
+    if (file.selected) files.push_back({file.stamp.path});
+  if (!files.empty()) return {};
+  return Error{
+      ErrorKind::Missing,
+      files_.back().stamp.path +
+          ": even this newest file is older than data.keep allows; check the logger and the clock"};
+}
+
+std::string Retention::doubt_of_contents(const File& file,
+                                         const std::vector<std::string>& columns) {
+  if (lower_case(name_part(file.stamp.path)).starts_with("test"))
+    return "it has the name of test data";
+  const auto& survey = survey_of(file);
+  if (!survey) return "it is no table of this job: " + survey.error().message;
+  if (survey->answered == 0) return "it has no row that this job can use";
+  if (!order_of(columns, survey->columns, "columns"))
+    return "it has other columns than the data in use";
+  if (static_cast<double>(survey->unreadable) >
+      spec_.unreadable_max * static_cast<double>(survey->rows))
+    return "too many of its lines cannot be read: " + survey->first_problem;
+  return survey->times_are_guessed ? "several columns have times; name one in data.time_column"
+                                   : "";
+}
+
+std::string Retention::doubt_of_age(const File& file) {
+  if (time_since(file.stamp) < std::chrono::hours(24)) return "it was written less than a day ago";
+  if (rules_.samples > 0) return doubt_of_order(file);
+  if (survey_of(file)->newest_ms >= since_ms_) return "the times of its rows are within data.keep";
+  // This does not depend on the clock, which may be wrong.
+  return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
+             ? ""
+             : "it is not older than the newest file by data.keep";
+}
+
+/// The times of the rows, or else the names, must agree with the times of the last changes.
+std::string Retention::doubt_of_order(const File& file) {
+  const std::string series = series_of_name(file.stamp.path);
+  const auto in_series = [&](const File& other) {
+    return other.selected && samples_of(other) > 0 && series_of_name(other.stamp.path) == series;
+  };
+  const bool has_successor = std::ranges::any_of(files_, in_series);
+  for (const File& used : files_) {
+    if (!used.selected || samples_of(used) == 0) continue;
+    const std::string other = used.stamp.path + ", which is in use";
+    if (file.stamp.changed >= used.stamp.changed) return "it was not written before " + other;
+    if (by_time_ && samples_of(file) > 0) continue;
+    if (file.by_name > used.by_name && (!has_successor || in_series(used)))
+      return "its name comes after " + other;
+    const auto oldest_ms = survey_of(used)->oldest_ms;
+    if (oldest_ms && survey_of(file)->newest_ms > oldest_ms)
+      return "its rows may be newer than those of " + other;
+  }
+  return "";
+}
+
+void Retention::delete_old(const std::vector<std::string>& columns,
+                           const std::map<std::string, std::string>& header_files) {
+  std::map<std::string, std::string> doubts;
+  for (const auto& [table, path] : header_files) doubts[path] = "newer files need its header";
+  // All files are judged first, because one may need the header of another.
+  for (const File& file : files_) {
+    if (file.selected || doubts.contains(file.stamp.path)) continue;
+    const std::string doubt = doubt_of_contents(file, columns);
+    doubts[file.stamp.path] = doubt.empty() ? doubt_of_age(file) : doubt;
+  }
+  for (const File& file : files_) {
+    const std::string& path = file.stamp.path;
+    std::string& doubt = doubts[path];
+    if (file.selected) {
+      doubt.clear();
+      continue;
+    }
+    if (doubt.empty()) doubt = delete_unchanged(file.stamp);
+    if (doubt.empty())
+      log_info("{}: deleted by data.delete_old, because all its rows are outside data.keep", path);
+    if (!doubt.empty() && logged_[path] != doubt)
+      log_warning("{}: data.delete_old keeps this file, because {}", path, doubt);
+  }
+  logged_ = std::move(doubts);
+}
+
+}  // namespace signet

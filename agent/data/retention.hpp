@@ -1,0 +1,59 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "agent/config/config.hpp"
+#include "agent/data/file_stamps.hpp"
+#include "core/input/survey.hpp"
+
+namespace signet {
+
+/// Applies data.keep and data.delete_old to the tables of a board, for one job.
+class Retention {
+ public:
+  Retention(KeepRules rules, DataSpec spec) : rules_(rules), spec_(std::move(spec)) {}
+
+  /// Removes the files without rows that data.keep selects, orders the others by age, and sets the
+  /// limits of `selection`. Fails with Missing if no file is left.
+  Status select(std::vector<Source>& files, RowSelection& selection);
+
+  /// Deletes the files that the last select() removed, where there is no doubt, and logs why others
+  /// stay. The selected data must have been accepted: `columns` are their features, and
+  /// `header_files` those of their Reading.
+  void delete_old(const std::vector<std::string>& columns,
+                  const std::map<std::string, std::string>& header_files);
+
+ private:
+  struct File {
+    FileStamp stamp;
+    std::size_t by_name = 0;  ///< position in the order of the names
+    bool selected = false;
+  };
+  struct Surveyed {
+    FileStamp stamp;
+    Result<FileSurvey> survey;
+  };
+
+  const Result<FileSurvey>& survey_of(const File& file);
+  std::uint64_t samples_of(const File& file);
+  void select_newest();
+  std::string doubt_of_contents(const File& file, const std::vector<std::string>& columns);
+  std::string doubt_of_age(const File& file);
+  std::string doubt_of_order(const File& file);
+
+  KeepRules rules_;
+  DataSpec spec_;
+  std::vector<File> files_;  // oldest first
+  std::int64_t since_ms_ = 0;
+  std::int32_t offset_ms_ = 0;
+  bool by_time_ = false;
+  std::map<std::string, Surveyed> surveys_;    // a file is parsed again only if it changes
+  std::map<std::string, std::string> logged_;  // why each file stays
+};
+
+}  // namespace signet

@@ -1,0 +1,81 @@
+#include "core/input/bytes/file_names.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <tuple>
+#include <utility>
+
+#include "core/data/names.hpp"
+
+namespace signet {
+namespace {
+
+/// Pads numbers, so that "day-9" sorts before "day-10".
+std::string padded_numbers(std::string_view name) {
+  constexpr std::size_t width = 20;
+  std::string key;
+  while (!name.empty()) {
+    const std::size_t digits = std::min(name.find_first_not_of("0123456789"), name.size());
+    if (digits > 0 && digits < width) key.append(width - digits, '0');
+    key += name.substr(0, std::max<std::size_t>(1, digits));
+    name.remove_prefix(std::max<std::size_t>(1, digits));
+  }
+  return key;
+}
+
+/// A higher count, as in ".2", is older; a higher date is newer.
+std::tuple<std::string, bool, int, std::string> age_key(const std::string& name) {
+  const std::string base = unrotated(name), suffix = without_gz(name).substr(base.size());
+  int count = 0;
+  if (suffix.starts_with('.') && suffix.size() <= 5)
+    std::from_chars(suffix.data() + 1, suffix.data() + suffix.size(), count);
+  return {padded_numbers(base), suffix.empty(), -count, padded_numbers(suffix)};
+}
+
+}  // namespace
+
+std::string folder_part(const std::string& path) {
+  return path.substr(0, path.rfind('/') + 1);
+}
+
+std::string name_part(const std::string& path) {
+  return path.substr(path.rfind('/') + 1);
+}
+
+std::string as_folder(const std::string& path) {
+  return path.empty() || path.ends_with('/') ? path : path + "/";
+}
+
+std::string without_gz(const std::string& name) {
+  return name.ends_with(".gz") || name.ends_with(".GZ") ? name.substr(0, name.size() - 3) : name;
+}
+
+bool has_other_compression(const std::string& name) {
+  return name.ends_with(".xz") || name.ends_with(".zst") || name.ends_with(".bz2") ||
+         name.ends_with(".lz4");
+}
+
+bool is_system_file(const std::string& name) {
+  constexpr auto names = std::to_array<std::string_view>(
+      {"thumbs.db", "ehthumbs.db", "desktop.ini", "@eadir/", "#recycle/", "$recycle.bin/",
+       "__macosx/", "lost+found/", "__pycache__/", "system volume information/"});
+  return name.starts_with('.') || std::ranges::count(names, lower_case(name)) > 0;
+}
+
+std::string unrotated(const std::string& name) {
+  std::string plain =
+      has_other_compression(name) ? name.substr(0, name.rfind('.')) : without_gz(name);
+  const std::size_t suffix = plain.find_first_of(".-", plain.find_last_not_of("0123456789-_.") + 1);
+  if (suffix != std::string::npos && suffix > 0 && suffix + 1 < plain.size()) plain.resize(suffix);
+  return plain;
+}
+
+void sort_oldest_first(std::vector<std::string>& names) {
+  std::multimap<decltype(age_key("")), std::string> sorted;
+  for (const std::string& name : names) sorted.emplace(age_key(name), name);
+  names.clear();
+  for (auto& [key, name] : sorted) names.push_back(std::move(name));
+}
+
+}  // namespace signet

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace signet {
+
+/// "a/b/" and "c" for "a/b/c".
+std::string folder_part(const std::string& path);
+std::string name_part(const std::string& path);
+/// `path` with "/" at its end.
+std::string as_folder(const std::string& path);
+
+std::string without_gz(const std::string& name);
+/// True for the endings of xz, zstd, bzip2 and lz4.
+bool has_other_compression(const std::string& name);
+
+/// True for files and folders that operating systems, cameras and network drives create.
+bool is_system_file(const std::string& name);
+
+/// The name before logrotate appended ".1", "-20240531" or ".2.gz".
+std::string unrotated(const std::string& name);
+
+/// Sorts names with their numbers by value, and rotated versions before their successors.
+void sort_oldest_first(std::vector<std::string>& names);
+
+}  // namespace signet

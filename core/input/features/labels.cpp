@@ -1,0 +1,201 @@
+// Numbers the labels that are texts: cells of a table, or names of folders.
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <memory>
+#include <optional>
+
+#include "core/data/names.hpp"
+#include "core/input/arrays/feature_array.hpp"
+#include "core/input/bytes/composed_text.hpp"
+#include "core/input/bytes/file_text.hpp"
+#include "core/input/features/step.hpp"
+#include "core/input/table/csv_number.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::string_view kClassesExample = R"(["off", "on"])";
+constexpr std::size_t kSpellingsMax = std::size_t{1} << 17;
+
+/// The shortest form of a whole number: "1" for "1.0", "1,0" and "+1".
+std::optional<std::int64_t> whole_number(std::string_view text) {
+  const auto number = parse_number(text);
+  if (!number || !(std::abs(*number) < 1e15) || std::trunc(*number) != *number) return std::nullopt;
+  return static_cast<std::int64_t>(*number);
+}
+
+std::string plain_label(const std::string& text) {
+  const auto number = whole_number(text);
+  return number ? std::to_string(*number) : text;
+}
+
+class LabelStep final : public RowFilter {
+ public:
+  LabelStep(Reading& reading, RowSink& next) : RowFilter(reading, next) {
+    for (const std::string& name : spec().class_names) add_class(name);
+  }
+
+  Status begin(const RowLayout& layout) override {
+    file_ = layout.file;
+    column_ = layout.label_column;
+    return RowFilter::begin(layout);
+  }
+
+  Status add(InputRow& row) override {
+    if (!row.label_text || row.problem) return RowFilter::add(row);
+    auto known = spellings_.find(*row.label_text);
+    if (known == spellings_.end()) {
+      if (row.unfinished && is_cut(*row.label_text)) {
+        row.problem = {ErrorKind::Malformed, place(row) + "the file ends inside the label"};
+        return RowFilter::add(row);
+      }
+      if (spellings_.size() == kSpellingsMax)
+        return Error{ErrorKind::Mismatch, place(row) + "there are more than " +
+                                              std::to_string(kSpellingsMax) +
+                                              " different labels; check data.label"};
+      known = spellings_.emplace(*row.label_text, Spelling{number_of(*row.label_text)}).first;
+    }
+    Spelling& spelling = known->second;
+    row.label = spelling.number.value_or(-1);
+    if (spelling.number) return RowFilter::add(row);
+    row.problem = unknown(row);
+    if (column_.empty()) return *row.problem;
+    // A repeated unknown label is a class that the job lacks, not an error of one line.
+    if (++spelling.rows == 1) spelling.first = row.problem;
+    if (spelling.rows == 3 && lacking_) lacking_ = *spelling.first;
+    return RowFilter::add(row);
+  }
+
+  Status finish() override {
+    const Status finished = lacking_ ? RowFilter::finish() : lacking_;
+    if (finished) return {};
+    Error error = finished.error();
+    if (const auto at = error.message.find(kClassesExample); at != std::string::npos)
+      error.message.replace(at, kClassesExample.size(), classes_found());
+    return error;
+  }
+
+ private:
+  struct Spelling {
+    std::optional<std::int32_t> number;  ///< -1: missing; none: unknown
+    std::size_t rows = 0;
+    std::optional<Error> first = {};
+  };
+
+  std::vector<std::string>& classes() const { return reading().notes.classes; }
+  std::string place(const InputRow& row) const {
+    return file_ + (column_.empty() ? "" : ":" + std::to_string(row.line) + ": " + column_) + ": ";
+  }
+
+  std::int32_t add_class(const std::string& name) {
+    const auto number = static_cast<std::int32_t>(classes().size());
+    classes().push_back(name);
+    numbers_[composed(name)] = number;
+    numbers_.emplace(plain_label(name), number);
+    similar_.emplace(lower_case(composed(name)), number);
+    return number;
+  }
+
+  bool is_cut(std::string_view text) const {
+    return spec().gathers_classes && !text.empty() && !whole_number(text) &&
+           !numbers_.contains(std::string(text)) &&
+           std::ranges::any_of(classes(),
+                               [&](const std::string& name) { return name.starts_with(text); });
+  }
+
+  /// The label in composed UTF-8, because systems encode texts differently.
+  std::string name_of_label(std::string_view text) const {
+    if (is_utf8(text)) return composed(trimmed(text));
+    for (const std::string& name : spec().class_names)
+      if (to_utf8(text, find_code_page({text}, {name})) == name) return composed(name);
+    return composed(trimmed(to_utf8(text, find_code_page({text}, {}))));
+  }
+
+  std::optional<std::int32_t> number_of(std::string_view text) {
+    const bool is_cell = !column_.empty();
+    const std::string name = is_cell ? plain_label(name_of_label(text)) : name_of_label(text);
+    if (missing_.has(text)) return -1;
+    if (const auto found = numbers_.find(name); found != numbers_.end()) return found->second;
+    const auto number = whole_number(name);
+    const bool numbered = classes().empty() && !spec().gathers_classes;
+    if (numbered && number && *number >= 0 && *number <= largest_label(spec().classes))
+      return static_cast<std::int32_t>(*number);
+    const std::string lower = lower_case(name);
+    const auto similar = similar_.find(lower);
+    if (!spec().gathers_classes && similar_.count(lower) == 1) return similar->second;
+    if (const auto value = parse_number(name); value && missing_.has(*value)) return -1;
+    // pandas, too, takes these for words, and "None" for a missing value.
+    const bool word =
+        spec().gathers_classes && (name == "none" || lower == "nil" || lower == "missing");
+    if (is_cell && is_missing(name) && !word) {
+      if (spec().gathers_classes && lower == "none")
+        reading().remark(
+            "the label " + quoted_text(name) +
+            " is taken as missing; if it is a class, list the classes in data.classes");
+      return -1;
+    }
+    if (!spec().gathers_classes) return std::nullopt;
+    if (is_cell && word)
+      reading().remark("the label " + quoted_text(name) +
+                       " is taken as a class; if it is none, add it to data.missing");
+    if (similar != similar_.end())
+      reading().remark("the labels " +
+                       names_text({classes()[static_cast<std::size_t>(similar->second)], name}) +
+                       " differ only in letter case, and are two classes; to make them one, list "
+                       "the classes in data.classes");
+    return add_class(name);
+  }
+
+  Error unknown(const InputRow& row) const {
+    const std::string start = place(row) + (column_.empty() ? "the folder " : "the label ") +
+                              quoted_text(*row.label_text);
+    if (!classes().empty())
+      return {ErrorKind::Mismatch, start + " is none of the job's classes " +
+                                       names_text(classes()) +
+                                       "; correct it, or data.classes in the job"};
+    const std::string range = "0 to " + std::to_string(largest_label(spec().classes));
+    if (whole_number(*row.label_text))
+      return {ErrorKind::Mismatch,
+              start + " is outside " + range +
+                  "; number the classes from 0, or correct data.classes in the job"};
+    return {column_.empty() ? ErrorKind::Mismatch : ErrorKind::Malformed,
+            start + " is not a number from " + range +
+                "; name the classes in the job, so that they are numbered alike on every board, as "
+                "in classes = " +
+                std::string(kClassesExample) + ", or set classes = \"gather\""};
+  }
+
+  /// The labels as the value of data.classes, for users to copy, if they are few and plain.
+  std::string classes_found() const {
+    std::vector<std::string> words;
+    for (const auto& [word, spelling] : spellings_)
+      if (spelling.number != -1) words.push_back(word);
+    const auto is_plain = [](const std::string& word) {
+      return word.size() <= 64 && std::ranges::all_of(word, [](char c) {
+               return c >= ' ' && c <= '~' && c != '"' && c != '\\';
+             });
+    };
+    if (words.size() < 2 || words.size() > 20 || !std::ranges::all_of(words, is_plain))
+      return std::string(kClassesExample);
+    sort_classes(words);
+    std::string list;
+    for (const std::string& word : words) list += (list.empty() ? "[\"" : ", \"") + word + "\"";
+    return list + "]";
+  }
+
+  MissingCodes missing_{spec().missing_codes};
+  std::string file_, column_;
+  std::map<std::string, Spelling, std::less<>> spellings_;
+  std::map<std::string, std::int32_t> numbers_;
+  std::multimap<std::string, std::int32_t> similar_;  // by their names in lower case
+  Status lacking_;
+};
+
+}  // namespace
+
+std::unique_ptr<RowSink> make_labels(Reading& reading, RowSink& next) {
+  return reading.has_labels() ? std::make_unique<LabelStep>(reading, next) : nullptr;
+}
+
+}  // namespace signet

@@ -1,0 +1,51 @@
+#include "core/input/features/step.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "core/data/array.hpp"
+
+namespace signet {
+
+using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
+MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
+    make_row_order, make_windows;
+
+std::span<const FeatureStep> feature_steps() {
+  static constexpr FeatureStep kTable[] = {
+      {"recent", make_recent},
+      {"labels", make_labels},
+      {"missing", make_missing},
+      {"time_features", make_time_features},
+      {"column_order", make_column_order},
+      {"row_order", make_row_order},
+      {"windows", make_windows},
+  };
+  return kTable;
+}
+
+HeldRow::HeldRow(const InputRow& row) : row_(row), group_(row.group) {
+  append_floats(row.features, values_);
+  append_floats(row.targets, values_);
+  row_.label_text.reset();
+  row_.time_text = {};
+}
+
+InputRow HeldRow::row() const {
+  InputRow row = row_;
+  row.features = std::span(values_).first(values_.size() - row_.targets.size());
+  row.targets = std::span(values_).last(row_.targets.size());
+  row.group = group_;
+  return row;
+}
+
+void append_floats(const FeatureView& features, std::vector<float>& values) {
+  std::visit([&](auto more) { values.insert(values.end(), more.begin(), more.end()); }, features);
+}
+
+std::vector<std::size_t> row_shape(const DataSpec& spec) {
+  if (!spec.series.windows() || spec.input.empty()) return spec.input;
+  return {std::max<std::size_t>(1, element_count(spec.input).value_or(0) / spec.series.rows)};
+}
+
+}  // namespace signet

@@ -1,0 +1,63 @@
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/input/reading.hpp"
+
+namespace signet {
+
+/// A step between the formats and the samples. It is defined in one file of this folder, and listed
+/// in step.cpp.
+struct FeatureStep {
+  std::string_view name;
+  /// Creates the step, which passes its rows to `next`; null if the settings do not need it.
+  std::unique_ptr<RowSink> (*make)(Reading& reading, RowSink& next);
+};
+
+/// In the order in which rows pass them.
+std::span<const FeatureStep> feature_steps();
+
+/// Base of the steps: passes everything on.
+class RowFilter : public RowSink {
+ public:
+  RowFilter(Reading& reading, RowSink& next) : reading_(reading), next_(next) {}
+  Status begin(const RowLayout& layout) override { return next_.begin(layout); }
+  Status add(InputRow& row) override { return next_.add(row); }
+  Status idle() override { return next_.idle(); }
+  Status end() override { return next_.end(); }
+  Status finish() override { return next_.finish(); }
+
+ protected:
+  Reading& reading() const { return reading_; }
+  const DataSpec& spec() const { return reading_.spec; }
+
+ private:
+  Reading& reading_;
+  RowSink& next_;
+};
+
+/// A copy of a row of floats, for steps that look ahead. Its label must be numbered.
+class HeldRow {
+ public:
+  explicit HeldRow(const InputRow& row);
+  /// The row, with views of this object.
+  InputRow row() const;
+
+ private:
+  InputRow row_;
+  std::vector<float> values_;  // features, then targets
+  std::string group_;
+};
+
+/// Appends the features of a row as floats.
+void append_floats(const FeatureView& features, std::vector<float>& values);
+
+/// Shape of one row: spec.input without the rows of a window. Empty if that is empty.
+std::vector<std::size_t> row_shape(const DataSpec& spec);
+
+}  // namespace signet

@@ -1,0 +1,69 @@
+// Appends the features of data.time: the place of a row's time in the day or week, on a circle.
+#include <cmath>
+#include <memory>
+#include <numbers>
+#include <optional>
+#include <span>
+#include <utility>
+
+#include "core/data/array.hpp"
+#include "core/input/features/step.hpp"
+
+namespace signet {
+namespace {
+
+class TimeFeatureStep final : public RowFilter {
+ public:
+  using RowFilter::RowFilter;
+
+  Status begin(const RowLayout& layout) override {
+    layout_ = layout;
+    // Arrays have no times, and must contain these features.
+    if (!layout.has_times) return RowFilter::begin(layout);
+    for (std::string& name : time_feature_names(spec().series))
+      layout_.columns.push_back(std::move(name));
+    layout_.shape = {layout_.columns.size()};
+    return RowFilter::begin(layout_);
+  }
+
+  Status add(InputRow& row) override {
+    if (!layout_.has_times || (row.problem && !row.has_features())) return RowFilter::add(row);
+    values_.clear();
+    append_floats(row.features, values_);
+    for (const TimeFeature feature : spec().series.time_features) {
+      const auto turn = row.time ? turn_of(feature, row) : std::nullopt;
+      values_.push_back(turn ? static_cast<float>(std::sin(2 * std::numbers::pi * *turn)) : NAN);
+      values_.push_back(turn ? static_cast<float>(std::cos(2 * std::numbers::pi * *turn)) : NAN);
+    }
+    row.features = std::span<const float>(values_);
+    return RowFilter::add(row);
+  }
+
+ private:
+  std::optional<double> turn_of(TimeFeature feature, InputRow& row) const {
+    constexpr double day_ms = 86'400'000, week = 7;
+    if (feature == TimeFeature::Hour)
+      return row.time->has_clock ? std::optional(row.time->clock_ms / day_ms) : std::nullopt;
+    if (!row.time->has_date) return std::nullopt;
+    if (!row.time->is_ambiguous()) return row.time->weekday() / week;
+    row.problem = {ErrorKind::Malformed,
+                   layout_.file + ":" + std::to_string(row.line) + ": " +
+                       quoted_text(row.time_text) +
+                       ": the day may be the first or the second number of the date; say which in "
+                       "the job: data.dates = \"day_first\" or \"month_first\""};
+    return std::nullopt;
+  }
+
+  RowLayout layout_;
+  std::vector<float> values_;
+};
+
+}  // namespace
+
+std::unique_ptr<RowSink> make_time_features(Reading& reading, RowSink& next) {
+  return reading.spec.series.time_features.empty()
+             ? nullptr
+             : std::make_unique<TimeFeatureStep>(reading, next);
+}
+
+}  // namespace signet

@@ -1,0 +1,161 @@
+#include "core/input/outliers.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <span>
+
+#include "core/base/check.hpp"
+#include "core/data/array.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::size_t kReadingsMin = 8;
+constexpr double kFarther = 20;  ///< times the distance of all other values
+
+/// Values between these limits are no outliers.
+struct Fence {
+  float low, high;
+  std::size_t outside;
+};
+
+/// Quick test for outliers in a column: k of n values that are far away are at least about sqrt(n /
+/// k) deviations from the mean, whatever their distance.
+struct Spread {
+  double count = 0, sum = 0, squares = 0, low = 0, high = 0;
+
+  void add(double value) {
+    low = count == 0 ? value : std::min(low, value);
+    high = count == 0 ? value : std::max(high, value);
+    count += 1;
+    sum += value;
+    squares += value * value;
+  }
+  bool suspicious() const {
+    if (count < static_cast<double>(kReadingsMin)) return false;
+    const double mean = sum / count;
+    const double deviation = std::sqrt(std::max(0.0, squares / count - mean * mean));
+    const double farthest = std::max(high - mean, mean - low);
+    return farthest > 0.8 * std::min(9.0, std::sqrt(count - 1)) * deviation;
+  }
+};
+
+/// Finds the range of all values of a column that are not outliers. Sorts `readings`.
+Fence fence_of(std::vector<float>& readings) {
+  std::ranges::sort(readings);
+  const std::size_t count = readings.size();
+  const double median = double{readings[count / 2]};
+  std::size_t first = 0, last = count - 1;
+  const auto distance = [&](std::size_t i) { return std::abs(double{readings[i]} - median); };
+  Fence fence{readings[first], readings[last], 0};
+  const std::size_t most = std::max<std::size_t>(1, count / 100);
+  for (std::size_t taken = 1; taken <= most; ++taken) {
+    // Removes the end that is farther away, if it is far outside of the remaining values.
+    const double farthest = std::max(distance(first), distance(last));
+    if (distance(first) > distance(last)) {
+      ++first;
+    } else {
+      --last;
+    }
+    const double rest = std::max(distance(first), distance(last));
+    if (rest > 0 && farthest > kFarther * rest) fence = {readings[first], readings[last], taken};
+  }
+  return fence;
+}
+
+std::string remark_on(const std::string& name, const Fence& fence, float example) {
+  return std::to_string(fence.outside) + (fence.outside == 1 ? " reading" : " readings") + " of " +
+         quoted_text(name) + " such as " + value_text(double{example}) +
+         (fence.outside == 1 ? " is" : " are") + " far from all others, which are " +
+         value_text(double{fence.low}) + " to " + value_text(double{fence.high});
+}
+
+/// True for values such as -127, 6553.5, -9999 and 1e30, with which sensors report errors.
+bool is_error_code(float value) {
+  const double size = std::abs(double{value});
+  for (const double scale : {1.0, 10.0, 100.0}) {
+    const double digits = std::round(size * scale);
+    if (digits < 99 || std::abs(digits - size * scale) > 0.01) continue;
+    for (const double near : {digits, digits + 1})
+      if (near == std::exp2(std::round(std::log2(near)))) return true;
+    if (digits + 1 == std::pow(10.0, std::round(std::log10(digits)))) return true;
+  }
+  return size >= 1e9;
+}
+
+bool may_be_events(const std::vector<float>& readings, const Fence& fence) {
+  return fence.outside > std::max<std::size_t>(2, readings.size() / 1000) &&
+         std::ranges::any_of(readings, [&](float value) {
+           return (value < fence.low || value > fence.high) && !is_error_code(value);
+         });
+}
+
+/// Columns that may have outliers.
+Result<std::vector<std::size_t>> suspicious_columns(const FloatPass& pass, std::size_t width) {
+  std::vector<Spread> spreads(width);
+  const Status done = pass([&](std::span<float> values) {
+    for (std::size_t row = 0; row < values.size(); row += width)
+      for (std::size_t i = 0; i < width; ++i)
+        if (!std::isnan(values[row + i])) spreads[i].add(double{values[row + i]});
+    return false;
+  });
+  if (!done) return done.error();
+  std::vector<std::size_t> columns;
+  for (std::size_t i = 0; i < width; ++i)
+    if (spreads[i].suspicious()) columns.push_back(i);
+  return columns;
+}
+
+}  // namespace
+
+Status replace_outliers(OutlierRule rule, const FloatPass& pass,
+                        const std::vector<std::string>& names, std::vector<std::string>& remarks) {
+  if (rule == OutlierRule::Keep) return {};
+  const std::size_t width = names.size();
+  const auto suspicious = suspicious_columns(pass, width);
+  if (!suspicious) return suspicious.error();
+  std::vector<float> readings;
+  for (const std::size_t column : *suspicious) {
+    readings.clear();
+    const Status read = pass([&](std::span<float> values) {
+      for (std::size_t at = column; at < values.size(); at += width)
+        if (!std::isnan(values[at])) readings.push_back(values[at]);
+      return false;
+    });
+    if (!read) return read;
+    const Fence fence = fence_of(readings);
+    if (fence.outside == 0) continue;
+    const float farthest = readings.front() < fence.low ? readings.front() : readings.back();
+    const bool keeps = rule == OutlierRule::Auto && may_be_events(readings, fence);
+    remarks.push_back(remark_on(names[column], fence, farthest) +
+                      (keeps ? ", and kept as rare events; for errors, set data.missing or "
+                               "data.outliers = \"replace\""
+                             : ", and taken as the nearest of these; for true values, set "
+                               "data.outliers = \"keep\""));
+    if (keeps) continue;
+    const Status changed = pass([&](std::span<float> values) {
+      bool any = false;
+      for (std::size_t at = column; at < values.size(); at += width) {
+        if (!(values[at] < fence.low || values[at] > fence.high)) continue;
+        values[at] = std::clamp(values[at], fence.low, fence.high);
+        any = true;
+      }
+      return any;
+    });
+    if (!changed) return changed;
+  }
+  return {};
+}
+
+void replace_outliers(OutlierRule rule, std::vector<float>& values,
+                      const std::vector<std::string>& names, std::vector<std::string>& remarks) {
+  const auto pass = [&](const std::function<bool(std::span<float>)>& visit) {
+    visit(values);
+    return Status();
+  };
+  const Status done = replace_outliers(rule, pass, names, remarks);
+  SIGNET_CHECK(done, "values in memory can be read");
+}
+
+}  // namespace signet

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/data/spec.hpp"
+
+namespace signet {
+
+/// Replaces outliers, such as the 65535 of a failed temperature sensor, by the nearest other value.
+/// A single one would spoil the mean and deviation of its column, and each gradient of its sample.
+///
+/// Outliers are at most one in a hundred values of a column (but at least one value may be), all at
+/// its ends, and at least twenty times as far from the median as all other values. Columns are not
+/// changed if they have fewer than eight values, or if all other values are equal.
+///
+/// OutlierRule::Auto keeps them if they may be rare events: more than two, more than one in a
+/// thousand, and not all of them usual error codes.
+///
+/// `values` is [rows, names.size()]; NaN values are ignored. Adds a remark for each column with
+/// outliers.
+void replace_outliers(OutlierRule rule, std::vector<float>& values,
+                      const std::vector<std::string>& names, std::vector<std::string>& remarks);
+
+/// Visits all rows in order, in blocks. `visit` may change a block, and then returns true.
+using FloatPass = std::function<Status(const std::function<bool(std::span<float>)>& visit)>;
+/// The same for values that may be in a file. Processes one column after the other. Fails like
+/// `pass`.
+Status replace_outliers(OutlierRule rule, const FloatPass& pass,
+                        const std::vector<std::string>& names, std::vector<std::string>& remarks);
+
+}  // namespace signet

@@ -1,0 +1,75 @@
+#include "core/input/reading.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <new>
+#include <utility>
+
+#include "core/input/features/step.hpp"
+#include "core/input/formats/format.hpp"
+
+namespace signet {
+namespace {
+
+Status read_source(Reading& reading, const Format& of_job, const Source& source, RowSink& sink) {
+  auto bytes = ByteStream::open(source.path, reading.files);
+  if (!bytes) {
+    if (!of_job.file_is_sample || !reading.several) return bytes.error();
+    InputRow row{.problem = bytes.error()};
+    if (auto begun = sink.begin({source.path}); !begun) return begun;
+    return sink.add(row);
+  }
+  const Format* found = format_of(source.path, bytes->start());
+  if (!reading.answers && (found != nullptr || !of_job.file_is_sample || !reading.several))
+    return (found != nullptr ? *found : text_format()).read(reading, source, *bytes, sink);
+  if (found != nullptr && found != &of_job && !of_job.file_is_sample &&
+      (found->recognises(bytes->start()) || !of_job.has_columns()))
+    return Error{ErrorKind::Mismatch, bytes->name() + ": has the format " +
+                                          std::string(found->name) + ", but data.format is " +
+                                          reading.spec.format +
+                                          "; correct the job, or the path of the data"};
+  return of_job.read(reading, source, *bytes, sink);
+}
+
+}  // namespace
+
+bool Reading::is_answered(const InputRow& row) const {
+  if (has_labels()) return row.label >= 0;
+  return std::ranges::none_of(row.targets, [](float target) { return std::isnan(target); });
+}
+
+void Reading::remark(const std::string& text) {
+  constexpr std::size_t remarks_max = 100;
+  if (notes.remarks.size() < remarks_max && std::ranges::count(notes.remarks, text) == 0)
+    notes.remarks.push_back(text);
+}
+
+Error out_of_memory(const std::string& file) {
+  return {ErrorKind::Full, file +
+                               ": there is not enough memory to read it; use fewer data, or on a "
+                               "board lower data.memory"};
+}
+
+Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
+  const auto format = find_format(reading.spec.format);
+  if (!format) return format.error();
+  reading.several = reading.several || sources.files.size() > 1;
+  for (const std::string& remark : sources.remarks) reading.remark(remark);
+  std::vector<std::unique_ptr<RowSink>> steps;
+  RowSink* first = &sink;
+  for (std::size_t i = feature_steps().size(); i-- > 0;)
+    if (auto step = feature_steps()[i].make(reading, *first))
+      first = steps.emplace_back(std::move(step)).get();
+  for (const Source& source : sources.files) {
+    try {
+      if (auto read = read_source(reading, **format, source, *first); !read) return read;
+      if (auto ended = first->end(); !ended) return ended;
+    } catch (const std::bad_alloc&) {
+      return out_of_memory(source.path);
+    }
+  }
+  return first->finish();
+}
+
+}  // namespace signet

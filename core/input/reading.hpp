@@ -1,0 +1,62 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/data_files.hpp"
+#include "core/data/notes.hpp"
+#include "core/data/spec.hpp"
+#include "core/input/row.hpp"
+#include "core/input/sources.hpp"
+
+namespace signet {
+
+/// Selects among the rows of tables that grow.
+struct RowSelection {
+  std::optional<std::int64_t> since_ms = {};  ///< rows with an earlier time (UTC) are ignored
+  std::uint64_t newest = 0;                   ///< number of the newest samples to keep; 0: all
+  bool by_time = false;  ///< the newest are those with the latest times, not the last ones
+  std::int32_t local_offset_ms = 0;  ///< from UTC, for times that are written without one
+  /// True for files whose last line is ignored until it ends.
+  std::function<bool(const std::string& path)> is_growing = {};
+
+  bool any() const { return since_ms.has_value() || newest > 0; }
+};
+
+/// The settings and findings of one pass over data files, shared by formats and feature steps.
+struct Reading {
+  const DataSpec& spec;
+  const DataFiles& files;
+  bool answers = true;  ///< false for predictions: labels and targets are not read
+  RowSelection selection = {};
+  bool several = false;  ///< there are other files, so that one may be empty
+
+  DataNotes notes = {};
+  /// For each table without a header, the rotated file that has it.
+  std::map<std::string, std::string> header_files = {};
+  std::pair<std::string, std::vector<std::string>> borrowed_header = {};  ///< the last such file
+  bool times_are_guessed = false;  ///< several columns may have the times of the rows
+
+  bool has_labels() const { return answers && spec.classes > 0; }
+  /// True if the row has the label or the targets that the job needs.
+  bool is_answered(const InputRow& row) const;
+  /// Adds a remark to the notes, unless they have it already, or too many.
+  void remark(const std::string& text);
+};
+
+/// The input path: reads the bytes of each file with its format, and passes the rows through the
+/// feature steps to `sink`. Without answers, files may have another format than the job's.
+///
+/// Fails with Missing or Denied (a file), Malformed, Mismatch (the data do not suit the job), Full
+/// (memory), or like `sink`.
+Status read_rows(Reading& reading, const Sources& sources, RowSink& sink);
+
+/// The error for data that do not fit into memory.
+Error out_of_memory(const std::string& file);
+
+}  // namespace signet

@@ -1,0 +1,63 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/data/feature_rows.hpp"
+#include "core/input/table/written_time.hpp"
+
+namespace signet {
+
+/// The form of the rows of one file.
+struct RowLayout {
+  std::string file;
+  std::vector<std::size_t> shape = {};    ///< of the features of a row; empty if no row is readable
+  std::vector<std::string> columns = {};  ///< names of the features; empty if they have none
+  std::uint64_t rows_expected = 0;        ///< an estimate; 0: unknown
+  std::string label_column =
+      {};  ///< for errors: "column 2 ('state')"; "": a folder gives the label
+  bool has_times = false;
+};
+
+/// A line of a table, an entry of an array, or a picture. Views are valid during RowSink::add().
+struct InputRow {
+  std::uint64_t line = 0;     ///< from 1
+  FeatureView features = {};  ///< empty if they are unreadable; NaN is a missing value
+  std::span<const float> targets = {};
+  std::int32_t label = -1;                          ///< -1: none
+  std::optional<std::string_view> label_text = {};  ///< as written, if labels are not numbered yet
+  std::optional<WrittenTime> time = {};
+  std::string_view time_text = {}, group = {};
+  std::optional<Error> problem = {};  ///< why the row is no sample, with file and line
+  bool unfinished = false;            ///< the file ends inside this row
+  /// With windows: a sample consists of this row and the previous rows of the same series.
+  bool ends_sample = true;
+  std::uint32_t series = 0;
+
+  bool has_features() const {
+    return std::visit([](auto values) { return !values.empty(); }, features);
+  }
+};
+
+/// Receives rows: begin(), add() for each row and end() for each file, then finish(). An error
+/// stops the reading.
+class RowSink {
+ public:
+  virtual ~RowSink() = default;
+  virtual Status begin(const RowLayout& layout) = 0;
+  /// May change `row`.
+  virtual Status add(InputRow& row) = 0;
+  /// A pipe has no more data for now, so rows must not be held back.
+  virtual Status idle() { return {}; }
+  virtual Status end() { return {}; }
+  virtual Status finish() { return {}; }
+};
+
+}  // namespace signet

@@ -1,0 +1,253 @@
+#include "core/input/sources.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include <fnmatch.h>
+
+#include "core/data/names.hpp"
+#include "core/input/bytes/byte_stream.hpp"
+#include "core/input/bytes/file_names.hpp"
+#include "core/input/formats/format.hpp"
+
+namespace signet {
+namespace sources_detail {
+
+using Names = std::vector<std::string>;
+
+/// Limit of nested folders, because links may form a cycle.
+constexpr std::size_t kDepthMax = 8;
+
+bool is_test(const std::string& name) {
+  return name.starts_with("test") || name.starts_with("t10k");
+}
+
+bool is_pattern(std::string_view path) {
+  return path.find_first_of("*?[") != std::string_view::npos;
+}
+
+bool matches(const std::string& pattern, const std::string& name) {
+  return pattern == name || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PERIOD) == 0;
+}
+
+class Finder {
+ public:
+  Finder(const Format& format, const ListFolder& list, bool rotated)
+      : format_(format), list_(list), rotated_(rotated) {}
+
+  Status add(const std::string& path, Part part) {
+    const auto& names = listing(as_folder(path));
+    if (names) return add_folder(as_folder(path), part);
+    if (names.error().kind == ErrorKind::Denied) return names.error();
+    if (part == Part::Test && (format_.archive.empty() || !path.ends_with(format_.archive)))
+      return Error{ErrorKind::Missing,
+                   path + ": only a folder has test data beside its training data"};
+    const std::string folder = folder_part(path), name = name_part(path);
+    const auto& beside = listing(folder);
+    const bool exists = beside && std::ranges::binary_search(*beside, name);
+    if (!exists && is_pattern(path)) return add_pattern(path, part);
+    const bool versions = format_.has_columns() && (rotated_ || !exists);
+    if (!versions || !add_files(folder, part, [&](const auto& each) { return each == name; }))
+      add_file(path, part);
+    return {};
+  }
+
+  Sources finish() && {
+    if (others_ > 0)
+      found_.remarks.push_back(std::to_string(others_) + " files do not have names of " +
+                               std::string(format_.items) + ", and are ignored");
+    return std::move(found_);
+  }
+
+ private:
+  const Result<Names>& listing(const std::string& folder) {
+    auto at = listings_.find(folder);
+    if (at == listings_.end())
+      at = listings_.emplace(folder, list_(folder.empty() ? "." : folder)).first;
+    return at->second;
+  }
+
+  void add_file(const std::string& path, Part part) {
+    std::string folder = format_.file_is_sample ? folder_part(path) : "";
+    if (!folder.empty()) folder.pop_back();
+    found_.files.push_back({path, name_part(folder), part});
+  }
+
+  /// Adds the files of `folder` whose names are `wanted`; false if there are none.
+  bool add_files(const std::string& folder, Part part,
+                 const std::function<bool(const std::string&)>& wanted) {
+    const auto& names = listing(folder);
+    if (!names) return false;
+    Names chosen, versions;
+    for (const std::string& name : *names) {
+      const std::string plain = without_gz(name);
+      if (name.ends_with('/') || is_system_file(name)) continue;
+      if (plain != name && wanted(plain) && std::ranges::binary_search(*names, plain)) continue;
+      if (wanted(name) || wanted(plain)) {
+        chosen.push_back(name);
+      } else if (format_.has_columns() && unrotated(name) != name && wanted(unrotated(name))) {
+        versions.push_back(name);
+      }
+    }
+    if (rotated_ || chosen.empty()) chosen.insert(chosen.end(), versions.begin(), versions.end());
+    std::erase_if(chosen, [&](const std::string& name) {
+      if (!has_other_compression(name)) return false;
+      found_.remarks.push_back(
+          folder + name +
+          " is ignored, because only gzip can be read; expand it, or compress it with gzip");
+      return true;
+    });
+    sort_oldest_first(chosen);
+    for (const std::string& name : chosen) add_file(folder + name, part);
+    return !chosen.empty();
+  }
+
+  /// The folders that a pattern with "/" at its end matches.
+  Names folders_matching(const std::string& pattern) {
+    if (!is_pattern(pattern) || listing(pattern)) return {pattern};
+    const std::string path = pattern.substr(0, pattern.size() - 1);
+    Names folders;
+    for (const std::string& parent : folders_matching(folder_part(path)))
+      if (const auto& names = listing(parent))
+        for (const std::string& name : *names)
+          if (name.ends_with('/') && matches(name_part(path) + "/", name))
+            folders.push_back(parent + name);
+    return folders;
+  }
+
+  Status add_pattern(const std::string& pattern, Part part) {
+    const std::size_t before = found_.files.size();
+    const std::string last = name_part(pattern);
+    for (const std::string& folder : folders_matching(folder_part(pattern)))
+      add_files(folder, part, [&](const std::string& name) { return matches(last, name); });
+    if (found_.files.size() > before) return {};
+    return Error{ErrorKind::Missing,
+                 "no file matches " + pattern + "; correct the pattern, or put the data there"};
+  }
+
+  Status add_folder(const std::string& folder, Part part) {
+    if (format_.file_is_sample) return add_tree(folder, part);
+    if (part != Part::Train && add_named(folder, format_.test_file, "test", Part::Any)) return {};
+    const std::size_t before = found_.files.size();
+    const bool named = add_named(folder, format_.train_file, "train", Part::Train);
+    const bool allowed = part != Part::Test && !(named && part == Part::Evaluation);
+    if (allowed && (named || add_unnamed(folder, part))) return {};
+    found_.files.resize(before);
+    Error error = missing_file(
+        folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
+    if (allowed && format_.has_columns())
+      error.message += "; tables with another ending need a pattern, such as " + folder + "*.txt";
+    return error;
+  }
+
+  /// Adds train.csv, or else train*.csv.
+  bool add_named(const std::string& folder, std::string_view usual, const std::string& start,
+                 Part part) {
+    const auto is = [](std::string_view wanted) {
+      return [wanted](const std::string& name) { return lower_case(name) == wanted; };
+    };
+    return add_files(folder, part, is(usual)) ||
+           std::ranges::any_of(format_.endings, [&](std::string_view ending) {
+             return add_files(folder, part, is(start + std::string(ending))) ||
+                    add_files(folder, part, [&](const std::string& name) {
+                      return lower_case(name).starts_with(start) &&
+                             lower_case(name).ends_with(ending);
+                    });
+           });
+  }
+
+  bool add_unnamed(const std::string& folder, Part part) {
+    return std::ranges::any_of(format_.endings, [&](std::string_view ending) {
+      return add_files(folder, part, [&](const std::string& name) {
+        return lower_case(name).ends_with(ending) && !is_test(lower_case(name));
+      });
+    });
+  }
+
+  /// The first of these subfolders that exists, in any letter case; "" if none does.
+  std::string subfolder(const std::string& folder, std::initializer_list<std::string_view> wanted) {
+    for (const std::string_view each : wanted)
+      for (const std::string& name : *listing(folder))
+        if (lower_case(name) == each) return folder + name;
+    return "";
+  }
+
+  std::ptrdiff_t subfolders_count(const std::string& folder) {
+    const auto is_folder = [](const std::string& name) {
+      return name.ends_with('/') && !is_system_file(name);
+    };
+    return listing(folder) ? std::ranges::count_if(*listing(folder), is_folder) : 0;
+  }
+
+  /// Adds the files of a folder with a subfolder for each class.
+  Status add_tree(const std::string& folder, Part part) {
+    const std::string train = subfolder(folder, {"train/", "training/"});
+    // Beside the folders of classes, "valid" is one of them, and so is "test" without subfolders.
+    std::string test = train.empty() && part == Part::Train
+                           ? subfolder(folder, {"test/"})
+                           : subfolder(folder, {"test/", "val/", "valid/", "validation/"});
+    if (train.empty() && !test.empty() && subfolders_count(test) == 0 &&
+        subfolders_count(folder) > 1)
+      test.clear();
+    const std::string items(format_.items);
+    if (test.empty() && (part == Part::Test || (part == Part::Evaluation && !train.empty())))
+      return Error{ErrorKind::Missing, folder + "test: there is no such folder; put the test " +
+                                           items + " there, a folder for each class"};
+    std::string root = part == Part::Train || test.empty() ? train : test;
+    if (root.empty() || part == Part::Unlabelled) root = folder;
+    const std::size_t before = found_.files.size();
+    if (auto done = walk(root, "", 0, part == Part::Train ? test : ""); !done) return done;
+    if (found_.files.size() > before) return {};
+    return Error{ErrorKind::Missing, root + ": there are no " + items +
+                                         "; put those of each class into a folder with its name"};
+  }
+
+  Status walk(const std::string& folder, const std::string& label, std::size_t depth,
+              const std::string& skipped) {
+    const auto& names = listing(folder);
+    if (!names) return names.error();
+    for (const std::string& name : *names) {
+      if (is_system_file(name) || folder + name == skipped) continue;
+      if (name.ends_with('/')) {
+        if (depth == kDepthMax) continue;
+        if (auto done = walk(folder + name, depth == 0 ? name.substr(0, name.size() - 1) : label,
+                             depth + 1, skipped);
+            !done)
+          return done;
+      } else if (format_.has_ending(name)) {
+        found_.files.push_back({folder + name, label});
+      } else if (depth > 0) {
+        ++others_;
+      }
+    }
+    return {};
+  }
+
+  const Format& format_;
+  const ListFolder& list_;
+  bool rotated_;
+  std::map<std::string, Result<Names>> listings_;
+  Sources found_;
+  std::size_t others_ = 0;
+};
+
+}  // namespace sources_detail
+
+Result<Sources> find_sources(const std::string& format, const std::vector<std::string>& paths,
+                             Part part, const ListFolder& list, bool rotated) {
+  const auto known = find_format(format);
+  if (!known) return known.error();
+  sources_detail::Finder finder(**known, list, rotated);
+  for (const std::string& path : paths)
+    if (auto added = finder.add(path, part); !added) return added.error();
+  return std::move(finder).finish();
+}
+
+bool stands_for_files(const std::string& path, const ListFolder& list) {
+  const auto found = find_sources(std::string(text_format().name), {path}, Part::Train, list);
+  return found && found->files[0].path != path;
+}
+
+}  // namespace signet

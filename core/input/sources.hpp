@@ -1,0 +1,44 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/base/data_files.hpp"
+
+namespace signet {
+
+/// Selects among the files of a folder, or the arrays of an archive.
+enum class Part {
+  Train,
+  Test,        ///< the test data that accompany the training data at the same path
+  Evaluation,  ///< the test data, or else all that is not named as training data
+  Any,         ///< the test data, or else the training data
+  Unlabelled,  ///< like Any, but all pictures below a folder
+};
+
+/// A data file.
+struct Source {
+  std::string path;
+  std::string label = {};  ///< name of the folder of its class, if the format has such folders
+  Part part = Part::Any;   ///< for archives
+
+  bool operator==(const Source&) const = default;
+};
+
+struct Sources {
+  std::vector<Source> files;  ///< in the order of their names; rotated versions come first
+  std::vector<std::string> remarks = {};  ///< about files that are ignored
+};
+
+/// Finds the files of `format` at `paths`: files with any name, folders, or patterns such as
+/// logs/2024-??.csv. docs/data.md has the rules. Versions that logrotate has renamed are included
+/// if `rotated` is set, or if there are no others.
+///
+/// Fails with Missing if a folder or pattern has no such files. A file need not exist yet.
+Result<Sources> find_sources(const std::string& format, const std::vector<std::string>& paths,
+                             Part part, const ListFolder& list, bool rotated = false);
+
+/// True if `path`, which does not exist, stands for tables: as a pattern, or by rotated versions.
+bool stands_for_files(const std::string& path, const ListFolder& list);
+
+}  // namespace signet

@@ -1,0 +1,118 @@
+#include "core/input/stream.hpp"
+
+#include <map>
+#include <utility>
+
+#include "core/input/features/step.hpp"
+#include "core/input/formats/format.hpp"
+
+namespace signet {
+namespace {
+
+class SampleBatcher final : public RowSink {
+ public:
+  SampleBatcher(const Reading& reading, SampleSink& sink) : reading_(reading), sink_(sink) {}
+
+  Status begin(const RowLayout& layout) override {
+    file_ = layout.file;
+    rings_.clear();
+    return {};
+  }
+
+  Status add(InputRow& row) override {
+    constexpr std::size_t samples_max = 1024, values_max = std::size_t{1} << 18;
+    const bool windows = reading_.spec.series.windows();
+    if (row.problem) {
+      if (auto passed = idle(); !passed) return passed;
+      if (auto told = sink_.add_unreadable(file_, *row.problem); !told) return told;
+      if (!windows || !row.has_features()) return {};
+    }
+    if (windows) {
+      add_to_window(row);
+    } else {
+      append_floats(row.features, features_);
+    }
+    if (row.ends_sample) places_.push_back({row.line, std::string(row.group)});
+    return places_.size() < samples_max && features_.size() < values_max ? Status() : idle();
+  }
+
+  Status idle() override {
+    while (remarks_ < reading_.notes.remarks.size())
+      sink_.remark(reading_.notes.remarks[remarks_++]);
+    if (places_.empty()) return {};
+    return sink_.add(file_, std::exchange(features_, {}), std::exchange(places_, {}));
+  }
+
+  Status end() override { return idle(); }
+
+ private:
+  /// The last rows of a series; `next` is the oldest.
+  struct Ring {
+    std::vector<std::vector<float>> rows;
+    std::size_t next = 0;
+  };
+
+  void add_to_window(const InputRow& row) {
+    const std::size_t length = reading_.spec.series.rows;
+    Ring& ring = rings_[row.series];
+    if (ring.rows.size() < length) ring.rows.emplace_back();
+    ring.rows[ring.next].clear();
+    append_floats(row.features, ring.rows[ring.next]);
+    ring.next = (ring.next + 1) % length;
+    for (std::size_t column = 0; row.ends_sample && column < ring.rows[0].size(); ++column)
+      for (std::size_t i = 0; i < length; ++i)
+        features_.push_back(ring.rows[(ring.next + i) % length][column]);
+  }
+
+  const Reading& reading_;
+  SampleSink& sink_;
+  std::string file_;
+  std::map<std::uint32_t, Ring> rings_;
+  std::vector<float> features_;
+  std::vector<SamplePlace> places_;
+  std::size_t remarks_ = 0;  // passed on
+};
+
+struct AllFeatures final : SampleSink {
+  std::vector<float> values;
+
+  Status add(const std::string& /*file*/, std::vector<float> features,
+             std::span<const SamplePlace> /*places*/) override {
+    values.insert(values.end(), features.begin(), features.end());
+    return {};
+  }
+  Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
+    return problem;
+  }
+};
+
+}  // namespace
+
+Result<Sources> find_unlabelled(const std::string& format, const std::vector<std::string>& paths,
+                                const ListFolder& list) {
+  auto sources = find_sources(format, paths, Part::Unlabelled, list);
+  if (sources || sources.error().kind != ErrorKind::Missing) return sources;
+  for (const Format& other : formats())
+    if (auto found = find_sources(std::string(other.name), paths, Part::Unlabelled, list))
+      return found;
+  return sources;
+}
+
+Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
+                      SampleSink& sink) {
+  Reading reading{.spec = spec, .files = files, .answers = false};
+  SampleBatcher batcher(reading, sink);
+  const Status read = read_rows(reading, sources, batcher);
+  return read ? batcher.idle() : read;
+}
+
+Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
+                                         const DataFiles& files) {
+  const auto sources = find_unlabelled(spec.format, {path}, files.list);
+  if (!sources) return sources.error();
+  AllFeatures all;
+  if (auto read = stream_samples(spec, *sources, files, all); !read) return read.error();
+  return std::move(all.values);
+}
+
+}  // namespace signet

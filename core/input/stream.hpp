@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/data_files.hpp"
+#include "core/data/spec.hpp"
+#include "core/input/sources.hpp"
+
+namespace signet {
+
+/// The position of a sample, or of its last row.
+struct SamplePlace {
+  std::uint64_t line = 0;  ///< from 1
+  std::string group;       ///< its value in the column of groups
+};
+
+/// Receives samples without answers, in the order of their files. An error stops the reading.
+class SampleSink {
+ public:
+  virtual ~SampleSink() = default;
+  /// `features` is [places.size(), inputs] in raw units; NaN is a missing value.
+  virtual Status add(const std::string& file, std::vector<float> features,
+                     std::span<const SamplePlace> places) = 0;
+  virtual Status add_unreadable(const std::string& file, const Error& problem) = 0;
+  /// Reports a guess or an omission.
+  virtual void remark(const std::string& /*text*/) {}
+};
+
+/// Finds data for predictions. Folders may have files of another format than `format`.
+Result<Sources> find_unlabelled(const std::string& format, const std::vector<std::string>& paths,
+                                const ListFolder& list);
+
+/// Passes the samples on while the files are read, in batches of about 1 MiB, and whenever a pipe
+/// has no more data. Fails like read_rows().
+Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
+                      SampleSink& sink);
+
+/// The features of all samples at `path`, [samples, inputs]. Also fails at an unreadable row.
+Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
+                                         const DataFiles& files);
+
+}  // namespace signet

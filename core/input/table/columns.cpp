@@ -1,0 +1,275 @@
+#include "core/input/table/columns.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/data/array.hpp"
+#include "core/data/names.hpp"
+#include "core/input/features/step.hpp"
+#include "core/input/table/csv_number.hpp"
+#include "core/input/table/time_columns.hpp"
+
+namespace signet {
+namespace {
+
+/// True if the first cells can only be the row names of R's write.table, which its header omits.
+bool has_row_names(const TableStart& start) {
+  constexpr auto counters =
+      std::to_array<std::string_view>({"id", "i", "n", "no", "nr", "#", "index", "row", "record",
+                                       "seq", "count", "counter", "sample", "step", "name"});
+  const std::string first = lower_case(start.header[0]);
+  if (std::ranges::count(counters, first) > 0 || first.ends_with("_id")) return false;
+  std::set<std::string_view> seen;
+  for (const TableLine& line : start.below) {
+    if (line.cells.size() != start.header.size() + 1) continue;
+    const std::string& cell = line.cells[0];
+    const std::size_t row = line.number - start.header_line;
+    const bool whole = cell.find_first_not_of("0123456789") == std::string::npos;
+    const bool counts = cell == std::to_string(row) || cell == std::to_string(row - 1);
+    if (!seen.insert(cell).second || !(whole ? line.quoted || counts : !is_value(cell)))
+      return false;
+    if (!line.quoted && names_time(first)) return false;
+  }
+  return true;
+}
+
+class ColumnFinder {
+ public:
+  ColumnFinder(Reading& reading, const TableStart& start)
+      : reading_(reading), spec_(reading.spec), start_(start) {}
+
+  Result<TableColumns> find() && {
+    if (auto done = find_names(); !done) return done.error();
+    if (auto done = take_named(); !done) return done.error();
+    const bool has_row = std::ranges::any_of(
+        start_.below, [&](const TableLine& line) { return line.cells.size() >= needed_width(); });
+    if (!has_row && start_.is_whole) return std::move(columns_);
+    look_at_cells();
+    if (spec_.feature_columns.empty()) choose_features();
+    if (auto done = choose_times(); !done) return done.error();
+    if (columns_.features.empty() && spec_.series.time_features.empty())
+      return mismatch("no column is left for the features",
+                      "check the separator and the ignored columns");
+    columns_.has_rows = true;
+    note_unused();
+    return std::move(columns_);
+  }
+
+ private:
+  Error mismatch(const std::string& what, const std::string& remedy) const {
+    return {ErrorKind::Mismatch,
+            start_.place() + what + "; the columns are " + names_text(names_) + ": " + remedy};
+  }
+
+  std::size_t needed_width() const {
+    std::size_t width = names_.size();
+    while (width > 0 && columns_.all[width - 1].role == ColumnRole::Nameless) --width;
+    return width;
+  }
+
+  Status find_names() {
+    Cells wanted = wanted_columns(reading_), ignored = spec_.ignored_columns;
+    columns_.page = find_code_page({start_.header.begin(), start_.header.end()}, wanted);
+    if (columns_.page != nullptr)
+      reading_.remark("names are read as " + std::string(name_of(*columns_.page)) +
+                      "; save the file as UTF-8 if they are wrong");
+    names_ = column_names(start_.header, wanted);
+    if (auto done = add_row_names(); !done) return done;
+    ignored.insert(ignored.end(), spec_.target_columns.begin(), spec_.target_columns.end());
+    if (!spec_.label_column.empty()) ignored.push_back(spec_.label_column);
+    wanted.insert(wanted.end(), ignored.begin(), ignored.end());
+    spell_as(wanted, names_);
+    ignored_.insert(ignored.begin(), ignored.end());
+    // The guesses for the first file hold for the others.
+    const std::set<std::string> unused(reading_.notes.unused.begin(), reading_.notes.unused.end());
+    for (const std::string& name : names_) {
+      // pandas writes "Unnamed: 0" when it saves a column without a name again.
+      const bool nameless = name.empty() || name.starts_with("Unnamed: ");
+      ColumnRole role = spec_.feature_columns.empty() && !unused.contains(name)
+                            ? ColumnRole::Feature
+                            : ColumnRole::Unused;
+      if (nameless) role = columns_.all.empty() ? ColumnRole::Unused : ColumnRole::Nameless;
+      if (ignored_.contains(name)) role = ColumnRole::Unused;
+      places_.emplace(name, columns_.all.size());
+      columns_.all.push_back({name, role});
+    }
+    return {};
+  }
+
+  Status add_row_names() {
+    const std::size_t width = usual_width(start_.below);
+    const auto longer = std::ranges::count_if(start_.below, [&](const TableLine& line) {
+      return line.cells.size() == width && !line.cells.back().empty();
+    });
+    // In a single line, an additional cell may be an error of that line.
+    if (width != names_.size() + 1 || longer < 2) return {};
+    if (!has_row_names(start_))
+      return Error{ErrorKind::Malformed, start_.place() + "the rows have " + std::to_string(width) +
+                                             " columns, but the header has " +
+                                             std::to_string(names_.size()) +
+                                             "; add the missing name to the header, and to "
+                                             "data.ignore if the column is no feature"};
+    reading_.remark(
+        "the rows have one column more than the header, and the first is ignored as the names of "
+        "the rows; if that is wrong, add the missing name to the header and to data.ignore");
+    names_.insert(names_.begin(), "");
+    return {};
+  }
+
+  /// Gives a role to the column with this name. Keeps the first error.
+  std::size_t take(const std::string& name, const std::string& what, ColumnRole role,
+                   std::size_t slot = 0) {
+    const std::size_t count = places_.count(name);
+    if (count == 1) {
+      const std::size_t place = places_.find(name)->second;
+      columns_.all[place] = {name, role, slot};
+      return place;
+    }
+    if (taken_)
+      taken_ = mismatch(
+          "the " + what + " column " + quoted_text(name) + " is " +
+              (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
+          count > 0          ? "rename the others"
+          : reading_.answers ? "correct the job or the header"
+                             : "correct the header, or use the data that belong to the model");
+    return 0;
+  }
+
+  Status take_named() {
+    for (const std::string& name : spec_.series.time_columns)
+      columns_.times.push_back(take(name, "time", ColumnRole::Unused));
+    if (!spec_.series.group_column.empty())
+      columns_.group = take(spec_.series.group_column, "group", ColumnRole::Unused);
+    if (reading_.has_labels()) take(spec_.label_column, "label", ColumnRole::Label);
+    for (std::size_t slot = 0; reading_.answers && slot < spec_.target_columns.size(); ++slot)
+      take(spec_.target_columns[slot], "target", ColumnRole::Target, slot);
+    const Cells derived = time_feature_names(spec_.series);
+    for (const std::string& name : spec_.feature_columns) {
+      if (std::ranges::count(derived, name) > 0) continue;
+      take(name, "feature", ColumnRole::Feature, columns_.features.size());
+      columns_.features.push_back(name);
+    }
+    return taken_;
+  }
+
+  void look_at_cells() {
+    const MissingCodes missing(spec_.missing_codes);
+    const std::size_t width = needed_width();
+    std::vector<std::string_view> cells;
+    for (std::size_t i = 0; i < names_.size(); ++i) {
+      cells.clear();
+      for (const TableLine& line : start_.below)
+        if (line.cells.size() >= std::max(width, i + 1) && !missing.has(line.cells[i]))
+          cells.emplace_back(line.cells[i]);
+      contents_.push_back(column_content(names_[i], cells, spec_.series.dates));
+    }
+  }
+
+  bool is_series() const { return spec_.series.windows() || !spec_.series.time_features.empty(); }
+
+  std::size_t features_of(std::initializer_list<CellKind> kinds) const {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < names_.size(); ++i)
+      count += columns_.all[i].role == ColumnRole::Feature &&
+                       std::ranges::count(kinds, contents_[i].kind) > 0
+                   ? 1
+                   : 0;
+    return count;
+  }
+
+  /// `what` is "" if no remark is needed.
+  void leave_out(CellKind kind, const std::string& what) {
+    for (std::size_t i = 0; i < names_.size(); ++i) {
+      if (columns_.all[i].role != ColumnRole::Feature || contents_[i].kind != kind) continue;
+      columns_.all[i].role = ColumnRole::Unused;
+      if (!what.empty())
+        reading_.remark("column " + quoted_text(names_[i]) + " holds " + what +
+                        " and is left out; data.features or data.ignore settles this");
+    }
+  }
+
+  void choose_features() {
+    const Cells derived = time_feature_names(spec_.series);
+    leave_out(CellKind::Times, "");
+    const std::size_t inputs =
+        spec_.input.empty() ? 0 : element_count(row_shape(spec_)).value_or(0);
+    const auto fits = [&](std::initializer_list<CellKind> kinds) {
+      return inputs > 0 && derived.size() + features_of(kinds) == inputs;
+    };
+    // Others are left out only if the model has no input for them: they may be broken numbers.
+    const bool all_numbers = fits({CellKind::Numbers, CellKind::Empty, CellKind::UnixTimes});
+    const bool no_times = fits({CellKind::Numbers, CellKind::Empty}),
+               only_numbers = fits({CellKind::Numbers});
+    if (!all_numbers && (is_series() || no_times || only_numbers))
+      leave_out(CellKind::UnixTimes, is_series() ? "" : "times as numbers");
+    if (all_numbers || no_times || only_numbers) leave_out(CellKind::Words, "words");
+    if (only_numbers) leave_out(CellKind::Empty, "no values at its beginning");
+    std::set<std::string> taken(derived.begin(), derived.end());
+    std::map<std::string, std::size_t> repetitions;
+    for (TableColumn& column : columns_.all) {
+      if (column.role != ColumnRole::Feature) continue;
+      // Repeated names get numbers, as in pandas.
+      std::string name = column.name;
+      while (!taken.insert(name).second)
+        name = column.name + "." + std::to_string(++repetitions[column.name]);
+      column.slot = columns_.features.size();
+      columns_.features.push_back(std::move(name));
+    }
+  }
+
+  Status choose_times() {
+    if (!columns_.times.empty() || (!is_series() && !reading_.selection.any())) return {};
+    std::vector<TimeCandidate> candidates;
+    for (std::size_t i = 0; i < names_.size(); ++i) {
+      const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) ||
+                          std::ranges::count(spec_.target_columns, names_[i]) > 0;
+      if (!answer && i != columns_.group)
+        candidates.push_back({i, contents_[i], ignored_.contains(names_[i])});
+    }
+    const TimeChoice choice = choose_time_columns(candidates);
+    columns_.times = choice.columns;
+    if (choice.other && !choice.columns.empty()) {
+      reading_.times_are_guessed = true;
+      reading_.remark("the times of the rows are taken from " +
+                      quoted_text(names_[choice.columns[0]]) + ", not from " +
+                      quoted_text(names_[*choice.other]) + "; data.time_column settles this");
+    } else if (choice.other && spec_.series.windows()) {
+      reading_.remark("column " + quoted_text(names_[*choice.other]) +
+                      " has no times that can be read, so rows are taken in the order of the file "
+                      "and without gaps; data.time_column names the column of times");
+    }
+    if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
+    return mismatch("data.time makes features of the time, but no column holds times",
+                    "name it in data.time_column");
+  }
+
+  void note_unused() {
+    std::set<std::string> noted(reading_.notes.unused.begin(), reading_.notes.unused.end());
+    noted.insert(columns_.features.begin(), columns_.features.end());
+    for (std::size_t i = 0; i < names_.size(); ++i)
+      if (columns_.all[i].role == ColumnRole::Unused && i != columns_.group &&
+          noted.insert(names_[i]).second)
+        reading_.notes.unused.push_back(names_[i]);
+  }
+
+  Reading& reading_;
+  const DataSpec& spec_;
+  const TableStart& start_;
+  Cells names_;
+  std::multimap<std::string, std::size_t> places_;
+  std::set<std::string> ignored_;
+  std::vector<ColumnContent> contents_;
+  TableColumns columns_;
+  Status taken_;
+};
+
+}  // namespace
+
+Result<TableColumns> find_columns(Reading& reading, const TableStart& start) {
+  return ColumnFinder(reading, start).find();
+}
+
+}  // namespace signet

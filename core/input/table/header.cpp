@@ -1,0 +1,138 @@
+#include "core/input/table/header.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <variant>
+
+#include "core/data/names.hpp"
+#include "core/input/bytes/composed_text.hpp"
+#include "core/input/table/csv_number.hpp"
+
+namespace signet {
+namespace {
+
+std::size_t texts_in(const TableLine& line) {
+  return line.cells.size() - static_cast<std::size_t>(std::ranges::count(line.cells, ""));
+}
+
+bool is_comment(const TableLine& line) {
+  return line.cells[0].starts_with('#') && !is_missing(line.cells[0]);
+}
+
+/// True if the numbers are 0 1 2 ... or 1 2 3 ..., with which some tools name columns.
+bool is_numbering(const Cells& cells) {
+  std::size_t count = 0, first = 0;
+  for (const std::string& cell : cells) {
+    if (!is_value(cell)) continue;
+    if (count == 0 && cell == "1") first = 1;
+    if (cell != std::to_string(first + count++)) return false;
+  }
+  return count > 1 || count == cells.size();
+}
+
+}  // namespace
+
+std::string TableStart::place() const {
+  return file + ":" + std::to_string(std::max<std::size_t>(1, header_line)) + ": ";
+}
+
+bool is_value(std::string_view cell) {
+  return !is_missing(cell) && (parse_number(cell) || looks_like_time(cell) || parse_time(cell));
+}
+
+Cells wanted_columns(const Reading& reading) {
+  const DataSpec& spec = reading.spec;
+  Cells wanted = spec.series.time_columns;
+  if (reading.answers)
+    wanted.insert(wanted.end(), spec.target_columns.begin(), spec.target_columns.end());
+  if (reading.has_labels()) wanted.push_back(spec.label_column);
+  if (!spec.series.group_column.empty()) wanted.push_back(spec.series.group_column);
+  const Cells derived = time_feature_names(spec.series);
+  for (const std::string& name : spec.feature_columns)
+    if (std::ranges::count(derived, name) == 0) wanted.push_back(name);
+  return wanted;
+}
+
+Cells column_names(const Cells& header, const Cells& wanted) {
+  const CodePage* page = find_code_page({header.begin(), header.end()}, wanted);
+  const std::set<std::string> known(wanted.begin(), wanted.end());
+  std::map<std::string, std::size_t> counts;
+  Cells names;
+  for (const std::string& cell : header) {
+    std::string name = to_utf8(cell, page);
+    if (!known.contains(name)) name = composed(trimmed(name));
+    // NumPy writes the header as a comment.
+    if (names.empty() && name.starts_with('#') && !known.contains(name))
+      if (std::string rest(trimmed(name.substr(1))); known.contains(rest)) name = std::move(rest);
+    // Models name the second column "a" as "a.1".
+    if (const std::size_t again = counts[name]++;
+        again > 0 && known.contains(name + "." + std::to_string(again)))
+      name += "." + std::to_string(again);
+    names.push_back(std::move(name));
+  }
+  spell_as(wanted, names);
+  return names;
+}
+
+std::optional<std::size_t> line_with(const Cells& wanted, std::span<const TableLine> lines) {
+  const std::set<std::string> distinct(wanted.begin(), wanted.end());
+  std::optional<std::size_t> found;
+  for (std::size_t i = 0; !wanted.empty() && i < lines.size(); ++i) {
+    if (found && std::ranges::any_of(lines[i].cells, is_value)) break;
+    // A title may equal the name of a column.
+    if (texts_in(lines[i]) < (found ? texts_in(lines[*found]) + 1 : distinct.size())) continue;
+    Cells names = column_names(lines[i].cells, wanted);
+    std::ranges::sort(names);
+    if (std::ranges::includes(names, distinct)) found = i;
+  }
+  return found;
+}
+
+std::size_t usual_width(std::span<const TableLine> lines) {
+  std::map<std::size_t, std::size_t> counts;
+  std::pair<std::size_t, std::size_t> best{0, 0};
+  for (const TableLine& line : lines)
+    if (!is_comment(line) && texts_in(line) > 0)
+      best = std::max(best, {++counts[line.cells.size()], line.cells.size()});
+  return best.second;
+}
+
+std::size_t likely_header(std::span<const TableLine> lines) {
+  const std::size_t width = usual_width(lines);
+  std::size_t most_texts = 0, best = 0;
+  for (const TableLine& line : lines)
+    if (line.cells.size() == width) most_texts = std::max(most_texts, texts_in(line));
+  std::tuple<bool, bool, std::size_t> best_rank{false, false, 0};
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const TableLine& line = lines[i];
+    const bool full = 2 * texts_in(line) > most_texts;
+    if (!is_comment(line) && std::ranges::any_of(line.cells, is_value)) {
+      const bool has_header = std::get<0>(best_rank);
+      if (line.cells.size() == width && (has_header || texts_in(line) == most_texts))
+        return has_header ? best : i;
+      continue;
+    }
+    // The header of an index and one column has one name.
+    const bool enough = full || (texts_in(line) > 0 && line.cells.size() == width &&
+                                 line.cells[0].empty() && most_texts == 2);
+    const std::tuple rank{enough, !is_comment(line), texts_in(line)};
+    if (rank <= best_rank) continue;
+    best_rank = rank;
+    best = i;
+  }
+  return best;
+}
+
+bool begins_with_row(std::span<const TableLine> lines) {
+  const Cells& first = lines[0].cells;
+  if (std::ranges::none_of(first, is_value) || is_numbering(first)) return false;
+  for (std::size_t i = 0; lines.size() > 1 && i < std::min(first.size(), lines[1].cells.size());
+       ++i)
+    if (!is_value(first[i]) && !is_missing(first[i]) && is_value(lines[1].cells[i])) return false;
+  return true;
+}
+
+}  // namespace signet

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/input/bytes/file_text.hpp"
+#include "core/input/reading.hpp"
+
+namespace signet {
+
+using Cells = std::vector<std::string>;
+
+struct TableLine {
+  std::size_t number = 0;
+  Cells cells;
+  bool quoted = false;  ///< the first cell has quotes
+};
+
+/// The beginning of a table, which determines its structure.
+struct TableStart {
+  std::string file;
+  char separator = ',';
+  Cells header = {};            ///< as written; empty if the file has none, and no rows
+  std::size_t header_line = 0;  ///< 0 if the header is that of another file
+  std::vector<TableLine> above = {}, below = {};
+  std::uint64_t rows_expected = 0;
+  bool is_whole = false;  ///< there are no more lines than these
+
+  /// "FILE:LINE: ", for errors of the header.
+  std::string place() const;
+};
+
+/// The columns that a table must have.
+Cells wanted_columns(const Reading& reading);
+
+/// The cells of a header in UTF-8, with the spelling of `wanted`.
+Cells column_names(const Cells& header, const Cells& wanted);
+
+/// The first line that has all `wanted` names, if there are any.
+std::optional<std::size_t> line_with(const Cells& wanted, std::span<const TableLine> lines);
+
+/// The likely header: the line with most names above the first row of values, or that row if there
+/// is none. `lines` must not be empty.
+std::size_t likely_header(std::span<const TableLine> lines);
+
+/// True for a number or a time.
+bool is_value(std::string_view cell);
+
+/// True if the first of these lines is a row like the next one, not a header.
+bool begins_with_row(std::span<const TableLine> lines);
+
+/// The number of cells in most of the lines; 0 without lines.
+std::size_t usual_width(std::span<const TableLine> lines);
+
+}  // namespace signet

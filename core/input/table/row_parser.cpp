@@ -1,0 +1,272 @@
+#include "core/input/table/row_parser.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "core/data/array.hpp"
+#include "core/data/names.hpp"
+#include "core/input/table/time_columns.hpp"
+
+namespace signet {
+
+RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns columns, RowSink& sink)
+    : reading_(reading),
+      start_(start),
+      columns_(std::move(columns)),
+      sink_(sink),
+      header_(start.header),
+      missing_(reading.spec.missing_codes),
+      forms_(start.separator),
+      features_(columns_.features.size()),
+      targets_(reading.answers ? reading.spec.target_columns.size() : 0) {}
+
+std::string RowParser::place(const CsvRecord& record) const {
+  return start_.file + ":" + std::to_string(record.line) + ": ";
+}
+
+std::string RowParser::column_text(std::size_t column) const {
+  return "column " + std::to_string(column + 1) + " (" + quoted_text(columns_.all[column].name) +
+         ")";
+}
+
+Status RowParser::begin() {
+  if (!columns_.has_rows) return sink_.begin({start_.file});
+  RowLayout layout{start_.file, {features_.size()}, columns_.features, start_.rows_expected};
+  for (std::size_t i = 0; i < columns_.all.size(); ++i)
+    if (columns_.all[i].role == ColumnRole::Label) layout.label_column = column_text(i);
+  layout.has_times = !columns_.times.empty();
+  return sink_.begin(layout);
+}
+
+Status RowParser::add(const CsvRecord& record) {
+  const bool empty = record.problem.empty() &&
+                     std::ranges::all_of(record.fields, [](auto field) { return field.empty(); });
+  // Predictions keep the places of their rows.
+  if (empty && (reading_.answers || reading_.spec.series.windows() || !fits(record))) return {};
+  if (std::ranges::equal(record.fields, header_) && !std::ranges::all_of(header_, is_value)) {
+    below_header_ = true;
+    return {};
+  }
+  if (is_total(record)) return {};
+  InputRow row{.line = record.line, .unfinished = record.unfinished};
+  if (auto parsed = parse(record, row); !parsed) {
+    const auto header = take_header(record);
+    if (!header) return header.error();
+    if (*header || is_decoration(record)) return {};
+    row.problem = parsed.error();
+  }
+  below_header_ = false;
+  ++rows_;
+  return sink_.add(row);
+}
+
+/// Lines may omit empty columns at the end, or have additional ones.
+bool RowParser::fits(const CsvRecord& record) const {
+  for (std::size_t i = columns_.all.size(); i < record.fields.size(); ++i)
+    if (!record.fields[i].empty()) return false;
+  for (std::size_t i = record.fields.size(); i < columns_.all.size(); ++i)
+    if (columns_.all[i].role != ColumnRole::Nameless) return false;
+  return columns_.has_rows;
+}
+
+Status RowParser::parse(const CsvRecord& record, InputRow& row) {
+  if (!record.problem.empty()) return Error{ErrorKind::Malformed, place(record) + record.problem};
+  const std::size_t count = record.fields.size();
+  if (!fits(record))
+    return Error{ErrorKind::Malformed,
+                 place(record) + std::to_string(count) + (count == 1 ? " column" : " columns") +
+                     ", the header has " + std::to_string(columns_.all.size()) +
+                     "; correct the line, and quote fields that hold the separator"};
+  const auto text_of = [&](std::string_view cell, std::string& buffer) -> std::string_view {
+    if (columns_.page == nullptr) return cell;
+    return buffer = to_utf8(cell, columns_.page);
+  };
+  Status answer;  // A row with an unreadable target still has its features in a window.
+  for (std::size_t i = 0; i < std::min(count, columns_.all.size()); ++i) {
+    const TableColumn& column = columns_.all[i];
+    const std::string_view cell = record.fields[i];
+    if (column.role == ColumnRole::Feature) {
+      if (!parse_value(cell, record.line, features_[column.slot])) return not_a_number(record, i);
+    } else if (column.role == ColumnRole::Target) {
+      if (!parse_value(cell, record.line, targets_[column.slot])) answer = not_a_number(record, i);
+    } else if (column.role == ColumnRole::Label) {
+      row.label_text = text_of(cell, label_);
+    } else if (column.role == ColumnRole::Nameless && !cell.empty() && ++strays_ == 1) {
+      first_stray_ = i;
+    }
+  }
+  if (!columns_.times.empty())
+    if (auto timed = parse_time_of(record, row); !timed) return timed;
+  if (columns_.group) row.group = text_of(record.fields[*columns_.group], group_);
+  row.features = std::span<const float>(features_);
+  row.targets = targets_;
+  return answer;
+}
+
+bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {
+  value = NAN;
+  const auto number = forms_.parse(text, line);
+  if (!number) return is_missing(trimmed(text)) || missing_.has(text);
+  if (std::abs(*number) > double{std::numeric_limits<float>::max()}) return missing_.has(*number);
+  if (!std::isnan(*number)) value = static_cast<float>(*number);
+  return true;
+}
+
+Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
+  const auto time = time_in(record.fields, columns_.times, reading_.spec.series.dates);
+  timeless_ += time ? 0 : 1;
+  if (!time) return {};
+  row.time_text = record.fields[columns_.times[0]];
+  if (time->against_order)
+    return Error{ErrorKind::Malformed,
+                 place(record) + quoted_text(row.time_text) +
+                     " has day and month in another order than expected; correct data.dates in the "
+                     "job, or write dates as 2024-05-31"};
+  row.time = time;
+  return {};
+}
+
+Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const {
+  const std::string_view text = record.fields[column];
+  const std::string start = place(record) + column_text(column) + ": " + quoted_text(text);
+  if (parse_number(text))
+    return {ErrorKind::Malformed,
+            start + " is not finite as a 32-bit float; correct it, or add it to data.missing"};
+  const std::size_t digits = text.find_last_of("0123456789") + 1;
+  const bool has_unit = digits > 0 && parse_number(text.substr(0, digits));
+  return {ErrorKind::Malformed,
+          start + " is not a number; " +
+              (has_unit ? "write it without a unit" : "correct it, add it to data.missing") +
+              ", or " + std::string(kIgnoreIt)};
+}
+
+/// True for a line of a spreadsheet with a word such as "Total" in place of a time or row number.
+bool RowParser::is_total(const CsvRecord& record) {
+  constexpr auto words = std::to_array<std::string_view>(
+      {"total", "totals", "grand total", "sum", "summe", "gesamt", "average", "mean"});
+  if (columns_.all[0].role != ColumnRole::Unused || record.fields.empty() ||
+      record.fields[0] < "A" || start_.below.empty())
+    return false;
+  if (std::ranges::count(words, lower_case(std::string(record.fields[0]))) == 0 ||
+      !is_value(start_.below[0].cells[0]))
+    return false;
+  reading_.remark("the line " + quoted_text(record.fields[0]) +
+                  " is ignored as a summary of the rows");
+  return true;
+}
+
+/// True for a comment, a repeated title, and the units below a header.
+bool RowParser::is_decoration(const CsvRecord& record) {
+  const auto& cells = record.fields;
+  if (cells.empty()) return false;
+  const bool has_values = std::ranges::any_of(cells, is_value);
+  if (cells[0].starts_with('#') && !is_missing(cells[0]) && !(has_values && fits(record)))
+    return true;
+  if (std::ranges::any_of(start_.above, [&](const TableLine& line) {
+        return std::ranges::equal(line.cells, cells);
+      }))
+    return true;
+  if (!below_header_ || has_values || !fits(record)) return false;
+  std::set<std::string_view> units;
+  bool marked = false;
+  for (std::size_t i = 0; i < std::min(cells.size(), columns_.all.size()); ++i) {
+    if (columns_.all[i].role != ColumnRole::Feature || cells[i].empty()) continue;
+    if (cells[i].size() > 16 || cells[i].substr(0, 2).find_first_of("0123456789") == 0)
+      return false;
+    units.insert(cells[i]);
+    marked = marked || cells[i].find_first_of("%[(/\xB0") != std::string_view::npos;
+  }
+  if (units.size() < 2 && !marked) return false;
+  reading_.remark("a line without values below the header is ignored as the units of the columns");
+  return true;
+}
+
+/// Returns true if the record is a header, as loggers write when they start.
+Result<bool> RowParser::take_header(const CsvRecord& record) {
+  if (2 * record.fields.size() < header_.size() || record.fields.empty() || record.unfinished ||
+      std::ranges::any_of(record.fields, is_value))
+    return false;
+  const Cells cells(record.fields.begin(), record.fields.end());
+  Cells known;
+  for (const TableColumn& column : columns_.all) known.push_back(column.name);
+  const Cells names = column_names(cells, known);
+  if (names == known) return below_header_ = true;
+  // A header that was cut off, or appended to a cut row, is only an unreadable line.
+  const bool cut = names.size() <= known.size() &&
+                   std::equal(names.begin(), names.end() - 1, known.begin()) &&
+                   known[names.size() - 1].starts_with(names.back());
+  if (cut || (names[0].ends_with(known[0]) &&
+              std::equal(names.begin() + 1, names.end(), known.begin() + 1, known.end())))
+    return false;
+  TableColumns moved = columns_;
+  moved.all.clear();
+  std::multimap<std::string, std::size_t> places;
+  for (const std::string& name : names) {
+    places.emplace(name, moved.all.size());
+    moved.all.push_back(
+        {name, name.empty() && !moved.all.empty() ? ColumnRole::Nameless : ColumnRole::Unused});
+  }
+  std::size_t shared = 0;
+  Cells lacking;
+  for (std::size_t i = 0; i < known.size(); ++i) {
+    const ColumnRole role = columns_.all[i].role;
+    const auto time = std::ranges::find(columns_.times, i);
+    const auto found = places.lower_bound(known[i]);
+    if (found == places.end() || found->first != known[i]) {
+      if ((role != ColumnRole::Unused && role != ColumnRole::Nameless) || i == columns_.group ||
+          time != columns_.times.end())
+        lacking.push_back(known[i]);
+      continue;
+    }
+    shared += known[i].empty() ? 0 : 1;
+    moved.all[found->second] = columns_.all[i];
+    if (i == columns_.group) moved.group = found->second;
+    if (time != columns_.times.end())
+      moved.times[static_cast<std::size_t>(time - columns_.times.begin())] = found->second;
+    places.erase(found);
+  }
+  if (shared == 0 || (!lacking.empty() && 3 * shared < known.size())) return false;
+  if (!lacking.empty())
+    return Error{ErrorKind::Mismatch, place(record) + "a second header lacks the columns " +
+                                          names_text(lacking) +
+                                          "; correct its names, split the file there, or name the "
+                                          "common columns in data.features"};
+  reading_.remark(
+      place(record) +
+      "a second header changes the columns; they are matched by name, and new ones are ignored");
+  columns_ = std::move(moved);
+  header_ = cells;
+  return below_header_ = true;
+}
+
+Status RowParser::check_numbers() const {
+  if (const auto ambiguity = forms_.ambiguity())
+    return Error{ErrorKind::Malformed, start_.file + ", " + *ambiguity};
+  // Notes beside a table need no name, nor do columns that the job does not ask for.
+  if (!reading_.spec.feature_columns.empty() ||
+      static_cast<double>(strays_) <= reading_.spec.unreadable_max * static_cast<double>(rows_))
+    return {};
+  return Error{ErrorKind::Malformed, start_.place() + "column " + std::to_string(first_stray_ + 1) +
+                                         " has no name; name it, or remove it"};
+}
+
+Status RowParser::idle() {
+  auto checked = check_numbers();
+  return checked ? sink_.idle() : checked;
+}
+
+Status RowParser::end() {
+  if (timeless_ > 0)
+    reading_.remark(start_.file + ": " + std::to_string(timeless_) + " of " +
+                    std::to_string(rows_) + " rows have no valid time in " +
+                    column_text(columns_.times[0]) +
+                    "; data.time_column names the column of times");
+  return check_numbers();
+}
+
+}  // namespace signet

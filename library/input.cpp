@@ -1,0 +1,22 @@
+#include <utility>
+
+#include <signet/input.hpp>
+
+#include "core/input/stream.hpp"
+#include "core/platform/files/data_files.hpp"
+#include "library/model_state.hpp"
+
+namespace signet {
+
+inline namespace v1 {
+
+std::vector<float> read_samples(const Model& model, const std::string& path) {
+  auto features =
+      read_features(input_settings(model.state_->predictor.card()), path, machine_files());
+  if (!features) throw SignetError(features.error().message);
+  return *std::move(features);
+}
+
+}  // namespace v1
+
+}  // namespace signet
