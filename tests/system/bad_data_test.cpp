@@ -95,8 +95,7 @@ TEST_CASE("a folder of data that is not there is named before anything is begun"
   check_error(scene, agent, 4, {scene / "nowhere", "give the folder"});
   CHECK_FALSE(agent.says("looks for its coordinator"));
   auto coordinator = scene.start_coordinator({"--data", scene / "nowhere"});
-  check_error(scene, coordinator, 4,
-              {(scene / "nowhere") + "/t10k-images-idx3-ubyte", "put the data there"});
+  check_error(scene, coordinator, 4, {scene / "nowhere", "put the data there"});
   CHECK_FALSE(exists(scene.state()));
 }
 

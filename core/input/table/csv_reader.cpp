@@ -38,6 +38,7 @@ std::size_t lines_separated_by(char separator, std::string_view text) {
 char find_separator(std::string_view text) {
   if (text.starts_with("sep=") && text.size() > 5 && is_line_end(text[5]) && !is_line_end(text[4]))
     return text[4];
+  text = text.substr(0, 2 * kFirstBytes);
   char found = ',';
   std::size_t best = 0;
   for (const char separator : {'\t', ';', ',', '|'})

@@ -1,6 +1,7 @@
 // A guess about a table is certain, or reported with the key that settles it.
 #include <algorithm>
 #include <cmath>
+#include <new>
 #include <utility>
 
 #include "core/input/description.hpp"
@@ -162,6 +163,13 @@ TEST_CASE("a line past the limits is refused", "[input]") {
               {"t.csv:3", "262144 columns"});
   check_fails(read(table(), "x\n" + repeated("1\n", 300) + std::string(kRecordBytesMax + 1, 'x')),
               ErrorKind::Malformed, {"t.csv:302", "16 MiB"});
+}
+
+TEST_CASE("a lack of memory is an error that names the file", "[input]") {
+  DataFiles files = text_files({{"t.csv", ""}});
+  files.open = [](const std::string& /*path*/) -> Result<OpenedFile> { throw std::bad_alloc(); };
+  check_fails(load_dataset(table(), "t.csv", Part::Train, files), ErrorKind::Full,
+              {"t.csv", "not enough memory"});
 }
 
 TEST_CASE("rare events stay, and error codes are replaced", "[input]") {

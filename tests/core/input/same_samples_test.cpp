@@ -37,7 +37,7 @@ Disk write_csv(const Truth& truth, Rng& rng) {
   const auto turn = static_cast<std::ptrdiff_t>(rng.below(5));
   std::string text = coin(rng) ? "Readings" + end : "";
   const auto add = [&](std::vector<std::string> cells) {
-    std::ranges::rotate(cells, cells.begin() + turn);
+    std::rotate(cells.begin(), cells.begin() + turn, cells.end());
     for (const std::string& cell : cells)
       text += quote + cell + quote + (&cell == &cells.back() ? end : separator);
   };
