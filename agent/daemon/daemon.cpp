@@ -137,8 +137,8 @@ void AgentDaemon::look_at_board() {
 }
 
 void AgentDaemon::apply_allowance() {
-  step(AllowanceChanged{trainer_problem_.empty() ? allowance_
-                                                 : Allowance{Pace::Paused, trainer_problem_}});
+  step(trainer_problem_.empty() ? AllowanceChanged{allowance_}
+                                : AllowanceChanged{{Pace::Paused, trainer_problem_}, true});
 }
 
 void AgentDaemon::look_at_data() {

@@ -67,15 +67,17 @@ void AgentSession::on(Instant now, const Trained& event) {
   if (c.finite) {
     last_loss_ = c.loss;
     not_finite_ = 0;
-    vote.local = static_cast<float>(c.local);
-    vote.cross = static_cast<float>(c.cross);
+    if (uses_estimates(*job_)) {
+      vote.local = static_cast<float>(c.local);
+      vote.cross = static_cast<float>(c.cross);
+    }
     vote.loss = static_cast<float>(c.loss);
     if (c.curvature) vote.curvature = static_cast<float>(*c.curvature);
     vote.signs = c.signs.signs.bytes();
     if (!c.signs.abstained.empty()) vote.abstained = c.signs.abstained.bytes();
   } else {
     vote.abstention = Abstention::NotFinite;
-    vote.reason = c.reason;
+    vote.reason = public_trainer_problem(c.reason);
     // A round can take a millisecond.
     if (std::has_single_bit(++not_finite_))
       note(NoteLevel::Warning,

@@ -9,6 +9,7 @@
 
 #include "agent/session/broadcast_watch.hpp"
 #include "agent/session/catch_up.hpp"
+#include "agent/session/disclosure.hpp"
 #include "agent/session/events.hpp"
 #include "agent/session/link_pace.hpp"
 #include "agent/session/tensor_exchange.hpp"
@@ -102,6 +103,7 @@ class AgentSession {
   void send_hello(Instant now);
   void forget_replica();
   void load_data();
+  Status check_classes(const std::vector<std::string>& of_run);
   void begin(Instant now, const Welcome& welcome);
   void advance(Instant now);
   void apply_pending(Instant now);
@@ -131,8 +133,8 @@ class AgentSession {
   Duration heartbeat_wait() const;
   std::size_t update_bytes() const { return sign_bytes(replica_->signs_count()); }
   void end(Ending ending, std::string text);
-  /// Ends, and tells the coordinator why.
-  void fail(Ending ending, const std::string& why);
+  /// Ends, and tells the coordinator the kind of the error.
+  void fail(Ending ending, const Error& error);
   void end_when_final(Instant now);
 
   void send(const Message& message);
@@ -170,6 +172,7 @@ class AgentSession {
   std::string job_text_;
   std::optional<Job> job_;
   DataSummary summary_;
+  Disclosure disclosure_;
   std::vector<float> initial_;
 
   // Run:
@@ -204,6 +207,7 @@ class AgentSession {
 
   // Other work of the board:
   Allowance allowance_;
+  bool paused_by_trainer_ = false;
   BoardHealth board_;
   Instant training_since_{};
   Instant rest_until_ = kNever;  // at Pace::Slow, after a gradient; kNever: no rest

@@ -7,7 +7,7 @@
 namespace signet {
 
 bool AgentSession::holds_out() const {
-  return job_ && job_->evaluate.holdout && summary_.held_out.value_or(0) > 0;
+  return job_ && job_->evaluate.holdout && summary_.held_out.value_or(0) >= kGroupMin;
 }
 
 /// At the end of the run, Pace::Slow does not delay the evaluation, because others wait for it.
@@ -40,7 +40,7 @@ void AgentSession::on(Instant now, const Measured& event) {
   HoldoutSums& sums = measuring_->result.sums;
   sums.add(event.sums);
   if (sums.samples < *summary_.held_out && event.sums.samples > 0) return measure_on(now);
-  if (sums.samples > 0) send(measuring_->result);
+  if (sums.samples >= kGroupMin) send(measuring_->result);
   // A result from before the end does not count: a restarted coordinator no longer has it.
   if (final_.goodbye) measured_ = measuring_->result.digest;
   measuring_.reset();

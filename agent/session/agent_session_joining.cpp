@@ -4,6 +4,7 @@
 
 #include "agent/session/agent_session.hpp"
 #include "core/base/digest.hpp"
+#include "core/data/names.hpp"
 #include "core/model/network.hpp"
 #include "core/wire/codec.hpp"
 
@@ -35,8 +36,9 @@ void AgentSession::send_hello(Instant now) {
   }
   // Not before a welcome, because only that shows that the data were loaded for the current job.
   if (phase_ == Phase::Joined && loading_ == Loading::Done) {
-    hello.ready = announced_ = true;
-    hello.data = summary_;
+    if (auto filled = disclosure_.fill(*job_, summary_, hello); !filled)
+      return fail(Ending::BadData, filled.error());
+    announced_ = true;
   }
   send(hello);
   const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();
@@ -125,6 +127,13 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     note(NoteLevel::Info, "welcome to run " + to_hex(welcome.run.value) + ", job '" + job_->name +
                               "'" + (renamed ? ", as '" + name_ + "'" : ""));
   }
+  // The loaded data have only the classes of the last run, and a new run gathers them again.
+  if (job_->data.gathers_classes && normalised_ && welcome.run != run_) {
+    if (training_) return;
+    forget_replica();
+    load_data();
+  }
+  disclosure_ = Disclosure(welcome);
   if (phase_ == Phase::Joining) {
     phase_ = Phase::Joined;
     next_heartbeat_ = now + jittered(job_->round.heartbeat);
@@ -154,10 +163,31 @@ void AgentSession::load_data() {
   out_->emplace_back(LoadData{*job_, name_});
 }
 
+/// Samples of classes that the run does not know are left out. Fails if these are all samples.
+Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
+  const std::vector<std::uint32_t>& counts = summary_.class_samples;
+  std::vector<std::string> unknown;
+  bool trains = false;
+  for (std::size_t c = 0; c < summary_.classes.size(); ++c) {
+    if (std::ranges::find(of_run, summary_.classes[c]) == of_run.end())
+      unknown.push_back(summary_.classes[c]);
+    else if (counts.empty() || (c < counts.size() && counts[c] > 0))
+      trains = true;
+  }
+  if (unknown.empty()) return {};
+  const std::string why = "the run began with the classes " + names_text(of_run) + ", not with " +
+                          names_text(unknown) + "; correct the labels, or begin a new run";
+  if (!trains) return Error{ErrorKind::Mismatch, "no sample has a class of the run: " + why};
+  if (!begun_) note(NoteLevel::Warning, "some samples are left out: " + why);
+  return {};
+}
+
 void AgentSession::begin(Instant now, const Welcome& welcome) {
   const auto fits = check_normalisation(summary_, welcome.normalisation, columns_count(*job_),
                                         summary_.target_mean.size());
-  if (!fits) return end(Ending::BadData, fits.error().message);
+  if (!fits) return fail(Ending::BadData, fits.error());
+  if (auto known = check_classes(welcome.normalisation.classes); !known)
+    return fail(Ending::Refused, known.error());
   if (run_ != welcome.run) {
     if (training_) return;  // the gradient is of the other run; another welcome follows
     run_ = welcome.run;
@@ -256,16 +286,18 @@ void AgentSession::on(Instant now, const DataChanged& event) {
 }
 
 void AgentSession::on(Instant /*now*/, const DataFailed& event) {
-  fail(Ending::BadData, event.error.message);
+  fail(Ending::BadData, event.error);
 }
 
 void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
-  fail(Ending::TrainerFailed, event.reason);
+  fail(Ending::TrainerFailed, {ErrorKind::Unavailable, event.reason});
 }
 
-void AgentSession::fail(Ending ending, const std::string& why) {
-  send(Goodbye{run_, GoodbyeReason::Failed, why, {}, 0, sent_, received_});
-  end(ending, why);
+void AgentSession::fail(Ending ending, const Error& error) {
+  const std::string text = ending == Ending::TrainerFailed ? public_trainer_problem(error.message)
+                                                           : public_data_error(error);
+  send(Goodbye{run_, GoodbyeReason::Failed, text, {}, 0, sent_, received_});
+  end(ending, error.message);
 }
 
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {

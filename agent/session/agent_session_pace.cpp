@@ -8,9 +8,10 @@
 namespace signet {
 
 void AgentSession::on(Instant now, const AllowanceChanged& event) {
-  const Pace before = std::exchange(allowance_, event.allowance).pace;
+  const Allowance before = std::exchange(allowance_, event.allowance);
+  paused_by_trainer_ = event.by_trainer;
   if (allowance_.pace != Pace::Slow) rest_until_ = kNever;
-  if (allowance_.pace != before)
+  if (allowance_.pace != before.pace || (event.by_trainer && allowance_ != before))
     note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "trains at full pace again"
                           : allowance_.pace == Pace::Paused ? "pauses: " + allowance_.why
                                                             : why_at_rest());
@@ -48,7 +49,7 @@ void AgentSession::abstain_for_now(Instant now, RoundId round) {
   vote.round = round;
   vote.digest = replica_->digest();
   vote.abstention = Abstention::Paused;
-  vote.reason = why_at_rest();
+  vote.reason = paused_by_trainer_ ? public_trainer_problem(allowance_.why) : why_at_rest();
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
   vote_.round = round;
   vote_.is_pause = true;

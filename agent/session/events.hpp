@@ -57,6 +57,7 @@ struct TensorsCollected {
 /// How much training may use the board from now on. Initially there is no limit.
 struct AllowanceChanged {
   Allowance allowance;
+  bool by_trainer = false;  ///< the reason is Trainer::problem(), which may quote data
 };
 /// A new connection to the coordinator was established.
 struct Connected {};

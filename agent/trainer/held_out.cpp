@@ -4,9 +4,39 @@
 #include <limits>
 #include <vector>
 
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
+
+namespace {
+
+std::uint64_t digest_of_answers(const Dataset& data, std::span<const std::uint32_t> samples) {
+  const std::size_t targets = data.targets_count();
+  std::uint64_t all = 0;
+  for (const std::size_t i : samples) {
+    if (!data.labels().empty())
+      all = mix(all, static_cast<std::uint64_t>(data.labels()[i]));
+    else  // without answers, the position shows that earlier samples were removed
+      all = mix(all, targets > 0 ? digest(data.targets().subspan(i * targets, targets)) : i);
+  }
+  return all;
+}
+
+}  // namespace
+
+void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& held) {
+  held.resize(held.size() / kGroupMin * kGroupMin);
+  omits_ = omits_ || held.size() < count_ ||
+           digest_of_answers(data, std::span(held).first(count_)) != digest_;
+  count_ = held.size();
+  digest_ = digest_of_answers(data, held);
+  if (!omits_) return;
+  Rng rng(digest_);
+  for (std::size_t i = 0; i < kGroupMin && !held.empty(); ++i)
+    held.erase(held.begin() + static_cast<std::ptrdiff_t>(rng.below(held.size())));
+}
 
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,

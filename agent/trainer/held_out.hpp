@@ -2,12 +2,27 @@
 
 #include <cstdint>
 #include <span>
+#include <vector>
 
 #include "agent/trainer/workspace.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout.hpp"
 
 namespace signet {
+
+/// Chooses the held-out samples that results are sent of, so that the difference of two results is
+/// never that of a few samples.
+class ReportedSamples {
+ public:
+  /// Removes the others from `held`. Appended samples count in whole groups of kGroupMin. Once
+  /// earlier samples have changed, as with data.keep, each change also omits a group at random.
+  void choose(const Dataset& data, std::vector<std::uint32_t>& held);
+
+ private:
+  std::size_t count_ = 0;     // samples in whole groups at the last call
+  std::uint64_t digest_ = 0;  // of their labels and targets
+  bool omits_ = false;
+};
 
 /// Judges `parameters` on the samples `held` of `data`. Does not change the workspace's gradient.
 /// Errors: as Network::judge() and Dataset::gather().

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "agent/trainer/held_out.hpp"
 #include "agent/trainer/own_layers.hpp"
 #include "agent/trainer/secant.hpp"
 #include "agent/trainer/side_by_side.hpp"
@@ -48,7 +49,7 @@ class Learner final : public Trainer {
   DataSummary summary() const override;
   const Dataset* data() const override { return data_.get(); }
   /// Also changes the order of columns and classes to that of all agents. The normalisation must
-  /// have passed check_normalisation().
+  /// have passed check_normalisation(). Samples of other classes are left out; some must remain.
   void set_normalisation(Normalisation normalisation) override;
   void use_terms(const VoteTerms& terms, AgentId agent) override;
   bool renews() const override { return in_order_; }
@@ -92,6 +93,7 @@ class Learner final : public Trainer {
   bool in_order_ = false;  // columns and classes of the data have the run's order
   Normalisation normalisation_;
   HoldoutSplit split_;
+  ReportedSamples reported_;
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
   VotePacker packer_;

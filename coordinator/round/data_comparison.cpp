@@ -73,8 +73,9 @@ DataComparison::DataComparison(const Job& job)
 std::vector<Note> DataComparison::check_sizes(const Roster::Participants& participants) {
   std::vector<std::pair<double, const Member*>> sizes;
   for (const Member* member : participants)
-    if (member->live && member->ready) sizes.emplace_back(size_of(member->data), member);
-  if (sizes.empty() || sizes.front().second->data.mean.empty()) return {};
+    if (member->live && member->ready && size_of(member->data) > 0)
+      sizes.emplace_back(size_of(member->data), member);
+  if (sizes.empty()) return {};
   const auto middle = sizes.begin() + static_cast<std::ptrdiff_t>((sizes.size() - 1) / 2);
   std::ranges::nth_element(sizes, middle);
   const double usual = middle->first;
@@ -86,6 +87,18 @@ std::vector<Note> DataComparison::check_sizes(const Roster::Participants& partic
                                                " times as large as the middle agent's, and all "
                                                "inputs are normalised by them: correct "
                                                "broken samples and begin a new run with --fresh"});
+  return notes;
+}
+
+std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member& member) {
+  const std::string few = "agent " + member.name + " has fewer than " + std::to_string(kGroupMin);
+  std::vector<Note> notes;
+  if (!member.data.magnitude.empty())
+    notes.push_back(
+        {NoteLevel::Info, few + " values of some inputs, and sends only their order of magnitude"});
+  if (job.evaluate.holdout && member.data.samples > 0 && member.data.held_out == 0U)
+    notes.push_back({NoteLevel::Warning, few + " held-out samples, and sends no results on them; "
+                                               "give it more data, or raise evaluate.holdout"});
   return notes;
 }
 

@@ -22,6 +22,9 @@ class DataComparison {
   /// all inputs are normalised together, so that one broken sample could make all the others equal.
   static std::vector<Note> check_sizes(const Roster::Participants& participants);
 
+  /// Notes on the figures that an agent withholds because it has too few samples.
+  static std::vector<Note> check_few_samples(const Job& job, const Member& member);
+
   /// The distribution of the boards' classes, for Distribution::Auto, and a note that gives the
   /// reason. Data without labels count as equal, because nothing is known of them yet.
   static std::pair<Distribution, Note> find_distribution(const Roster::Participants& participants);

@@ -74,7 +74,8 @@ void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello, boo
   (*joined)->one_connection = hello.one_connection;
   (*joined)->sends_tensors = hello.sends_tensors;
   if (!hello.ready) merger_.excuse(**joined);
-  if (hello.ready) return become_ready(now, **joined, hello);
+  // A late hello that was meant for an earlier run lacks the figures to begin this one with.
+  if (hello.ready && (begun() || !hello.late)) return become_ready(now, **joined, hello);
   send(peer, welcome_for(**joined));
 }
 
@@ -163,6 +164,7 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   member.data = *std::move(data);
   roster_.mark_ready(member);
   note_no_holdout(member);
+  if (member.joins == 0) note_all(DataComparison::check_few_samples(job_, member));
   // Growing data would be saved often; a trainer brings its samples after the agent joined.
   const bool unsaved = !was_ready || member.saved_samples == 0;
   if (unsaved && member.saved_samples != member.data.samples) save_agent(member);
@@ -203,6 +205,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   welcome.update_port = member.one_connection ? 0 : update_port_;
   welcome.holdout = job_.evaluate.holdout.value_or(0);
   if (begun()) welcome.normalisation = *normalisation_;
+  welcome.omit_class_samples = !begun() && job_.distribution != Distribution::Auto;
   welcome.terms = terms_of(replica_.next_round());
   if (member.proven) welcome.name = member.name;
   if (!job_.start.empty()) welcome.digest = replica_.digest();

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "core/base/check.hpp"
-#include "core/data/array.hpp"
+#include "core/base/digest.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/names.hpp"
 
@@ -12,6 +12,7 @@ namespace signet {
 namespace {
 
 constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
+constexpr int kMagnitudeOfOne = 128, kMagnitudeBits = 4;
 
 /// Mean and variance of `count` > 0 bytes from exact integer sums. Sums are centred on the nearest
 /// integer, to avoid a loss of precision. Unsigned overflow cancels out, because the result fits.
@@ -75,6 +76,9 @@ Status summarise_floats(const EachPart& each_part, std::size_t features_count,
   if (!summed) return summed;
   for (std::size_t e = 0; e < entries; ++e)
     if (count[e] > 0) summary.mean[e] = sum[e] / count[e];
+  if (std::ranges::any_of(count,
+                          [&](double n) { return n < static_cast<double>(summary.samples); }))
+    for (const double n : count) summary.values.push_back(static_cast<std::uint64_t>(n));
   Status spread = each_part([&](std::span<const float> raw) {
     for_each_value(raw, features_count, entries, [&](std::size_t entry, double value) {
       const double away = value - summary.mean[entry];
@@ -132,7 +136,7 @@ std::optional<Error> check_parts(std::span<const DataSummary> parts) {
 std::vector<std::string> names_for_summary(const std::vector<std::string>& names,
                                            std::size_t entries) {
   constexpr std::size_t bytes_max = std::size_t{4'000'000}, bytes_each = 12;
-  std::size_t bytes = 2 * sizeof(double) * entries;
+  std::size_t bytes = (2 * sizeof(double) + 1) * entries;
   for (const std::string& name : names) bytes += name.size() + bytes_each;
   return bytes <= bytes_max ? names : std::vector<std::string>();
 }
@@ -172,15 +176,65 @@ void add_scale(double mean, double variance, std::vector<float>& means,
   deviations.push_back(usable ? static_cast<float>(deviation) : 1.0F);
 }
 
+/// Rounds `value` to a multiple of the first power of two above `step`. Exact on all machines.
+double round_to(double value, double step) {
+  if (!(step > 0) || !std::isfinite(step)) return value;
+  const double unit = std::ldexp(1.0, std::ilogb(step) + 1);
+  return std::round(value / unit) * unit + 0.0;  // -0 would tell the sign
+}
+
+/// Zeros have the magnitude of ones, so that it says nothing about a column of both.
+std::uint8_t magnitude_of(double mean, double variance) {
+  const double size = std::sqrt(mean * mean + variance);
+  if (!std::isfinite(size)) return 0;
+  const int bits = size > 0 ? std::ilogb(size) + kMagnitudeBits / 2 : 0;
+  return static_cast<std::uint8_t>((bits + kMagnitudeBits * kMagnitudeOfOne) / kMagnitudeBits);
+}
+
+/// See rounded(). Returns the magnitudes.
+std::vector<std::uint8_t> round_moments(std::uint64_t samples,
+                                        std::span<const std::uint64_t> values,
+                                        std::span<double> mean, std::span<double> variance) {
+  // A sample must be this many deviations from the mean to move it by a whole step.
+  constexpr double deviations_min = 8;
+  std::vector<std::uint8_t> magnitude;
+  for (std::size_t e = 0; e < mean.size(); ++e) {
+    const std::uint64_t count = values.empty() ? samples : std::min(samples, values[e]);
+    if (count < kGroupMin) {
+      magnitude.resize(mean.size());
+      magnitude[e] = magnitude_of(mean[e], variance[e]);
+      mean[e] = variance[e] = kNoValue;
+      continue;
+    }
+    const auto n = static_cast<double>(count);
+    const double share = std::max(std::sqrt(n), deviations_min) / n;
+    variance[e] = round_to(variance[e], share * variance[e]);
+    mean[e] = round_to(mean[e], share * std::sqrt(variance[e]));
+  }
+  return magnitude;
+}
+
+Union union_of_magnitudes(std::span<const DataSummary> parts,
+                          std::vector<std::uint8_t> DataSummary::*magnitude, std::size_t e) {
+  Union all;
+  for (const DataSummary& part : parts)
+    if (part.samples > 0 && e < (part.*magnitude).size() && (part.*magnitude)[e] > 0)
+      all.add(static_cast<double>(part.samples), 0,
+              std::ldexp(1.0, 2 * kMagnitudeBits * ((part.*magnitude)[e] - kMagnitudeOfOne)));
+  return all;
+}
+
 /// Combines the entries of `mean` and `variance` over all parts. `mean` is NaN for entries without
 /// values.
 void pool_entries(std::span<const DataSummary> parts, std::vector<double> DataSummary::*mean,
-                  std::vector<double> DataSummary::*variance, DataSummary& pooled) {
+                  std::vector<double> DataSummary::*variance,
+                  std::vector<std::uint8_t> DataSummary::*magnitude, DataSummary& pooled) {
   for (std::size_t e = 0; e < (parts[0].*mean).size(); ++e) {
     Union all;
     for (const DataSummary& part : parts)
       if (part.samples > 0 && std::isfinite((part.*mean)[e]) && std::isfinite((part.*variance)[e]))
         all.add(static_cast<double>(part.samples), (part.*mean)[e], (part.*variance)[e]);
+    if (all.count == 0) all = union_of_magnitudes(parts, magnitude, e);
     (pooled.*mean).push_back(all.count > 0 ? all.mean : kNoValue);
     (pooled.*variance).push_back(all.count > 0 ? all.squares / all.count : kNoValue);
   }
@@ -226,12 +280,14 @@ DataSummary Dataset::summarise(std::size_t entries) const {
     DataSummary of_rows = rows_->summarise(entries);
     summary.mean = std::move(of_rows.mean);
     summary.variance = std::move(of_rows.variance);
+    summary.values = std::move(of_rows.values);
   } else if (entries > 0 && size_ > 0) {
     summarise_rows(features_, features_count_, summary);
   }
   summary.columns = names_for_summary(notes_->columns, entries);
   if (notes_->classes_gathered) summary.classes = notes_->classes;
   summary.class_samples = samples_of_classes(labels_);
+  if (!labels_.empty()) summary.labels_digest = digest(std::as_bytes(labels()));
   summary.lines_left_out = notes_->lines_left_out;
   if (targets_.empty()) return summary;
   DataSummary targets;
@@ -248,16 +304,25 @@ DataSummary Dataset::summarise(std::size_t entries) const {
   return summary;
 }
 
+DataSummary rounded(DataSummary summary) {
+  summary.magnitude =
+      round_moments(summary.samples, summary.values, summary.mean, summary.variance);
+  summary.target_magnitude =
+      round_moments(summary.samples, {}, summary.target_mean, summary.target_variance);
+  return summary;
+}
+
 Result<DataSummary> pool(std::span<const DataSummary> parts) {
   if (auto error = check_parts(parts)) return *std::move(error);
   DataSummary pooled;
   for (const DataSummary& part : parts) pooled.samples += part.samples;
-  pool_entries(parts, &DataSummary::mean, &DataSummary::variance, pooled);
+  pool_entries(parts, &DataSummary::mean, &DataSummary::variance, &DataSummary::magnitude, pooled);
   const std::size_t targets = parts[0].target_mean.size();
   if (std::ranges::all_of(parts, [&](const DataSummary& part) {
         return part.target_mean.size() == targets && part.target_variance.size() == targets;
       }))
-    pool_entries(parts, &DataSummary::target_mean, &DataSummary::target_variance, pooled);
+    pool_entries(parts, &DataSummary::target_mean, &DataSummary::target_variance,
+                 &DataSummary::target_magnitude, pooled);
   const auto named =
       std::ranges::find_if(parts, [](const DataSummary& part) { return !part.columns.empty(); });
   if (named != parts.end()) pooled.columns = named->columns;
@@ -286,14 +351,16 @@ Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>
   if (columns.empty() || summary.columns.empty() || summary.columns == columns) return summary;
   const auto order = order_of(columns, summary.columns, "columns");
   if (!order) return order.error();
-  const auto reorder = [&](std::vector<double>& entries) {
+  const auto reorder = [&]<typename T>(std::vector<T>& entries) {
     if (entries.size() != order->size()) return;  // one entry for all columns, or none
-    std::vector<double> sorted;
+    std::vector<T> sorted;
     for (const std::size_t place : *order) sorted.push_back(entries[place]);
     entries = std::move(sorted);
   };
   reorder(summary.mean);
   reorder(summary.variance);
+  reorder(summary.magnitude);
+  reorder(summary.values);
   summary.columns = columns;
   return summary;
 }
@@ -308,11 +375,6 @@ Status check_normalisation(const DataSummary& summary, const Normalisation& norm
   if (scaled != 0 && scaled != targets)
     return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(scaled) +
                                           " targets came for data of " + std::to_string(targets)};
-  for (const std::string& name : summary.classes)
-    if (std::ranges::count(normalisation.classes, name) == 0)
-      return Error{ErrorKind::Mismatch, "the run does not know the class " + quoted_text(name) +
-                                            " of these data, only " +
-                                            names_text(normalisation.classes)};
   if (auto ordered = in_order(summary, normalisation.columns); !ordered) return ordered.error();
   return {};
 }

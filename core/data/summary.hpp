@@ -10,7 +10,10 @@
 
 namespace signet {
 
-/// Number of samples, means and variances. Agents send this summary instead of their data. It has
+/// A board sends no summary and no evaluation of fewer samples than this.
+inline constexpr std::size_t kGroupMin = 10;
+
+/// Number of samples, means and variances. Agents send parts of it (see Disclosure). It has
 /// one entry per feature ("feature"), or one for all features ("all").
 struct DataSummary {
   std::uint64_t samples = 0;
@@ -29,16 +32,29 @@ struct DataSummary {
   /// Number of samples of each label, in the order of `classes` if that has names. Empty if there
   /// are no labels, or from earlier versions.
   std::vector<std::uint32_t> class_samples = {};
+  /// For each entry whose moments are withheld, the values have a size of about 16^(this - 128).
+  /// It is 0 for other entries, and empty if there are only those. See rounded().
+  std::vector<std::uint8_t> magnitude = {}, target_magnitude = {};
+
+  // These two never leave the board.
+  std::vector<std::uint64_t> values = {};  ///< [entries], not missing; empty if none is missing
+  std::uint64_t labels_digest = 0;
 
   bool operator==(const DataSummary&) const = default;
 };
 
+/// `summary` with moments from which no sample follows, even by a comparison with those of other
+/// samples. Means and variances are rounded to about their standard error, so that one more sample
+/// rarely changes them. Entries of fewer than kGroupMin samples are NaN, and have a magnitude.
+DataSummary rounded(DataSummary summary);
+
 /// Combines the summaries of disjoint data sets (Chan, Golub and LeVeque's pairwise update, 1979).
 /// The last bits depend on the order, so that callers must use a fixed one. Entries of a part that
-/// are not finite are ignored; NaN if this applies to all parts. The weight of a part is its number
-/// of samples, even if some values are missing. Targets are combined if all parts with samples have
-/// them; columns are those of the first part. Fails with Mismatch if the numbers of entries differ,
-/// or if all parts are empty.
+/// are not finite are ignored; if this applies to all parts, the mean is 0 and the deviation is
+/// their magnitude, or both are NaN without one. The weight of a part is its number of samples,
+/// even if some values are missing. Targets are combined if all parts with samples have them;
+/// columns are those of the first part. Fails with Mismatch if the numbers of entries differ, or if
+/// all parts are empty.
 Result<DataSummary> pool(std::span<const DataSummary> parts);
 
 /// Normalisation of raw samples, x -> (x - mean) / deviation, equal for all agents. One entry is
@@ -63,7 +79,7 @@ Normalisation normalisation_from(const DataSummary& pooled);
 /// Fails with Mismatch if the names differ, listing both.
 Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>& columns);
 
-/// Checks that data with this summary can be used with a received normalisation. Fails with
+/// Checks that the columns and targets of this summary fit a received normalisation. Fails with
 /// Mismatch, naming the difference.
 Status check_normalisation(const DataSummary& summary, const Normalisation& normalisation,
                            std::size_t features, std::size_t targets);

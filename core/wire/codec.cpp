@@ -54,11 +54,13 @@ Bytes header_of(const Hello& m) {
   const auto columns = texts_if_any(b, m.data.columns);
   const auto classes = texts_if_any(b, m.data.classes);
   const auto class_samples = vector_if_any(b, m.data.class_samples);
-  const auto body = fb::CreateHello(b, m.protocol_min, m.protocol_max, name, software, m.run.value,
-                                    m.next_round.value, m.digest, m.ready, m.data.samples, mean,
-                                    variance, target_mean, target_variance, columns, classes,
-                                    m.data.lines_left_out, optional_of(m.data.held_out),
-                                    m.one_connection, class_samples, m.sends_tensors);
+  const auto magnitude = vector_if_any(b, m.data.magnitude);
+  const auto target_magnitude = vector_if_any(b, m.data.target_magnitude);
+  const auto body = fb::CreateHello(
+      b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
+      m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
+      m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
+      m.sends_tensors, magnitude, target_magnitude, m.late);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -77,10 +79,11 @@ Bytes header_of(const Welcome& m) {
       packed.empty()
           ? 0
           : b.CreateVector(reinterpret_cast<const std::uint8_t*>(packed.data()), packed.size());
-  const auto body = fb::CreateWelcome(
-      b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, m.update_port, mean,
-      deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
-      m.terms.width, m.terms.local_rate, m.terms.remember, tensors);
+  const auto body =
+      fb::CreateWelcome(b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value,
+                        m.update_port, mean, deviation, name, target_mean, target_deviation,
+                        columns, classes, m.digest, m.holdout, m.terms.width, m.terms.local_rate,
+                        m.terms.remember, tensors, m.omit_moments, m.omit_class_samples);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -206,7 +209,10 @@ std::optional<E> meaning(std::uint8_t value, E low, E high) {
   return static_cast<E>(value);
 }
 
-Status check_moments(const std::vector<double>& means, const std::vector<double>& variances) {
+Status check_moments(const std::vector<double>& means, const std::vector<double>& variances,
+                     const std::vector<std::uint8_t>& magnitudes) {
+  if (!magnitudes.empty() && magnitudes.size() != means.size())
+    return malformed("hello: as many magnitudes as means are needed");
   if (means.size() != variances.size())
     return malformed("hello: as many means as variances are needed");
   for (std::size_t i = 0; i < means.size(); ++i) {
@@ -244,8 +250,14 @@ Result<Message> read(const fb::Hello& t) {
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);
   m.data.class_samples = numbers_of(t.class_samples());
-  if (auto sound = check_moments(m.data.mean, m.data.variance); !sound) return sound.error();
-  if (auto sound = check_moments(m.data.target_mean, m.data.target_variance); !sound)
+  m.data.magnitude = numbers_of(t.magnitude());
+  m.data.target_magnitude = numbers_of(t.target_magnitude());
+  m.late = t.late();
+  if (auto sound = check_moments(m.data.mean, m.data.variance, m.data.magnitude); !sound)
+    return sound.error();
+  if (auto sound =
+          check_moments(m.data.target_mean, m.data.target_variance, m.data.target_magnitude);
+      !sound)
     return sound.error();
   return Message{std::move(m)};
 }
@@ -290,6 +302,8 @@ Result<Message> read(const fb::Welcome& t) {
     if (!inner) return inner.error();
     m.tensors = std::move(inner->tensors);
   }
+  m.omit_moments = t.omit_moments();
+  m.omit_class_samples = t.omit_class_samples();
   return Message{std::move(m)};
 }
 

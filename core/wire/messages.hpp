@@ -78,6 +78,7 @@ struct Hello {
   DataSummary data;
   bool one_connection = false;  ///< wants updates over this connection
   bool sends_tensors = false;   ///< knows the message Tensors
+  bool late = false;  ///< `data` was made for a run that has begun: without moments and classes
 };
 
 struct Welcome {
@@ -96,6 +97,8 @@ struct Welcome {
   double holdout = 0;  ///< evaluate.holdout: older agents do not know that key of the job
   VoteTerms terms;     ///< of the open round
   std::optional<ExternalTensors> tensors = {};  ///< of an external model
+  /// Parts of a summary that this run does not use.
+  bool omit_moments = false, omit_class_samples = false;
 };
 
 struct Refuse {

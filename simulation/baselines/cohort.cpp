@@ -26,7 +26,7 @@ Result<Normalisation> pooled_normalisation(
   for (std::size_t i = 0; i < shards.size(); ++i) {
     const auto learner = Learner::create(job, name_of(i), shards[i]);
     if (!learner) return Error{learner.error().kind, name_of(i) + ": " + learner.error().message};
-    summaries.emplace(name_of(i), learner->summary());
+    summaries.emplace(name_of(i), rounded(learner->summary()));
   }
   std::vector<DataSummary> parts;
   parts.reserve(summaries.size());

@@ -12,16 +12,16 @@ namespace signet::test {
 // All fields of a message. A field that is added breaks these, so that it cannot be left out of
 // what follows.
 inline auto fields_of(const Hello& m) {
-  const auto& [low, high, name, software, run, round, digest, ready, data, one_connection,
-               tensors] = m;
+  const auto& [low, high, name, software, run, round, digest, ready, data, one_connection, tensors,
+               late] = m;
   return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
-                  tensors);
+                  tensors, late);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
-               terms, tensors] = m;
+               terms, tensors, moments, counts] = m;
   return std::tie(protocol, agent, run, job, begun, round, port, normalisation, name, digest,
-                  holdout, terms, tensors);
+                  holdout, terms, tensors, moments, counts);
 }
 inline auto fields_of(const Refuse& m) {
   const auto& [reason, text, round, low, high] = m;

@@ -11,6 +11,7 @@ struct Fault {
   Folder files;
   std::vector<std::string> words;  ///< after the name of the file
   const char* file;                ///< without "train-" or "t10k-"
+  const char* cause;               ///< as an agent sends it
 };
 
 Folder truncated() {
@@ -25,16 +26,26 @@ std::vector<Fault> faults() {
   without_labels.erase("train-labels-idx1-ubyte");
   without_labels.erase("t10k-labels-idx1-ubyte");
   return {
-      {"truncated", truncated(), {"truncated", "copy it again"}, "images-idx3-ubyte"},
+      {"truncated",
+       truncated(),
+       {"truncated", "copy it again"},
+       "images-idx3-ubyte",
+       "a file is truncated"},
       {"classes",
        make_idx_set(100, 50, kSide, kClasses + 1, 1),
        {"label", "is 4", "allowed are 0 to 3", "correct the job"},
-       "labels-idx1-ubyte"},
+       "labels-idx1-ubyte",
+       "a label is none of the job's classes"},
       {"shape",
        make_idx_set(100, 50, kSide + 2, kClasses, 1),
        {"10x10", "1x8x8", "correct the job"},
-       "images-idx3-ubyte"},
-      {"labels", without_labels, {"no file", "put the data there"}, "labels-idx1-ubyte"},
+       "images-idx3-ubyte",
+       "the samples do not fit model.input"},
+      {"labels",
+       without_labels,
+       {"no file", "put the data there"},
+       "labels-idx1-ubyte",
+       "a data file is missing"},
   };
 }
 
@@ -78,7 +89,7 @@ TEST_CASE("an agent whose data cannot be used exits with 4, and the coordinator 
     Words words = fault.words;
     words.push_back(folder + "/train-" + fault.file);
     check_error(scene, agent, 4, words);
-    require_soon(scene, [&] { return coordinator.says(folder + "/train-" + fault.file); });
+    require_soon(scene, [&] { return coordinator.says(fault.cause); });
     CHECK(coordinator.running());
   }
   // More boards than samples: this one gets none.
@@ -87,6 +98,27 @@ TEST_CASE("an agent whose data cannot be used exits with 4, and the coordinator 
   // What is whole is welcome after all of that.
   std::vector<Process> agents = scene.start_agents();
   CHECK(require_finish(scene, coordinator, agents).at("replicas_equal") == true);
+}
+
+TEST_CASE("the coordinator learns the place and kind of an error in a table, but no cell",
+          "[system]") {
+  Scene scene;
+  write_text(scene.job(), R"(name = "doors"
+data = { format = "csv", label = "door", classes = ["open", "shut"], features = ["a", "b"] }
+model = { input = [2], layers = [{ type = "dense", units = 2 }] }
+)");
+  auto coordinator = scene.start_coordinator({"--data", ""});
+  const std::vector<std::pair<std::string, std::string>> tables{
+      {"a,b,door\n1,2,open\n3,Miller,shut\n", "line 3, column 2: a value is not a number"},
+      {"a,b,door\n1,2,Miller\n", "line 2, column 3: a label is none of the job's classes"},
+      {"1,Miller,open\n3,4,shut\n", "header"}};
+  for (const auto& table : tables) {
+    write_text(scene / "doors.csv", table.first);
+    auto agent = scene.start_agent(0, {"--data", scene / "doors.csv"});
+    check_error(scene, agent, 4, {"Miller"});
+    require_soon(scene, [&] { return coordinator.says(table.second); });
+  }
+  CHECK_FALSE(coordinator.says("Miller"));
 }
 
 TEST_CASE("a folder of data that is not there is named before anything is begun", "[system]") {

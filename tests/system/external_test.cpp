@@ -186,11 +186,12 @@ struct OwnScene {
 TEST_CASE("an agent says why its trainer does not train, and votes when it does", "[system]") {
   OwnScene own;
   const OwnTrainer good(own.socket(0));
-  own.await_abstention("no trainer is connected to " + own.socket(1));
+  own.await_abstention("no trainer is connected");
   const auto alone = await_rounds(own.scene, own.coordinator, 0, 5);
 
   auto trainer = std::make_unique<OwnTrainer>(own.socket(1), "another");
-  own.await_abstention("this trainer is for the job 'another', the agent's job is 'own'");
+  own.await_abstention("a trainer was refused; see the board's log");
+  CHECK(own.agents[1].says("this trainer is for the job 'another', the agent's job is 'own'"));
   trainer = std::make_unique<OwnTrainer>(own.socket(1));
   own.await_vote();
   CHECK(agent(own.scene, 1).at("samples") == 100);
@@ -288,9 +289,10 @@ TEST_CASE("an agent whose trainer fails at each start gives up, and both sides s
     words.push_back(word);
   auto agent = own.scene.start(words, "third");
   CHECK(agent.wait() == 8);
-  const std::string why = "the trainer failed 4 times in a row, with exit code 5: no such module";
-  CHECK(agent.says(why));
+  const std::string why = "the trainer failed 4 times in a row, with exit code 5";
+  CHECK(agent.says(why + ": no such module"));
   CHECK(own.coordinator.says(why));
+  CHECK_FALSE(own.coordinator.says("no such module"));
 }
 
 }  // namespace system_external_test

@@ -129,7 +129,7 @@ TEST_CASE("data that cannot be loaded end the agent, and the coordinator receive
   fixture.step(DataFailed{{ErrorKind::Missing, "/data/digits.csv: no such file"}});
   REQUIRE(fixture.last_sent<Goodbye>() != nullptr);
   CHECK(fixture.last_sent<Goodbye>()->reason == GoodbyeReason::Failed);
-  CHECK(fixture.last_sent<Goodbye>()->text == "/data/digits.csv: no such file");
+  CHECK(fixture.last_sent<Goodbye>()->text == "a data file is missing; see the board's log");
   REQUIRE(fixture.exit.has_value());
   CHECK(fixture.exit->ending == Ending::BadData);
   CHECK(fixture.exit->text == "/data/digits.csv: no such file");
@@ -139,10 +139,11 @@ TEST_CASE("a trainer that fails ends the agent, and the coordinator receives the
           "[agent][session]") {
   SessionFixture fixture;
   fixture.join();
-  fixture.step(TrainerFailed{"the trainer failed 4 times in a row"});
+  fixture.step(TrainerFailed{"the trainer failed 4 times in a row, with exit code 1"});
   REQUIRE(fixture.last_sent<Goodbye>() != nullptr);
   CHECK(fixture.last_sent<Goodbye>()->reason == GoodbyeReason::Failed);
-  CHECK(fixture.last_sent<Goodbye>()->text == "the trainer failed 4 times in a row");
+  CHECK(fixture.last_sent<Goodbye>()->text ==
+        "the trainer failed 4 times in a row, with exit code 1");
   REQUIRE(fixture.exit.has_value());
   CHECK(fixture.exit->ending == Ending::TrainerFailed);
 }

@@ -44,10 +44,10 @@ TEST_CASE("a gradient that is not finite is an abstention with its reason", "[ag
   fixture.trained(false);
   REQUIRE(fixture.votes.size() == 1);
   CHECK(fixture.votes[0].abstention == Abstention::NotFinite);
-  CHECK(fixture.votes[0].reason == "loss is NaN");
+  CHECK(fixture.votes[0].reason == "loss or gradient is not finite");
   CHECK(fixture.votes[0].digest == fixture.other.at(0).digest());
   CHECK(fixture.vote_signs[0].empty());
-  CHECK(fixture.warned("abstains from round 0: loss is NaN"));
+  CHECK(fixture.warned("abstains from round 0: loss or gradient is not finite"));
   fixture.update(0);
   fixture.trained();
   CHECK(fixture.votes[1].abstention == Abstention::None);
@@ -60,7 +60,8 @@ TEST_CASE("gradients that are never finite are logged rarely", "[agent][session]
     fixture.trained(false);
     fixture.update(round);
   }
-  CHECK(fixture.warned("abstains from round 511: loss is NaN (512 times in a row)"));
+  CHECK(fixture.warned(
+      "abstains from round 511: loss or gradient is not finite (512 times in a row)"));
   CHECK(fixture.warnings.size() == 10);
 }
 

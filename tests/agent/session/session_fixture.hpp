@@ -181,7 +181,7 @@ class SessionFixture {
     contribution_.cross = 2;
     contribution_.samples = 16;
     contribution_.finite = finite;
-    contribution_.reason = finite ? "" : "loss is NaN";
+    contribution_.reason = finite ? "" : "loss or gradient is not finite";
     contribution_.signs.signs = random_signs(kAgentDimension, training->value);
     training.reset();
     step(Trained{&contribution_});

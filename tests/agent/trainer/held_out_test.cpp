@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <numeric>
 #include <set>
 
@@ -47,7 +48,8 @@ TEST_CASE("a learner judges parameters on the samples that it does not train on"
           "[agent][trainer]") {
   const Job job = holdout_job();
   Learner learner = learner_of(job);
-  const std::vector<std::uint32_t> held = split_holdout(data(), 0.2).held;
+  std::vector<std::uint32_t> held = split_holdout(data(), 0.2).held;
+  held.resize(held.size() / 10 * 10);
   CHECK(learner.summary().held_out == held.size());
   CHECK(learner.summary().samples == held_out_test::kSamples);
   const std::vector<float> x = learner.initial_parameters();
@@ -69,11 +71,46 @@ TEST_CASE("a learner judges parameters on the samples that it does not train on"
     ++class_samples[static_cast<std::size_t>(batch.labels[0])];
   }
   CHECK(sums.samples == held.size());
-  CHECK(learner.measure(x, 0).samples == job.training.batch);  // a portion
+  CHECK(learner.measure(x, 0).samples == 10);  // a portion
   CHECK(sums.correct == correct);
   CHECK(sums.loss_sum == Approx(loss));
   CHECK(sums.class_samples == class_samples);
   CHECK(check_sums(sums));
+}
+
+TEST_CASE("results on a growing table differ by ten samples or none, also after a restart",
+          "[agent][trainer]") {
+  const Dataset all = data();
+  std::vector<std::size_t> rows{0};
+  auto running = Learner::create(holdout_job(), "ada", all.pick(rows));
+  running->set_normalisation({});
+  const std::vector<float> x = running->initial_parameters();
+  HoldoutSums before;
+  while (rows.size() < all.size()) {
+    rows.push_back(rows.size());
+    REQUIRE(running->renew(std::make_shared<const Dataset>(all.pick(rows))));
+    const HoldoutSums now = measure_all(*running, x);
+    CHECK((now == before || now.samples == before.samples + 10));
+    auto restarted = Learner::create(holdout_job(), "ada", all.pick(rows));
+    CHECK(measure_all(*restarted, x) == now);
+    before = now;
+  }
+  CHECK(before.samples >= 40);
+}
+
+TEST_CASE("reported samples differ in many if one replaces another", "[agent][trainer]") {
+  const Dataset all = data();
+  ReportedSamples reported;
+  std::vector<std::uint32_t> before;
+  for (std::uint32_t oldest = 0; oldest < 3; ++oldest) {
+    std::vector<std::uint32_t> held(100), changed;
+    std::iota(held.begin(), held.end(), oldest);
+    reported.choose(all, held);
+    CHECK(held.size() == (oldest == 0 ? 100 : 90));
+    std::ranges::set_symmetric_difference(held, before, std::back_inserter(changed));
+    CHECK(changed.size() >= 10);
+    before = held;
+  }
 }
 
 TEST_CASE("a job without a holdout trains on all samples as before, and tells nothing of one",

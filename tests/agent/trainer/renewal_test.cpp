@@ -81,6 +81,18 @@ TEST_CASE("samples of classes that a run did not begin with are left out", "[age
   CHECK(learner.data()->labels()[0] == 1);  // "on" has the run's number.
 }
 
+TEST_CASE("a learner that starts with a new class votes as if it had only the others",
+          "[agent][trainer]") {
+  Learner learner =
+      learner_of(data_of({"a", "b"}, {"broken", "off", "on"}, {1, 10, 7, 7, 2, 20}, {1, 0, 2}));
+  Learner clean = learner_of(data_of({"a", "b"}, {"off", "on"}, {1, 10, 2, 20}, {0, 1}));
+  learner.set_normalisation(run_order());
+  clean.set_normalisation(run_order());
+  const auto x = clean.initial_parameters();
+  CHECK(learner.data()->size() == 2);
+  CHECK(learner.learn(RoundId{3}, x).loss == clean.learn(RoundId{3}, x).loss);
+}
+
 TEST_CASE("data that do not fit leave a learner as it is", "[agent][trainer]") {
   Learner learner = learner_of(data_of({"a", "b"}, {"off", "on"}, {1, 10, 2, 20}, {0, 1}));
   learner.set_normalisation(run_order());

@@ -404,6 +404,29 @@ TEST_CASE("two boards with one name are noted, and a board that returns is not",
   }
 }
 
+TEST_CASE("a run does not begin with a hello that was made for an earlier one",
+          "[coordinator][round]") {
+  test::RoundFixture fixture(test::round_job(1));
+  Hello late = test::RoundFixture::hello_of("ada", true);
+  late.late = true;
+  fixture.tell("peer", late);
+  CHECK_FALSE(fixture.machine().begun());
+  fixture.tell("peer", Heartbeat{});
+  CHECK(fixture.last<Heartbeat>("peer")->activity == Activity::Loading);  // asks for another
+}
+
+TEST_CASE("only a run that has to find its distribution asks for class counts",
+          "[coordinator][round]") {
+  for (const auto distribution : {Distribution::Equal, Distribution::Unequal, Distribution::Auto}) {
+    Job job = test::round_job();
+    job.distribution = distribution;
+    test::RoundFixture fixture(job);
+    fixture.join("ada");
+    CHECK(fixture.last_to<Welcome>("ada")->omit_class_samples ==
+          (distribution != Distribution::Auto));
+  }
+}
+
 TEST_CASE("a board that is restarted again and again is one board", "[coordinator][round]") {
   RoundFixture fixture(test::round_job(2));
   const Duration beat = fixture.job().round.heartbeat;

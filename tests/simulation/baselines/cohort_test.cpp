@@ -30,10 +30,11 @@ TEST_CASE("a cohort normalises as the coordinator does, in the order of names",
   const auto shards = shards_that_cancel(12);
   std::map<std::string, DataSummary> by_name;
   for (std::size_t i = 0; i < shards.size(); ++i)
-    by_name["agent-" + std::to_string(i)] = shards[i].summarise(test::kSmallFeatures);
+    by_name["agent-" + std::to_string(i)] = rounded(shards[i].summarise(test::kSmallFeatures));
   std::vector<DataSummary> named, numbered;
   for (const auto& [name, summary] : by_name) named.push_back(summary);
-  for (const Dataset& shard : shards) numbered.push_back(shard.summarise(test::kSmallFeatures));
+  for (const Dataset& shard : shards)
+    numbered.push_back(rounded(shard.summarise(test::kSmallFeatures)));
   const Normalisation expected = normalisation_from(*pool(named));
   REQUIRE_FALSE(normalisation_from(*pool(numbered)) == expected);  // so that the order is seen
   const auto cohort = Cohort::create(job, shards, {}, 1);

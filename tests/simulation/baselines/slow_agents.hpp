@@ -50,7 +50,7 @@ class SlowAgents {
       : job_(std::move(job)), shards_(std::move(shards)), batches_(std::move(batches)) {
     std::vector<DataSummary> parts;
     for (const Dataset& shard : shards_) {
-      parts.push_back(shard.summarise(kSmallFeatures));
+      parts.push_back(rounded(shard.summarise(kSmallFeatures)));
       samples_ += static_cast<double>(shard.size());
     }
     normalisation_ = normalisation_from(*pool(parts));

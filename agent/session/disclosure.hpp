@@ -1,0 +1,37 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.hpp"
+#include "core/data/summary.hpp"
+#include "core/job/job.hpp"
+#include "core/wire/messages.hpp"
+
+namespace signet {
+
+/// Decides which parts of a board's summary are sent (docs/security.md). It keeps nothing of
+/// earlier summaries, so that restarts and further runs reveal no more than a reconnection.
+class Disclosure {
+ public:
+  Disclosure() = default;
+  /// For the run of this welcome.
+  explicit Disclosure(const Welcome& welcome);
+
+  /// Makes `hello` ready, with the parts of `exact` that the run uses. Fails with Mismatch if the
+  /// names of gathered classes would be the cells of single samples.
+  Status fill(const Job& job, const DataSummary& exact, Hello& hello) const;
+
+ private:
+  bool begun_ = false, moments_ = false, class_samples_ = false, scales_targets_ = false;
+};
+
+/// True if the coordinator of this job uses Vote::local and Vote::cross.
+bool uses_estimates(const Job& job);
+
+// Messages of readers and trainers may quote data. These functions return the text that is sent in
+// their place. It consists of fixed phrases, and of numbers of lines, columns and exit codes.
+std::string public_data_error(const Error& error);
+std::string public_trainer_problem(std::string_view problem);
+
+}  // namespace signet

@@ -1,0 +1,81 @@
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
+#include <string>
+
+#include "tests/support/catch.hpp"
+#include "tests/support/source_folder.hpp"
+
+namespace signet::schema_fields_test {
+
+using Fields = std::set<std::string>;
+
+/// The words of a schema without its comments. Each punctuation mark is a word.
+std::stringstream words_of(std::istream& schema) {
+  std::stringstream words;
+  for (std::string line; std::getline(schema, line); words << ' ')
+    for (const char c : line.substr(0, line.find("//"))) {
+      const char* gap = c == '_' || std::isalnum(static_cast<unsigned char>(c)) != 0 ? "" : " ";
+      words << gap << c << gap;
+    }
+  return words;
+}
+
+/// "Table.field" for each field, except for the body of a root table.
+Fields fields_of_schema(std::istream& schema) {
+  Fields fields;
+  std::stringstream words = words_of(schema);
+  std::string table, before;
+  for (std::string word; words >> word; before = word) {
+    if (table.empty() && (before == "table" || before == "struct")) table = word + ".";
+    if (before == "root_type") fields.erase(word + ".body");
+    if (word == "}")
+      table.clear();
+    else if (!table.empty() && (before == "{" || before == ";"))
+      fields.insert(table + word);
+  }
+  return fields;
+}
+
+/// The same for rows of the form "| `Table` | `field`, `field` | ...".
+Fields fields_of_page(std::istream& page) {
+  Fields fields;
+  for (std::string line; std::getline(page, line);) {
+    if (!line.starts_with("| `") || std::isupper(static_cast<unsigned char>(line[3])) == 0)
+      continue;
+    std::istringstream cells(line.substr(0, line.find('|', line.find('|', 1) + 1)));
+    std::string table;
+    for (std::string gap, name; std::getline(cells, gap, '`') && std::getline(cells, name, '`');)
+      if (table.empty())
+        table = name + ".";
+      else
+        fields.insert(table + name);
+  }
+  return fields;
+}
+
+TEST_CASE("the fields of a schema are found in any layout", "[tidy]") {
+  std::istringstream schema(
+      "table A { one: int; // no: field;\n two : [float] (id: 1); body:int; }\n"
+      "struct B\n{x_1:int;} union U { A } table R { body: U; more: bool; } root_type R;");
+  CHECK(fields_of_schema(schema) == Fields{"A.one", "A.two", "A.body", "B.x_1", "R.more"});
+}
+
+TEST_CASE("the page on security lists exactly the fields of the schemas", "[tidy]") {
+  const std::filesystem::path root(test::kSourceFolder);
+  std::ifstream page(root / "docs/security.md");
+  Fields listed = fields_of_page(page), unlisted;
+  REQUIRE(listed.contains("Hello.mean"));
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(root / "schemas")) {
+    if (entry.path().extension() != ".fbs") continue;
+    std::ifstream schema(entry.path());
+    for (const std::string& field : fields_of_schema(schema))
+      if (listed.erase(field) == 0) unlisted.insert(field);
+  }
+  CHECK(unlisted == Fields{});
+  CHECK(listed == Fields{});
+}
+
+}  // namespace signet::schema_fields_test
