@@ -16,15 +16,13 @@
 #include "core/job/job.hpp"
 #include "core/optim/rate_controller.hpp"
 #include "core/optim/replica.hpp"
-#include "core/signs/sign_vector.hpp"
-#include "core/vote/vote_feedback.hpp"
-#include "core/vote/voter_trust.hpp"
+#include "core/rules/rule_check.hpp"
 
 namespace signet {
 
 /// Checks the invariants 1 to 3 of docs/architecture.md from the inputs and outputs of the
-/// coordinator. It has its own replica and list of voters, counts votes in the simplest way, each
-/// with its weight, and has a rate controller and voter weights that are never restarted.
+/// coordinator. It has its own replica and list of voters, and a rate controller and a RuleCheck
+/// that are never restarted.
 class Referee {
  public:
   using Complain = std::function<void(std::string)>;
@@ -60,32 +58,21 @@ class Referee {
   bool tells_apart() const { return abandoned_.empty(); }
 
  private:
-  struct Counted {
-    bool voted = false, paused = false, oversized = false;
-    SignVector signs, abstained;
-    double local = 0, cross = 0, loss = 0;
-    std::optional<float> curvature;
+  struct Counted : Voter {
+    bool voted = false, paused = false;
   };
 
   // The state besides the parameters that affects the next round.
   struct Memory {
-    Bytes rate, trust, feedback;
+    Bytes rate;
+    std::unique_ptr<RuleCheck> rule;
   };
-  using Weights = std::map<std::string, int>;  // of the voters
 
   void use_rules_of_job();
-  bool weighted() const { return job_.weights != VoteWeights::Equal; }
   bool answered_for_good(const std::string& agent) const;
-  Weights weights_of_round() const;
-  void check_outcome(const SaveRound& action, const Weights& weights);
-  void check_feedback(const SaveRound& action, const std::vector<int>& sums,
-                      const Weights& weights);
-  double least_change(const std::vector<double>& changes) const;
-  void check_rate(const SaveRound& action, const Weights& weights);
-  void check_trust(const SaveRound& action);
-  Memory memory() const {
-    return {rate_->state(), trust_.state(), feedback_ ? feedback_->state() : Bytes()};
-  }
+  std::vector<Voter*> weigh_voters();
+  std::optional<float> rate_of(RoundId round, Voters voters);
+  Memory memory() const { return {rate_->state(), rule_->clone()}; }
   void commit();
   void lose_rounds_after(RoundId next);
   void rewind_memory();
@@ -102,9 +89,8 @@ class Referee {
   SharedUpdate last_;                           // last committed update
   std::optional<SaveRound> in_doubt_;
   std::unique_ptr<RateController> rate_;
-  VoterTrust trust_;                      // unused if all votes have equal weight
-  std::optional<VoteFeedback> feedback_;  // before the open round; none if the job has none
-  std::map<RoundId, Memory> memories_;    // state before round k
+  std::unique_ptr<RuleCheck> rule_;
+  std::map<RoundId, Memory> memories_;  // state before round k
 };
 
 }  // namespace signet

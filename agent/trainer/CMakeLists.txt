@@ -1,6 +1,5 @@
-add_library(signet_trainer STATIC held_out.cpp learner.cpp local_steps.cpp own_layers.cpp renewal.cpp secant.cpp
-  vote_packer.cpp)
+add_library(signet_trainer STATIC held_out.cpp learner.cpp local_steps.cpp own_layers.cpp renewal.cpp secant.cpp)
 add_library(signet::agent_trainer ALIAS signet_trainer)
 target_link_libraries(signet_trainer
-  PUBLIC signet::data signet::job signet::core_model signet::optim PRIVATE signet::warnings)
+  PUBLIC signet::data signet::job signet::core_model signet::optim signet::rules PRIVATE signet::warnings)
 signet_hot(signet_trainer)

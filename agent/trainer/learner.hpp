@@ -13,7 +13,6 @@
 #include "agent/trainer/secant.hpp"
 #include "agent/trainer/side_by_side.hpp"
 #include "agent/trainer/trainer.hpp"
-#include "agent/trainer/vote_packer.hpp"
 #include "agent/trainer/workspace.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
@@ -96,7 +95,7 @@ class Learner final : public Trainer {
   ReportedSamples reported_;
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
-  VotePacker packer_;
+  std::unique_ptr<VoteEncoder> encoder_;
   std::optional<OwnLayers> own_layers_;  // none if the model has none
   std::unique_ptr<Workspace> own_;       // null until it is needed
   SideBySide parts_;

@@ -13,24 +13,19 @@
 #include "core/data/dataset.hpp"
 #include "core/data/holdout.hpp"
 #include "core/job/job.hpp"
-#include "core/signs/sign_vector.hpp"
+#include "core/rules/vote_encoder.hpp"
 #include "core/wire/messages.hpp"
 
 namespace signet {
 
 /// The contribution of an agent to a round.
-struct Contribution {
-  RoundId round;
-  double loss = 0;  ///< mean over the batch
-  /// Estimates of the sum in equation (1), see sign_statistics.hpp. For votes on local steps, the
-  /// mean absolute change and its root mean square.
-  double local = 0, cross = 0;
+struct Contribution : EncodedVote {
+  double loss = 0;                  ///< mean over the batch
   std::optional<double> curvature;  ///< see secant.hpp; none if it was not measured in this round
   std::size_t samples = 0;
   bool finite = true;  ///< false if the loss or gradient is not finite; there are no signs then
   std::string reason;  ///< reason of an abstention
   bool retry = false;  ///< whether another attempt in the same round may succeed
-  PackedSigns signs;
 };
 
 /// Computes votes from parameters: the Learner, or a replacement in tests and benchmarks. May be

@@ -178,6 +178,14 @@ std::vector<Member*> Roster::lose_silent(Instant now) {
   return lost;
 }
 
+std::vector<Voter*> Roster::participants_with(bool Member::*flag) const {
+  std::vector<Voter*> found;
+  found.reserve(participants_.size());
+  for (Member* member : participants_)
+    if (member->*flag) found.push_back(member);
+  return found;
+}
+
 Instant Roster::next_silence() const {
   return by_silence_.empty() ? kNever : by_silence_.begin()->first + silence_;
 }

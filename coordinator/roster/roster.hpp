@@ -15,7 +15,7 @@
 #include "core/base/time.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/network.hpp"
-#include "core/signs/sign_vector.hpp"
+#include "core/rules/voter.hpp"
 #include "core/vote/dissent.hpp"
 #include "core/wire/messages.hpp"
 
@@ -39,13 +39,10 @@ enum class Answer {
 };
 
 /// An agent that has joined this run at least once.
-struct Member {
-  std::string name;
-  AgentId id;
+struct Member : Voter {
   PeerId peer;  ///< empty if it was not connected since the coordinator started
   Instant last_heard{};
   std::optional<Instant> last_check;  ///< time of the last check whether it is still connected
-  DataSummary data;
 
   // Only changed by Roster, which counts them:
   bool live = false;            ///< a message has come within the silence limit
@@ -68,22 +65,14 @@ struct Member {
   Instant last_claim{};            ///< time of the last request
   bool contested = false;          ///< this agent has shown itself long after the first request
 
-  // Open round:
-  Vote vote;  ///< without the views of signs
-  SignVector signs, abstained;
-  SignVector opposite;  ///< its reversed signs, if its vote counts reversed
-  int weight = 1;       ///< weight of its vote; 0: ignored, negative: reversed
-
   // Whole run:
   double response_s = 0;      ///< smoothed time from the opening of a round to the answer
   double mismatch = 0;        ///< smoothed share of signs that differ from the majority
   Dissent dissent;            ///< detects a share of clearly more than half
   std::uint64_t repeats = 0;  ///< successive votes with the same signs, early in the run
   std::uint64_t votes = 0, abstentions = 0, late = 0, resyncs = 0;
-  std::uint64_t joins = 0, goodbyes = 0;  ///< since the coordinator started
-  std::uint64_t turns = 0;                ///< changes between normal, ignored and reversed votes
-  std::uint64_t oversized = 0;            ///< votes that exceeded the limit of vote_limit.hpp
-  bool differs = false;                   ///< has requested a snapshot and not voted since
+  std::uint64_t joins = 0, goodbyes = 0;       ///< since the coordinator started
+  bool differs = false;                        ///< has requested a snapshot and not voted since
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
   std::array<std::uint64_t, 13> refusals{};    ///< number of refused messages by RefusalReason
   std::string last_abstention;
@@ -165,6 +154,9 @@ class Roster {
   std::size_t missing_count() const { return missing_; }
   /// Members that are ready, or have left after answering in the open round.
   const Participants& participants() const { return participants_; }
+  /// The participants that have voted in the open round, and those that rounds wait for.
+  std::vector<Voter*> voters() const { return participants_with(&Member::voted); }
+  std::vector<Voter*> awaited() const { return participants_with(&Member::awaited); }
   const std::map<std::string, Member, std::less<>>& members() const { return members_; }
 
  private:
@@ -177,6 +169,7 @@ class Roster {
   static bool takes_part(const Member& member) {
     return (member.live && member.ready) || member.answered;
   }
+  std::vector<Voter*> participants_with(bool Member::*flag) const;
   void forget_peer(const Member& member);
   void forget_unready();
   /// Calls `change`, which may set flags of the member, and updates all counts.

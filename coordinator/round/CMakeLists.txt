@@ -1,7 +1,7 @@
 add_library(signet_round STATIC agents_job.cpp catch_up_server.cpp data_comparison.cpp data_terms.cpp holdout_best.cpp
   holdout_result.cpp round_machine.cpp round_machine_end.cpp round_machine_holdout.cpp round_machine_joining.cpp
-  round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp round_statistics.cpp tensor_merger.cpp
-  weighted_tally.cpp)
+  round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp tensor_merger.cpp
+ )
 add_library(signet::round ALIAS signet_round)
 target_link_libraries(signet_round
-  PUBLIC signet::job signet::optim signet::roster signet::core_vote signet::wire PRIVATE signet::warnings)
+  PUBLIC signet::job signet::optim signet::roster signet::rules signet::wire PRIVATE signet::warnings)

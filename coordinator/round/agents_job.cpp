@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/model/accuracy.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
 
@@ -13,8 +14,10 @@ std::string text_for_agents(Job job) {
   job.evaluate.holdout.reset();  // see Welcome::holdout
   if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
   // Agents have no part in the coordinator's feedback, but need to know that theirs is 0.
-  job.training.error_feedback = vote_plan(job).error_feedback;
-  job.feedback = FeedbackKind::None;
+  const double error_feedback = vote_plan(job).error_feedback;
+  for (const VoteRuleType* type : vote_rule_types())
+    if (type->hide_from_agents != nullptr && type->used_by(job)) type->hide_from_agents(job);
+  job.training.error_feedback = error_feedback;
   return canonical_text(job);
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/base/short_number.hpp"
 #include "core/model/network.hpp"
+#include "core/rules/table.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -14,17 +15,6 @@ namespace signet {
 namespace {
 
 static_assert(kAgentsMax == kMembersMax, "a run takes as many agents as a job may ask for");
-
-std::unique_ptr<RateController> controller_of(const Job& job, const Replica& replica) {
-  return RateController::create(
-      job.rate, replica.signs_count(), job.stop.rounds,
-      {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
-       vote_feedback(job) == FeedbackKind::Remainder, job.round.agents});
-}
-
-WeightedTally tally_of(const Job& job, const Replica& replica) {
-  return {job.weights, replica.signs_count(), job.round.agents, vote_feedback(job), job.seed};
-}
 
 }  // namespace
 
@@ -34,9 +24,11 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
   const Bytes controller = state.controller, holdout = state.holdout;
   std::unique_ptr<RoundMachine> machine(
       new RoundMachine(std::move(job), std::move(job_text), std::move(state), update_port, now));
-  if (!controller.empty())
-    if (auto restored = machine->tally_.restore_with(*machine->controller_, controller); !restored)
-      return restored.error();
+  if (!controller.empty()) {
+    const auto rate = machine->rule_->restore(controller);
+    if (!rate) return rate.error();
+    if (auto restored = machine->controller_->restore(*rate); !restored) return restored.error();
+  }
   if (!machine->boards_decide_) return machine;
   if (!holdout.empty())
     if (auto restored = machine->holdout_best_.restore(holdout); !restored) return restored.error();
@@ -54,9 +46,9 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       roster_(job_.round.silence),
       catch_up_(state.run),
       replica_(std::move(state.parameters), state.next_round, frozen_part(job_.model)),
-      controller_(controller_of(job_, replica_)),
+      controller_(make_rate_controller(job_, replica_)),
       normalisation_(std::move(state.normalisation)),
-      tally_(tally_of(job_, replica_)),
+      rule_(make_vote_rule(job_, replica_.signs_count())),
       data_(job_),
       expected_(std::move(state.expected), now + job_.round.rejoin),
       best_(state.best),
@@ -75,8 +67,8 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
 }
 
 void RoundMachine::use_rules_of_job() {
-  controller_ = controller_of(job_, replica_);
-  tally_ = tally_of(job_, replica_);
+  controller_ = make_rate_controller(job_, replica_);
+  rule_ = make_vote_rule(job_, replica_.signs_count());
   data_ = DataComparison(job_);
 }
 

@@ -22,11 +22,11 @@
 #include "coordinator/round/round_status.hpp"
 #include "coordinator/round/tensor_merger.hpp"
 #include "coordinator/round/training_clock.hpp"
-#include "coordinator/round/weighted_tally.hpp"
 #include "core/base/time.hpp"
 #include "core/job/job.hpp"
 #include "core/optim/rate_controller.hpp"
 #include "core/optim/replica.hpp"
+#include "core/rules/vote_rule.hpp"
 #include "core/vote/first_votes.hpp"
 
 namespace signet {
@@ -150,8 +150,6 @@ class RoundMachine {
   void become_ready(Instant now, Member& member, const Hello& hello);
   std::optional<Refuse> objection_to(const Member& member, const Vote& vote) const;
   void count_vote(Instant now, Member& member, const Vote& vote);
-  bool is_oversized(const Member& member) const;
-  void leave_out_oversized(Member& member);
   void measure_response(Instant now, Member& member);
   void count_abstention(Member& member, const Vote& vote);
   void wait_no_longer(Instant now, Member& member);
@@ -172,9 +170,6 @@ class RoundMachine {
   void note_wait();
   void give_up_missing();
   void close_round(Instant now);
-  bool all_remember() const;
-  double first_change() const;
-  VoteTerms terms_of(RoundId round) const;
   void compare_voters();
   void complete_round(Instant now);
   void count_mismatches();
@@ -218,7 +213,7 @@ class RoundMachine {
   std::optional<Normalisation> normalisation_;
 
   Phase phase_ = Phase::Gathering;
-  WeightedTally tally_;
+  std::unique_ptr<VoteRule> rule_;
   DataComparison data_;
   FirstVotes first_votes_;
   struct OpenRound {

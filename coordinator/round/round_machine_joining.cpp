@@ -206,7 +206,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   welcome.holdout = job_.evaluate.holdout.value_or(0);
   if (begun()) welcome.normalisation = *normalisation_;
   welcome.omit_class_samples = !begun() && job_.distribution != Distribution::Auto;
-  welcome.terms = terms_of(replica_.next_round());
+  welcome.terms = rule_->terms(replica_.next_round());
   if (member.proven) welcome.name = member.name;
   if (!job_.start.empty()) welcome.digest = replica_.digest();
   if (begun() && member.sends_tensors && merger_.tensors()) welcome.tensors = *merger_.tensors();
@@ -224,7 +224,7 @@ Heartbeat RoundMachine::heartbeat_for(const Member& member) const {
 
 void RoundMachine::on(Instant now, const AgentRevoked& event) {
   expected_.remove(event.name);
-  tally_.forget(event.name);  // a later agent with this name is another one
+  rule_->forget(event.name);  // a later agent with this name is another one
   first_votes_.forget(event.name);
   if (judging_) judging_->missing.erase(event.name);
   Member* member = roster_.find_name(event.name);
@@ -237,7 +237,7 @@ void RoundMachine::on(Instant /*now*/, const AgentRenamed& event) {
   if (member == nullptr) return;
   note(NoteLevel::Info, "agent " + event.from + " is called " + event.to + " from now on");
   expected_.rename(event.from, event.to);
-  tally_.rename(event.from, event.to);
+  rule_->rename(event.from, event.to);
   first_votes_.rename(event.from, event.to);
   rename_in_judgements(event.from, event.to);
   out_->emplace_back(RenameSavedAgent{event.from, event.to});

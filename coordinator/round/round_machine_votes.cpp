@@ -4,7 +4,6 @@
 
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/digest.hpp"
-#include "core/signs/vote_limit.hpp"
 
 namespace signet {
 
@@ -112,28 +111,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
     SIGNET_CHECK(plane, "both planes have one size, the codec checked");
     member.abstained = std::move(*plane);
   }
-  if (is_oversized(member)) return leave_out_oversized(member);
-  tally_.add(member);
-}
-
-// Agents that cannot remember their votes do not know the limit either. Learned weights deal with
-// liars in their own way.
-bool RoundMachine::is_oversized(const Member& member) const {
-  const RoundId round = member.vote.round;
-  const float width = terms_of(round).width;
-  return member.vote.remembers && width > 0 && job_.weights == VoteWeights::Equal &&
-         vote_plan(job_).noise >= kLimitedNoiseMin &&
-         exceeds_limit(member.signs, member.abstained,
-                       common_noise(job_.seed, job_.round.agents, member.id, round, double{width}));
-}
-
-// The first one is not logged: after a snapshot, an honest agent may not know the common noise yet.
-void RoundMachine::leave_out_oversized(Member& member) {
-  WeightedTally::leave_out(member);
-  if (++member.oversized == 1 || !is_power_of_two(member.oversized)) return;
-  note(NoteLevel::Warning,
-       "agent " + member.name + " sent " + counted(member.oversized, "vote") +
-           " above the size limit, which were left out; check its program and its memory");
+  note_all(rule_->add(member, 1));
 }
 
 void RoundMachine::measure_response(Instant now, Member& member) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -35,6 +36,8 @@ enum class FeedbackKind {
   None,       ///< a majority forgets how clearly it was won
   Remainder,  ///< what majorities leave out is added to later rounds: core/vote/vote_feedback.hpp
 };
+/// The values of vote.feedback, in the order of FeedbackKind.
+inline constexpr std::array kFeedbackWords{"none", "remainder"};
 
 /// How an agent computes its vote.
 struct TrainingSpec {

@@ -156,7 +156,7 @@ void add_local(Keys& keys) {
 
 /// Only written if it is not none, so that earlier versions can read all other jobs.
 Key<Job> feedback_key() {
-  static const std::vector<std::string> words = {"none", "remainder"};
+  static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info = by_distribution(
       "vote.feedback",
       "What the coordinator keeps of votes: nothing, or the part that a majority leaves out, which "
@@ -167,11 +167,11 @@ Key<Job> feedback_key() {
   return {info,
           [](Job& job, const Value& value, const Place& place) {
             if (const auto word = config::read_word(value, words, place))
-              job.feedback = *word == 0 ? FeedbackKind::None : FeedbackKind::Remainder;
+              job.feedback = static_cast<FeedbackKind>(*word);
           },
           [](const Job& job) {
-            return job.feedback == FeedbackKind::Remainder ? config::toml_text(words[1])
-                                                           : std::string();
+            const auto word = static_cast<std::size_t>(job.feedback.value_or(FeedbackKind::None));
+            return word > 0 ? config::toml_text(words[word]) : std::string();
           }};
 }
 

@@ -10,6 +10,7 @@
 
 #include "agent/external/external_trainer.hpp"
 #include "core/base/random.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
 namespace trainer_bench {
@@ -53,7 +54,7 @@ void without(benchmark::State& state) {
   for (float& value : gradient) value = static_cast<float>(random.uniform()) - 0.5F;
   previous = gradient;
   SignStatistics statistics(parameters);
-  VotePacker packer(job_of(parameters), parameters);
+  const auto encoder = make_vote_encoder(job_of(parameters), parameters);
   Contribution vote;
   for (auto _ : state) {
     statistics.clear();
@@ -62,7 +63,7 @@ void without(benchmark::State& state) {
     benchmark::DoNotOptimize(statistics.mean_gradient());
     previous = gradient;
     scratch = gradient;
-    packer.pack(scratch, 1, vote);
+    encoder->encode(scratch, 1, vote);
   }
 }
 

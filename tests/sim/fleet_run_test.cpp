@@ -3,6 +3,7 @@
 #include "core/base/random.hpp"
 #include "simulation/simulation.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/rule_jobs.hpp"
 #include "tests/support/small_fleet.hpp"
 
 namespace signet {
@@ -87,6 +88,19 @@ TEST_CASE("weighted votes end at the same digest, however often the coordinator 
     crashes += result.coordinator_crashes;
   }
   CHECK(crashes >= 10);
+}
+
+TEST_CASE("every voting rule trains, and satisfies the referee through restarts", "[sim]") {
+  FleetFaults faults;
+  faults.coordinator_crash = 0.01;
+  for (const std::string& lines : test::rule_combinations()) {
+    INFO(lines);
+    const auto result = run_fleet(*test::job_with(lines), faults);
+    for (const auto& v : result.violations) FAIL_CHECK(v);
+    CHECK(result.coordinator_crashes > 0);
+    REQUIRE_FALSE(result.judgements.empty());
+    CHECK(result.judgements.back().accuracy() > 0.9);
+  }
 }
 
 TEST_CASE("every tie rule, zero rule and controller keeps replicas equal", "[sim]") {

@@ -27,14 +27,12 @@ file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "")
 signet_mutant(publish-before-save "an update is told before it is saved"
   coordinator/round/round_machine_rounds.cpp
 [[
-  out_->emplace_back(
-      SaveRound{update, tally_.state_with(*controller_), report, std::move(awaited)});
+  out_->emplace_back(std::move(save));
   publish(message_of(*update, run_, deadline_ms()));
 ]]
 [[
   publish(message_of(*update, run_, deadline_ms()));
-  out_->emplace_back(
-      SaveRound{update, tally_.state_with(*controller_), report, std::move(awaited)});
+  out_->emplace_back(std::move(save));
 ]])
 signet_mutant(no-replay "a restart begins at the snapshot and forgets the rounds after it"
   coordinator/store/persistence.cpp
@@ -72,12 +70,12 @@ signet_mutant(rate-forgotten "a restart forgets what the rate depends on"
 [[state.controller = stored.controller.joined();]] [[state.controller.clear();]])
 
 signet_mutant(reliabilities-forgotten "a restart forgets what voters have shown to be worth"
-  coordinator/round/weighted_tally.cpp
-[[return trust_.restore(parts->second);]] [[return {};]])
+  core/rules/learned_weights.cpp
+[[trust_.restore(parts->second)]] [[Status()]])
 
 signet_mutant(feedback-forgotten "a restart forgets what majorities left out"
-  coordinator/round/weighted_tally.cpp
-[[return feedback_->restore(parts->second);]] [[return {};]])
+  core/rules/remainder.cpp
+[[feedback_.restore(parts->second)]] [[Status()]])
 signet_mutant(feedback-unpaid "a restart forgets what the last outcome takes out of the feedback"
   core/vote/vote_feedback.cpp
 [[  paid_ = numbers.paid;
@@ -130,16 +128,14 @@ signet_mutant(left-voter-forgotten "who votes and leaves has no part in the rate
   participants_.erase(&member);]])
 
 signet_mutant(unknown-voters-ignored "votes of voters that are not known yet count for nothing, even alone"
-  coordinator/round/weighted_tally.cpp
-[[      if (member->voted) tally_.add(member->signs, member->abstained);]]
-[[      if (member->voted && !counts_equally_) tally_.add(member->signs, member->abstained);]])
+  core/rules/counting_rule.cpp
+[[if (equally) tally_.add(voter->signs, voter->abstained);]] "")
 signet_mutant(not-reversed "a vote of a voter that is mostly wrong counts as it is"
-  coordinator/round/weighted_tally.cpp
+  core/rules/counting_rule.cpp
 [[word = ~word;]] [[word = word;]])
 signet_mutant(weighs-one "every vote that counts weighs one"
-  coordinator/round/weighted_tally.cpp
-[[if (member.weight > 0) return tally_.add(member.signs, member.abstained, weight, feedback());]]
-[[if (member.weight > 0) return tally_.add(member.signs, member.abstained, 1, feedback());]])
+  core/rules/counting_rule.cpp
+[[std::abs(weight)]] [[weight > 0 ? 1 : -weight]])
 signet_mutant(counters-do-not-grow "votes that come to more than a usual round overflow their counters"
   core/vote/majority_tally.cpp
 [[if (counting_ && planes_for(most()) > planes_) return recount();]] "")

@@ -36,6 +36,9 @@ const std::vector<Module>& modules_of_core() {
        {"core/base", "core/input", "core/pictures", "core/data", "core/model", "core/config",
         "core/job"}},
       {"core/wire", {"core/base", "core/data", "core/kernels", "core/model", "core/signs"}},
+      {"core/rules",
+       {"core/base", "core/kernels", "core/signs", "core/vote", "core/optim", "core/job",
+        "core/wire"}},
       {"core/platform", {"core/base"}},
   };
   return modules;

@@ -1,4 +1,4 @@
-#include "coordinator/round/round_statistics.hpp"
+#include "core/rules/round_statistics.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -55,15 +55,13 @@ double least_change(const std::vector<double>& changes, double first_change) {
 
 }  // namespace
 
-RoundStatistics statistics_of(RoundId round, const Roster::Participants& participants,
-                              const WeightedTally& tally, double first_change) {
+RoundStatistics statistics_of(RoundId round, Voters voters, double first_change) {
   std::vector<double> local, cross, loss, curvature;
-  for (const Member* member : participants) {
-    if (!member->voted || !tally.trusts(*member)) continue;
-    local.push_back(double{member->vote.local});
-    cross.push_back(double{member->vote.cross});
-    loss.push_back(double{member->vote.loss});
-    if (member->vote.curvature) curvature.push_back(double{*member->vote.curvature});
+  for (const Voter* voter : voters) {
+    local.push_back(double{voter->vote.local});
+    cross.push_back(double{voter->vote.cross});
+    loss.push_back(double{voter->vote.loss});
+    if (voter->vote.curvature) curvature.push_back(double{*voter->vote.curvature});
   }
   RoundStatistics s;
   s.round = round;

@@ -1,0 +1,132 @@
+// Weights for the votes of another rule, learned from how often agents agree (VoterTrust). An agent
+// that votes at random has weight 0, and the votes of one that is wrong in most signs count
+// reversed.
+#include <algorithm>
+#include <bit>
+#include <cstdlib>
+#include <utility>
+
+#include "core/rules/table.hpp"
+#include "core/vote/voter_trust.hpp"
+
+namespace signet {
+
+namespace {
+
+int sign_of(int weight) {
+  return (weight > 0 ? 1 : 0) - (weight < 0 ? 1 : 0);
+}
+
+Note note_on_sign(const Voter& voter) {
+  const std::string who = "agent " + voter.name;
+  if (voter.weight > 0) return {NoteLevel::Info, who + " agrees with the others: its votes count"};
+  if (voter.weight == 0)
+    return {NoteLevel::Warning,
+            who + " agrees with the others by chance only: its votes do not count"};
+  return {NoteLevel::Warning, who +
+                                  " differs from the others in most of its signs: its votes count "
+                                  "reversed; its data may be of another kind"};
+}
+
+/// A closed round changes the weights of the next one, so that a vote is counted when it arrives.
+class LearnedWeightsRule final : public VoteRule {
+ public:
+  explicit LearnedWeightsRule(std::unique_ptr<VoteRule> inner) : inner_(std::move(inner)) {}
+
+  void open_round(Voters awaited) override {
+    inner_->open_round(awaited);
+    std::uint64_t total = 0;
+    for (const Voter* voter : awaited)
+      total += static_cast<std::uint64_t>(std::abs(trust_.weight(voter->name)));
+    expect(std::max<std::uint64_t>(1, total));
+  }
+  void expect(std::uint64_t weight) override { inner_->expect(weight); }
+  std::vector<Note> add(Voter& voter, int weight) override {
+    return inner_->add(voter, weight * trust_.weight(voter.name));
+  }
+  bool can_decide() const override { return inner_->can_decide(); }
+
+  RoundOutcome close(RoundId round, Voters voters, bool step) override {
+    RoundOutcome outcome = inner_->close(round, voters, step);
+    trust_.observe(round, named_signs(voters));
+    for (Voter* voter : voters) {
+      const int before = std::exchange(voter->weight, trust_.weight(voter->name));
+      // An agent may change sides again and again: only powers of two are logged.
+      if (sign_of(voter->weight) != sign_of(before) && std::has_single_bit(++voter->turns))
+        outcome.notes.push_back(note_on_sign(*voter));
+    }
+    return outcome;
+  }
+  VoteTerms terms(RoundId round) const override { return inner_->terms(round); }
+
+  void forget(const std::string& name) override {
+    inner_->forget(name);
+    trust_.forget(name);
+  }
+  void rename(const std::string& from, const std::string& to) override {
+    inner_->rename(from, to);
+    trust_.rename(from, to);
+  }
+
+  SharedBytes state(Bytes other) const override {
+    return inner_->state(join_state(other, trust_.state()));
+  }
+  Result<ByteView> restore(ByteView state) override {
+    const auto rest = inner_->restore(state);
+    if (!rest) return rest.error();
+    const auto parts = split_state(*rest);
+    if (!parts) return parts.error();
+    if (auto restored = trust_.restore(parts->second); !restored) return restored.error();
+    return parts->first;
+  }
+
+ private:
+  std::unique_ptr<VoteRule> inner_;
+  VoterTrust trust_;
+};
+
+class LearnedWeightsCheck final : public RuleCheck {
+ public:
+  LearnedWeightsCheck(std::unique_ptr<RuleCheck> inner, VoterTrust trust)
+      : inner_(std::move(inner)), trust_(std::move(trust)) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<LearnedWeightsCheck>(inner_->clone(), trust_);
+  }
+
+  int weight(const Voter& voter) const override {
+    return inner_->weight(voter) * trust_.weight(voter.name);
+  }
+  double least_change(RoundId round, std::span<const double> changes) const override {
+    return inner_->least_change(round, changes);
+  }
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    const auto parts = split_state(inner_->check(closed, state));
+    trust_.observe(closed.round, named_signs(closed.voters));
+    if (!parts || !std::ranges::equal(parts->second, trust_.state()))
+      closed.complain(
+          "is saved with other reliabilities of the voters than their votes have shown");
+    return parts ? parts->first : ByteView();
+  }
+
+ private:
+  std::unique_ptr<RuleCheck> inner_;
+  VoterTrust trust_;
+};
+
+}  // namespace
+
+extern constexpr VoteRuleType kLearnedWeightsRule{
+    .name = "learned weights",
+    .example = "vote.weights = \"mismatch\"\n",
+    .used_by = [](const Job& job) { return job.weights == VoteWeights::Mismatch; },
+    .rule =
+        [](const Job& /*job*/, std::size_t /*dimension*/, std::unique_ptr<VoteRule>& rule) {
+          rule = std::make_unique<LearnedWeightsRule>(std::move(rule));
+        },
+    .check =
+        [](const Job& /*job*/, std::size_t /*dimension*/, std::unique_ptr<RuleCheck>& check) {
+          check = std::make_unique<LearnedWeightsCheck>(std::move(check), VoterTrust());
+        },
+};
+
+}  // namespace signet

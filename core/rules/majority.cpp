@@ -1,0 +1,107 @@
+// The plain majority of Algorithm 1: the step is the sign of the sum of the votes.
+#include <algorithm>
+
+#include "core/rules/counting_rule.hpp"
+#include "core/rules/round_statistics.hpp"
+#include "core/rules/table.hpp"
+#include "core/signs/noisy_signs.hpp"
+
+namespace signet {
+
+namespace {
+
+/// Votes on gradients. Memory: d floats for each of momentum and error feedback, if the job has
+/// them.
+class GradientEncoder final : public VoteEncoder {
+ public:
+  GradientEncoder(const Job& job, std::size_t dimension)
+      : zero_(job.training.zero),
+        beta_(static_cast<float>(job.training.momentum)),
+        momentum_(job.training.momentum > 0 ? dimension : 0),
+        signs_(dimension, vote_plan(job).noise, vote_plan(job).error_feedback) {}
+
+  void encode(std::span<float> vector, std::uint64_t coin, EncodedVote& into) override {
+    if (signs_.plain()) {
+      if (momentum_.empty()) return pack(vector, zero_, coin, into.signs);
+      return pack_momentum(momentum_, vector, beta_, zero_, coin, into.signs);
+    }
+    for (std::size_t i = 0; i < momentum_.size(); ++i)
+      momentum_[i] = beta_ * momentum_[i] + (1 - beta_) * vector[i];
+    std::ranges::copy(momentum_, vector.begin());
+    signs_.pack(vector, zero_, coin, into.signs);
+  }
+
+ private:
+  ZeroRule zero_;
+  float beta_;
+  std::vector<float> momentum_;  // empty: none
+  NoisySigns signs_;
+};
+
+class MajorityRule final : public CountingRule {
+ public:
+  using CountingRule::CountingRule;
+
+  std::vector<Note> add(Voter& voter, int weight) override {
+    count(voter, weight);
+    return {};
+  }
+  RoundOutcome close(RoundId round, Voters voters, bool /*step*/) override {
+    const std::vector<Voter*> trusted = complete(voters);
+    return {tally().majority(), statistics_of(round, trusted)};
+  }
+};
+
+class MajorityCheck final : public RuleCheck {
+ public:
+  explicit MajorityCheck(TieRule tie) : tie_(tie) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<MajorityCheck>(tie_);
+  }
+
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    if (closed.voters.empty()) return state;
+    const std::vector<int> sums = closed.sums();
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+      if (is_right(closed, i, sums[i])) continue;
+      closed.complain("is not the majority of its votes at coordinate " + std::to_string(i));
+      break;
+    }
+    return state;
+  }
+
+ private:
+  bool is_right(const CheckedRound& closed, std::size_t i, int sum) const {
+    const bool up = closed.signs->positive(i);
+    const bool held = !closed.ties->empty() && closed.ties->positive(i);
+    if (sum != 0) return !held && up == (sum > 0);
+    if (tie_ == TieRule::Previous && closed.previous != nullptr)
+      return up == closed.previous->positive(i);
+    return held || tie_ != TieRule::Hold;
+  }
+
+  TieRule tie_;
+};
+
+}  // namespace
+
+extern constexpr VoteRuleType kMajorityRule{
+    .name = "majority",
+    .example = "vote.feedback = \"none\"\n",
+    .used_by = [](const Job& /*job*/) { return true; },
+    .rule =
+        [](const Job& job, std::size_t dimension, std::unique_ptr<VoteRule>& rule) {
+          rule = std::make_unique<MajorityRule>(dimension, job.round.agents);
+        },
+    .check =
+        [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<RuleCheck>& check) {
+          check = std::make_unique<MajorityCheck>(job.tie);
+        },
+    .encoder =
+        [](const Job& job, std::size_t dimension, std::unique_ptr<VoteEncoder>& encoder) {
+          if (vote_plan(job).local_steps == 1)
+            encoder = std::make_unique<GradientEncoder>(job, dimension);
+        },
+};
+
+}  // namespace signet

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "core/optim/rate_controller.hpp"
+#include "core/rules/voter.hpp"
+
+namespace signet {
+
+/// Combines the figures that came with the votes of `round`, without its margin. A single agent
+/// with invented figures has a bounded effect.
+/// `first_change`: the fleet's mean |change| in the first round, scaled to this round's local rate;
+/// 0 if it is unknown.
+RoundStatistics statistics_of(RoundId round, Voters voters, double first_change = 0);
+
+}  // namespace signet

@@ -1,0 +1,45 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/rules/voter.hpp"
+
+namespace signet {
+
+/// A round as a coordinator has closed it.
+struct CheckedRound {
+  RoundId round;
+  Voters voters;  ///< with the weights of RuleCheck::weight(), or all with 1 if these are all 0
+  bool step = false;
+  const SignVector *signs = nullptr, *ties = nullptr;
+  const SignVector* previous = nullptr;  ///< signs of the round before; null if unknown
+  /// Reports a fault. The text follows the name of the round.
+  std::function<void(const std::string&)> complain;
+
+  /// Weighted votes for +1 minus those for -1, for each coordinate.
+  std::vector<int> sums() const;
+};
+
+/// The definition of a voting rule in its simplest form, without the kernels. The simulation's
+/// referee and the tests compare a VoteRule with it.
+class RuleCheck {
+ public:
+  virtual ~RuleCheck() = default;
+  virtual std::unique_ptr<RuleCheck> clone() const = 0;
+
+  /// The weight of a vote in the open round.
+  virtual int weight(const Voter& /*voter*/) const { return 1; }
+  /// The lower bound of RoundStatistics::change_rms in the open round.
+  virtual double least_change(RoundId /*round*/, std::span<const double> /*changes*/) const {
+    return 0;
+  }
+  /// Checks the outcome and the VoteRule::state() after it, and goes on to the next round. Returns
+  /// the part of `state` that is not the rule's.
+  virtual ByteView check(const CheckedRound& closed, ByteView state) = 0;
+};
+
+}  // namespace signet

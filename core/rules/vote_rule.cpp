@@ -1,0 +1,31 @@
+#include "core/rules/vote_rule.hpp"
+
+#include <cstring>
+
+namespace signet {
+
+Bytes join_state(ByteView other, ByteView own) {
+  const auto size = static_cast<std::uint32_t>(other.size());
+  Bytes state;
+  state.reserve(sizeof size + other.size() + own.size());
+  for (const ByteView part : {std::as_bytes(std::span(&size, 1)), other, own})
+    state.insert(state.end(), part.begin(), part.end());
+  return state;
+}
+
+Result<std::pair<ByteView, ByteView>> split_state(ByteView state) {
+  std::uint32_t size = 0;
+  if (state.size() >= sizeof size) std::memcpy(&size, state.data(), sizeof size);
+  if (state.size() < sizeof size || state.size() - sizeof size < size)
+    return Error{ErrorKind::Corrupt, "the saved state of rate and weights is cut off"};
+  return std::pair(state.subspan(sizeof size, size), state.subspan(sizeof size + size));
+}
+
+std::vector<VoterTrust::Voter> named_signs(Voters voters) {
+  std::vector<VoterTrust::Voter> views;
+  for (const Voter* voter : voters)
+    views.push_back({voter->name, &voter->signs, &voter->abstained});
+  return views;
+}
+
+}  // namespace signet

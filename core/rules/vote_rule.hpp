@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/machine_events.hpp"
+#include "core/base/result.hpp"
+#include "core/base/shared_bytes.hpp"
+#include "core/optim/rate_controller.hpp"
+#include "core/rules/voter.hpp"
+#include "core/vote/majority_tally.hpp"
+#include "core/vote/voter_trust.hpp"
+
+namespace signet {
+
+struct RoundOutcome {
+  Majority majority;
+  RoundStatistics statistics;  ///< for the rate controller
+  std::vector<Note> notes = {};
+};
+
+/// The coordinator's side of a voting rule: it turns the votes of a round into the signs of a step.
+/// A new or restored rule has an open round. The same votes give the same bits on all machines, in
+/// any order of arrival.
+class VoteRule {
+ public:
+  virtual ~VoteRule() = default;
+
+  /// Removes all votes. The new round waits for `awaited`.
+  virtual void open_round(Voters awaited) = 0;
+  /// Announces the total weight of this round, so that its outcome can be prepared before the last
+  /// vote. The default is round.agents. It affects only the speed.
+  virtual void expect(std::uint64_t weight) = 0;
+  /// Counts a vote when it arrives, with `weight` unless the rule has another, and sets
+  /// voter.weight. The signs must not change until the next open_round(). Returns log lines.
+  virtual std::vector<Note> add(Voter& voter, int weight) = 0;
+  /// False if the votes so far cannot decide a step, however many they are.
+  virtual bool can_decide() const = 0;
+  /// Closes the round of all `voters` that were added. Without a `step`, the outcome is not
+  /// applied.
+  virtual RoundOutcome close(RoundId round, Voters voters, bool step) = 0;
+  /// The terms for the agents' encoders in the round after the last closed one.
+  virtual VoteTerms terms(RoundId /*round*/) const { return {}; }
+
+  /// A later agent with this name is another one.
+  virtual void forget(const std::string& /*name*/) {}
+  virtual void rename(const std::string& /*from*/, const std::string& /*to*/) {}
+
+  /// `other` and the rule's state. Both are saved with each round.
+  virtual SharedBytes state(Bytes other) const { return other; }
+  /// Reads state(), and returns its part `other`. Fails with Corrupt.
+  virtual Result<ByteView> restore(ByteView state) { return state; }
+};
+
+/// [size of `other`, u32 | other | own]. split_state() fails with Corrupt.
+Bytes join_state(ByteView other, ByteView own);
+Result<std::pair<ByteView, ByteView>> split_state(ByteView state);
+
+/// Views of the names and signs, to compare voters with each other.
+std::vector<VoterTrust::Voter> named_signs(Voters voters);
+
+}  // namespace signet

@@ -1,0 +1,1 @@
+signet_add_tests(rules SOURCES rules_test.cpp LINK signet::rules)

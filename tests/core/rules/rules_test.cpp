@@ -1,0 +1,155 @@
+#include <algorithm>
+
+#include "core/base/random.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/rule_jobs.hpp"
+#include "tests/support/sign_patterns.hpp"
+
+namespace signet {
+namespace rules_test {
+
+constexpr std::size_t kDimension = 777;
+const Bytes kRateState{std::byte{1}, std::byte{2}, std::byte{3}};
+
+/// A rule and five agents with its encoder. Four see the truth with noise, the last one reverses
+/// it.
+struct Election {
+  explicit Election(const std::string& lines)
+      : job(*test::job_with(lines)), rule(make_vote_rule(job, kDimension)) {
+    for (Voter& agent : agents) {
+      voters.push_back(&agent);
+      agent.id = AgentId{static_cast<std::uint32_t>(voters.size())};
+      agent.name = "v" + std::to_string(agent.id.value);
+      agent.data.samples = 100;
+      encoders.push_back(make_vote_encoder(job, kDimension));
+    }
+  }
+
+  void encode(std::size_t j, RoundId round) {
+    Voter& agent = agents[j];
+    Rng rng(mix(j, round.value));
+    std::vector<float> vector(kDimension);
+    for (std::size_t i = 0; i < kDimension; ++i)
+      vector[i] = (truth.positive(i) != (j == 4) ? 1.0F : -1.0F) + 4 * rng.uniform() - 2;
+    EncodedVote encoded{round, 1, 1, {}};
+    encoders[j]->use_terms(rule->terms(round), agent.id);
+    encoders[j]->encode(vector, rng.next(), encoded);
+    agent.signs = encoded.signs.signs;
+    agent.vote.round = round;
+    agent.vote.local = static_cast<float>(encoded.local);
+    agent.vote.cross = static_cast<float>(encoded.cross);
+    agent.vote.remembers = true;
+  }
+
+  /// The vote of agent `first` arrives first.
+  RoundOutcome play(std::uint64_t round, bool step = true, std::size_t first = 0) {
+    rule->open_round(voters);
+    for (std::size_t j = 0; j < agents.size(); ++j) encode(j, RoundId{round});
+    for (std::size_t j = 0; j < agents.size(); ++j)
+      rule->add(agents[(first + j) % agents.size()], 1);
+    REQUIRE(rule->can_decide());
+    return rule->close(RoundId{round}, voters, step);
+  }
+  Bytes state() const { return rule->state(kRateState).joined(); }
+
+  Job job;
+  std::unique_ptr<VoteRule> rule;
+  std::vector<Voter> agents{5};
+  std::vector<Voter*> voters;
+  std::vector<std::unique_ptr<VoteEncoder>> encoders;
+  SignVector truth = test::random_signs(kDimension, 9);
+};
+
+TEST_CASE("the example of each rule selects it", "[rules]") {
+  for (const VoteRuleType* type : vote_rule_types()) {
+    INFO(type->name);
+    const auto job = test::job_with(std::string(type->example));
+    REQUIRE(job);
+    CHECK(type->used_by(*job));
+    CHECK(type->used_by(*parse_job(canonical_text(*job), "saved")));
+  }
+}
+
+TEST_CASE("each rule follows its definition, which finds a single wrong sign", "[rules]") {
+  for (const std::string& lines : test::rule_combinations()) {
+    INFO(lines);
+    Election election(lines);
+    const auto check = make_rule_check(election.job, kDimension);
+    std::uint64_t wrong = 0;
+    for (std::uint64_t round = 0; round < 30; ++round) {
+      const bool step = round % 7 != 3;
+      Majority outcome = election.play(round, step).majority;
+      wrong += mismatch(outcome.signs, election.truth, {}, {});
+      for (Voter& agent : election.agents) agent.weight = check->weight(agent);
+      std::string faults;
+      const CheckedRound closed{RoundId{round},
+                                election.voters,
+                                step,
+                                &outcome.signs,
+                                &outcome.ties,
+                                nullptr,
+                                [&](const std::string& fault) { faults += fault; }};
+      const Bytes state = election.state();
+      const auto again = check->clone();
+      CHECK(to_bytes(check->check(closed, state)) == kRateState);
+      REQUIRE(faults.empty());
+      const std::vector<int> sums = closed.sums();
+      const auto i = static_cast<std::size_t>(std::ranges::max_element(sums) - sums.begin());
+      outcome.signs.set(i, !outcome.signs.positive(i));
+      again->check(closed, state);
+      CHECK(faults.ends_with("at coordinate " + std::to_string(i)));
+    }
+    CHECK(wrong < 30 * kDimension * 2 / 5);  // the steps lead towards the truth
+  }
+}
+
+TEST_CASE("no rule depends on restarts or on the order of arrival", "[rules]") {
+  for (const std::string& lines : test::rule_combinations()) {
+    INFO(lines);
+    Election steady(lines), restarted(lines);
+    for (std::size_t round = 0; round < 30; ++round) {
+      const RoundOutcome a = steady.play(round), b = restarted.play(round, true, round);
+      REQUIRE(a.majority.signs == b.majority.signs);
+      CHECK(a.statistics.change_rms == b.statistics.change_rms);
+      const Bytes state = restarted.state();
+      restarted.rule = make_vote_rule(restarted.job, kDimension);
+      CHECK(to_bytes(*restarted.rule->restore(state)) == kRateState);
+      CHECK(restarted.rule->terms(RoundId{round + 1}) == steady.rule->terms(RoundId{round + 1}));
+    }
+  }
+}
+
+TEST_CASE("each rule with a state refuses one that is cut off", "[rules]") {
+  for (const std::string& lines : test::rule_combinations()) {
+    INFO(lines);
+    Election election(lines);
+    election.play(0);
+    const Bytes state = election.state();
+    if (state == kRateState) continue;
+    for (const std::size_t size : {std::size_t{0}, std::size_t{3}, state.size() - 1}) {
+      const auto refused = election.rule->restore(ByteView(state).first(size));
+      REQUIRE_FALSE(refused);
+      CHECK(refused.error().kind == ErrorKind::Corrupt);
+    }
+  }
+}
+
+TEST_CASE("learned weights reverse a liar, and count unknown voters equally", "[rules]") {
+  Election election("vote.weights = 'mismatch'\n");
+  std::vector<Note> notes;
+  for (std::uint64_t round = 0; round < 20; ++round)
+    std::ranges::copy(election.play(round).notes, std::back_inserter(notes));
+  CHECK(election.agents[4].weight < 0);
+  REQUIRE(notes.size() == 1);
+  CHECK(notes[0].text.starts_with("agent v5 differs from the others"));
+  CHECK(election.play(20).statistics.voters == 4);
+
+  for (const Voter& agent : election.agents) election.rule->rename(agent.name, "old " + agent.name);
+  const RoundOutcome equal = election.play(21);
+  CHECK(equal.statistics.voters == 5);
+  CHECK(equal.majority.ties.none());
+  CHECK(mismatch(equal.majority.signs, election.truth, {}, {}) < kDimension / 10);
+}
+
+}  // namespace rules_test
+}  // namespace signet
