@@ -15,9 +15,9 @@ std::vector<Dataset> shards_that_cancel(std::size_t agents) {
   float large = 0;
   for (std::size_t i = 0; i < agents; ++i) {
     large = i % 2 == 0 ? 1e12F * (1 + rng.uniform()) : -large;
-    std::vector<float> features(2 * test::kSmallFeatures, i + 2 < agents ? large : 1.0F);
+    std::vector<float> features(16 * test::kSmallFeatures, i + 2 < agents ? large : 1.0F);
     shards.emplace_back(std::vector<std::size_t>{test::kSmallFeatures}, std::move(features),
-                        std::vector<std::int32_t>{0, 1}, std::vector<float>{});
+                        std::vector<std::int32_t>(16), std::vector<float>{});
   }
   return shards;
 }
