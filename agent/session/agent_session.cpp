@@ -20,23 +20,20 @@ constexpr Duration kBeatShortest = std::chrono::milliseconds(50);
 }  // namespace
 
 AgentSession::AgentSession(Identity identity, Instant now)
-    : identity_(std::move(identity)),
-      name_(identity_.name),
-      rng_(mix(identity_.jitter_seed, hash_text(identity_.name))),
-      next_hello_(now),
-      last_heard_(now),
-      hello_wait_(kHelloFirst) {}
+    : out_(mix(identity.jitter_seed, hash_text(identity.name))),
+      joining_(out_, std::move(identity), now),
+      last_heard_(now) {}
 
 void AgentSession::step(Instant now, const AgentEvent& event, AgentActions& actions) {
-  if (ended_) return;
-  out_ = &actions;
+  if (ended()) return;
+  out_.use(&actions);
   std::visit([this, now](const auto& e) { on(now, e); }, event);
-  out_ = nullptr;
+  out_.use(nullptr);
 }
 
 Instant AgentSession::deadline() const {
-  if (ended_) return kNever;
-  if (phase_ == Phase::Joining) return next_hello_;
+  if (ended()) return kNever;
+  if (!joining_.joined()) return joining_.next_hello();
   Instant next = std::min({next_heartbeat_, last_heard_ + job_->round.silence, rest_until_});
   if (catch_up_.active) next = std::min(next, catch_up_.repeat_at);
   if (begun_ && !training_) next = std::min(next, broadcast_.due());
@@ -80,9 +77,10 @@ void AgentSession::on(Instant now, const Trained& event) {
     vote.reason = public_trainer_problem(c.reason);
     // A round can take a millisecond.
     if (std::has_single_bit(++not_finite_))
-      note(NoteLevel::Warning,
-           "abstains from round " + std::to_string(c.round.value) + ": " + c.reason +
-               (not_finite_ > 1 ? " (" + std::to_string(not_finite_) + " times in a row)" : ""));
+      out_.note(
+          NoteLevel::Warning,
+          "abstains from round " + std::to_string(c.round.value) + ": " + c.reason +
+              (not_finite_ > 1 ? " (" + std::to_string(not_finite_) + " times in a row)" : ""));
   }
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
   vote_.round = c.round;
@@ -93,22 +91,22 @@ void AgentSession::on(Instant now, const Trained& event) {
 }
 
 void AgentSession::on(Instant now, const TimePassed& /*event*/) {
-  if (phase_ == Phase::Joining) {
-    if (now >= next_hello_) send_hello(now);
+  if (!joining_.joined()) {
+    if (now >= joining_.next_hello()) send_hello(now);
     return;
   }
   const bool silent = now - last_heard_ >= job_->round.silence;
   if (exchange_.expire(now, silent)) end_if_final(now);
-  if (ended_) return;
+  if (ended()) return;
   if (silent) return rejoin_after_silence(now);
   if (now >= next_heartbeat_) {
     const Activity activity = loading_ == Loading::UnderWay ? Activity::Loading
                               : catch_up_.active            ? Activity::CatchingUp
                               : training_ || measures_end() ? Activity::Training
                                                             : Activity::Idle;
-    send(Heartbeat{run_, replica_ ? replica_->next_round() : RoundId{}, activity, false,
-                   board_.heat_c, board_.load});
-    next_heartbeat_ = now + jittered(heartbeat_wait());
+    out_.send(Heartbeat{run_, replica_ ? replica_->next_round() : RoundId{}, activity, false,
+                        board_.heat_c, board_.load});
+    next_heartbeat_ = now + out_.jittered(heartbeat_wait());
   }
   if (catch_up_.active && now >= catch_up_.repeat_at) request_catch_up(now, true);
   if (begun_ && !training_ && now >= broadcast_.due()) advance(now);
@@ -119,11 +117,8 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
 }
 
 void AgentSession::on(Instant /*now*/, const StopRequested& /*event*/) {
-  if (phase_ == Phase::Joined)
-    send(Goodbye{run_, GoodbyeReason::Stopped, "the agent was stopped",
-                 replica_ ? replica_->next_round() : RoundId{}, replica_ ? replica_->digest() : 0,
-                 sent_, received_});
-  end(Ending::Stopped, "stopped");
+  if (joining_.joined()) return end_.stop(run_, replica_);
+  end_.exit(Ending::Stopped, "stopped");
 }
 
 // --- rounds ---------------------------------------------------------------------------------
@@ -138,7 +133,7 @@ void AgentSession::on_message(Instant now, const Update& update) {
   open_round_ = std::max(open_round_, update.round.next());
   if (update.round < replica_->next_round() && !replica_bad_) return;
   if (auto kept = pending_.keep(update, replica_->signs_count()); !kept)
-    return note(NoteLevel::Warning, "unusable update: " + kept.error().message);
+    return out_.note(NoteLevel::Warning, "unusable update: " + kept.error().message);
   // Broadcasts arrive in order. A gap shows that an earlier one was lost.
   if (by_broadcast_ && update.round > replica_->next_round() &&
       !pending_.leads_to(update.round, replica_->next_round()))
@@ -147,7 +142,7 @@ void AgentSession::on_message(Instant now, const Update& update) {
 }
 
 void AgentSession::advance(Instant now) {
-  if (!begun_ || training_ || ended_ || !replica_) return;
+  if (!begun_ || training_ || ended() || !replica_) return;
   apply_pending(now);
   if (replica_bad_ || replica_->next_round() != open_round_) {
     // The replica is ahead of the coordinator, which lost rounds in a power cut: only a snapshot
@@ -170,7 +165,7 @@ void AgentSession::advance(Instant now) {
   }
   catch_up_ = {};
   broadcast_.settle();
-  if (final_.goodbye) return end_when_final(now);
+  if (end_.run_is_over()) return end_when_final(now);
   train_or_vote(now);
   measure_on(now);
 }
@@ -180,12 +175,12 @@ void AgentSession::apply_pending(Instant now) {
     auto replica = catch_up_.assembly->finish();
     const RoundId requested_from = std::exchange(catch_up_, {}).requested_from;
     if (!replica) {
-      note(NoteLevel::Warning, replica.error().message);
+      out_.note(NoteLevel::Warning, replica.error().message);
     } else if (!replica_bad_ && replica->next_round() == replica_->next_round() &&
                replica->digest() == replica_->digest()) {
       // The coordinator has no later rounds: open_round_ was from before a restart that lost
       // rounds. If the run is over, this is only a late answer.
-      open_round_ = final_.goodbye ? final_.goodbye->round : replica_->next_round();
+      open_round_ = end_.run_is_over() ? end_.final_round() : replica_->next_round();
     } else if (replica_bad_ || replica->next_round() > replica_->next_round() ||
                requested_from == replica_->next_round()) {
       // Also a snapshot that is not newer: it answers our request, so our replica belongs to a lost
@@ -194,8 +189,8 @@ void AgentSession::apply_pending(Instant now) {
       replica_bad_ = false;
       vote_ = {};  // the vote was computed at other parameters
       open_round_ = std::max(open_round_, replica_->next_round());
-      note(NoteLevel::Info,
-           "caught up by snapshot at round " + std::to_string(replica_->next_round().value));
+      out_.note(NoteLevel::Info,
+                "caught up by snapshot at round " + std::to_string(replica_->next_round().value));
     }
   }
   if (replica_bad_) return;
@@ -205,15 +200,16 @@ void AgentSession::apply_pending(Instant now) {
       replica_->apply(update->rate, update->signs, update->ties);
       // A coordinator that has restarted says them in its welcome only.
       if (update->terms.local_rate > 0) terms_ = update->terms;
-      if (update->merge) exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, *out_);
-      if (update->measure) begin_measuring();
+      if (update->merge)
+        exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, out_.actions());
+      if (update->measure && holds_out()) holdout_.begin(run_, *replica_);
       continue;
     }
     replica_bad_ = true;
     ++resyncs_;
-    note(NoteLevel::Warning, "this replica differs at round " +
-                                 std::to_string(replica_->next_round().value) +
-                                 "; taking a snapshot");
+    out_.note(NoteLevel::Warning, "this replica differs at round " +
+                                      std::to_string(replica_->next_round().value) +
+                                      "; taking a snapshot");
     return;
   }
 }
@@ -227,10 +223,10 @@ void AgentSession::train_or_vote(Instant now) {
   vote_ = {};
   if (rests(now)) return abstain_for_now(now, round);
   // Not earlier, because the learner must not be changed while it computes a gradient.
-  if (!std::exchange(normalised_, true)) out_->emplace_back(UseNormalisation{normalisation_});
+  if (!std::exchange(normalised_, true)) out_.add(UseNormalisation{normalisation_});
   training_ = learner_used_ = true;
   training_since_ = now;
-  out_->emplace_back(Train{round, terms_, agent_});
+  out_.add(Train{round, terms_, agent_});
 }
 
 void AgentSession::send_vote(Instant now) {
@@ -240,11 +236,11 @@ void AgentSession::send_vote(Instant now) {
     ++votes_;
     for (const auto& frame : *vote_.frames) unconfirmed_.bytes += frame.size();
   }
-  out_->emplace_back(Send{vote_.frames});
+  out_.add(Send{vote_.frames});
 }
 
 void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
-  if (phase_ != Phase::Joined) return;
+  if (!joining_.joined()) return;
   // Our ready hello, or the welcome to a run that has begun, was lost or could not be processed.
   if (loading_ == Loading::Done && (heartbeat.activity == Activity::Loading ||
                                     (!begun_ && heartbeat.activity != Activity::Waiting)))
@@ -269,13 +265,13 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
   const bool within = catch_up_.assembly && catch_up_.assembly->next_chunk() > 0;
   catch_up_.repeat_wait =
       catch_up_.active && anew && catch_up_.requested_from == replica_->next_round()
-          ? grown(catch_up_.repeat_wait, kAskLongest)
+          ? next_wait(catch_up_.repeat_wait, kAskLongest)
           : kAskFirst;
   if (!catch_up_.active && broadcast_.due() != kNever && broadcast_.missed(replica_->next_round()))
-    note(NoteLevel::Warning, "no update comes over the coordinator's port " +
-                                 std::to_string(update_port_) +
-                                 ", so that each has to be asked for, and rounds take longer: let "
-                                 "that port through the firewalls between, too");
+    out_.note(NoteLevel::Warning,
+              "no update comes over the coordinator's port " + std::to_string(update_port_) +
+                  ", so that each has to be asked for, and rounds take longer: let "
+                  "that port through the firewalls between, too");
   broadcast_.settle();
   catch_up_.active = true;
   catch_up_.requested_from = replica_->next_round();
@@ -287,7 +283,7 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
     request.end_round = end_of_request();
   }
   catch_up_.requested_end = request.end_round;
-  send(request);
+  out_.send(request);
   catch_up_.progress_at = now;
   postpone_request(now);
 }
@@ -315,7 +311,8 @@ bool AgentSession::answered_in_full() const {
 void AgentSession::postpone_request(Instant now) {
   const std::size_t snapshot = replica_->dimension() * sizeof(float);
   const std::size_t expected = std::max(update_bytes(), std::min(snapshot, kChunkBytes));
-  catch_up_.repeat_at = now + jittered(std::max(catch_up_.repeat_wait, pace_.patience(expected)));
+  catch_up_.repeat_at =
+      now + out_.jittered(std::max(catch_up_.repeat_wait, pace_.patience(expected)));
 }
 
 /// A part of the answer has arrived, so the rest is on its way.
@@ -372,7 +369,7 @@ void AgentSession::on_message(Instant now, const SnapshotChunk& chunk) {
   const auto added = catch_up_.assembly->add(chunk);
   if (!added) {
     catch_up_.assembly.reset();
-    return note(NoteLevel::Warning, added.error().message);
+    return out_.note(NoteLevel::Warning, added.error().message);
   }
   if (!*added) return;
   if (catch_up_.assembly->complete()) return advance(now);
@@ -386,14 +383,11 @@ void AgentSession::on_message(Instant now, const Goodbye& goodbye) {
     if (goodbye.run != run_ || !begun_) {
       // This agent was not part of the run, and is not needed any more.
       const bool idle =
-          loading_ == Loading::Nothing || (phase_ == Phase::Joined && loading_ == Loading::Done);
-      if (idle && !replica_) {
-        send(Goodbye{goodbye.run, GoodbyeReason::Stopped, "took no part", {}, 0, sent_, received_});
-        end(Ending::Finished, "the run is over already");
-      }
+          loading_ == Loading::Nothing || (joining_.joined() && loading_ == Loading::Done);
+      if (idle && !replica_) end_.decline(goodbye.run);
       return;
     }
-    final_.goodbye = goodbye;
+    end_.announce(goodbye);
     // Broadcast updates precede a broadcast goodbye, but may still follow one from the other
     // connection.
     if (!by_broadcast_ && goodbye.round > open_round_) wait_for_broadcast(now);
@@ -403,59 +397,35 @@ void AgentSession::on_message(Instant now, const Goodbye& goodbye) {
       return end_when_final(now);
     return advance(now);
   }
-  if (goodbye.run == run_ && phase_ == Phase::Joined)
+  if (goodbye.run == run_ && joining_.joined())
     rejoin(now, "the coordinator left: " + goodbye.text);
 }
 
 void AgentSession::end_when_final(Instant now) {
-  const bool equal = replica_->digest() == final_.goodbye->digest;
-  if (!equal && !std::exchange(final_.differed, true)) {
+  const bool equal = end_.is_final(*replica_);
+  if (!equal && end_.take_retry()) {
     // The replica belongs to a history that the coordinator lost in a power cut and repeated.
     replica_bad_ = true;
     ++resyncs_;
-    note(NoteLevel::Warning, "this replica is not the final one; taking a snapshot");
+    out_.note(NoteLevel::Warning, "this replica is not the final one; taking a snapshot");
     return advance(now);
   }
   if (equal && begun_)
-    exchange_.begin_final(now, *replica_, allowance_.pace == Pace::Paused, *out_);
+    exchange_.begin_final(now, *replica_, allowance_.pace == Pace::Paused, out_.actions());
   if (equal && (exchange_.is_open() || measures_final(now))) return;
-  send(Goodbye{run_, GoodbyeReason::Finished, "final replica", replica_->next_round(),
-               replica_->digest(), sent_, received_});
-  end(Ending::Finished, std::string("the run is over (") + final_.goodbye->text +
-                            "); this replica is " + (equal ? "equal to" : "NOT equal to") +
-                            " the coordinator's");
-}
-
-void AgentSession::end(Ending ending, std::string text) {
-  ended_ = true;
-  out_->emplace_back(Exit{ending, std::move(text)});
+  end_.confirm(*replica_);
 }
 
 // --- helpers --------------------------------------------------------------------------------
 
 template <typename T>
 void AgentSession::on_message(Instant /*now*/, const T& /*message*/) {
-  note(NoteLevel::Debug, "a message that only an agent sends");
-}
-
-void AgentSession::send(const Message& message) {
-  out_->emplace_back(Send{std::make_shared<const std::vector<Bytes>>(encode(message))});
-}
-
-void AgentSession::note(NoteLevel level, std::string text) {
-  out_->emplace_back(Note{level, std::move(text)});
-}
-
-Duration AgentSession::jittered(Duration wait) {
-  // Between 0.75 and 1.25 of the wait, so that the agents of a fleet do not reconnect at the same
-  // time.
-  return Duration(wait.count() * 3 / 4 + static_cast<Duration::rep>(rng_.below(
-                                             static_cast<std::uint64_t>(wait.count()) / 2 + 1)));
+  out_.note(NoteLevel::Debug, "a message that only an agent sends");
 }
 
 std::string AgentSession::status_line() const {
   const std::string at_rest = allowance_.pace == Pace::Full ? "" : ", " + why_at_rest();
-  if (phase_ == Phase::Joining) return "looking for the coordinator" + at_rest;
+  if (!joining_.joined()) return "looking for the coordinator" + at_rest;
   if (loading_ == Loading::UnderWay) return "loading data" + at_rest;
   if (!begun_ || !replica_) return "waiting for the run to begin" + at_rest;
   std::string round = "round " + std::to_string(replica_->next_round().value);

@@ -9,11 +9,12 @@
 
 #include "agent/session/broadcast_watch.hpp"
 #include "agent/session/catch_up.hpp"
-#include "agent/session/disclosure.hpp"
 #include "agent/session/events.hpp"
+#include "agent/session/holdout_evaluation.hpp"
+#include "agent/session/joining.hpp"
 #include "agent/session/link_pace.hpp"
+#include "agent/session/session_end.hpp"
 #include "agent/session/tensor_exchange.hpp"
-#include "core/base/random.hpp"
 #include "core/base/time.hpp"
 
 namespace signet {
@@ -26,13 +27,11 @@ namespace signet {
 /// and Trained, so that a trainer thread may read it.
 class AgentSession {
  public:
-  struct Identity {
-    std::string name;               ///< "": the coordinator determines it by the agent's key
-    std::string software;           ///< name and version, for the coordinator's log
-    std::uint64_t jitter_seed = 0;  ///< random waits, so that agents do not retry together
-  };
+  using Identity = Joining::Identity;
 
   AgentSession(Identity identity, Instant now);
+  AgentSession(const AgentSession&) = delete;  // its parts refer to it
+  AgentSession& operator=(const AgentSession&) = delete;
 
   void step(Instant now, const AgentEvent& event, AgentActions& actions);
   /// Time of the next event TimePassed.
@@ -47,12 +46,9 @@ class AgentSession {
   const TensorExchange& exchange() const { return exchange_; }
   std::uint64_t votes() const { return votes_; }
   std::uint64_t resyncs() const { return resyncs_; }
-  bool ended() const { return ended_; }
+  bool ended() const { return end_.ended(); }
   /// Sets the number of bytes so far, which the coordinator gets at the end of the run.
-  void set_traffic(std::uint64_t sent, std::uint64_t received) {
-    sent_ = sent;
-    received_ = received;
-  }
+  void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.
   void set_board(const BoardHealth& board) { board_ = board; }
   /// State in one line for people: "round 412, loss 0.31, waiting for the update".
@@ -63,13 +59,6 @@ class AgentSession {
   static constexpr int kRestsPerGradient = 3;
 
  private:
-  static constexpr Duration kHelloFirst = std::chrono::milliseconds(200);
-  /// The next interval of a repeated request.
-  static Duration grown(Duration wait, Duration longest) {
-    return wait * 3 / 2 < longest ? wait * 3 / 2 : longest;
-  }
-
-  enum class Phase { Joining, Joined };
   enum class Loading { Nothing, UnderWay, Done };
 
   void on(Instant now, const Arrived& event);
@@ -115,11 +104,12 @@ class AgentSession {
   void reconsider(Instant now);
   void abstain_for_now(Instant now, RoundId round);
   bool holds_out() const;
-  void begin_measuring();
   void measure_on(Instant now);
   bool may_measure(Instant now) const;
   bool measures_final(Instant now);
-  bool measures_end() const { return final_.goodbye && (measuring_ || exchange_.is_open()); }
+  bool measures_end() const {
+    return end_.run_is_over() && (holdout_.is_open() || exchange_.is_open());
+  }
   void end_if_final(Instant now);
   void request_catch_up(Instant now, bool anew);
   RoundId end_of_request() const;
@@ -132,47 +122,19 @@ class AgentSession {
   void wait_for_broadcast(Instant now);
   Duration heartbeat_wait() const;
   std::size_t update_bytes() const { return sign_bytes(replica_->signs_count()); }
-  void end(Ending ending, std::string text);
-  /// Ends, and tells the coordinator the kind of the error.
-  void fail(Ending ending, const Error& error);
   void end_when_final(Instant now);
 
-  void send(const Message& message);
-  void note(NoteLevel level, std::string text);
-  Duration jittered(Duration wait);
-
-  Identity identity_;
-  std::string name_;  // the name that batches depend on: identity_'s, or that of the welcome
-  Rng rng_;
-  AgentActions* out_ = nullptr;
-
-  // Connection:
-  Phase phase_ = Phase::Joining;
-  Instant next_hello_, last_heard_, next_heartbeat_ = kNever;
-  Duration hello_wait_;
-  bool announced_ = false;         // the summary of the data was sent since joining
-  bool summary_repeated_ = false;  // a repeated summary; the answering welcome changes nothing
-  bool hello_open_ = false;        // the last hello was not answered yet
-  /// Refusals of one kind since the last welcome.
-  struct Refusals {
-    unsigned count = 0;
-    Instant since{};
-    void add(Instant now) {
-      if (count++ == 0) since = now;
-    }
-    bool reached(unsigned count_min, Instant since_max) const {
-      return count >= count_min && since <= since_max;
-    }
-  };
-  Refusals name_taken_, denied_;
-  std::string waiting_reason_;
+  SessionOutbox out_;
+  Joining joining_;
+  HoldoutEvaluation holdout_{out_};
+  SessionEnd end_{out_};
+  Instant last_heard_, next_heartbeat_ = kNever;
 
   // Job and data:
   Loading loading_ = Loading::Nothing;
   std::string job_text_;
   std::optional<Job> job_;
   DataSummary summary_;
-  Disclosure disclosure_;
   std::vector<float> initial_;
 
   // Run:
@@ -212,14 +174,6 @@ class AgentSession {
   Instant training_since_{};
   Instant rest_until_ = kNever;  // at Pace::Slow, after a gradient; kNever: no rest
 
-  // An evaluation on held-out samples.
-  struct Measuring {
-    std::shared_ptr<const std::vector<float>> parameters;
-    Holdout result;  // so far
-  };
-  std::optional<Measuring> measuring_;
-  bool measuring_now_ = false;
-  std::optional<std::uint64_t> measured_;  // digest of the final parameters, once evaluated
   TensorExchange exchange_;
 
   // Arrival of messages:
@@ -239,14 +193,7 @@ class AgentSession {
   };
   CatchUp catch_up_;
 
-  // End of the run:
-  struct End {
-    std::optional<Goodbye> goodbye;
-    bool differed = false;  // from this replica, so that a snapshot was requested
-  };
-  End final_;
-  bool ended_ = false;
-  std::uint64_t votes_ = 0, resyncs_ = 0, sent_ = 0, received_ = 0;
+  std::uint64_t votes_ = 0, resyncs_ = 0;
 };
 
 }  // namespace signet

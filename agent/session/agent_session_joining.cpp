@@ -10,69 +10,39 @@
 
 namespace signet {
 
-namespace {
-
-constexpr Duration kHelloLongest = std::chrono::seconds(30);
-// An agent gives up if its name is taken, after this number of refusals and this time. The
-// coordinator releases the name of a dead session earlier, and repeated messages or a network
-// outage must not shorten the time.
-constexpr unsigned kNameTakenMax = 12;
-constexpr Duration kNameTakenFor = std::chrono::minutes(1);
-// The same for a rejected key, which the coordinator may be about to accept.
-constexpr unsigned kDeniedMax = 4;
-constexpr Duration kDeniedFor = std::chrono::minutes(1);
-
-}  // namespace
-
 void AgentSession::send_hello(Instant now) {
   Hello hello;
-  hello.name = identity_.name;
-  hello.software = identity_.software;
-  hello.one_connection = hello.sends_tensors = true;
   if (replica_) {
     hello.run = run_;
     hello.next_round = replica_->next_round();
     hello.digest = replica_->digest();
   }
   // Not before a welcome, because only that shows that the data were loaded for the current job.
-  if (phase_ == Phase::Joined && loading_ == Loading::Done) {
-    if (auto filled = disclosure_.fill(*job_, summary_, hello); !filled)
-      return fail(Ending::BadData, filled.error());
-    announced_ = true;
+  if (joining_.joined() && loading_ == Loading::Done) {
+    if (auto filled = joining_.announce(*job_, summary_, hello); !filled)
+      return end_.fail(run_, Ending::BadData, filled.error());
   }
-  send(hello);
-  const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();
-  if (phase_ == Phase::Joining && hello_wait_ > 10 * kHelloFirst)
-    note(NoteLevel::Warning,
-         std::string(refused ? "the coordinator does not admit this board"
-                             : "no answer from the coordinator") +
-             (waiting_reason_.empty() ? std::string() : " (" + waiting_reason_ + ")") +
-             "; trying again in about " +
-             std::to_string(std::chrono::duration_cast<std::chrono::seconds>(hello_wait_).count()) +
-             " s");
-  next_hello_ = now + jittered(hello_wait_);
-  hello_wait_ = grown(hello_wait_, kHelloLongest);
+  joining_.send_hello(now, std::move(hello));
 }
 
 // If sending a vote takes longer than the silence limit, both sides lose the connection, and the
 // vote has to be sent again.
 void AgentSession::rejoin_after_silence(Instant now) {
   if (unconfirmed_.bytes > 0 && ++unconfirmed_.silences >= 2) {
-    note(NoteLevel::Warning,
-         "a vote of " + std::to_string(unconfirmed_.bytes) +
-             " bytes was not heard within round.silence_s, " +
-             std::to_string(unconfirmed_.silences) +
-             " times in a row: where the link is that slow, raise round.silence_s in the job");
+    out_.note(NoteLevel::Warning,
+              "a vote of " + std::to_string(unconfirmed_.bytes) +
+                  " bytes was not heard within round.silence_s, " +
+                  std::to_string(unconfirmed_.silences) +
+                  " times in a row: where the link is that slow, raise round.silence_s in the job");
   }
   rejoin(now, "the coordinator is silent");
 }
 
 /// Returns to the state before the welcome. Data and replica are kept.
 void AgentSession::leave_phase() {
-  phase_ = Phase::Joining;
-  begun_ = announced_ = summary_repeated_ = false;
+  joining_.leave();
+  begun_ = false;
   catch_up_ = {};  // the coordinator may have lost these rounds
-  hello_wait_ = kHelloFirst;
   broadcast_.restart();
   exchange_.cancel();
 }
@@ -88,21 +58,17 @@ void AgentSession::on(Instant now, const Connected& /*event*/) {
 }
 
 void AgentSession::rejoin(Instant now, const std::string& why) {
-  note(NoteLevel::Warning, why + "; joining again");
-  leave_phase();
-  waiting_reason_ = why;
-  next_hello_ = now;
-  out_->emplace_back(Reconnect{});
-  send_hello(now);
+  joining_.reconnect(why);
+  hello_again(now);
 }
 
 void AgentSession::on_message(Instant now, const Welcome& welcome) {
   if (welcome.protocol < kProtocolOldest || welcome.protocol > kProtocol)
-    return end(Ending::Refused, "the coordinator speaks protocol " +
-                                    std::to_string(welcome.protocol) + ", this agent " +
-                                    std::to_string(kProtocolOldest) + " to " +
-                                    std::to_string(kProtocol) + "; update the older one");
-  const bool renamed = !welcome.name.empty() && welcome.name != name_;
+    return end_.exit(Ending::Refused, "the coordinator speaks protocol " +
+                                          std::to_string(welcome.protocol) + ", this agent " +
+                                          std::to_string(kProtocolOldest) + " to " +
+                                          std::to_string(kProtocol) + "; update the older one");
+  const bool renamed = !welcome.name.empty() && welcome.name != joining_.name();
   const std::optional<double> holdout =
       welcome.holdout > 0 ? std::optional(welcome.holdout) : std::nullopt;
   const bool anew =
@@ -111,21 +77,23 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   if (anew) {
     auto job = parse_job(welcome.job, "job");
     if (!job)
-      return end(Ending::BadJob, "the coordinator's job cannot be read: " + job.error().message);
+      return end_.exit(Ending::BadJob,
+                       "the coordinator's job cannot be read: " + job.error().message);
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     // If only stop conditions or times have changed, data, replica and momentum are kept.
     const bool same_work =
         !renamed && loading_ == Loading::Done && changed_keys(*job_, *job).empty();
-    if (renamed) name_ = welcome.name;
+    if (renamed) joining_.rename(welcome.name);
     job_text_ = welcome.job;
     job_ = std::move(*job);
     if (!same_work) {
       forget_replica();
       load_data();
     }
-    note(NoteLevel::Info, "welcome to run " + to_hex(welcome.run.value) + ", job '" + job_->name +
-                              "'" + (renamed ? ", as '" + name_ + "'" : ""));
+    out_.note(NoteLevel::Info, "welcome to run " + to_hex(welcome.run.value) + ", job '" +
+                                   job_->name + "'" +
+                                   (renamed ? ", as '" + joining_.name() + "'" : ""));
   }
   // The loaded data have only the classes of the last run, and a new run gathers them again.
   if (job_->data.gathers_classes && normalised_ && welcome.run != run_) {
@@ -133,15 +101,9 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     forget_replica();
     load_data();
   }
-  disclosure_ = Disclosure(welcome);
-  if (phase_ == Phase::Joining) {
-    phase_ = Phase::Joined;
-    next_heartbeat_ = now + jittered(job_->round.heartbeat);
-    hello_wait_ = kHelloFirst;
-    name_taken_ = denied_ = {};
-  }
+  if (joining_.accept(welcome)) next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
   if (loading_ != Loading::Done) return;
-  if (!announced_) return send_hello(now);
+  if (!joining_.announced()) return send_hello(now);
   if (welcome.begun) begin(now, welcome);
 }
 
@@ -151,8 +113,7 @@ void AgentSession::forget_replica() {
   catch_up_ = {};
   vote_ = {};
   pending_.clear();
-  measuring_.reset();
-  measured_.reset();
+  holdout_.cancel();
   exchange_ = {};
 }
 
@@ -160,7 +121,7 @@ void AgentSession::load_data() {
   loading_ = Loading::UnderWay;
   normalised_ = false;  // for the new learner
   learner_used_ = false;
-  out_->emplace_back(LoadData{*job_, name_});
+  out_.add(LoadData{*job_, joining_.name()});
 }
 
 /// Samples of classes that the run does not know are left out. Fails if these are all samples.
@@ -178,32 +139,32 @@ Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
   const std::string why = "the run began with the classes " + names_text(of_run) + ", not with " +
                           names_text(unknown) + "; correct the labels, or begin a new run";
   if (!trains) return Error{ErrorKind::Mismatch, "no sample has a class of the run: " + why};
-  if (!begun_) note(NoteLevel::Warning, "some samples are left out: " + why);
+  if (!begun_) out_.note(NoteLevel::Warning, "some samples are left out: " + why);
   return {};
 }
 
 void AgentSession::begin(Instant now, const Welcome& welcome) {
   const auto fits = check_normalisation(summary_, welcome.normalisation, columns_count(*job_),
                                         summary_.target_mean.size());
-  if (!fits) return fail(Ending::BadData, fits.error());
+  if (!fits) return end_.fail(run_, Ending::BadData, fits.error());
   if (auto known = check_classes(welcome.normalisation.classes); !known)
-    return fail(Ending::Refused, known.error());
+    return end_.fail(run_, Ending::Refused, known.error());
   if (run_ != welcome.run) {
     if (training_) return;  // the gradient is of the other run; another welcome follows
     run_ = welcome.run;
     forget_replica();
     replica_bad_ = false;
-    final_ = {};
+    end_.forget_announcement();
     if (learner_used_ || initial_.empty()) {
       // Momentum and parameters belong to the other run: load again, then report that the agent is
       // ready.
       return load_data();
     }
   }
-  if (auto joined = exchange_.join(welcome, *job_, *out_); !joined)
-    return end(Ending::BadJob, joined.error().message);
+  if (auto joined = exchange_.join(welcome, *job_, out_.actions()); !joined)
+    return end_.exit(Ending::BadJob, joined.error().message);
   if (!begun_) {  // a restarted coordinator may continue the run, and will report its end again
-    final_ = {};
+    end_.forget_announcement();
   }
   // A second welcome may be older than updates that have arrived since.
   open_round_ = begun_ ? std::max(open_round_, welcome.round) : welcome.round;
@@ -211,7 +172,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   agent_ = welcome.agent;
   begun_ = true;
   update_port_ = welcome.update_port;
-  out_->emplace_back(Subscribe{welcome.update_port});
+  out_.add(Subscribe{welcome.update_port});
   if (normalisation_ != welcome.normalisation) {
     normalisation_ = welcome.normalisation;
     normalised_ = false;
@@ -221,7 +182,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
     // The run began with a given model, so the agent needs a snapshot.
     if (welcome.digest != 0 && welcome.digest != replica_->digest()) replica_bad_ = true;
   }
-  if (std::exchange(summary_repeated_, false)) return;
+  if (joining_.take_echo()) return;
   broadcast_.settle();     // reports from before this welcome are obsolete
   vote_.sent = Instant{};  // the coordinator may have lost the vote: send it again
   advance(now);
@@ -232,20 +193,13 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
   switch (refuse.reason) {
     case RefusalReason::Protocol:
     case RefusalReason::NameMismatch:
-    case RefusalReason::DataMismatch: return end(Ending::Refused, said);
+    case RefusalReason::DataMismatch: return end_.exit(Ending::Refused, said);
     case RefusalReason::NameTaken:
-      waiting_reason_ = said;
-      phase_ = Phase::Joining;
-      // After a pause, the coordinator answers all repeated hellos at once; they count as one.
-      if (!std::exchange(hello_open_, false)) return;
-      note(NoteLevel::Warning, said);
-      name_taken_.add(now);
-      if (name_taken_.reached(kNameTakenMax, now - kNameTakenFor))
-        return end(Ending::Refused, said);
+      if (joining_.name_taken(now, said)) end_.exit(Ending::Refused, said);
       return;
     case RefusalReason::UnknownPeer:
     case RefusalReason::WrongRun:
-      if (phase_ == Phase::Joined) {
+      if (joining_.joined()) {
         // The coordinator came back and does not know this agent; the connection itself is good.
         hello_again(now);
       }
@@ -255,11 +209,11 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
     case RefusalReason::WrongDigest:
       replica_bad_ = true;
       ++resyncs_;
-      note(NoteLevel::Warning, said + "; taking a snapshot");
+      out_.note(NoteLevel::Warning, said + "; taking a snapshot");
       return advance(now);
     case RefusalReason::Malformed:
-      if (phase_ == Phase::Joining) return end(Ending::Refused, said);
-      note(NoteLevel::Warning, said);
+      if (!joining_.joined()) return end_.exit(Ending::Refused, said);
+      out_.note(NoteLevel::Warning, said);
       return;
     case RefusalReason::RepeatedVote: return pace_.was_hasty();
     case RefusalReason::NotBegun: return;
@@ -274,44 +228,36 @@ void AgentSession::on(Instant now, const DataLoaded& event) {
   const std::string loaded = summary_.samples > 0
                                  ? "data loaded: " + std::to_string(summary_.samples) + " samples, "
                                  : "ready for a trainer: ";
-  note(NoteLevel::Info, loaded + "model of " + std::to_string(initial_.size()) + " parameters");
-  if (phase_ == Phase::Joined) send_hello(now);
+  out_.note(NoteLevel::Info,
+            loaded + "model of " + std::to_string(initial_.size()) + " parameters");
+  if (joining_.joined()) send_hello(now);
 }
 
 void AgentSession::on(Instant now, const DataChanged& event) {
   summary_ = event.summary;
-  if (phase_ != Phase::Joined || loading_ != Loading::Done) return;
+  if (!joining_.joined() || loading_ != Loading::Done) return;
   send_hello(now);
-  summary_repeated_ = begun_;
+  joining_.expect_echo(begun_);
 }
 
 void AgentSession::on(Instant /*now*/, const DataFailed& event) {
-  fail(Ending::BadData, event.error);
+  end_.fail(run_, Ending::BadData, event.error);
 }
 
 void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
-  fail(Ending::TrainerFailed, {ErrorKind::Unavailable, event.reason});
-}
-
-void AgentSession::fail(Ending ending, const Error& error) {
-  const std::string text = ending == Ending::TrainerFailed ? public_trainer_problem(error.message)
-                                                           : public_data_error(error);
-  send(Goodbye{run_, GoodbyeReason::Failed, text, {}, 0, sent_, received_});
-  end(ending, error.message);
+  end_.fail(run_, Ending::TrainerFailed, {ErrorKind::Unavailable, event.reason});
 }
 
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {
   const std::string why =
       "the coordinator rejects this board's key: it was revoked, or belongs to another "
       "fleet; delete the key file and join with a new token";
-  note(NoteLevel::Warning, why);
-  waiting_reason_ = "key rejected";
-  if (phase_ == Phase::Joined) {
+  out_.note(NoteLevel::Warning, why);
+  if (joining_.joined()) {
     leave_phase();
-    next_hello_ = now + jittered(hello_wait_);
+    joining_.postpone_hello(now);
   }
-  denied_.add(now);
-  if (denied_.reached(kDeniedMax, now - kDeniedFor)) end(Ending::Refused, why);
+  if (joining_.key_denied(now)) end_.exit(Ending::Refused, why);
 }
 
 }  // namespace signet

@@ -12,9 +12,9 @@ void AgentSession::on(Instant now, const AllowanceChanged& event) {
   paused_by_trainer_ = event.by_trainer;
   if (allowance_.pace != Pace::Slow) rest_until_ = kNever;
   if (allowance_.pace != before.pace || (event.by_trainer && allowance_ != before))
-    note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "trains at full pace again"
-                          : allowance_.pace == Pace::Paused ? "pauses: " + allowance_.why
-                                                            : why_at_rest());
+    out_.note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "trains at full pace again"
+                               : allowance_.pace == Pace::Paused ? "pauses: " + allowance_.why
+                                                                 : why_at_rest());
   reconsider(now);
   if (measures_end()) return end_if_final(now);
   measure_on(now);

@@ -1,11 +1,9 @@
 #include "coordinator/round/round_machine.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <cstring>
 #include <utility>
 
-#include "core/base/short_number.hpp"
 #include "core/model/network.hpp"
 #include "core/rules/table.hpp"
 #include "core/wire/codec.hpp"
@@ -29,20 +27,14 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
     if (!rate) return rate.error();
     if (auto restored = machine->controller_->restore(*rate); !restored) return restored.error();
   }
-  if (!machine->boards_decide_) return machine;
-  if (!holdout.empty())
-    if (auto restored = machine->holdout_best_.restore(holdout); !restored) return restored.error();
-  machine->best_ = machine->holdout_best_.evaluation();
+  if (auto restored = machine->evaluations_.restore(holdout); !restored) return restored.error();
   return machine;
 }
 
 RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::uint16_t update_port,
                            Instant now)
     : job_(std::move(job)),
-      job_text_(std::move(job_text)),
-      unequal_job_text_(std::move(state.unequal_job_text)),
       run_(state.run),
-      update_port_(update_port),
       roster_(job_.round.silence),
       catch_up_(state.run),
       replica_(std::move(state.parameters), state.next_round, frozen_part(job_.model)),
@@ -50,15 +42,15 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       normalisation_(std::move(state.normalisation)),
       rule_(make_vote_rule(job_, replica_.signs_count())),
       data_(job_),
-      expected_(std::move(state.expected), now + job_.round.rejoin),
-      best_(state.best),
-      boards_decide_(state.boards_decide),
-      clock_(state.elapsed_s),
+      admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,
+                 {std::move(state.expected), now + job_.round.rejoin}),
+      evaluations_(context(), state.best, state.boards_decide),
+      end_(context(), state.elapsed_s),
       merger_(job_, run_, std::move(state.tensors)) {
   for (auto& update : state.recent) catch_up_.remember(std::move(update));
   for (auto& agent : state.agents) roster_.remember(std::move(agent.name), agent.id, agent.samples);
   if (!normalisation_) {
-    expected_.clear();
+    admission_.expected().clear();
     return;
   }
   // After a restart, the open round is opened again and waits for the agents that took part.
@@ -73,13 +65,14 @@ void RoundMachine::use_rules_of_job() {
 }
 
 void RoundMachine::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
-  out_ = &actions;
+  out_.use(&actions);
   // First, so that events never occur between publishing and completing a round.
   complete_round(now);
   std::visit([this, now](const auto& e) { on(now, e); }, event);
-  if (phase_ != Phase::Done && !expected_.waits(now)) merger_.try_close(now, roster_, actions);
-  clock_.set_running(now, rounds_can_close(now));
-  out_ = nullptr;
+  if (phase_ != Phase::Done && !admission_.expected().waits(now))
+    merger_.try_close(now, roster_, actions);
+  end_.set_training(now, rounds_can_close(now));
+  out_.use(nullptr);
 }
 
 Instant RoundMachine::deadline() const {
@@ -87,13 +80,13 @@ Instant RoundMachine::deadline() const {
   if (phase_ == Phase::Done) return kNever;
   Instant next = roster_.next_silence();
   // The open round does not close before these agents are back or given up.
-  next = std::min(next, expected_.until());
+  next = std::min(next, admission_.expected().until());
   const bool held = held_until_ != Instant::min();
-  if (phase_ == Phase::Voting && expected_.count() == 0)
+  if (phase_ == Phase::Voting && admission_.expected().count() == 0)
     next = std::min(next, held ? held_until_ : round_.deadline);
-  if (phase_ == Phase::Voting) next = std::min(next, wall_end());
-  if (phase_ == Phase::Voting && judging_) next = std::min(next, judging_->due);
-  if (phase_ == Phase::Finishing) next = std::min(next, finish_until_);
+  if (phase_ == Phase::Voting) next = std::min(next, end_.wall_end());
+  if (phase_ == Phase::Voting) next = std::min(next, evaluations_.due());
+  if (phase_ == Phase::Finishing) next = std::min(next, end_.due());
   return next;
 }
 
@@ -107,38 +100,29 @@ void RoundMachine::on(Instant now, const PeerMessage& event) {
   // A new connection may have the routing id of a closed one. The member must therefore have the
   // name of the key.
   if (proven && hello == nullptr && member != nullptr && member->name != event.name)
-    return refuse(event.peer,
-                  {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(event.peer,
+                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
   if (member != nullptr) roster_.message_received(*member, now);
   // With keys, the name is that of the key, not that of the message.
-  if (proven && hello != nullptr) return join_with_key(now, event.peer, *hello, event.name);
+  if (hello != nullptr) return join(now, event.peer, *hello, event.name);
   std::visit([&](const auto& message) { on_message(now, event.peer, message); }, event.message);
 }
 
 void RoundMachine::on(Instant now, const PeerGarbage& event) {
-  ++garbage_;
-  ++refused_[RefusalReason::Malformed];
+  out_.count_garbage(event.why);
   Member* member = roster_.find(event.peer);
   if (member != nullptr) ++member->refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
-  // Limits the log lines in a flood of invalid messages.
-  if (is_power_of_two(garbage_))
-    note(NoteLevel::Warning,
-         "unreadable message (" + event.why + "); " + std::to_string(garbage_) + " so far");
   if (member != nullptr) wait_no_longer(now, *member);
 }
 
 void RoundMachine::on(Instant now, const TimePassed& /*event*/) {
   for (Member* lost : roster_.lose_silent(now))
-    note(NoteLevel::Warning, "agent " + lost->name + " is lost: silent for " +
-                                 std::to_string(static_cast<int>(seconds(job_.round.silence))) +
-                                 " s");
-  if (now >= expected_.until()) {
-    note(NoteLevel::Warning,
-         "continuing without " + counted(expected_.count(), "agent") + " from before the restart");
-    expected_.clear();
-  }
+    out_.note(NoteLevel::Warning,
+              "agent " + lost->name + " is lost: silent for " +
+                  std::to_string(static_cast<int>(seconds(job_.round.silence))) + " s");
+  admission_.expire(now);
   if (now >= held_until_) held_until_ = Instant::min();
-  if (phase_ == Phase::Voting && judging_ && now >= judging_->due) close_judging(now);
+  if (phase_ == Phase::Voting && now >= evaluations_.due() && evaluations_.close()) check_stop(now);
   if (phase_ == Phase::Voting) {
     check_stop(now);
     try_close(now);
@@ -151,20 +135,14 @@ void RoundMachine::on(Instant /*now*/, const RoundsHeld& event) {
 }
 
 void RoundMachine::on(Instant now, const Evaluated& event) {
-  evaluating_ = false;
-  best_.add(evaluation_score(job_.model.loss, event.accuracy, event.loss));
+  evaluations_.add(event);
   check_stop(now);
 }
 
 void RoundMachine::on(Instant now, const StopRequested& /*event*/) {
   if (phase_ == Phase::Done) return;
   if (phase_ != Phase::Finishing) {
-    summary_.elapsed_s = elapsed_s(now);
-    summary_.next_round = replica_.next_round();
-    summary_.digest = replica_.digest();
-    summary_.agents = roster_.live_count();
-    summary_.stopped = true;
-    summary_.why = "stopped";
+    end_.interrupt(now);
     if (begun()) save_snapshot();
     publish(Goodbye{run_, GoodbyeReason::Stopped, "the coordinator was stopped",
                     replica_.next_round(), replica_.digest(), 0, 0});
@@ -173,8 +151,17 @@ void RoundMachine::on(Instant now, const StopRequested& /*event*/) {
 }
 
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Tensors& report) {
-  if (const Member* member = roster_.find(peer)) return merger_.add(*member, report, *out_);
-  refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+  if (const Member* member = roster_.find(peer))
+    return merger_.add(*member, report, out_.actions());
+  out_.refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+}
+
+void RoundMachine::on_message(Instant now, const PeerId& peer, const Holdout& holdout) {
+  Member* member = roster_.find(peer);
+  if (member == nullptr)
+    return out_.refuse(peer,
+                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+  if (evaluations_.add(now, *member, holdout)) check_stop(now);
 }
 
 // Messages that only a coordinator sends.
@@ -183,66 +170,50 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const T& /*messag
   on(now, PeerGarbage{peer, "a message that only a coordinator sends"});
 }
 
+// --- the end --------------------------------------------------------------------------------
+
+// A round with fewer agents than the quorum waits, for example at night when all of them pause.
+// This time does not count as training time.
+bool RoundMachine::rounds_can_close(Instant now) const {
+  return phase_ == Phase::Voting && !admission_.expected().waits(now) &&
+         roster_.ready_count() - roster_.pausing_count() >= job_.round.quorum;
+}
+
+void RoundMachine::check_stop(Instant now) {
+  if (phase_ != Phase::Voting || !end_.begin_if_due(now, evaluations_.best())) return;
+  phase_ = Phase::Finishing;
+  save_snapshot();
+  if (job_.evaluate.holdout)
+    evaluations_.open(now, catch_up_);  // agents evaluate the final parameters
+  if (merger_.tensors()) merger_.open_final(now, catch_up_.freeze(replica_));
+  publish(end_.goodbye());
+  try_finish(now);
+}
+
+void RoundMachine::try_finish(Instant now) {
+  if (!end_.waits(now, admission_.expected().waits(now))) finish();
+}
+
+void RoundMachine::finish() {
+  if (phase_ == Phase::Finishing) merger_.close_final(replica_.next_round(), out_.actions());
+  if (phase_ == Phase::Finishing) evaluations_.close();
+  phase_ = Phase::Done;
+  catch_up_ = CatchUpServer(run_);  // releases memory for writing the model
+  out_.add(FinishRun{end_.summary()});
+}
+
 // --- helpers --------------------------------------------------------------------------------
-
-std::string RoundMachine::counted(std::uint64_t n, const char* what) {
-  return std::to_string(n) + " " + what + (n == 1 ? "" : "s");
-}
-
-void RoundMachine::send(const PeerId& peer, const Message& message) {
-  out_->emplace_back(SendTo{peer, encode(message)});
-}
 
 void RoundMachine::publish(const Message& message) {
   std::vector<PeerId> peers;
   for (const Member* member : roster_.participants())
     if (member->live && member->ready && member->one_connection && !member->disconnected)
       peers.push_back(member->peer);
-  out_->emplace_back(Publish{encode(message), std::move(peers)});
+  out_.add(Publish{encode(message), std::move(peers)});
 }
 
 void RoundMachine::save_snapshot() {
-  out_->emplace_back(SaveSnapshot{replica_.next_round(), replica_.digest(), replica_.parameters()});
-}
-
-void RoundMachine::finish() {
-  if (phase_ == Phase::Finishing) merger_.close_final(replica_.next_round(), *out_);
-  if (phase_ == Phase::Finishing && judging_) close_judging({});
-  phase_ = Phase::Done;
-  catch_up_ = CatchUpServer(run_);  // releases memory for writing the model
-  out_->emplace_back(FinishRun{summary_});
-}
-
-void RoundMachine::refuse(const PeerId& peer, Refuse refusal) {
-  ++refused_[refusal.reason];
-  note(NoteLevel::Debug,
-       std::string("refused: ") + to_string(refusal.reason) + ": " + refusal.text);
-  send(peer, refusal);
-}
-
-void RoundMachine::note(NoteLevel level, std::string text) {
-  out_->emplace_back(Note{level, std::move(text)});
-}
-
-void RoundMachine::note_all(std::vector<Note> notes) {
-  for (Note& one : notes) out_->emplace_back(std::move(one));
-}
-
-std::string RoundMachine::status_line() const {
-  std::string text = "round " + std::to_string(replica_.next_round().value) + " of " +
-                     std::to_string(job_.stop.rounds);
-  if (phase_ == Phase::Gathering)
-    return "waiting for agents: " + std::to_string(roster_.ready_count()) + " of " +
-           std::to_string(job_.round.agents) + " are ready";
-  if (phase_ == Phase::Voting) {
-    if (!std::isnan(last_loss_)) text += ", loss " + short_number(last_loss_);
-    text += ", " + std::to_string(roster_.answered_count()) + " of " +
-            std::to_string(roster_.live_count()) + " agents answered";
-  }
-  if (phase_ == Phase::Finishing)
-    text += ", over (" + summary_.why + "), " + std::to_string(summary_.confirmed) + " of " +
-            counted(summary_.agents, "agent") + " said goodbye";
-  return text;
+  out_.add(SaveSnapshot{replica_.next_round(), replica_.digest(), replica_.parameters()});
 }
 
 namespace {

@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "coordinator/round/round_machine.hpp"
+#include "core/base/short_number.hpp"
 
 namespace signet {
 
@@ -17,21 +18,44 @@ RoundStatus RoundMachine::status(Instant now) const {
   status.opened = round_.opened;
   status.deadline = phase_ == Phase::Voting ? round_.deadline : kNever;
   status.deadline_length = deadline_length();
-  if (expected_.waits(now)) {
-    status.expected = expected_.count();
-    status.expected_until = expected_.until();
+  if (admission_.expected().waits(now)) {
+    status.expected = admission_.expected().count();
+    status.expected_until = admission_.expected().until();
   }
   status.paused = roster_.paused_count();
   if (now < held_until_) status.held_until = held_until_;
   status.heartbeat = job_.round.heartbeat;
-  status.refused = refused_;
+  status.refused = out_.refused();
   if (const SharedUpdate last = catch_up_.last()) status.rate = last->rate;
   if (!std::isnan(last_loss_)) status.train_loss = last_loss_;
   status.loss_ratio = data_.loss_ratio();
   const bool over = phase_ == Phase::Finishing || phase_ == Phase::Done;
-  status.elapsed_s = over ? summary_.elapsed_s : elapsed_s(now);
-  status.why_ended = summary_.why;
+  status.elapsed_s = over ? end_.summary().elapsed_s : end_.elapsed_s(now);
+  status.why_ended = end_.summary().why;
   return status;
+}
+
+std::string RoundMachine::class_name(std::size_t label) const {
+  const bool gathered = normalisation_ && !normalisation_->classes.empty();
+  const auto& names = gathered ? normalisation_->classes : job_.data.class_names;
+  return label < names.size() ? names[label] : std::to_string(label);
+}
+
+std::string RoundMachine::status_line() const {
+  std::string text = "round " + std::to_string(replica_.next_round().value) + " of " +
+                     std::to_string(job_.stop.rounds);
+  if (phase_ == Phase::Gathering)
+    return "waiting for agents: " + std::to_string(roster_.ready_count()) + " of " +
+           std::to_string(job_.round.agents) + " are ready";
+  if (phase_ == Phase::Voting) {
+    if (!std::isnan(last_loss_)) text += ", loss " + short_number(last_loss_);
+    text += ", " + std::to_string(roster_.answered_count()) + " of " +
+            std::to_string(roster_.live_count()) + " agents answered";
+  }
+  if (phase_ == Phase::Finishing)
+    text += ", over (" + end_.summary().why + "), " + std::to_string(end_.summary().confirmed) +
+            " of " + count_text(end_.summary().agents, "agent") + " said goodbye";
+  return text;
 }
 
 }  // namespace signet

@@ -64,7 +64,8 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote) {
   Member* member = roster_.find(peer);
   if (member == nullptr)
-    return refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(peer,
+                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
   if (auto objection = objection_to(*member, vote)) {
     const RefusalReason reason = objection->reason;
     // Agents of signet 0.1.0 fetch a given model after their first vote was refused.
@@ -72,7 +73,7 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote)
       ++member->refusals[static_cast<std::size_t>(reason)];
       ++round_.refused;
     }
-    refuse(peer, std::move(*objection));
+    out_.refuse(peer, std::move(*objection));
     if (reason == RefusalReason::LateVote) note_late(now, *member, vote.round);
     if (reason == RefusalReason::Malformed) wait_no_longer(now, *member);
     return;
@@ -111,7 +112,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
     SIGNET_CHECK(plane, "both planes have one size, the codec checked");
     member.abstained = std::move(*plane);
   }
-  note_all(rule_->add(member, 1));
+  out_.note_all(rule_->add(member, 1));
 }
 
 void RoundMachine::measure_response(Instant now, Member& member) {
@@ -122,10 +123,10 @@ void RoundMachine::measure_response(Instant now, Member& member) {
 
 // Logged at powers of two only.
 void RoundMachine::count_abstention(Member& member, const Vote& vote) {
-  if (!is_power_of_two(++member.abstentions)) return;
-  note(vote.abstention == Abstention::Paused ? NoteLevel::Info : NoteLevel::Warning,
-       "agent " + member.name + " abstained in round " + std::to_string(vote.round.value) + ": " +
-           vote.reason + " (" + std::to_string(member.abstentions) + " so far)");
+  if (!std::has_single_bit(++member.abstentions)) return;
+  out_.note(vote.abstention == Abstention::Paused ? NoteLevel::Info : NoteLevel::Warning,
+            "agent " + member.name + " abstained in round " + std::to_string(vote.round.value) +
+                ": " + vote.reason + " (" + std::to_string(member.abstentions) + " so far)");
 }
 
 // An agent that sends invalid messages would delay each round until its deadline. Rounds wait for

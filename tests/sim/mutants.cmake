@@ -27,12 +27,12 @@ file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "")
 signet_mutant(publish-before-save "an update is told before it is saved"
   coordinator/round/round_machine_rounds.cpp
 [[
-  out_->emplace_back(std::move(save));
+  out_.add(std::move(save));
   publish(message_of(*update, run_, deadline_ms()));
 ]]
 [[
   publish(message_of(*update, run_, deadline_ms()));
-  out_->emplace_back(std::move(save));
+  out_.add(std::move(save));
 ]])
 signet_mutant(no-replay "a restart begins at the snapshot and forgets the rounds after it"
   coordinator/store/persistence.cpp
@@ -158,9 +158,9 @@ signet_mutant(vote-not-repeated "an agent does not repeat a vote that was lost"
 [[now - vote_.sent > std::max(job_->round.heartbeat / 2]] [[vote_.sent - now > std::max(job_->round.heartbeat / 2]])
 signet_mutant(stranger-stays "an agent does not join again when the coordinator does not know it"
   agent/session/agent_session_joining.cpp
-[[      if (phase_ == Phase::Joined) {
+[[      if (joining_.joined()) {
         // The coordinator came back]]
-[[      if (phase_ == Phase::Joined && begun_ && replica_bad_) {
+[[      if (joining_.joined() && begun_ && replica_bad_) {
         // The coordinator came back]])
 signet_mutant(catch-up-skips "catching up leaves out the first round that is missing"
   coordinator/round/catch_up_server.cpp
@@ -173,4 +173,4 @@ signet_mutant(leaves-early "an agent leaves before it has the last round"
 [[if (training_ && replica_->next_round() == open_round_ && !replica_bad_)]] [[if (training_)]])
 signet_mutant(leaves-at-old-snapshot "an agent leaves at a snapshot that comes again"
   agent/session/agent_session.cpp
-[[final_.goodbye ? final_.goodbye->round : replica_->next_round()]] [[replica_->next_round()]])
+[[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]])

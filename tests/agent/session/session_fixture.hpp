@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -62,9 +63,10 @@ class OtherSide {
 class SessionFixture {
  public:
   explicit SessionFixture(std::uint64_t jitter_seed = 1, const std::string& name = "ada")
-      : session_({name, "test 1.0", jitter_seed}, now) {}
+      : session_(std::make_unique<AgentSession>(
+            AgentSession::Identity{name, "test 1.0", jitter_seed}, now)) {}
 
-  AgentSession& session() { return session_; }
+  AgentSession& session() { return *session_; }
   OtherSide other;
   RunId run = kAgentRun;
   Job job = small_job();
@@ -116,10 +118,10 @@ class SessionFixture {
     sent.clear();
     sent_at.clear();
     const Instant until = now + time;
-    for (int same = 0; !session_.ended() && session_.deadline() <= until; ++same) {
-      if (session_.deadline() > now) same = 0;
+    for (int same = 0; !session_->ended() && session_->deadline() <= until; ++same) {
+      if (session_->deadline() > now) same = 0;
       REQUIRE(same < 4);
-      now = std::max(now, session_.deadline());
+      now = std::max(now, session_->deadline());
       step_more(TimePassed{});
     }
     now = until;
@@ -220,33 +222,33 @@ class SessionFixture {
     return std::ranges::any_of(
         warnings, [&part](const auto& w) { return w.find(part) != std::string::npos; });
   }
-  std::uint64_t round() const { return session_.replica()->next_round().value; }
-  bool in_step() { return session_.replica()->digest() == other.at(round()).digest(); }
+  std::uint64_t round() const { return session_->replica()->next_round().value; }
+  bool in_step() { return session_->replica()->digest() == other.at(round()).digest(); }
 
  private:
   void step_more(const AgentEvent& event) {
     const bool was_training = training.has_value();
-    const auto before = session_.replica();
-    const float* const read = before ? session_.replica()->parameters().data() : nullptr;
-    const Instant due = session_.deadline();
+    const auto before = session_->replica();
+    const float* const read = before ? session_->replica()->parameters().data() : nullptr;
+    const Instant due = session_->deadline();
     AgentActions more;
-    session_.step(now, event, more);
+    session_->step(now, event, more);
     if (was_training) {
       // A trainer thread reads it right now.
-      REQUIRE(session_.replica().has_value());
-      REQUIRE(session_.replica()->next_round() == before->next_round());
-      REQUIRE(session_.replica()->parameters().data() == read);
-      REQUIRE(session_.replica()->digest() == before->digest());
+      REQUIRE(session_->replica().has_value());
+      REQUIRE(session_->replica()->next_round() == before->next_round());
+      REQUIRE(session_->replica()->parameters().data() == read);
+      REQUIRE(session_->replica()->digest() == before->digest());
     }
-    if (std::holds_alternative<TimePassed>(event) && due <= now && !session_.ended())
-      REQUIRE(session_.deadline() > now);
+    if (std::holds_alternative<TimePassed>(event) && due <= now && !session_->ended())
+      REQUIRE(session_->deadline() > now);
     for (auto& action : more) {
       std::visit([this](const auto& a) { look_at(a); }, action);
       actions.push_back(std::move(action));
     }
-    if (session_.ended()) {
+    if (session_->ended()) {
       REQUIRE(exit.has_value());
-      REQUIRE(session_.deadline() == kNever);
+      REQUIRE(session_->deadline() == kNever);
     }
   }
 
@@ -255,7 +257,7 @@ class SessionFixture {
     auto message = decode(views);
     REQUIRE(message);
     if (auto* vote = std::get_if<Vote>(&*message)) {
-      REQUIRE(session_.replica().has_value());
+      REQUIRE(session_->replica().has_value());
       vote_signs.push_back(to_bytes(vote->signs));
       vote->signs = vote->abstained = {};
       votes.push_back(*vote);
@@ -279,8 +281,8 @@ class SessionFixture {
   }
   void look_at(const Train& action) {
     REQUIRE_FALSE(training.has_value());
-    REQUIRE(session_.replica().has_value());
-    REQUIRE(action.round == session_.replica()->next_round());
+    REQUIRE(session_->replica().has_value());
+    REQUIRE(action.round == session_->replica()->next_round());
     training = action.round;
   }
   void look_at(const Measure& action) {
@@ -297,7 +299,7 @@ class SessionFixture {
     exit = action;
   }
 
-  AgentSession session_;
+  std::unique_ptr<AgentSession> session_;
   Contribution contribution_;
 };
 

@@ -397,10 +397,10 @@ TEST_CASE("two boards with one name are noted, and a board that returns is not",
     }
     INFO("the first one is " << (holder_lives ? "there" : "gone"));
     CHECK(fixture.warned("another agent named ada wants to join") == holder_lives);
-    CHECK(RoundMachine::shares_name(fixture.member("ada"), fixture.now) == holder_lives);
+    CHECK(Admission::shares_name(fixture.member("ada"), fixture.now) == holder_lives);
     CHECK((fixture.member("ada").peer == "other") != holder_lives);
     fixture.now += std::chrono::minutes(6);
-    CHECK_FALSE(RoundMachine::shares_name(fixture.member("ada"), fixture.now));
+    CHECK_FALSE(Admission::shares_name(fixture.member("ada"), fixture.now));
   }
 }
 

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "agent/session/session_outbox.hpp"
+
+namespace signet {
+
+/// Evaluates a model on the board's held-out samples in parts, and sends the sums.
+class HoldoutEvaluation {
+ public:
+  explicit HoldoutEvaluation(SessionOutbox& out) : out_(out) {}
+
+  /// Replaces an open evaluation. Copies the parameters, because the replica goes on meanwhile.
+  void begin(RunId run, const Replica& replica);
+  /// Begins or continues the evaluation of the final replica. False if its result has been sent.
+  bool begin_final(RunId run, const Replica& replica);
+  /// Forgets all results, also that of a part in progress.
+  void cancel();
+
+  bool is_open() const { return parameters_ != nullptr; }
+  bool needs_part() const { return is_open() && !busy_; }
+  void request_part();
+  /// Returns true if this part completes the `held_out` samples. `run_is_over`: the result is the
+  /// final one; an earlier one does not count, because a restarted coordinator no longer has it.
+  bool add(const Measured& part, std::uint64_t held_out, bool run_is_over);
+
+ private:
+  SessionOutbox& out_;
+  std::shared_ptr<const std::vector<float>> parameters_;
+  Holdout result_;                             // so far
+  bool busy_ = false;                          // the trainer has a part
+  std::optional<std::uint64_t> final_digest_;  // once evaluated
+};
+
+}  // namespace signet

@@ -1,0 +1,78 @@
+#include "agent/session/joining.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr Duration kHelloLongest = std::chrono::seconds(30);
+// An agent gives up if its name is taken, after this number of refusals and this time. The
+// coordinator releases the name of a dead session earlier, and repeated messages or a network
+// outage must not shorten the time.
+constexpr unsigned kNameTakenMax = 12;
+constexpr Duration kNameTakenFor = std::chrono::minutes(1);
+// The same for a rejected key, which the coordinator may be about to accept.
+constexpr unsigned kDeniedMax = 4;
+constexpr Duration kDeniedFor = std::chrono::minutes(1);
+
+}  // namespace
+
+Status Joining::announce(const Job& job, const DataSummary& summary, Hello& hello) {
+  announced_ = true;
+  return disclosure_.fill(job, summary, hello);
+}
+
+void Joining::send_hello(Instant now, Hello hello) {
+  hello.name = identity_.name;
+  hello.software = identity_.software;
+  hello.one_connection = hello.sends_tensors = true;
+  out_.send(hello);
+  const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();
+  if (!joined_ && hello_wait_ > 10 * kHelloFirst)
+    out_.note(
+        NoteLevel::Warning,
+        std::string(refused ? "the coordinator does not admit this board"
+                            : "no answer from the coordinator") +
+            (waiting_reason_.empty() ? std::string() : " (" + waiting_reason_ + ")") +
+            "; trying again in about " +
+            std::to_string(std::chrono::duration_cast<std::chrono::seconds>(hello_wait_).count()) +
+            " s");
+  postpone_hello(now);
+  hello_wait_ = next_wait(hello_wait_, kHelloLongest);
+}
+
+bool Joining::accept(const Welcome& welcome) {
+  disclosure_ = Disclosure(welcome);
+  if (std::exchange(joined_, true)) return false;
+  hello_wait_ = kHelloFirst;
+  name_taken_ = denied_ = {};
+  return true;
+}
+
+void Joining::leave() {
+  joined_ = announced_ = echo_ = false;
+  hello_wait_ = kHelloFirst;
+}
+
+void Joining::reconnect(const std::string& why) {
+  out_.note(NoteLevel::Warning, why + "; joining again");
+  waiting_reason_ = why;
+  out_.add(Reconnect{});
+}
+
+bool Joining::name_taken(Instant now, const std::string& why) {
+  waiting_reason_ = why;
+  joined_ = false;
+  // After a pause, the coordinator answers all repeated hellos at once; they count as one.
+  if (!std::exchange(hello_open_, false)) return false;
+  out_.note(NoteLevel::Warning, why);
+  name_taken_.add(now);
+  return name_taken_.reached(kNameTakenMax, now - kNameTakenFor);
+}
+
+bool Joining::key_denied(Instant now) {
+  waiting_reason_ = "key rejected";
+  denied_.add(now);
+  return denied_.reached(kDeniedMax, now - kDeniedFor);
+}
+
+}  // namespace signet

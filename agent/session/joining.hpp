@@ -1,0 +1,76 @@
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include "agent/session/disclosure.hpp"
+#include "agent/session/session_outbox.hpp"
+
+namespace signet {
+
+/// Says hello until the coordinator admits this agent, reports its data, and decides when to give
+/// up.
+class Joining {
+ public:
+  struct Identity {
+    std::string name;               ///< "": the coordinator determines it by the agent's key
+    std::string software;           ///< name and version, for the coordinator's log
+    std::uint64_t jitter_seed = 0;  ///< random waits, so that agents do not retry together
+  };
+
+  Joining(SessionOutbox& out, Identity identity, Instant now)
+      : out_(out), identity_(std::move(identity)), name_(identity_.name), next_hello_(now) {}
+
+  bool joined() const { return joined_; }
+  /// True if the summary of the data was sent since joining.
+  bool announced() const { return announced_; }
+  Instant next_hello() const { return next_hello_; }
+  /// The name that batches depend on: that of the identity, or of the welcome.
+  const std::string& name() const { return name_; }
+  void rename(std::string name) { name_ = std::move(name); }
+
+  /// Adds the summary to `hello`. Fails like Disclosure::fill().
+  Status announce(const Job& job, const DataSummary& summary, Hello& hello);
+  /// Adds the identity, sends `hello`, and plans the next one.
+  void send_hello(Instant now, Hello hello);
+  /// Returns true for the first welcome since leave().
+  bool accept(const Welcome& welcome);
+  /// The welcome that answers a mere report of new data changes nothing.
+  void expect_echo(bool echo) { echo_ = echo; }
+  bool take_echo() { return std::exchange(echo_, false); }
+
+  /// Returns to the state before the welcome.
+  void leave();
+  void reconnect(const std::string& why);
+  void postpone_hello(Instant now) { next_hello_ = now + out_.jittered(hello_wait_); }
+  // Both count a refusal, and return true if the agent should give up.
+  bool name_taken(Instant now, const std::string& why);
+  bool key_denied(Instant now);
+
+ private:
+  static constexpr Duration kHelloFirst = std::chrono::milliseconds(200);
+  /// Refusals of one kind since the last welcome.
+  struct Refusals {
+    unsigned count = 0;
+    Instant since{};
+    void add(Instant now) {
+      if (count++ == 0) since = now;
+    }
+    bool reached(unsigned count_min, Instant since_max) const {
+      return count >= count_min && since <= since_max;
+    }
+  };
+
+  SessionOutbox& out_;
+  Identity identity_;
+  std::string name_;
+  Disclosure disclosure_;
+  bool joined_ = false, announced_ = false, echo_ = false;
+  bool hello_open_ = false;  // the last hello was not answered yet
+  Instant next_hello_;
+  Duration hello_wait_ = kHelloFirst;
+  Refusals name_taken_, denied_;
+  std::string waiting_reason_;
+};
+
+}  // namespace signet

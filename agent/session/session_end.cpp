@@ -1,0 +1,48 @@
+#include "agent/session/session_end.hpp"
+
+#include "agent/session/disclosure.hpp"
+
+namespace signet {
+
+void SessionEnd::forget_announcement() {
+  announced_.reset();
+  retried_ = false;
+}
+
+void SessionEnd::confirm(const Replica& replica) {
+  say_goodbye(announced_->run, GoodbyeReason::Finished, "final replica", &replica);
+  exit(Ending::Finished, "the run is over (" + announced_->text + "); this replica is " +
+                             (is_final(replica) ? "equal to" : "NOT equal to") +
+                             " the coordinator's");
+}
+
+void SessionEnd::decline(RunId run) {
+  say_goodbye(run, GoodbyeReason::Stopped, "took no part");
+  exit(Ending::Finished, "the run is over already");
+}
+
+void SessionEnd::stop(RunId run, const std::optional<Replica>& replica) {
+  say_goodbye(run, GoodbyeReason::Stopped, "the agent was stopped", replica ? &*replica : nullptr);
+  exit(Ending::Stopped, "stopped");
+}
+
+void SessionEnd::fail(RunId run, Ending ending, const Error& error) {
+  say_goodbye(run, GoodbyeReason::Failed,
+              ending == Ending::TrainerFailed ? public_trainer_problem(error.message)
+                                              : public_data_error(error));
+  exit(ending, error.message);
+}
+
+void SessionEnd::exit(Ending ending, std::string text) {
+  ended_ = true;
+  out_.add(Exit{ending, std::move(text)});
+}
+
+void SessionEnd::say_goodbye(RunId run, GoodbyeReason reason, std::string text,
+                             const Replica* replica) {
+  out_.send(Goodbye{run, reason, std::move(text),
+                    replica != nullptr ? replica->next_round() : RoundId{},
+                    replica != nullptr ? replica->digest() : 0, sent_, received_});
+}
+
+}  // namespace signet

@@ -1,0 +1,223 @@
+#include "coordinator/round/admission.hpp"
+
+#include <bit>
+#include <vector>
+
+#include "coordinator/round/data_comparison.hpp"
+#include "coordinator/round/data_terms.hpp"
+
+namespace signet {
+
+namespace {
+
+// Logged failures per agent, because each may have another cause.
+constexpr std::uint64_t kFailuresLogged = 64;
+// Limits the messages that hellos of one agent cause to another one.
+constexpr Duration kCheckEvery = std::chrono::milliseconds(100);
+// A board does not return to its old connection after it has opened a new one. Up to two returns
+// may be delayed messages.
+constexpr unsigned kReturnsOfTwo = 3;
+constexpr Duration kTwoFor = std::chrono::minutes(5);
+
+}  // namespace
+
+bool Admission::check_hello(const PeerId& peer, const Hello& hello, const std::string& key_name) {
+  const std::string& name = key_name.empty() ? hello.name : key_name;
+  if (!hello.name.empty() && hello.name != name) {
+    run_.out.refuse(peer, {RefusalReason::NameMismatch,
+                           "this board's key is enrolled as '" + name + "', and it calls itself '" +
+                               hello.name + "'; leave the name out of its configuration",
+                           {}});
+    return false;
+  }
+  if (hello.protocol_max < kProtocolOldest || hello.protocol_min > kProtocol) {
+    run_.out.refuse(peer, {RefusalReason::Protocol,
+                           "this coordinator speaks protocol " + std::to_string(kProtocolOldest) +
+                               " to " + std::to_string(kProtocol) + ", agent '" + name +
+                               "' speaks " + std::to_string(hello.protocol_min) + " to " +
+                               std::to_string(hello.protocol_max) + "; update the older one",
+                           {}});
+    return false;
+  }
+  return true;
+}
+
+Admission::Claim Admission::claim_name(Instant now, const PeerId& peer, const Hello& hello,
+                                       const std::string& key_name) {
+  const bool proven = !key_name.empty();
+  const std::string& name = proven ? key_name : hello.name;
+  // After two missed heartbeats, the old session counts as dead, and its name is free. An agent
+  // with a key need not wait.
+  const bool shared = proven && two_boards(now, peer, name);
+  const Duration taken_for =
+      proven && !shared ? Duration::zero() : run_.job.round.heartbeat * 5 / 2;
+  return {name, run_.roster.join(peer, name, now, taken_for), proven, shared};
+}
+
+Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, const Claim& claim) {
+  const auto& [name, joined, proven, shared] = claim;
+  if (!joined) {
+    const bool taken = joined.error().kind == ErrorKind::Denied;
+    if (taken) check_holder(now, name);
+    if (taken && !shared) note_claim(now, *run_.roster.find_name(name));
+    const std::string why = taken && shared ? "another board uses the key of '" + name +
+                                                  "', too, as after copying an SD card; on one of "
+                                                  "both delete the key file, and join with a new "
+                                                  "token (signet token)"
+                                            : joined.error().message;
+    run_.out.refuse(peer, {taken ? RefusalReason::NameTaken : RefusalReason::Malformed, why, {}});
+    return nullptr;
+  }
+  (*joined)->proven = proven;
+  (*joined)->one_connection = hello.one_connection;
+  (*joined)->sends_tensors = hello.sends_tensors;
+  return *joined;
+}
+
+bool Admission::shares_key(const Member& member, Instant now) {
+  return member.returns >= kReturnsOfTwo && now - member.returned < kTwoFor;
+}
+
+/// If two connections with one key repeatedly take the name from each other, the current one keeps
+/// it from the third time on, as long as it sends messages.
+bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& name) {
+  Member* member = run_.roster.find_name(name);
+  if (member == nullptr || !member->live || member->peer == peer) return false;
+  if (shares_key(*member, now)) {
+    member->returned = now;
+    return true;
+  }
+  if (now - member->returned >= kTwoFor) member->returns = 0;
+  if (std::exchange(member->displaced, member->peer) != peer) return false;
+  member->returned = now;
+  if (++member->returns != kReturnsOfTwo) return false;
+  run_.out.note(NoteLevel::Warning,
+                "two boards use the key of agent " + name +
+                    ", as after copying an SD card, and only one of them can vote: on one "
+                    "delete the key file, and join with a new token (signet token)");
+  return true;
+}
+
+bool Admission::shares_name(const Member& member, Instant now) {
+  return member.contested && now - member.last_claim < kTwoFor;
+}
+
+/// A board that was switched off and on asks for its own name, and gets it when its old session
+/// counts as dead. If the holder still sends messages then, there are two boards.
+void Admission::note_claim(Instant now, Member& holder) {
+  if (!holder.claimed || now - holder.last_claim >= kTwoFor) {
+    holder.claimed = now;
+    holder.contested = false;
+  }
+  holder.last_claim = now;
+  if (holder.contested || holder.last_heard - *holder.claimed < run_.job.round.heartbeat * 5 / 2)
+    return;
+  holder.contested = true;
+  run_.out.note(NoteLevel::Warning,
+                "another agent named " + holder.name +
+                    " wants to join, and cannot: give each board a name of its own "
+                    "(--name, or name in its configuration)");
+}
+
+// An agent whose name is taken repeats its hello soon. A message to the holder of the name shows by
+// then whether it is still connected; a connected agent never loses its name.
+void Admission::check_holder(Instant now, const std::string& name) {
+  Member& holder = *run_.roster.find_name(name);
+  if (holder.last_check && now - *holder.last_check < kCheckEvery) return;
+  holder.last_check = now;
+  run_.out.send(holder.peer, heartbeat_for(holder));
+}
+
+bool Admission::accept_data(Member& member, const Hello& hello,
+                            const std::optional<Normalisation>& begun_with) {
+  std::vector<const DataSummary*> others;
+  for (const Member* other : run_.roster.participants())
+    if (other != &member && other->live && other->ready) others.push_back(&other->data);
+  auto data = fit_to_run(hello.data, data_terms(run_.job, begun_with, others));
+  if (!data) {
+    ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
+    run_.out.refuse(
+        member.peer,
+        {RefusalReason::DataMismatch, "agent '" + member.name + "' " + data.error().message, {}});
+    run_.roster.leave(member);
+    return false;
+  }
+  const bool was_ready = member.ready;
+  member.last_failure.clear();
+  member.data = *std::move(data);
+  run_.roster.mark_ready(member);
+  note_no_holdout(member);
+  if (member.joins == 0) run_.out.note_all(DataComparison::check_few_samples(run_.job, member));
+  // Growing data would be saved often; a trainer brings its samples after the agent joined.
+  const bool unsaved = !was_ready || member.saved_samples == 0;
+  if (unsaved && member.saved_samples != member.data.samples) save_agent(member);
+  if (!was_ready) {
+    // Only an agent whose trainer is not connected yet has no samples.
+    const std::string with = member.data.samples > 0
+                                 ? " with " + std::to_string(member.data.samples) + " samples"
+                                 : "; its trainer is not connected yet";
+    if (std::has_single_bit(++member.joins))
+      run_.out.note(NoteLevel::Info,
+                    "agent " + member.name + " joined" + with +
+                        (member.joins > 2 ? " (" + count_text(member.joins, "time") + ")" : ""));
+  }
+  return true;
+}
+
+/// Logs that an agent does not support evaluate.holdout.
+void Admission::note_no_holdout(const Member& member) {
+  if (!run_.job.evaluate.holdout || member.data.held_out || std::exchange(old_agent_logged_, true))
+    return;
+  run_.out.note(NoteLevel::Info,
+                "agent " + member.name +
+                    " trains on all of its samples, and does not judge the model: its version "
+                    "does not know evaluate.holdout; this is said of the first such agent only");
+}
+
+void Admission::save_agent(Member& member) {
+  member.saved_samples = member.data.samples;
+  run_.out.add(SaveAgent{member.name, member.id, member.data.samples});
+}
+
+Welcome Admission::welcome_for(const Member& member) const {
+  Welcome welcome;
+  welcome.agent = member.id;
+  welcome.run = run_.id;
+  welcome.job = job_text_;
+  welcome.begun = run_.phase != RunPhase::Gathering;
+  welcome.round = run_.replica.next_round();
+  welcome.update_port = member.one_connection ? 0 : update_port_;
+  welcome.holdout = run_.job.evaluate.holdout.value_or(0);
+  welcome.omit_class_samples = !welcome.begun && run_.job.distribution != Distribution::Auto;
+  if (member.proven) welcome.name = member.name;
+  if (!run_.job.start.empty()) welcome.digest = run_.replica.digest();
+  return welcome;
+}
+
+Heartbeat Admission::heartbeat_for(const Member& member) const {
+  const Activity activity = !member.ready                       ? Activity::Loading
+                            : run_.phase == RunPhase::Gathering ? Activity::Waiting
+                            : run_.phase == RunPhase::Voting    ? Activity::Idle
+                                                                : Activity::Finished;
+  // After a pause, the vote is still missing: otherwise a lost vote would not be repeated.
+  return {run_.id, run_.replica.next_round(), activity, member.answered && !member.paused};
+}
+
+void Admission::note_goodbye(Member& member, const Goodbye& goodbye) {
+  const bool failed = goodbye.reason == GoodbyeReason::Failed;
+  // New errors are logged, because somebody may be repairing the board.
+  const bool news = failed && goodbye.text != member.last_failure;
+  if (std::has_single_bit(++member.goodbyes) || (news && member.goodbyes < kFailuresLogged))
+    run_.out.note(failed ? NoteLevel::Warning : NoteLevel::Info,
+                  "agent " + member.name + " left: " + goodbye.text);
+  if (failed) member.last_failure = goodbye.text;
+}
+
+void Admission::expire(Instant now) {
+  if (now < expected_.until()) return;
+  run_.out.note(NoteLevel::Warning, "continuing without " + count_text(expected_.count(), "agent") +
+                                        " from before the restart");
+  expected_.clear();
+}
+
+}  // namespace signet

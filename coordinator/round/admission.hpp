@@ -1,0 +1,75 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "coordinator/round/expected_agents.hpp"
+#include "coordinator/round/run_context.hpp"
+
+namespace signet {
+
+/// Decides who may join a run, under which name and with which data, and tells them the job. After
+/// a restart, it knows who is not back yet.
+class Admission {
+ public:
+  /// `unequal_job_text` replaces `job_text` after use_unequal_job().
+  Admission(const RunContext& run, std::string job_text, std::string unequal_job_text,
+            std::uint16_t update_port, ExpectedAgents expected)
+      : run_(run),
+        job_text_(std::move(job_text)),
+        unequal_job_text_(std::move(unequal_job_text)),
+        update_port_(update_port),
+        expected_(std::move(expected)) {}
+
+  struct Claim {
+    std::string name;
+    Result<Member*> member;
+    bool proven = false;      ///< the name is that of the peer's key
+    bool shared_key = false;  ///< another board uses that key, too
+  };
+
+  // The steps of a hello. Those that fail send a refusal. `key_name` is "" without keys.
+  bool check_hello(const PeerId& peer, const Hello& hello, const std::string& key_name);
+  /// If the peer had another name, that member leaves.
+  Claim claim_name(Instant now, const PeerId& peer, const Hello& hello,
+                   const std::string& key_name);
+  /// Null if the claim has failed.
+  Member* admit(Instant now, const PeerId& peer, const Hello& hello, const Claim& claim);
+  /// Makes the member ready, or removes it if its data do not fit.
+  bool accept_data(Member& member, const Hello& hello,
+                   const std::optional<Normalisation>& begun_with);
+
+  void use_unequal_job() { job_text_ = unequal_job_text_; }
+  /// Without normalisation, terms and tensors.
+  Welcome welcome_for(const Member& member) const;
+  Heartbeat heartbeat_for(const Member& member) const;
+  /// Logs why a member leaves before the end.
+  void note_goodbye(Member& member, const Goodbye& goodbye);
+  /// Gives up the agents from before a restart if their time is over.
+  void expire(Instant now);
+
+  ExpectedAgents& expected() { return expected_; }
+  const ExpectedAgents& expected() const { return expected_; }
+  std::uint16_t update_port() const { return update_port_; }
+  /// True if two boards use this agent's key, and thus take its name from each other.
+  static bool shares_key(const Member& member, Instant now);
+  /// True if another board wants to join under this agent's name, which it cannot while this one is
+  /// connected.
+  static bool shares_name(const Member& member, Instant now);
+
+ private:
+  bool two_boards(Instant now, const PeerId& peer, const std::string& name);
+  void check_holder(Instant now, const std::string& name);
+  void note_claim(Instant now, Member& holder);
+  void note_no_holdout(const Member& member);
+  void save_agent(Member& member);
+
+  RunContext run_;
+  std::string job_text_, unequal_job_text_;
+  std::uint16_t update_port_;
+  ExpectedAgents expected_;
+  bool old_agent_logged_ = false;
+};
+
+}  // namespace signet

@@ -1,0 +1,41 @@
+#include "coordinator/round/run_context.hpp"
+
+#include <bit>
+
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+void RunOutbox::send(const PeerId& peer, const Message& message) {
+  out_->emplace_back(SendTo{peer, encode(message)});
+}
+
+void RunOutbox::refuse(const PeerId& peer, Refuse refusal) {
+  ++refused_[refusal.reason];
+  note(NoteLevel::Debug,
+       std::string("refused: ") + to_string(refusal.reason) + ": " + refusal.text);
+  send(peer, refusal);
+}
+
+void RunOutbox::note(NoteLevel level, std::string text) {
+  out_->emplace_back(Note{level, std::move(text)});
+}
+
+void RunOutbox::note_all(std::vector<Note> notes) {
+  for (Note& one : notes) out_->emplace_back(std::move(one));
+}
+
+void RunOutbox::count_garbage(const std::string& why) {
+  ++garbage_;
+  ++refused_[RefusalReason::Malformed];
+  // Limits the log lines in a flood of invalid messages.
+  if (std::has_single_bit(garbage_))
+    note(NoteLevel::Warning,
+         "unreadable message (" + why + "); " + std::to_string(garbage_) + " so far");
+}
+
+std::string count_text(std::uint64_t n, const char* what) {
+  return std::to_string(n) + " " + what + (n == 1 ? "" : "s");
+}
+
+}  // namespace signet

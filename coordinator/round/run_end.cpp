@@ -1,0 +1,89 @@
+#include "coordinator/round/run_end.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/model/accuracy.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::uint64_t kEmptyRoundsMax = 100;
+constexpr Duration kGoodbyeWait = std::chrono::seconds(10);  // minimum
+
+}  // namespace
+
+Instant RunEnd::wall_end() const {
+  return run_.job.stop.wall_time ? clock_.reaches(*run_.job.stop.wall_time) : kNever;
+}
+
+std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluation& best) {
+  if (run_.replica.next_round().value >= run_.job.stop.rounds)
+    return count_text(run_.replica.next_round().value, "round") + " done";
+  if (now >= wall_end()) return "wall time is over";
+  // Includes evaluations before a restart, because agents may know already that the run is over.
+  if (run_.job.stop.target_accuracy && best.score >= run_.job.stop.target_accuracy)
+    return "target accuracy reached";
+  if (run_.job.stop.patience && best.since >= *run_.job.stop.patience)
+    return std::string("no better test ") +
+           (has_accuracy(run_.job.model.loss) ? "accuracy" : "loss") + " in " +
+           std::to_string(*run_.job.stop.patience) + " evaluations";
+  if (rounds_without_step_ >= kEmptyRoundsMax) {
+    summary_.diverged = true;
+    return "too few agents could vote for " + count_text(kEmptyRoundsMax, "round") +
+           ": training has diverged";
+  }
+  return std::nullopt;
+}
+
+bool RunEnd::begin_if_due(Instant now, const BestEvaluation& best) {
+  const auto why = stop_condition(now, best);
+  if (why) begin(now, *why);
+  return why.has_value();
+}
+
+void RunEnd::interrupt(Instant now) {
+  summary_.stopped = true;
+  begin(now, "stopped");
+}
+
+void RunEnd::begin(Instant now, std::string why) {
+  since_ = now;
+  summary_.why = std::move(why);
+  summary_.next_round = run_.replica.next_round();
+  summary_.digest = run_.replica.digest();
+  summary_.elapsed_s = elapsed_s(now);
+  summary_.agents = run_.roster.live_count();
+}
+
+Goodbye RunEnd::goodbye() const {
+  return {run_.id,
+          GoodbyeReason::Finished,
+          summary_.why,
+          run_.replica.next_round(),
+          run_.replica.digest(),
+          0,
+          0};
+}
+
+bool RunEnd::confirm(const Goodbye& goodbye) {
+  if (run_.phase != RunPhase::Finishing || goodbye.reason != GoodbyeReason::Finished ||
+      goodbye.round != run_.replica.next_round() || goodbye.run != run_.id)
+    return false;
+  ++(goodbye.digest == run_.replica.digest() ? summary_.confirmed : summary_.different);
+  return true;
+}
+
+// A board that computes a gradient confirms the end after it, and sends heartbeats meanwhile. It
+// gets as much time as in a round.
+bool RunEnd::waits(Instant now, bool absent) {
+  const Duration least = std::max(kGoodbyeWait, run_.job.round.heartbeat * 5 / 2);
+  const bool busy = std::ranges::any_of(run_.roster.participants(), [](const Member* member) {
+    return member->live && member->busy;
+  });
+  until_ = since_ + (busy ? std::max(least, run_.job.round.deadline_max) : least);
+  return (run_.roster.live_count() > 0 || absent) && now < until_;
+}
+
+}  // namespace signet
