@@ -5,11 +5,17 @@ copied anywhere. docs/trainer.md describes its use and the protocol.
 """
 from __future__ import annotations
 
+import hashlib
+import inspect
 import json
+import math
 import os
 import socket
 import struct
 import time
+import warnings
+from collections.abc import Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NoReturn, Optional, Sequence
 from typing import Tuple, Union
@@ -25,6 +31,7 @@ DEFAULT_SOCKET = "/run/signet-agent/trainer.sock"
 _HEADER = struct.Struct("<4sHHQQQQdQQ")
 _MAGIC, _VERSION = b"SGNT", 1
 _HELLO, _WELCOME, _REFUSED, _TRAIN, _PART, _LAST, _ABSTAIN, _EVALUATE, _EVALUATED = range(1, 10)
+_TENSORS, _DESCRIBE = 10, 11
 
 
 class SignetError(Exception):
@@ -83,6 +90,7 @@ class Trainer:
         self._parameters, self._samples, self._job = parameters, samples, job
         self._path: str = path or os.environ.get("SIGNET_TRAINER") or DEFAULT_SOCKET
         self._received = np.empty(parameters, "<f4")
+        self._learner: Optional[_Learner] = None  # set by train(): the model has named tensors
 
     def run(self, rounds: Optional[int] = None) -> int:
         """Trains until interrupted, or for so many rounds; their number. Waits for the agent where
@@ -94,7 +102,8 @@ class Trainer:
                     about = self._greet(agent)
                     waits = False
                     while rounds is None or done < rounds:
-                        done += self._answer(agent, about)
+                        done += self._answer(agent, about) == _TRAIN
+                    self._finish(agent, about)
             except _Gone as error:
                 if not waits:
                     print(f"signet: waits for an agent at {self._path} ({error})", flush=True)
@@ -131,31 +140,55 @@ class Trainer:
         drawn = np.random.default_rng(seed).integers(start.size, size=coordinates)
         return _largest_error([(slope(int(at)), float(gradient[at])) for at in drawn])
 
+    def _finish(self, agent: _Agent, about: dict[str, Any]) -> None:
+        """If the run ends with this trainer's last round, it still needs the statistics."""
+        with suppress(_Gone):
+            while self._learner and self._learner.merges():
+                if self._answer(agent, about, trains=False) == _TRAIN:
+                    return
+
     def _greet(self, agent: _Agent) -> dict[str, Any]:
+        if self._learner:
+            self._learner.connect()
         agent.send(_HELLO, self._job.encode(), parameters=self._parameters, samples=self._samples,
-                   count=self._held_out)
+                   count=self._held_out, number=1 if self._learner else 0)
         kind, _, _, size = agent.receive_header()
         text = agent.receive_text(size)
         if kind != _WELCOME:
             raise SignetError(text)
         return json.loads(text)
 
-    def _answer(self, agent: _Agent, about: dict[str, Any]) -> int:
+    def _answer(self, agent: _Agent, about: dict[str, Any], trains: bool = True) -> int:
+        """Handles the agent's next message, and returns its type."""
         kind, number, seed, size = agent.receive_header()
         if kind == _REFUSED:
             raise SignetError(agent.receive_text(size))
+        if kind == _TENSORS and self._learner:
+            text = bytearray(size)
+            agent.receive_into(memoryview(text))
+            self._learner.adopt(json.loads(text))
+            return kind
         if size != self._received.nbytes:
             raise SignetError(f"the agent sent {size} bytes for {self._parameters} parameters")
         agent.receive_into(self._received.data.cast("B"))
         if kind == _EVALUATE:
             self._send_score(agent, number)
-            return 0
+        elif kind == _DESCRIBE and self._learner:
+            tensors = self._learner.describe(self._received, about["batch"])
+            agent.send(_TENSORS, json.dumps(tensors).encode())
+        elif trains:
+            self._send_gradient(agent, about, number, seed)
+        return kind
+
+    def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int) -> None:
+        if self._learner:
+            self._learner.warn_unless_merged()
         result = self._gradient(self._received, Round(
             number, seed, about["batch"], about["micro_batches"], about["local_steps"],
             about["local_rate"]))
         if isinstance(result, Part):
             self._send_part(agent, _LAST, number, result)
-            return 1
+            return
         parts = 0
         for part in result:
             self._send_part(agent, _PART, number, part)
@@ -164,7 +197,6 @@ class Trainer:
             agent.send(_ABSTAIN, b"the gradient function returned nothing", number=number)
         else:
             agent.send(_LAST, b"", number=number)
-        return 1
 
     def _send_part(self, agent: _Agent, kind: int, number: int, part: Part) -> None:
         gradient = _floats(part.gradient)
@@ -271,186 +303,703 @@ def _refuse(why: str) -> NoReturn:
     raise ValueError(why)
 
 
+def _warn(text: str) -> None:
+    warnings.warn("signet: " + text, stacklevel=3)
+
+
 def board() -> Tuple[int, int]:
     """Which board this is, and of how many, from SIGNET_BOARD and SIGNET_BOARDS, which
     `signet simulate --trainer` sets; otherwise (0, 1)."""
     return int(os.environ.get("SIGNET_BOARD", "0")), int(os.environ.get("SIGNET_BOARDS", "1"))
 
 
-# --- PyTorch --------------------------------------------------------------------------------------
+# --- PyTorch: training ----------------------------------------------------------------------------
 
 #: loss(model(inputs), targets), the mean over a batch, such as torch.nn.functional.cross_entropy
-Loss = Callable[["torch.Tensor", "torch.Tensor"], "torch.Tensor"]
+Loss = Callable[[Any, Any], "torch.Tensor"]
+
+_STATISTICS = ("running_mean", "running_var")
+_NORM_BATCH_MIN = 8  # BatchNorm fails on one sample, and distorts a few
+_STATISTICS_BATCHES = 16
 
 
-def train(model: torch.nn.Module, loss: Loss, data: Sequence[Any], *, job: str = "",
-          held_out: Optional[Sequence[Any]] = None, path: Optional[str] = None,
-          rounds: Optional[int] = None) -> int:
-    """Trains a module on `data`, a map-style data set of (input, target) or a pair of tensors.
+def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_out: Any = None,
+          path: Optional[str] = None, rounds: Optional[int] = None,
+          target: Optional[str] = None) -> int:
+    """Trains a module on `data`: a pair of tensors or arrays, a data set, or a DataLoader.
 
-    All parameters with requires_grad take part, in the order of model.parameters(). Buffers, such
-    as the running means of batch normalisation, stay on this board. See Trainer.run().
+    All parameters with requires_grad take part. The boards' BatchNorm statistics are merged.
+    `target` is the key of the targets in dict batches, if it is not a usual one. See Trainer.run().
     """
-    learner = _Module(model, loss, data, held_out)
-    return Trainer(learner.gradient, learner.size, learner.samples, job=job, path=path,
-                   evaluate=None if held_out is None else learner.evaluate,
-                   held_out=learner.held_out).run(rounds)
+    learner = _Learner(model, loss, _Samples(data, target),
+                       None if held_out is None else _Samples(held_out, target))
+    trainer = Trainer(learner.gradient, learner.weights.size, len(learner.data), job=job, path=path,
+                      evaluate=learner.evaluate if learner.held_out else None,
+                      held_out=len(learner.held_out or ()))
+    trainer._learner = learner
+    return trainer.run(rounds)
 
 
-class _Module:
-    """A module whose parameters are one flat array."""
+def check(model: torch.nn.Module, loss: Loss, data: Any, *, batch: int = 32, coordinates: int = 50,
+          seed: int = 1, target: Optional[str] = None) -> float:
+    """Compares the gradient that train() would send with finite differences, in float64.
 
-    def __init__(self, model: torch.nn.Module, loss: Loss, data: Sequence[Any],
-                 held_out: Optional[Sequence[Any]] = None) -> None:
+    Returns the largest error of `coordinates` random entries, relative to the largest gradient
+    among them. The model does not change. See Trainer.check() for a function of your own.
+    """
+    samples = _Samples(data, target)
+    _materialise(model, samples)
+    with _keeping_modes(model), _in_float64(model):
+        learner = _Learner(model, loss, samples)
+        learner.weights.hold_padding()
+        return Trainer(learner.gradient, learner.weights.size, len(samples)).check(
+            learner.weights.get(), batch=batch, coordinates=coordinates, seed=seed)
+
+
+class _Learner:
+    """Computes gradients, scores and statistics of a module at the parameters of a run."""
+
+    def __init__(self, model: torch.nn.Module, loss: Loss, data: _Samples,
+                 held_out: Optional[_Samples] = None) -> None:
         import torch
+        _materialise(model, data)
         self._torch, self._model, self._loss = torch, model, loss
-        self._data = _Pairs(data)
-        self._held_out = None if held_out is None else _Pairs(held_out)
-        self._tensors = [p for p in model.parameters() if p.requires_grad]
-        if not self._tensors:
-            _refuse("the model has no parameter with requires_grad")
-        self.size = sum(p.numel() for p in self._tensors)
-        self.samples = len(self._data)
-        self.held_out = 0 if self._held_out is None else len(self._held_out)
-        if self.samples == 0:
-            _refuse("the data set is empty")
+        self.data, self.held_out, self.weights = data, held_out, _Weights(model)
+        self._fixed = _fixed_modules(model)
+        if len(data) == 1:
+            self._fixed += _norms(model).values()
+        self._train_mode()
+        self._norms = [norm for norm in _norms(model).values() if norm.training]
+        self._merged: Optional[dict[str, Array]] = None  # None: the run does not merge
+        self._other_buffers = {name: buffer.clone() for name, buffer in model.named_buffers()
+                               if buffer.is_floating_point() and not name.endswith(_STATISTICS)}
 
-    def set(self, parameters: Array) -> None:
-        """Copies a flat array into the module."""
-        at = 0
-        with self._torch.no_grad():
-            for tensor in self._tensors:
-                values = parameters[at:at + tensor.numel()]
-                tensor.copy_(self._torch.from_numpy(values).view_as(tensor))
-                at += tensor.numel()
+    def connect(self) -> None:
+        """Forgets the names and statistics of an earlier connection."""
+        self.weights, self._merged = _Weights(self._model), None
 
-    def get(self) -> Array:
-        """The module's parameters as a flat array."""
-        return np.concatenate([t.detach().cpu().numpy().ravel() for t in self._tensors])
+    def merges(self) -> bool:
+        """Whether the run needs this board's statistics."""
+        return self._merged is not None and bool(self._norms)
+
+    def warn_unless_merged(self) -> None:
+        """Warns if the model file will lack the statistics."""
+        if self._merged is None and self._norms:
+            _warn("the agent or coordinator is too old to merge BatchNorm statistics; update both, "
+                  "or compute them with signet.load(path, model, data=...)")
+
+    def adopt(self, tensors: dict[str, Any]) -> None:
+        """Takes the run's order of the parameters, and its statistics."""
+        self.weights.arrange(tensors["parameters"])
+        self._merged = {_plain(name): values for name, values in _buffers_in(tensors).items()}
+        self._use_merged()
+
+    def _use_merged(self) -> None:
+        for name, buffer in _statistics(self._model).items():
+            if self._merged and name in self._merged:
+                _check_shape("the run's model", name, self._merged[name].shape, buffer)
+                _assign(buffer, self._merged[name])
+
+    def describe(self, parameters: Array, batch: int) -> dict[str, Any]:
+        """The names of the parameters, and this board's statistics for these parameters."""
+        self.weights.set(parameters)
+        _compute_statistics(self._model, self._norms, self.data, batch)
+        for name, buffer in self._model.named_buffers():
+            if name in self._other_buffers and not buffer.equal(self._other_buffers[name]):
+                del self._other_buffers[name]
+                _warn(f"the buffer '{name}' changes in training, but stays on this board: the model "
+                      "file only gets parameters and BatchNorm statistics")
+        return {"parameters": self.weights.describe(), "buffers": _describe_statistics(self._model)}
+
+    def _train_mode(self) -> None:
+        self._model.train()
+        for module in self._fixed:
+            module.training = False
 
     def gradient(self, parameters: Array, about: Round) -> Union[Part, Iterator[Part]]:
         """The gradients of the round's micro-batches, or the change by local steps."""
         random = np.random.default_rng(about.seed)
-        self.set(parameters)
-        self._model.train()
+        self.weights.set(parameters)
+        self._train_mode()
         self._torch.manual_seed(about.seed & 0x7FFFFFFF)
         if about.local_steps > 1:
-            return self._walk(parameters, about, random)
-        return self._parts(np.array_split(self._draw(random, about.batch),
-                                          min(about.micro_batches, about.batch, self.samples)))
+            return self._walk(about, random)
+        drawn = self._draw(random, about.batch)
+        most = max(1, len(drawn) // _NORM_BATCH_MIN) if self._norms else len(drawn)
+        return map(self._backward, np.array_split(drawn, min(about.micro_batches, most)))
 
-    def _parts(self, batches: Sequence[Array]) -> Iterator[Part]:
-        for drawn in batches:
-            value = self._backward(drawn)
-            yield Part(np.concatenate([self._gradient_of(t) for t in self._tensors]), value,
-                       len(drawn))
+    def _draw(self, random: np.random.Generator, batch: int) -> Array:
+        return self.data.draw(random, max(batch, 2) if self._norms else batch)
 
-    def _draw(self, random: np.random.Generator, count: int) -> Array:
-        return random.choice(self.samples, min(count, self.samples), replace=False)
-
-    def _walk(self, parameters: Array, about: Round, random: np.random.Generator) -> Part:
-        first, samples = 0.0, 0
+    def _walk(self, about: Round, random: np.random.Generator) -> Part:
+        # The steps add up outside of the module, whose float16 would round them away.
+        start = self.weights.get()
+        change, first, samples = np.zeros_like(start), 0.0, 0
         for step in range(about.local_steps):
-            drawn = self._draw(random, about.batch)
-            value = self._backward(drawn)
-            first, samples = (value if step == 0 else first), samples + len(drawn)
-            length = float(self._torch.nn.utils.clip_grad_norm_(self._tensors, 10.0))
+            part = self._backward(self._draw(random, about.batch))
+            first, samples = (part.loss if step == 0 else first), samples + part.samples
+            length = float(np.linalg.norm(part.gradient))
             if not np.isfinite(length):
-                return Part(np.zeros(self.size, np.float32), float("nan"), samples)
-            with self._torch.no_grad():
-                for tensor in self._tensors:
-                    if tensor.grad is not None:
-                        tensor.sub_(tensor.grad, alpha=about.local_rate)
-        return Part(parameters - self.get(), first, samples)
+                return Part(change, float("nan"), samples)
+            change += about.local_rate * 10 / max(10, length) * part.gradient  # clipped at 10
+            self.weights.set(start - change)
+        return Part(change, first, samples)
 
-    def _backward(self, indices: Array) -> float:
-        inputs, targets = self._batch(self._data, indices)
+    def _backward(self, indices: Array) -> Part:
         self._model.zero_grad(set_to_none=True)
-        value = self._loss(self._model(inputs), targets)
+        value = self._loss_of(*self.data.forward(self._model, indices))
         value.backward()
-        return float(value.detach())
+        return Part(self.weights.gradient(), float(value.detach()), len(indices))
 
-    def _batch(self, data: _Pairs, indices: Array) -> Tuple[torch.Tensor, torch.Tensor]:
-        """NumPy's numbers are float64, and a module takes its own kind alone."""
-        own = self._tensors[0]
-        inputs, targets = (part.to(own.device, own.dtype if part.is_floating_point() else None)
-                           for part in data.batch(indices))
-        return inputs, targets
-
-    def _gradient_of(self, tensor: torch.Tensor) -> Array:
-        if tensor.grad is None:
-            return np.zeros(tensor.numel(), np.float32)
-        return tensor.grad.detach().cpu().numpy().ravel()
+    def _loss_of(self, outputs: Any, targets: Any) -> torch.Tensor:
+        takes_tensor = (getattr(self._loss, "__module__", None) or "").startswith("torch.nn.")
+        return self._loss(_main_output(outputs) if takes_tensor else outputs, targets)
 
     def evaluate(self, parameters: Array) -> Score:
         """Loss and, for classes, correct answers on the held-out samples."""
-        assert self._held_out is not None
-        self.set(parameters)
-        self._model.eval()
-        loss, correct, classes = 0.0, 0, False
-        with self._torch.no_grad():
-            for part in np.array_split(np.arange(len(self._held_out)),
-                                       len(self._held_out) // 256 + 1):
-                inputs, targets = self._batch(self._held_out, part)
-                outputs = self._model(inputs)
-                loss += float(self._loss(outputs, targets)) * len(part)
-                classes = not targets.is_floating_point() and outputs.dim() == 2
-                if classes:
-                    correct += int((outputs.argmax(1) == targets).sum())
-        count = len(self._held_out)
-        return Score(loss / count, count, correct if classes else None)
+        assert self.held_out is not None
+        self.weights.set(parameters)
+        self._use_merged()
+        count, total = len(self.held_out), 0.0
+        accuracy = _Accuracy(getattr(self._loss, "ignore_index", -100))
+        with _keeping_modes(self._model), self._torch.no_grad():
+            self._model.eval()
+            for part in np.array_split(np.arange(count), count // 256 + 1):
+                outputs, targets = self.held_out.forward(self._model, part)
+                loss = float(self._loss_of(outputs, targets))
+                total += loss * len(part)
+                accuracy.add(_main_output(outputs), targets, loss)
+        share = accuracy.share()
+        return Score(total / count, count, None if share is None else round(share * count))
 
 
-class _Pairs:
-    """Batches of a map-style data set, or of a pair of tensors."""
+class _Weights:
+    """The trained parameters of a module as one flat array.
 
-    def __init__(self, data: Sequence[Any]) -> None:
-        import torch
-        self._torch, self._data = torch, data
-        self._tensors = (isinstance(data, (tuple, list)) and len(data) == 2
-                         and all(isinstance(part, torch.Tensor) for part in data))
-        if self._tensors and len(data[0]) != len(data[1]):
-            _refuse(f"there are {len(data[0])} inputs and {len(data[1])} targets")
+    Votes move even coordinates without a gradient, so the padding rows of embeddings are restored.
+    """
+
+    def __init__(self, model: torch.nn.Module) -> None:
+        self._model, self._tensors = model, _trained(model)
+        if not self._tensors:
+            _refuse("the model has no parameter with requires_grad")
+        self.size = sum(tensor.numel() for tensor in self._tensors.values())
+        modules: Iterable[Any] = model.modules()
+        # Both by the id of the tensor: the number of its padding row, and the values of that row.
+        self._padding = {id(module.weight): module.padding_idx for module in modules
+                         if getattr(module, "padding_idx", None) is not None
+                         and hasattr(module, "weight")}
+        self._rows: Optional[dict[int, Array]] = None
+
+    def hold_padding(self) -> dict[int, Array]:
+        """Keeps padding rows at the values of the next set(); returns those known so far."""
+        self._rows = self._rows or {}
+        return self._rows
+
+    def arrange(self, entries: Sequence[dict[str, Any]]) -> None:
+        """Takes the names and order of the run. Without any, the order is that of the module."""
+        rows = self.hold_padding()
+        if entries:
+            self._tensors = _match("model.start of the job",
+                                   {entry["name"]: entry["shape"] for entry in entries}, self._model)
+        for entry in entries:
+            if "values" in entry:
+                rows[id(self._tensors[entry["name"]])] = np.array(entry["values"], np.float32)
+
+    def describe(self) -> list[dict[str, Any]]:
+        """Names, shapes and padding rows, as in the protocol."""
+        entries: list[dict[str, Any]] = []
+        for name, tensor in self._tensors.items():
+            entries.append({"name": name, "shape": list(tensor.shape)})
+            if id(tensor) in self._padding:
+                row = self._padding[id(tensor)]
+                entries[-1].update(fixed_row=row, values=_json_values(tensor[row]))
+        return entries
+
+    def set(self, parameters: Array) -> None:
+        """Copies a flat array into the module."""
+        at = 0
+        for tensor in self._tensors.values():
+            _assign(tensor, parameters[at:at + tensor.numel()])
+            at += tensor.numel()
+            if self._rows is not None and id(tensor) in self._padding:
+                row = tensor.detach()[self._padding[id(tensor)]]
+                _assign(row, self._rows.setdefault(id(tensor), _array(row).copy()))
+
+    def get(self) -> Array:
+        """The module's parameters as a flat array."""
+        return np.concatenate([_array(tensor).ravel() for tensor in self._tensors.values()])
+
+    def gradient(self) -> Array:
+        """Their gradient as a flat array."""
+        parts = []
+        for tensor in self._tensors.values():
+            part = np.zeros(tensor.shape, np.float32) if tensor.grad is None else _array(tensor.grad)
+            if id(tensor) in self._padding and (np.abs(part[self._padding[id(tensor)]]) > 0).any():
+                del self._padding[id(tensor)]  # a layer with tied weights trains this row
+            parts.append(part.ravel())
+        return np.concatenate(parts)
+
+
+# --- PyTorch: modules and their statistics --------------------------------------------------------
+
+def _array(tensor: torch.Tensor) -> Array:
+    """The values as a dense array; float16 and bfloat16 become float32."""
+    tensor = (tensor.to_dense() if tensor.is_sparse else tensor).detach().cpu()
+    short = tensor.is_floating_point() and tensor.element_size() < 4
+    return (tensor.float() if short else tensor).numpy()
+
+
+def _assign(tensor: torch.Tensor, values: Array) -> None:
+    import torch
+    tensor.detach().copy_(torch.from_numpy(values).reshape(tensor.shape))
+
+
+def _json_values(tensor: torch.Tensor) -> list[Optional[float]]:
+    return [value if math.isfinite(value) else None for value in _array(tensor).ravel().tolist()]
+
+
+def _plain(name: str) -> str:
+    """The name without the prefix that torch.compile adds."""
+    return name.replace("_orig_mod.", "")
+
+
+def _trained(model: torch.nn.Module) -> dict[str, torch.Tensor]:
+    if _is_lazy(model):
+        _refuse("the model has lazy layers without a size; call it once with a batch first")
+    return {_plain(name): p for name, p in model.named_parameters() if p.requires_grad}
+
+
+def _is_lazy(model: torch.nn.Module) -> bool:
+    import torch
+    return any(isinstance(p, torch.nn.UninitializedParameter) for p in model.parameters())
+
+
+def _materialise(model: torch.nn.Module, data: _Samples) -> None:
+    """Gives lazy layers their size."""
+    if len(data) == 0:
+        _refuse("the data set is empty")
+    if _is_lazy(model):
+        with _keeping_modes(model):
+            model.eval()
+            data.forward(model, np.arange(min(2, len(data))))
+
+
+def _frozen_modules(model: torch.nn.Module) -> set[torch.nn.Module]:
+    """The modules whose parameters are all frozen, and their parts."""
+    return {part for module in model.modules()
+            if {p.requires_grad for p in module.parameters()} == {False} for part in module.modules()}
+
+
+def _fixed_modules(model: torch.nn.Module) -> list[torch.nn.Module]:
+    """The modules that stay in eval mode during training.
+
+    eval() on the whole model is usually left over from loading or testing it, so it only counts for
+    frozen modules.
+    """
+    frozen = _frozen_modules(model)
+    return [module for module in model.modules()
+            if (module in frozen and _is_norm(module))
+            or (not module.training and (model.training or module in frozen))]
+
+
+def _is_norm(module: torch.nn.Module) -> bool:
+    return all(getattr(module, name, None) is not None for name in _STATISTICS)
+
+
+def _norms(model: torch.nn.Module) -> dict[str, Any]:
+    """The layers with running statistics that are not frozen. A model that is frozen as a whole is
+    meant for predictions, and needs all of them."""
+    frozen = _frozen_modules(model)
+    return {name: module for name, module in model.named_modules()
+            if _is_norm(module) and (module not in frozen or model in frozen)}
+
+
+def _statistics(model: torch.nn.Module) -> dict[str, torch.Tensor]:
+    return {_plain(f"{name}.{kind}".lstrip(".")): getattr(norm, kind)
+            for name, norm in _norms(model).items() for kind in _STATISTICS}
+
+
+def _describe_statistics(model: torch.nn.Module) -> list[dict[str, Any]]:
+    return [{"name": name, "shape": list(buffer.shape), "values": _json_values(buffer)}
+            for name, buffer in _statistics(model).items()]
+
+
+def _buffers_in(tensors: dict[str, Any]) -> dict[str, Array]:
+    return {entry["name"]: np.array(entry["values"], np.float32).reshape(entry["shape"])
+            for entry in tensors.get("buffers", ())}
+
+
+def _compute_statistics(model: torch.nn.Module, norms: Sequence[Any], data: _Samples,
+                        batch: int) -> None:
+    """Sets running statistics to their mean over some batches, without dropout.
+
+    The running averages of the training lag behind the parameters. They would also reveal samples,
+    because the coordinator knows which ones each round has drawn.
+    """
+    import torch
+    norms = [norm for norm in norms if getattr(norm, "momentum", 0) != 0]
+    if not norms:
+        return
+    before = [np.stack([_array(getattr(norm, kind)) for kind in _STATISTICS]) for norm in norms]
+    found: list[list[Array]] = [[] for _ in norms]
+    batch = max(batch, 2 * _NORM_BATCH_MIN)
+    with _keeping_modes(model), torch.no_grad():
+        chosen = data.secret_subset(_STATISTICS_BATCHES * batch)
+        model.eval()
+        for part in np.array_split(chosen, math.ceil(len(chosen) / batch)):
+            for norm in norms:
+                norm.training = True
+                for name, buffer in norm.named_buffers(recurse=False):
+                    if name in (*_STATISTICS, "num_batches_tracked"):
+                        buffer.zero_()
+            data.forward(model, part)
+            for norm, batches in zip(norms, found):
+                # From zero, a running average reaches this share of the batch's statistics.
+                calls = max(1, int(getattr(norm, "num_batches_tracked", 1)))
+                share = 1 if norm.momentum is None else 1 - (1 - norm.momentum) ** calls
+                values = np.stack([_array(getattr(norm, kind)) for kind in _STATISTICS]) / share
+                if values.any():  # otherwise the layer was not called
+                    batches.append(values)
+    for norm, batches, old in zip(norms, found, before):
+        for kind, values in zip(_STATISTICS, np.mean(batches or [old], 0)):
+            _assign(getattr(norm, kind), values)
+
+
+@contextmanager
+def _keeping_modes(model: torch.nn.Module) -> Iterator[None]:
+    """Restores the train and eval modes, and PyTorch's random state."""
+    import torch
+    modes = [(module, module.training) for module in model.modules()]
+    try:
+        with torch.random.fork_rng(devices=[]):
+            yield
+    finally:
+        for module, training in modes:
+            module.training = training
+
+
+@contextmanager
+def _in_float64(model: torch.nn.Module) -> Iterator[None]:
+    """Computes in float64, even where the model calls float() or the loss has float32 weights."""
+    import torch
+
+    def widen(value: Any) -> Any:
+        if isinstance(value, torch.dtype) and value.is_floating_point:
+            return torch.float64
+        return value.double() if torch.is_tensor(value) and value.is_floating_point() else value
+
+    class Float64(torch.overrides.TorchFunctionMode):
+        """Widens the arguments and results of all operations."""
+
+        def __torch_function__(self, func: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+            if getattr(func, "__name__", "") in ("float", "half", "bfloat16"):
+                return args[0].double()
+            result = func(*_map(widen, args), **_map(widen, kwargs or {}))
+            return widen(result)
+
+    # Swaps the values instead of copying the model, which fails for TorchScript and weight_norm.
+    saved = [(t, t.data, t.grad) for t in (*model.parameters(), *model.buffers())]
+    try:
+        for tensor, values, _ in saved:
+            tensor.grad, tensor.data = None, widen(values.clone())
+        with Float64():
+            yield
+    finally:
+        for tensor, values, gradient in saved:
+            tensor.data, tensor.grad = values, gradient
+
+
+# --- PyTorch: data --------------------------------------------------------------------------------
+
+_TARGET_KEYS = ("label", "labels", "target", "targets", "y")
+_ID_KEYS = ("id", "idx", "index")
+_STREAM_BYTES_MAX = 256 << 20
+
+
+class _Samples:
+    """Random access to arrays with a row for each sample, a data set, or a DataLoader."""
+
+    def __init__(self, data: Any, target: Optional[str] = None) -> None:
+        from torch.utils import data as utils
+        self._target, self._collate = target, _collate
+        self._chances: Optional[Array] = None
+        self._arguments: Optional[list[inspect.Parameter]] = None
+        sampler: Any = None
+        if isinstance(data, utils.DataLoader):
+            if data.batch_sampler is None:
+                _refuse("the DataLoader has batch_size=None; give a data set of single samples")
+            sampler = getattr(data.batch_sampler, "sampler", None)
+            if sampler is None:
+                sampler = [index for batch in data.batch_sampler for index in batch]
+            data, self._collate = data.dataset, data.collate_fn
+        if isinstance(data, utils.IterableDataset) or not hasattr(data, "__getitem__"):
+            data, sampler = _read_stream(data), None
+        self._in_columns = _are_columns(data)
+        self._data = _map(_as_column, data) if self._in_columns else data
+        sizes = [len(column) for column in _leaves(self._data)] if self._in_columns else [len(data)]
+        for size in sizes:
+            if size != sizes[-1]:
+                _refuse(f"there are {size} inputs and {sizes[-1]} targets")
+        self._indices = np.arange(sizes[0])
+        if isinstance(sampler, utils.WeightedRandomSampler):
+            weights = _array(sampler.weights)
+            self._indices = np.flatnonzero(weights)
+            self._chances = weights[self._indices] / weights.sum()
+        elif sampler is not None and not isinstance(sampler, utils.RandomSampler):
+            self._indices = np.sort([int(index) for index in sampler])
 
     def __len__(self) -> int:
-        return len(self._data[0]) if self._tensors else len(self._data)
+        return len(self._indices)
 
-    def batch(self, indices: Array) -> Tuple[torch.Tensor, torch.Tensor]:
-        """Inputs and targets of these samples."""
-        if self._tensors:
-            chosen = self._torch.from_numpy(np.asarray(indices, np.int64))
-            return self._data[0][chosen], self._data[1][chosen]
-        inputs, targets = zip(*(self._data[int(i)] for i in indices))
-        stack = self._torch.stack
-        return (stack([self._torch.as_tensor(x) for x in inputs]),
-                stack([self._torch.as_tensor(y) for y in targets]))
+    def draw(self, random: np.random.Generator, count: int) -> Array:
+        """Up to `count` samples at random."""
+        return random.choice(len(self), min(count, len(self)), replace=self._chances is not None,
+                             p=self._chances)
+
+    def secret_subset(self, count: int) -> Array:
+        """Up to `count` samples, chosen by a hash of the data, and never all of them. The choice
+        changes when samples are added, so that two means do not differ by just these."""
+        import torch
+        torch.manual_seed(0)  # for data sets with augmentation
+        digest = hashlib.sha256(str(len(self)).encode())
+        for leaf in _leaves(self._batch(np.linspace(0, len(self) - 1, 16).astype(int))):
+            if torch.is_tensor(leaf):
+                digest.update(_array(leaf).tobytes())
+        random = np.random.default_rng(list(digest.digest()))
+        return self.draw(random, min(count, len(self) - len(self) // 8))
+
+    def _batch(self, indices: Array) -> Any:
+        chosen = self._indices[indices]
+        if self._in_columns:
+            return _map(lambda column: _as_tensor(column[chosen]), self._data)
+        return self._collate([self._data[int(index)] for index in chosen])
+
+    def forward(self, model: torch.nn.Module, indices: Array) -> Tuple[Any, Any]:
+        """The model's outputs for these samples, and their targets."""
+        import torch
+        own = next((p for p in model.parameters() if p.requires_grad), next(model.parameters()))
+
+        def convert(value: Any, integers: Optional[torch.dtype] = None) -> Any:
+            if not torch.is_tensor(value):
+                return value
+            return value.to(own.device, own.dtype if value.is_floating_point() else
+                            None if value.dtype == torch.bool or value.is_complex() else integers)
+
+        if self._arguments is None:
+            self._arguments = _arguments_of(model)
+        inputs, targets = self._split(self._batch(indices))
+        return (_call(model, self._arguments, _map(convert, inputs)),
+                _map(lambda value: convert(value, torch.int64), targets))
+
+    def _split(self, batch: Any) -> Tuple[Any, Any]:
+        if isinstance(batch, Mapping):
+            keys = [key for key in ([self._target] if self._target else _TARGET_KEYS) if key in batch]
+            if len(keys) != 1:
+                _refuse(f"a batch has the keys {list(batch)}; name that of the targets with target=")
+            return {key: batch[key] for key in batch if key != keys[0]}, batch[keys[0]]
+        if not isinstance(batch, (tuple, list)) or len(batch) < 2:
+            _refuse("a sample must be (input, target), (input, ..., target) or a dict; "
+                    "for an autoencoder, give (input, input)")
+        return (batch[0] if len(batch) == 2 else batch[:-1]), batch[-1]
 
 
-def check(model: torch.nn.Module, loss: Loss, data: Sequence[Any], *, batch: int = 32,
-          coordinates: int = 50, seed: int = 1) -> float:
-    """Compares the gradient that train() would send with finite differences, in float64.
+def _map(function: Callable[[Any], Any], value: Any) -> Any:
+    """Applies a function to the contents of nested dicts, lists and tuples."""
+    if isinstance(value, Mapping):
+        return {key: _map(function, item) for key, item in value.items()}
+    if type(value) in (tuple, list):
+        return type(value)(_map(function, item) for item in value)
+    return function(value)
 
-    Returns the largest error of `coordinates` random entries, relative to the largest gradient
-    among them. See Trainer.check() for a function of your own.
+
+def _leaves(value: Any) -> list[Any]:
+    found: list[Any] = []
+    _map(found.append, value)
+    return found
+
+
+def _is_array(value: Any) -> bool:
+    return getattr(value, "ndim", 0) > 0
+
+
+def _are_columns(data: Any) -> bool:
+    if isinstance(data, Mapping):
+        return bool(data) and all(map(_is_array, data.values()))
+    return (isinstance(data, (tuple, list)) and (len(data) == 2 or isinstance(data, tuple))
+            and len(data) > 1 and (_is_array(data[0]) or _is_array(data[-1])))
+
+
+def _as_column(column: Any) -> Any:
+    if not _is_array(column):
+        _refuse("inputs and targets must both be tensors or arrays; convert lists with numpy.array")
+    return column.to_numpy() if hasattr(column, "to_numpy") else column
+
+
+def _as_tensor(value: Any) -> torch.Tensor:
+    import torch
+    if torch.is_tensor(value):
+        return value
+    array = np.asarray(value)
+    if array.dtype.kind not in "biufc":
+        _refuse(f"the data contain values of type {array.dtype}; convert them to numbers")
+    unsupported = array.dtype.kind == "u" and array.itemsize > 1
+    return torch.from_numpy(array.astype(np.int64 if unsupported else array.dtype.type, order="C"))
+
+
+def _collate(samples: Any) -> Any:
+    """Unlike PyTorch's default_collate, this takes a list of numbers for one tensor."""
+    import torch
+
+    def stack(items: Sequence[Any]) -> Any:
+        first = items[0]
+        if isinstance(first, Mapping):
+            return {key: stack([item[key] for item in items]) for key in first}
+        if isinstance(first, str):
+            return list(items)
+        if isinstance(first, (tuple, list)) and (items is samples or any(map(_is_array, first))):
+            return tuple(stack(column) for column in zip(*items))
+        tensors = [_as_tensor(item) for item in items]
+        if len({tensor.shape for tensor in tensors}) > 1:
+            _refuse("the samples have different shapes; give a DataLoader whose collate_fn pads them")
+        return torch.stack(tensors)
+
+    return stack(samples)
+
+
+def _read_stream(stream: Iterable[Any]) -> list[Any]:
+    samples, size = [], 0
+    for sample in stream:
+        samples.append(sample)
+        size += sum(500 + 4 * math.prod(leaf.shape) if hasattr(leaf, "shape") else 100
+                    for leaf in _leaves(sample))
+        if size > _STREAM_BYTES_MAX:
+            _refuse(f"the iterable data set has more than {_STREAM_BYTES_MAX >> 20} MiB; rounds draw "
+                    "samples at random, so give a data set with __len__ and __getitem__")
+    return samples
+
+
+def _arguments_of(model: torch.nn.Module) -> list[inspect.Parameter]:
+    forward: Any = getattr(model, "_orig_mod", model).forward
+    if hasattr(forward, "schema"):  # TorchScript
+        return [inspect.Parameter(argument.name, inspect.Parameter.POSITIONAL_OR_KEYWORD)
+                for argument in forward.schema.arguments[1:]]
+    return list(inspect.signature(forward).parameters.values())
+
+
+def _call(model: torch.nn.Module, arguments: Sequence[inspect.Parameter], inputs: Any) -> Any:
+    """Passes several inputs in the way that forward() declares them."""
+    kinds = {argument.kind for argument in arguments}
+    if type(inputs) in (tuple, list) and (len(arguments) >= len(inputs)
+                                          or inspect.Parameter.VAR_POSITIONAL in kinds):
+        return model(*inputs)
+    if not isinstance(inputs, dict):
+        return model(inputs)
+    named = {a.name: inputs[a.name] for a in arguments if a.name in inputs}
+    tensors = {key: value for key, value in inputs.items() if _is_array(value) and key not in _ID_KEYS}
+    missing = [a.name for a in arguments if a.name not in inputs and a.default is a.empty
+               and a.kind not in (a.VAR_POSITIONAL, a.VAR_KEYWORD)]
+    if not missing and inspect.Parameter.VAR_KEYWORD in kinds:
+        return model(**{**tensors, **named})
+    if not missing and named:
+        return model(**named)
+    if len(missing) <= 1 and not named:
+        if len(tensors) == 1 and missing not in (["batch"], ["sample"]):
+            return model(*tensors.values())
+        if not type(model).__module__.startswith("torch.nn."):
+            return model(inputs)
+    _refuse(f"a batch has the inputs {list(inputs)}, but forward() takes "
+            f"{[a.name for a in arguments]}; use the same names in both")
+
+
+# --- PyTorch: accuracy ----------------------------------------------------------------------------
+
+def _main_output(outputs: Any) -> Any:
+    """The logits among several outputs, or else the first one."""
+    if isinstance(outputs, Mapping):
+        return outputs.get("logits", next(iter(outputs.values())))
+    return getattr(outputs, "logits", outputs[0] if isinstance(outputs, (tuple, list)) else outputs)
+
+
+class _Accuracy:
+    """The share of correct labels.
+
+    A batch may allow several readings, such as logits or probabilities. Each one is counted, and the
+    first one that fits all batches is used.
     """
-    import copy
-    learner = _Module(copy.deepcopy(model).double(), loss, data)
-    return Trainer(learner.gradient, learner.size, learner.samples).check(
-        learner.get(), batch=batch, coordinates=coordinates, seed=seed)
+
+    def __init__(self, ignored: int) -> None:
+        self._ignored = ignored
+        self._counts: Optional[dict[str, Array]] = None  # correct and all labels of each reading
+
+    def add(self, outputs: Any, targets: Any, loss: float) -> None:
+        """Counts a batch with this mean loss."""
+        readings = (self._readings(_array(outputs), _array(targets), loss)
+                    if _is_array(outputs) and _is_array(targets) else ())
+        counts = {name: np.array([hits.sum(), hits.size]) for name, hits in readings}
+        self._counts = counts if self._counts is None else {
+            name: total + counts[name] for name, total in self._counts.items() if name in counts}
+
+    def share(self) -> Optional[float]:
+        """None if the targets are not labels."""
+        correct, count = next(iter((self._counts or {}).values()), (0, 0))
+        return float(correct / count) if count else None
+
+    def _readings(self, scores: Array, labels: Array, loss: float) -> Iterator[Tuple[str, Array]]:
+        if scores.size == labels.size:
+            yield from self._one_label_an_output(scores, labels.reshape(scores.shape), loss)
+            return
+        labels = labels.ravel()
+        counted = (labels >= 0) & (labels != self._ignored)
+        classes = labels[counted].astype(np.int64)
+        # Images have their classes on axis 1, sequences often on the last one.
+        tables = [np.moveaxis(scores, axis, -1).reshape(labels.size, -1)[counted]
+                  for axis in sorted({1, scores.ndim - 1} if scores.ndim > 1 else ())
+                  if scores.shape[axis] * labels.size == scores.size]
+
+        def distance_to_loss(table: Array) -> float:
+            own = table[np.arange(len(table)), np.minimum(classes, table.shape[1] - 1)]
+            return abs(float(np.mean(np.logaddexp.reduce(table, 1) - own)) - loss)
+
+        if tables and (classes == labels[counted]).all():
+            table = min(tables, key=distance_to_loss) if len(tables) > 1 else tables[0]
+            yield "classes", table.argmax(1) == classes
+
+    @staticmethod
+    def _one_label_an_output(scores: Array, labels: Array,
+                             loss: float) -> Iterator[Tuple[str, Array]]:
+        for axis in (1, -1) if scores.ndim > 1 else ():
+            if scores.shape[axis] > 1 and labels.min() >= 0 and np.allclose(labels.sum(axis), 1, 0.01):
+                yield f"one-hot on axis {axis}", scores.argmax(axis) == labels.argmax(axis)
+        if not np.isin(labels, (-1, 0, 1)).all():
+            return
+        logits = "logits", (scores > 0) == (labels > 0)
+        if math.isclose(np.mean(np.logaddexp(0, scores) - scores * labels), loss, rel_tol=1e-4):
+            yield "logits, as the loss shows", logits[1]
+        squared = math.isclose(np.mean((scores - labels) ** 2), loss, rel_tol=1e-4)
+        if labels.min() >= 0 and (squared or 0 <= scores.min() <= scores.max() <= 1):
+            yield "probabilities", (scores > 0.5) == (labels > 0)
+        yield logits
 
 
 # --- safetensors ----------------------------------------------------------------------------------
 
+_DTYPES = {"F64": "<f8", "F32": "<f4", "F16": "<f2", "BF16": "<u2", "I64": "<i8", "I32": "<i4",
+           "I16": "<i2", "I8": "i1", "U8": "u1", "BOOL": "?"}
+
+
 def save(model: Union[torch.nn.Module, Array], path: str) -> int:
     """Writes the file that `model.start` of the job names; returns the number of parameters."""
-    if isinstance(model, np.ndarray):
-        tensors = [("parameters", model)]
-    else:
-        tensors = [(name, p.detach().cpu().numpy())
-                   for name, p in model.named_parameters() if p.requires_grad]
     header: dict[str, Any] = {"__metadata__": {"format": "pt"}}
+    if isinstance(model, np.ndarray):
+        tensors = {"parameters": model}
+    else:
+        tensors = {name: _array(tensor) for name, tensor in _trained(model).items()}
+        buffers = _describe_statistics(model)
+        if buffers:  # not as tensors, which older coordinators would take for parameters
+            header["__metadata__"]["signet_tensors"] = json.dumps({"buffers": buffers})
     at = 0
-    for name, values in tensors:
+    for name, values in tensors.items():
         end = at + 4 * values.size
         header[name] = {"dtype": "F32", "shape": list(values.shape), "data_offsets": [at, end]}
         at = end
@@ -458,25 +1007,91 @@ def save(model: Union[torch.nn.Module, Array], path: str) -> int:
     text += b" " * (-len(text) % 8)
     with open(path, "wb") as file:
         file.write(struct.pack("<Q", len(text)) + text)
-        for _, values in tensors:
+        for values in tensors.values():
             file.write(_floats(values))
     return at // 4
 
 
-def load(path: str, model: Optional[torch.nn.Module] = None) -> Array:
-    """Reads a trained model: a flat float32 array, also copied into `model` if one is given."""
+def load(path: str, model: Optional[torch.nn.Module] = None, *, data: Any = None,
+         target: Optional[str] = None) -> Array:
+    """Reads a trained model, and returns its parameters as a flat float32 array.
+
+    Copies the tensors into `model` by name; if they do not fit, it raises ValueError and changes
+    nothing. With `data` as for train(), it computes the BatchNorm statistics from these samples.
+    """
+    tensors, metadata = _read_safetensors(path)
+    flat = np.concatenate([np.empty(0, np.float32)] + [
+        values.ravel().astype(np.float32) for name, values in tensors.items()
+        if values.dtype.kind == "f" and not name.endswith(_STATISTICS)])
+    if model is None:
+        return flat
+    matched = {}
+    if len(tensors) == 1 and next(iter(tensors)).split(".")[-1] == "parameters":  # one unnamed vector
+        weights = _Weights(model)
+        if weights.size != flat.size:
+            _refuse(f"{path}: has {flat.size} parameters, the model {weights.size}")
+        weights.set(flat)
+    else:
+        matched = _match(path, {name: values.shape for name, values in tensors.items()}, model)
+        for name, tensor in matched.items():
+            _assign(tensor, tensors[name])
+    loaded = set(map(id, matched.values()))
+    if data is not None:
+        _compute_statistics(model, list(_norms(model).values()), _Samples(data, target), 64)
+    elif (not loaded.issuperset(map(id, _statistics(model).values()))
+          or metadata.get("buffers_round") not in (None, metadata.get("round"))):
+        _warn(f"{path}: has no BatchNorm statistics for its parameters, so predictions may be poor; "
+              "compute them with signet.load(path, model, data=...)")
+    return _Weights(model).get().astype(np.float32) if matched and _trained(model) else flat
+
+
+def _read_safetensors(path: str) -> Tuple[dict[str, Array], dict[str, str]]:
+    """The tensors in the order of their data, and the metadata."""
     with open(path, "rb") as file:
-        (size,) = struct.unpack("<Q", file.read(8))
-        header = json.loads(file.read(size))
-        header.pop("__metadata__", None)
-        values = np.frombuffer(file.read(), "<f4").astype(np.float32)
-    if any(tensor["dtype"] != "F32" for tensor in header.values()):
-        _refuse(f"{path}: only float32 is understood")
-    if model is not None:
-        tensors = [p for p in model.parameters() if p.requires_grad]
-        expected = sum(p.numel() for p in tensors)
-        if expected != values.size:
-            _refuse(f"{path}: has {values.size} parameters, the model {expected}")
-        import torch
-        torch.nn.utils.vector_to_parameters(torch.from_numpy(values), tensors)
-    return values
+        content = memoryview(file.read())
+    try:
+        start = 8 + struct.unpack_from("<Q", content)[0]
+        header = json.loads(bytes(content[8:start]))
+        metadata = dict(header.pop("__metadata__", None) or {})
+        tensors = {}
+        for name, entry in sorted(header.items(), key=lambda item: item[1]["data_offsets"]):
+            begin, end = entry["data_offsets"]
+            values = np.frombuffer(content[start:][begin:end], _DTYPES[entry["dtype"]]).copy()
+            if entry["dtype"] == "BF16":
+                values = (values.astype(np.uint32) << 16).view(np.float32)
+            tensors[name] = values.reshape(entry["shape"])
+        return {**_buffers_in(json.loads(metadata.get("signet_tensors", "{}"))), **tensors}, metadata
+    except (struct.error, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
+        raise ValueError(f"{path}: is cut short, or is not a safetensors file with the types "
+                         f"{', '.join(_DTYPES)}; write it with signet.save") from error
+
+
+def _match(source: str, shapes: Mapping[str, Sequence[int]],
+           model: torch.nn.Module) -> dict[str, torch.Tensor]:
+    """The model's tensor for each name. All trained parameters must be among them."""
+    def unwrapped(names: Iterable[str]) -> list[str]:
+        """Also removes the prefix of DataParallel."""
+        plain = [_plain(name) for name in names]
+        wrapped = all(name.startswith("module.") for name in plain)
+        return [name[len("module."):] for name in plain] if wrapped else plain
+
+    trained = _trained(model)
+    state = {**model.state_dict(keep_vars=True), **dict(model.named_parameters())}
+    own = dict(zip(unwrapped(state), state.values()))
+    matched = {name: own[key] for name, key in zip(shapes, unwrapped(shapes)) if key in own}
+    found = set(map(id, matched.values()))
+    problems = {"the file lacks": [name for name, p in trained.items() if id(p) not in found],
+                "the model lacks": [name for name in shapes if name not in matched]}
+    if any(problems.values()):
+        lists = "; ".join(f"{what} {', '.join(names[:5])}{', ...' if names[5:] else ''}"
+                          for what, names in problems.items() if names)
+        _refuse(f"{source}: {lists}; use the model of this file, with the same parts frozen")
+    for name, tensor in matched.items():
+        _check_shape(source, name, shapes[name], tensor)
+    return matched
+
+
+def _check_shape(source: str, name: str, shape: Sequence[int], tensor: torch.Tensor) -> None:
+    if list(shape) != list(tensor.shape):
+        _refuse(f"{source}: {name} has the shape {list(shape)}, but {list(tensor.shape)} in the "
+                "model; use the model of this file")
