@@ -19,11 +19,14 @@ signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_t
 
 if(NOT CMAKE_CROSSCOMPILING)
   find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-  add_test(NAME "trainer: signet.py passes on refusals and finds wrong gradients"
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/external/signet_module_test.py)
-  set_tests_properties("trainer: signet.py passes on refusals and finds wrong gradients" PROPERTIES TIMEOUT 60 SKIP_RETURN_CODE 4)
-  add_test(NAME "trainer: the commands of docs/trainer.md do what it says"
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/external/trainer_page_test.py
-            $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> $<TARGET_FILE_DIR:signet>)
-  set_tests_properties("trainer: the commands of docs/trainer.md do what it says" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+  function(signet_add_trainer_test name script)
+    add_test(NAME "trainer: ${name}" COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/external/${script} ${ARGN})
+    set_tests_properties("trainer: ${name}" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4 ENVIRONMENT OPENBLAS_NUM_THREADS=1)
+  endfunction()
+  set(programs $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> $<TARGET_FILE_DIR:signet>)
+  signet_add_trainer_test("signet.py passes on refusals and finds wrong gradients" signet_module_test.py)
+  signet_add_trainer_test("signet.py takes the usual PyTorch models and data" torch_module_test.py)
+  signet_add_trainer_test("a PyTorch model comes out as it was evaluated" torch_fleet_test.py ${programs})
+  signet_add_trainer_test("the NumPy commands of docs/trainer.md work" trainer_page_test.py numpy ${programs})
+  signet_add_trainer_test("the PyTorch commands of docs/trainer.md work" trainer_page_test.py torch ${programs})
 endif()

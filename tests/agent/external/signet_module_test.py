@@ -1,4 +1,4 @@
-"""python/signet.py with an agent that this test plays. Needs NumPy; PyTorch where it is installed."""
+"""python/signet.py with an agent that this test plays. Needs NumPy."""
 
 import importlib.util
 import os
@@ -67,29 +67,6 @@ class Checks(unittest.TestCase):
             return signet.Part(2 * part.gradient, part.loss, part.samples)
 
         self.assertAlmostEqual(signet.Trainer(doubled, 3, 10).check(at), 0.5, places=5)
-
-    @unittest.skipIf(importlib.util.find_spec("torch") is None, "PyTorch is not installed")
-    def test_a_module_passes_unless_a_part_of_it_has_no_gradient(self):
-        import torch  # pylint: disable=import-outside-toplevel
-
-        class Model(torch.nn.Module):
-            """Two layers; the first one learns nothing where `cut` is set."""
-
-            def __init__(self, cut):
-                super().__init__()
-                self.cut, self.first, self.last = cut, torch.nn.Linear(4, 5), torch.nn.Linear(5, 3)
-
-            def forward(self, inputs):
-                """The values of three classes."""
-                hidden = torch.tanh(self.first(inputs))
-                return self.last(hidden.detach() if self.cut else hidden)
-
-        torch.manual_seed(1)
-        inputs = torch.randn(100, 4)
-        data = (inputs, inputs[:, :3].argmax(1))
-        loss = torch.nn.functional.cross_entropy
-        self.assertLess(signet.check(Model(False), loss, data), 1e-4)
-        self.assertGreater(signet.check(Model(True), loss, data), 0.01)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
-"""The commands of docs/trainer.md with the programs of this build. Arguments: the folders of signet-agent,
-signet-coordinator and signet. Needs NumPy; the part on PyTorch needs that too."""
+"""The commands of docs/trainer.md with the programs of this build. Arguments: the part (numpy or torch), and the
+folders of signet-agent, signet-coordinator and signet."""
 
 import os
 import random
@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
-PROGRAMS = os.pathsep.join(os.path.abspath(folder) for folder in sys.argv[1:])
+PROGRAMS = os.pathsep.join(os.path.abspath(folder) for folder in sys.argv[2:])
 BLOCK = re.compile(r"<!-- (\w+)-test: (\w+) -->\n```\w+\n(.*?)```(?:\n\n```text\n(.*?)```)?", re.S)
 SKIPPED = 4
 
@@ -65,7 +65,6 @@ class Page(unittest.TestCase):
         self.assertTrue(out.endswith(self.blocks["trainer", "run"][1]), out)
         self.assertIn("vote, 10 agents, 3 parameters", self.run_commands(text["simulate"]))
 
-    @unittest.skipUnless(has_module("torch"), "PyTorch is not installed")
     def test_two_boards_train_a_pytorch_model(self):
         text = {name: block[0] for (part, name), block in self.blocks.items() if part == "torch"}
         self.write("mine.toml", text["job"])
@@ -99,7 +98,7 @@ class Page(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not has_module("numpy"):
-        print("NumPy is not installed")
+    if not has_module(sys.argv[1]):
+        print(sys.argv[1], "is not installed")
         sys.exit(SKIPPED)
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=[sys.argv[0], "-k", "pytorch" if sys.argv[1] == "torch" else "line"])

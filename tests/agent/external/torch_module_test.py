@@ -1,0 +1,128 @@
+"""The PyTorch part of python/signet.py, without an agent."""
+
+import copy
+import os
+import sys
+import tempfile
+import unittest
+
+try:
+    import torch
+except ImportError:
+    print("PyTorch is not installed")
+    sys.exit(4)
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../python"))
+
+import signet  # noqa: E402
+
+nn, F, D = torch.nn, torch.nn.functional, torch.utils.data
+torch.set_num_threads(1)
+torch.manual_seed(3)
+X, Y = torch.randn(40, 5), torch.arange(40) % 2
+
+
+def learner_of(model, data, loss=F.cross_entropy):
+    return signet._Learner(model, loss, signet._Samples(data), signet._Samples(data))
+
+
+def gradient_of(model, data, steps=1):
+    learner = learner_of(model, data)
+    parts = signet._parts_of(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, steps, 0.1)))
+    return torch.stack([torch.from_numpy(part.gradient) for part in parts]).mean(0)
+
+
+class TwoInputs(nn.Linear):
+    def forward(self, left, right):
+        return super().forward(torch.cat([left, right], 1)), "more"
+
+
+class Modules(unittest.TestCase):
+    def test_all_forms_of_data_give_the_same_gradient(self):
+        one, two = nn.Linear(5, 2), TwoInputs(5, 2)
+        two.load_state_dict(one.state_dict())
+        expected = torch.cat([g.ravel() for g in torch.autograd.grad(F.cross_entropy(one(X), Y), one.parameters())])
+        rows = [{"pixels": x, "label": int(y), "id": 1, "file": "a"} for x, y in zip(X, Y)]
+        longer = D.TensorDataset(torch.cat([-X, X]), torch.cat([Y, Y]))
+        for number, (model, data) in enumerate([
+                (one, (X.double().numpy(), Y.int().numpy())), (one, rows), (one, D.DataLoader(rows, 3, True)),
+                (one, zip(X.tolist(), Y.tolist())), (one, {"x": X, "y": Y}),
+                (one, D.DataLoader(longer, sampler=D.SubsetRandomSampler(range(40, 80)))),
+                (one, D.DataLoader(range(40), collate_fn=lambda at: (X[at], Y[at]))),
+                (two, D.TensorDataset(X[:, :2], X[:, 2:], Y)), (two, ({"right": X[:, 2:], "left": X[:, :2]}, Y))]):
+            with self.subTest(number):
+                torch.testing.assert_close(gradient_of(model, data), expected)
+
+    def test_unclear_data_get_a_remedy(self):
+        for data, remedy in [({"a": X, "b": Y}, "target="), ([(X[0], 0), (X[1, :3], 1)] * 20, "collate_fn"),
+                             (iter(lambda: (X, 0), None), "256 MiB"), ((X, Y[:3]), "40 inputs and 3 targets")]:
+            with self.assertRaisesRegex(ValueError, remedy):
+                gradient_of(nn.Linear(5, 2), data)
+
+    def test_accuracy_is_right_for_all_shapes(self):
+        found = torch.cat([1 - Y[:10], Y[10:]])
+        logit, scores = found * 4.0 - 2, F.one_hot(found).float()
+        sequence, labels = torch.stack([scores, scores], 1), torch.stack([Y, Y], 1)
+        for number, (outputs, targets, loss) in enumerate([
+                (scores, Y[:, None], lambda o, t: F.cross_entropy(o, t[:, 0])),
+                (scores, F.one_hot(Y).float(), F.cross_entropy),
+                (logit[:, None], Y, lambda o, t: F.binary_cross_entropy_with_logits(o[:, 0], t.float())),
+                (logit.sigmoid(), Y.float(), F.binary_cross_entropy), (logit, Y * 2.0 - 1, F.soft_margin_loss),
+                (torch.stack([logit, logit], 1), labels.float(), F.binary_cross_entropy_with_logits),
+                (sequence, labels, lambda o, t: F.cross_entropy(o.transpose(1, 2), t)),
+                (sequence.transpose(1, 2), torch.stack([Y, Y * 0 - 100], 1), F.cross_entropy)]):
+            with self.subTest(number):
+                learner = learner_of(nn.PReLU(init=1), (outputs, targets), loss)
+                self.assertEqual(learner.evaluate(learner.weights.get()).correct, 30)
+
+    def test_frozen_and_fixed_statistics_do_not_change(self):
+        for norm in nn.BatchNorm1d(5).requires_grad_(False), nn.BatchNorm1d(5).eval():
+            gradient_of(nn.Sequential(norm, nn.Linear(5, 2)), (X + 3, Y))
+            self.assertEqual(norm.running_mean.tolist(), [0] * 5)
+
+    def test_unusual_models_have_gradients(self):
+        for model in nn.Linear(5, 2).bfloat16(), nn.LazyLinear(2), nn.Sequential(nn.BatchNorm1d(5), nn.Linear(5, 2)):
+            for count, steps in (7, 1), (1, 1), (7, 3):
+                self.assertGreater(gradient_of(model, (X[:count], Y[:count]), steps).norm(), 0)
+
+    def test_check_accepts_good_models_and_leaves_them_alone(self):
+        normed = nn.Sequential(nn.Linear(5, 2), nn.BatchNorm1d(2), nn.Dropout())
+        words = nn.Sequential(nn.Embedding(2, 3, padding_idx=0, sparse=True), nn.Linear(3, 2))
+        for model, inputs in (normed, X), (torch.jit.script(normed), X), (words, Y), (nn.LSTM(5, 2), X):
+            with self.subTest(model):
+                before = copy.deepcopy(model.state_dict())
+                loss = nn.CrossEntropyLoss(torch.tensor([1.0, 5.0]))
+                self.assertLess(signet.check(model, loss, (inputs, Y), coordinates=10), 1e-4)
+                torch.testing.assert_close(model.state_dict(), before, rtol=0, atol=0)
+
+    def test_check_finds_a_missing_gradient(self):
+        model = nn.Sequential(nn.Linear(5, 4), nn.Linear(4, 2))
+        model[0].register_forward_hook(lambda module, inputs, output: output.detach())
+        self.assertGreater(signet.check(model, F.cross_entropy, (X, Y)), 0.01)
+
+    def test_load_goes_by_name_and_keeps_the_type(self):
+        saved = nn.ModuleDict([("a", nn.Linear(5, 5)), ("b", nn.BatchNorm1d(5))])
+        loaded = nn.ModuleDict([("b", nn.BatchNorm1d(5)), ("a", nn.Linear(5, 5))]).double()
+        saved.b.running_mean += 2
+        with tempfile.NamedTemporaryFile() as file:
+            signet.save(saved, file.name)
+            signet.load(file.name, loaded)
+            torch.testing.assert_close(loaded.state_dict(), saved.double().state_dict())
+            with self.assertRaisesRegex(ValueError, "the file lacks weight, bias"):
+                signet.load(file.name, nn.Linear(7, 5))
+            file.truncate(os.path.getsize(file.name) - 4)
+            with self.assertRaisesRegex(ValueError, "cut short"):
+                signet.load(file.name)
+
+    def test_load_warns_of_missing_statistics_or_computes_them(self):
+        with tempfile.NamedTemporaryFile() as file:
+            signet.save(torch.ones(10).numpy(), file.name)
+            for model in nn.BatchNorm1d(5), nn.BatchNorm1d(5, momentum=None), torch.jit.script(nn.BatchNorm1d(5)):
+                with self.assertWarnsRegex(UserWarning, "no BatchNorm statistics"):
+                    signet.load(file.name, model)
+                signet.load(file.name, model, data=(X + 9, Y))
+                torch.testing.assert_close(model.running_mean, X.mean(0) + 9, rtol=0, atol=0.3)
+
+
+if __name__ == "__main__":
+    unittest.main()
