@@ -20,8 +20,9 @@ BLOCK = re.compile(r"<!-- library-test: ([\w.]+) -->\n```\w+\n(.*?)```(?:\n\n```
 SKIPPED = 4
 
 INSTALLED = {
-    "include/signet/error.hpp", "include/signet/model.hpp", "include/signet/trainer.hpp", "include/signet/vote.hpp",
-    "libsignet-model.a", "libsignet-trainer.a", "libsignet-vote.a",
+    "include/signet/error.hpp", "include/signet/input.hpp", "include/signet/model.hpp", "include/signet/trainer.hpp",
+    "include/signet/vote.hpp",
+    "libsignet-input.a", "libsignet-model.a", "libsignet-trainer.a", "libsignet-vote.a",
     "cmake/signet/signetConfig.cmake", "cmake/signet/signetConfigVersion.cmake", "cmake/signet/signetTargets.cmake",
 }
 
