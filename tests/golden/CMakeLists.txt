@@ -1,6 +1,14 @@
 signet_add_tests(golden
-  SOURCES golden_test.cpp model_test.cpp
+  SOURCES golden_test.cpp model_test.cpp v2_test.cpp
   LINK signet::job signet::onnx signet::platform signet::predict signet::store signet::wire)
 
+if(NOT CMAKE_CROSSCOMPILING)
+  set(name "golden: the runs of version 2 continue, and its models and trainers work")
+  add_test(NAME ${name}
+    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/runs_test.py
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:signet>)
+  set_tests_properties(${name} PROPERTIES TIMEOUT ${signet_test_seconds} SKIP_RETURN_CODE 4)
+endif()
+
 add_executable(write_golden EXCLUDE_FROM_ALL write_golden.cpp)
-target_link_libraries(write_golden PRIVATE signet::job signet::platform signet::store signet::wire signet::warnings)
+target_link_libraries(write_golden PRIVATE signet::platform signet::store signet::wire signet::warnings)

@@ -1,0 +1,159 @@
+"""A run with real programs in a scratch folder, for the writer of golden runs and for their test."""
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import shutil
+import socket
+import struct
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+from typing import Any, Callable, NamedTuple
+
+BOARDS = ("attic", "cellar", "garage")
+WAIT_S = 90
+
+# The trainer protocol, as docs/trainer.md defines it.
+HEADER = struct.Struct("<4sHHQQQQdQQ")
+HELLO, WELCOME, REFUSED, TRAIN, PART, LAST, ABSTAIN = range(1, 8)
+
+
+class Programs(NamedTuple):
+    """Absolute paths."""
+
+    agent: str
+    coordinator: str
+    cli: str
+
+
+def type_of(message: bytes) -> int:
+    return int(HEADER.unpack_from(message)[2])
+
+
+def round_of(message: bytes) -> int:
+    return int(HEADER.unpack_from(message)[3])
+
+
+def read_message(stream: Any) -> bytes:
+    """The next message of the trainer protocol; nothing at the end of the stream."""
+    try:
+        header = stream.read(HEADER.size)
+        return bytes(header + stream.read(HEADER.unpack(header)[-1])) if header else b""
+    except ConnectionResetError:
+        return b""
+
+
+def read_answer(stream: Any) -> bytes:
+    """All messages with which a trainer answers one request."""
+    answer = last = read_message(stream)
+    while last and type_of(last) == PART:
+        last = read_message(stream)
+        answer += last
+    return answer
+
+
+def tensors_of(path: Path) -> dict[str, tuple[float, ...]]:
+    """The values of a safetensors file."""
+    data = path.read_bytes()
+    start = 8 + int.from_bytes(data[:8], "little")
+    header = json.loads(data[8:start])
+    del header["__metadata__"]
+    places = {name: tensor["data_offsets"] for name, tensor in header.items()}
+    return {name: struct.unpack_from(f"<{(end - begin) // 4}f", data, start + begin)
+            for name, (begin, end) in places.items()}
+
+
+def wait_for(condition: Callable[[], object], what: str) -> None:
+    end = time.monotonic() + WAIT_S
+    while not condition():
+        if time.monotonic() > end:
+            raise TimeoutError(f"waited in vain for {what}")
+        time.sleep(0.01)
+
+
+def free_port() -> int:
+    """Below the ports that the system gives to connections, one of which could take it before the coordinator."""
+    for port in range(12000 + os.getpid() % 7000, 20000):
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            probe.bind(("127.0.0.1", port))
+            return port
+    raise OSError("no free port below 20000")
+
+
+class Scene:
+    """A scratch folder with the files of `sources`. After an exception, it prints the logs of its programs."""
+
+    def __init__(self, programs: Programs, *sources: Path) -> None:
+        self.programs = programs
+        self.folder = Path(tempfile.mkdtemp(prefix="signet-golden-"))
+        self.processes: list[subprocess.Popen[bytes]] = []
+        for source in sources:
+            for file in filter(Path.is_file, source.iterdir()):
+                shutil.copy(file, self.folder)
+        self.address = f"tcp://127.0.0.1:{free_port()}"
+
+    def __enter__(self) -> Scene:
+        return self
+
+    def __exit__(self, error: object, *_: object) -> None:
+        self.kill()
+        for log in sorted(self.folder.glob("*.log")) if error else []:
+            print(f"--- {log.name}\n{log.read_text()}")
+        shutil.rmtree(self.folder)
+
+    def _start(self, name: str, *command: str) -> subprocess.Popen[bytes]:
+        with open(self.folder / f"{name}.log", "ab") as log:
+            self.processes.append(subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log))
+        return self.processes[-1]
+
+    def start_coordinator(self, *options: str) -> subprocess.Popen[bytes]:
+        (self.folder / "coordinator.toml").write_text('listen_updates = "tcp://127.0.0.1:0"\npage = ""\n')
+        return self._start("coordinator", self.programs.coordinator, "run", "job.toml", "--config", "coordinator.toml",
+                           "--listen", self.address, "--state", "run.signet", *options)
+
+    def start_agents(self, tables: Path | None = None) -> None:
+        """With the tables in this folder, or else for trainers."""
+        for board in BOARDS:
+            (self.folder / f"{board}.toml").write_text(
+                f'model.file = "{board}.safetensors"\ntrainer.socket = "{self.folder}/{board}.sock"\n'
+                "guest.too_hot_c = 150\n")
+            data = ["--data", str(tables / f"{board}.csv")] if tables else []
+            self._start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
+                        "--coordinator", self.address, *data)
+
+    def connect_trainer(self, board: str) -> socket.socket:
+        link = socket.socket(socket.AF_UNIX)
+        wait_for(lambda: link.connect_ex(f"{self.folder}/{board}.sock") == 0, f"the socket of {board}")
+        link.settimeout(WAIT_S)
+        return link
+
+    def kill(self) -> None:
+        for process in self.processes:
+            process.kill()
+            process.wait()
+
+    def finish(self) -> None:
+        """Waits for all programs, which must succeed."""
+        codes = [process.wait(WAIT_S) for process in self.processes]
+        assert not any(codes), f"exit codes {codes}"
+
+    def ask(self, *command: str) -> list[Any]:
+        """The JSON documents that a command of `signet` prints."""
+        done = subprocess.run([self.programs.cli, *command, "--json"], cwd=self.folder, capture_output=True, text=True,
+                              timeout=WAIT_S, check=False)
+        assert done.returncode in (0, 9, 10, 11), done.stderr  # The last three are states of a saved run.
+        documents, rest = [], done.stdout.strip()
+        while rest:
+            document, end = json.JSONDecoder().raw_decode(rest)
+            documents.append(document)
+            rest = rest[end:].lstrip()
+        return documents
+
+    def saved_run(self) -> dict[str, Any]:
+        """All that `signet` reads in the state file, except the path of the model."""
+        answers = {question: self.ask(question, "--state", "run.signet") for question in ("status", "agents", "rounds")}
+        del answers["status"][0]["model"]
+        return answers

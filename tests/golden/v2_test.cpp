@@ -1,0 +1,113 @@
+// The messages, the fleet file and the saved jobs of version 2. runs_test.py has its runs and
+// models.
+#include "tests/golden/v2.hpp"
+
+#include <filesystem>
+#include <sstream>
+#include <string>
+
+#include "coordinator/store/fleet_file.hpp"
+#include "coordinator/store/store.hpp"
+#include "core/job/job.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/wire/codec.hpp"
+#include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/packed.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/same_message.hpp"
+#include "tests/support/source_folder.hpp"
+
+namespace signet::test::v2 {
+
+std::string path_of(const std::string& name) {
+  return std::string(kSourceFolder) + "/tests/golden/v2/" + name;
+}
+
+Bytes bytes_of(const std::string& name) {
+  auto file = read_file(path_of(name));
+  if (!file) FAIL(file.error().message);
+  return *std::move(file);
+}
+
+std::string saved_job(const std::string& run) {
+  const TemporaryFolder folder;
+  std::filesystem::copy_file(path_of(run + "/stopped/run.signet"), folder / "run.signet");
+  const auto store = Store::open(folder / "run.signet", Durability::Round);
+  if (!store) FAIL(store.error().message);
+  const auto header = (*store)->header();
+  REQUIRE((header && *header));
+  return (*header)->job_text;
+}
+
+Job parsed(const std::string& text) {
+  auto job = parse_job(text, "job.toml");
+  if (!job) FAIL(job.error().message);
+  return *std::move(job);
+}
+
+TEST_CASE("every message of version 2 is decoded with its original content", "[golden][wire]") {
+  for (const auto& [name, message] : messages()) {
+    INFO(name);
+    const Bytes file = bytes_of(name + ".frames");
+    const auto read = decode(unpacked(file));
+    REQUIRE(read);
+    CHECK(same_message(*read, message));
+  }
+}
+
+TEST_CASE("the enrolment of version 2 is decoded with its original content", "[golden][wire]") {
+  const auto request = decode_enrol_request(unpacked(bytes_of("enrol-request.frames")).at(0));
+  REQUIRE(request);
+  CHECK(request->version == 1);
+  CHECK(request->secret == enrol_request().secret);
+  CHECK(request->name == "kitchen");
+  CHECK(request->host == "raspberrypi");
+  CHECK(request->software == "signet 0.2.0");
+  CHECK(request->key == key('a'));
+
+  const auto answer = decode_enrol_answer(unpacked(bytes_of("enrol-answer.frames")).at(0));
+  REQUIRE(answer);
+  CHECK(answer->version == 1);
+  CHECK(answer->verdict == EnrolVerdict::BadName);
+  CHECK(answer->name == "kitchen");
+  CHECK(answer->text == "the name is taken");
+}
+
+TEST_CASE("the fleet file of version 2 has its boards and tokens", "[golden][store]") {
+  const TemporaryFolder folder;
+  std::filesystem::copy_file(path_of("signet.fleet"), folder / "signet.fleet");
+  const auto fleet = open_fleet_file(folder / "signet.fleet");
+  if (!fleet) FAIL(fleet.error().message);
+  const auto record = (*fleet)->load();
+  REQUIRE(record);
+  CHECK(record->keys ==
+        std::vector<FleetKey>{{key('a'), "pantry", false}, {key('b'), "cellar", true}});
+  CHECK(record->tokens == std::vector<FleetToken>{{hash(1), 1, "", key('a')},
+                                                  {hash(2), 2, "cellar", key('b')},
+                                                  {hash(4), 4, "garage", ""}});
+  CHECK((*fleet)->save(BoardEnrolled{key('c'), "garage", hash(4)}));
+}
+
+TEST_CASE("the saved jobs of version 2 keep the value of every key", "[golden][job]") {
+  for (const char* run : {"feedback", "weights", "windows", "local"}) {
+    const std::string saved = saved_job(run), now = "\n" + canonical_text(parsed(saved));
+    INFO(run << now);
+    std::istringstream lines(saved);
+    for (std::string line; std::getline(lines, line);) {
+      INFO(line);
+      CHECK(now.find("\n" + line + "\n") != std::string::npos);
+    }
+  }
+}
+
+TEST_CASE("a saved job of version 2 keeps the defaults of its vote feedback", "[golden][job]") {
+  const Job job = parsed(saved_job("feedback"));
+  CHECK(vote_feedback(job) == FeedbackKind::Remainder);
+  const VotePlan plan = vote_plan(job);
+  CHECK(plan.local_steps == 10);
+  CHECK(plan.local_rate == 0.05);
+  CHECK(plan.noise == 2);
+  CHECK(plan.error_feedback == 0);
+}
+
+}  // namespace signet::test::v2
