@@ -1,5 +1,9 @@
 #include "coordinator/mqtt/mqtt_client.hpp"
 
+#include <cerrno>
+#include <string_view>
+#include <system_error>
+
 #include <mosquitto.h>
 
 #include "core/base/check.hpp"
@@ -32,21 +36,32 @@ MqttClient::MqttClient(const BrokerAddress& broker, const MqttMessage& will) : b
   mosquitto_disconnect_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int /*code*/) {
     static_cast<MqttClient*>(self)->connected_ = false;
   });
+  // Only its log distinguishes this from other errors of TLS.
+  mosquitto_log_callback_set(
+      handle_, [](mosquitto* /*handle*/, void* self, int level, const char* text) {
+        if (level == MOSQ_LOG_ERR &&
+            std::string_view(text).find("host name verification failed") != std::string_view::npos)
+          static_cast<MqttClient*>(self)->wrong_host_ = true;
+      });
 }
 
 MqttClient::~MqttClient() {
   mosquitto_destroy(handle_);
 }
 
+bool MqttClient::note(int outcome) {
+  errno_ = errno;
+  outcome_ = outcome;
+  return outcome == MOSQ_ERR_SUCCESS;
+}
+
+// mosquitto_connect_async() only tries the first address, and with TLS does not notice a refusal.
 bool MqttClient::connect() {
-  refused_ = 0;
-  outcome_ = mosquitto_connect_async(handle_, broker_.host.c_str(), broker_.port, kKeepAlive);
-  return outcome_ == MOSQ_ERR_SUCCESS;
+  return note(mosquitto_connect(handle_, broker_.host.c_str(), broker_.port, kKeepAlive));
 }
 
 bool MqttClient::process() {
-  outcome_ = mosquitto_loop(handle_, kTurnMost, 1);
-  return outcome_ == MOSQ_ERR_SUCCESS && refused_ == 0;
+  return note(mosquitto_loop(handle_, kTurnMost, 1)) && refused_ == 0;
 }
 
 bool MqttClient::is_sending() const {
@@ -55,12 +70,18 @@ bool MqttClient::is_sending() const {
 
 std::string MqttClient::error_text() const {
   if (refused_ != 0) return mosquitto_connack_string(refused_);
+  if (wrong_host_)
+    return "the broker's certificate is not for the host '" + broker_.host +
+           "'; use a name from the certificate in the setting mqtt";
   if (outcome_ == MOSQ_ERR_TLS)
     return "encryption failed: this system does not trust the broker's certificate (on Debian, "
            "copy it into "
            "/usr/local/share/ca-certificates as a .crt file and run update-ca-certificates), or "
            "this port is not encrypted";
-  if (outcome_ == MOSQ_ERR_ERRNO || outcome_ == MOSQ_ERR_CONN_LOST) return "no answer";
+  if (outcome_ == MOSQ_ERR_ERRNO && errno_ != 0) return std::generic_category().message(errno_);
+  if (outcome_ == MOSQ_ERR_ERRNO || outcome_ == MOSQ_ERR_CONN_LOST ||
+      outcome_ == MOSQ_ERR_KEEPALIVE)
+    return "no answer";
   return mosquitto_strerror(outcome_);
 }
 

@@ -9,8 +9,8 @@ struct mosquitto;
 
 namespace signet {
 
-/// A connection to an MQTT broker, by libmosquitto. Not thread-safe. Calls only block while they
-/// look up the address of a host.
+/// One connection to an MQTT broker, by libmosquitto. Not thread-safe. Each attempt needs a new
+/// object, because libmosquitto 2.0.11 cannot set up TLS twice.
 class MqttClient {
  public:
   /// `will`: published by the broker if the connection breaks.
@@ -19,7 +19,8 @@ class MqttClient {
   MqttClient(const MqttClient&) = delete;
   MqttClient& operator=(const MqttClient&) = delete;
 
-  /// Starts to connect. Returns false if that is impossible.
+  /// Tries each address of the host, and blocks until one accepts or all have failed. process()
+  /// does the handshakes of TLS and MQTT.
   bool connect();
   /// Sends and receives for up to 200 ms. Returns false if the connection or its attempt has
   /// failed.
@@ -33,9 +34,13 @@ class MqttClient {
   void disconnect();
 
  private:
+  /// Records the result of a call of libmosquitto. Returns true for a success.
+  bool note(int outcome);
+
   BrokerAddress broker_;
   mosquitto* handle_ = nullptr;
-  bool connected_ = false;
+  bool connected_ = false, wrong_host_ = false;
+  int errno_ = 0;
   int outcome_ = 0, refused_ = 0;  // of libmosquitto; of the broker
 };
 

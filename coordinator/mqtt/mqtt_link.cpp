@@ -16,6 +16,7 @@ namespace {
 
 constexpr Duration kMessagesEvery = std::chrono::seconds(5), kCloseMax = std::chrono::seconds(3);
 constexpr Duration kRetryFirst = std::chrono::seconds(1), kRetryMost = std::chrono::minutes(1);
+constexpr Duration kHandshakePause = std::chrono::milliseconds(20);
 
 }  // namespace
 
@@ -31,6 +32,11 @@ struct MqttLink::Shared {
     const std::lock_guard lock(mutex);
     return closing;
   }
+  /// Ends early if close() is called.
+  void pause(Duration duration) {
+    std::unique_lock lock(mutex);
+    changed.wait_for(lock, duration, [this] { return closing; });
+  }
   std::vector<MqttMessage> messages(bool all) {
     const std::lock_guard lock(messages_mutex);
     return setup.messages ? setup.messages(all) : std::vector<MqttMessage>();
@@ -38,7 +44,7 @@ struct MqttLink::Shared {
 
   // The thread.
   void run();
-  void run_connection(MqttClient& client);
+  void run_connection();
   void on_connected(MqttClient& client);
   void send_last_messages(MqttClient& client);
   void log_failure(const std::string& why, bool was_connected);
@@ -55,12 +61,17 @@ void MqttLink::Shared::on_connected(MqttClient& client) {
 }
 
 /// Connects, and sends messages until the connection fails or close() is called.
-void MqttLink::Shared::run_connection(MqttClient& client) {
+void MqttLink::Shared::run_connection() {
+  MqttClient client(setup.broker, {setup.availability_topic, "offline"});
   bool was_connected = false, works = client.connect();
   Instant next{};
   while (works && !is_closing()) {
     works = client.process();
-    if (!client.connected()) continue;
+    if (!client.connected()) {
+      // process() returns at once, without an error, if the peer has reset a TLS handshake.
+      pause(kHandshakePause);
+      continue;
+    }
     const bool all = !std::exchange(was_connected, true);
     if (all) on_connected(client);
     // Waits until a slow broker has received the previous messages.
@@ -68,7 +79,8 @@ void MqttLink::Shared::run_connection(MqttClient& client) {
     for (const MqttMessage& message : messages(all)) client.publish(message);
     next = steady_now() + kMessagesEvery;
   }
-  if (!works) log_failure(client.error_text(), was_connected);
+  if (!works) return log_failure(client.error_text(), was_connected);
+  send_last_messages(client);
 }
 
 void MqttLink::Shared::log_failure(const std::string& why, bool was_connected) {
@@ -90,14 +102,11 @@ void MqttLink::Shared::send_last_messages(MqttClient& client) {
 }
 
 void MqttLink::Shared::run() {
-  MqttClient client(setup.broker, {setup.availability_topic, "offline"});
   while (!is_closing()) {
-    run_connection(client);
-    std::unique_lock lock(mutex);
-    changed.wait_for(lock, retry_wait, [this] { return closing; });
+    run_connection();
+    pause(retry_wait);
     retry_wait = std::min<Duration>(2 * retry_wait, kRetryMost);
   }
-  send_last_messages(client);
   const std::lock_guard lock(mutex);
   closed = true;
   changed.notify_all();

@@ -33,8 +33,7 @@ class MqttLink {
 
  private:
   struct Shared;
-  std::shared_ptr<Shared>
-      shared_;  // Also used by the thread, which may block while it looks up an address.
+  std::shared_ptr<Shared> shared_;  // Also used by the thread, which may block while it connects.
 };
 
 }  // namespace signet

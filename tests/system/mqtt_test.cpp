@@ -81,36 +81,88 @@ TEST_CASE("if the broker refuses the password, the log has its address without t
   require_exit(scene, coordinator, 0);
 }
 
-TEST_CASE("mqtts:// encrypts, and trusts only certificates that the system trusts", "[system]") {
-  if (!exists(kBrokerProgram)) SKIP("there is no MQTT broker: install Debian's package mosquitto");
-  Scene scene(endless_job());
+/// Writes a certificate for 127.0.0.1 to broker.pem. Returns the lines of a broker that uses it.
+std::string make_certificate(Scene& scene) {
   const std::string certificate = scene / "broker.pem", key = scene / "broker.key";
   auto made = scene.start(
       {"/usr/bin/openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj",
        "/CN=broker", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate},
       "openssl");
   require_exit(scene, made, 0);
-  const Broker broker(scene, "signet", "secret",
-                      "certfile " + certificate + "\nkeyfile " + key + "\n");
-  auto running = broker.start();
-  const std::string address = "127.0.0.1:" + std::to_string(broker.port());
-  write_text(scene / "coordinator.toml", "mqtt = \"mqtts://signet:secret@" + address + "\"\n");
-  const Words with_config{"--config", scene / "coordinator.toml"};
+  return "certfile " + certificate + "\nkeyfile " + key + "\n";
+}
 
-  auto coordinator = scene.start_coordinator(with_config);
-  require_soon(scene, [&] { return coordinator.says("no connection to an MQTT broker"); });
-  CHECK(coordinator.says("certificate"));
-  coordinator.signal(SIGTERM);
-  require_exit(scene, coordinator, 0);
-
-  ::setenv("SSL_CERT_FILE", certificate.c_str(), 1);
-  coordinator = scene.start_coordinator(with_config);
+/// A coordinator that reports to `host` by mqtts://, and trusts the certificates in a file.
+Process start_with_tls(Scene& scene, const std::string& host, unsigned port,
+                       const std::string& trusted = "/dev/null") {
+  write_text(scene / "coordinator.toml",
+             "mqtt = \"mqtts://signet:secret@" + host + ":" + std::to_string(port) + "\"\n");
+  ::setenv("SSL_CERT_FILE", trusted.c_str(), 1);
+  auto coordinator = scene.start_coordinator({"--config", scene / "coordinator.toml"});
   ::unsetenv("SSL_CERT_FILE");
-  require_soon(scene, [&] {
-    return coordinator.says("reporting this run to Home Assistant through mqtts://" + address);
-  });
+  return coordinator;
+}
+
+TEST_CASE("mqtts:// only trusts a certificate that the system trusts, for the host that it names",
+          "[system]") {
+  if (!exists(kBrokerProgram)) SKIP("there is no MQTT broker: install Debian's package mosquitto");
+  Scene scene(endless_job());
+  const Broker broker(scene, "signet", "secret", make_certificate(scene));
+  auto running = broker.start();
+  require_soon(scene, [&] { return running.says("running"); });
+  const auto refused = [&](const std::string& host, const std::string& trusted, const char* why) {
+    auto coordinator = start_with_tls(scene, host, broker.port(), trusted);
+    require_soon(scene, [&] { return coordinator.says("no connection to an MQTT broker"); });
+    INFO(coordinator.err());
+    CHECK(coordinator.says(why));
+    coordinator.signal(SIGTERM);
+    require_exit(scene, coordinator, 0);
+  };
+  refused("127.0.0.1", "/dev/null", "does not trust the broker's certificate");
+  refused("localhost", scene / "broker.pem", "certificate is not for the host 'localhost'");
+}
+
+TEST_CASE("mqtts:// connects when the broker starts, and again after each restart", "[system]") {
+  if (!exists(kBrokerProgram)) SKIP("there is no MQTT broker: install Debian's package mosquitto");
+  Scene scene(endless_job());
+  const Broker broker(scene, "signet", "secret", make_certificate(scene));
+  auto coordinator = start_with_tls(scene, "127.0.0.1", broker.port(), scene / "broker.pem");
+  require_soon(scene, [&] { return coordinator.says("no connection to an MQTT broker"); });
+  CHECK(coordinator.says("Connection refused"));
+  for (int life = 0; life < 3; ++life) {
+    auto running = broker.start();
+    require_soon(scene, [&] { return running.says("New client connected"); });
+  }
+  CHECK(coordinator.says("reporting this run to Home Assistant through mqtts://127.0.0.1:"));
   coordinator.signal(SIGTERM);
   require_exit(scene, coordinator, 0);
+}
+
+/// Processor time of a process in seconds.
+double busy_seconds(const Process& process) {
+  clockid_t clock = 0;
+  timespec used = {};
+  REQUIRE(::clock_getcpuclockid(process.pid(), &clock) == 0);
+  REQUIRE(::clock_gettime(clock, &used) == 0);
+  return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+}
+
+TEST_CASE("mqtts:// sleeps while the broker's port is closed, or was closed in the handshake",
+          "[system]") {
+  for (const bool listens : {true, false}) {
+    Scene scene(endless_job());
+    const unsigned port = free_ports();
+    std::optional<PortHolder> holder;
+    if (listens) holder.emplace(port);
+    auto coordinator = start_with_tls(scene, "127.0.0.1", port);
+    require_soon(scene, [&] { return coordinator.says("agents may join"); });
+    nap(500);
+    holder.reset();  // resets the connection that waits
+    const double before = busy_seconds(coordinator);
+    nap(2000);
+    INFO(scene.story());
+    CHECK(busy_seconds(coordinator) - before < 0.3);
+  }
 }
 
 }  // namespace system_mqtt_test
