@@ -75,6 +75,10 @@ void reload(const Run& run) {
 }
 
 WriteBudget budget_of(const Run& run) {
+  if (!DiskWrites::are_counted())
+    log_warning(
+        "writes_gb_per_day has no effect, because this kernel does not count disk writes "
+        "(CONFIG_TASK_IO_ACCOUNTING); do not keep the state file on an SD card");
   const bool on_card = lies_on_card(state_path(run.config, run.job));
   return {write_limit(run.config, on_card), steady_now()};
 }

@@ -18,6 +18,7 @@
 #include "coordinator/store/write_budget.hpp"
 #include "core/config/exit_code.hpp"
 #include "core/job/job.hpp"
+#include "core/platform/files/disk_use.hpp"
 #include "core/platform/net/transport.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
@@ -127,6 +128,7 @@ class CoordinatorDaemon {
   bool writing_model_ = false;
   Instant next_model_ = Instant::min();
   Instant next_disk_look_ = Instant::min();
+  DiskWrites disk_writes_;
   std::optional<std::uint64_t> written_;  // bytes written to the disk
   bool held_logged_ = false;              // whether the pause to limit disk writes was logged
   std::uint64_t live_sum_ = 0;            // live agents, summed over the rounds

@@ -186,7 +186,7 @@ Status CoordinatorDaemon::write_final_model(const std::optional<Score>& judged) 
 void CoordinatorDaemon::spare_disk() {
   const Instant now = steady_now();
   if (now < next_disk_look_) return;
-  const auto written = bytes_written_to_disk();
+  const auto written = disk_writes_.total();
   next_disk_look_ = now + kDiskLookEvery;
   if (!written) return;
   written_ = *written;

@@ -1,9 +1,10 @@
 #include "core/platform/files/disk_use.hpp"
 
-#include <charconv>
 #include <filesystem>
 #include <system_error>
+#include <utility>
 
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
@@ -12,25 +13,23 @@
 namespace signet {
 namespace {
 
-constexpr unsigned kCardMajor = 179;  // "mmcblk" of the kernel's devices.txt
+constexpr unsigned kCardMajor = 179;        // "mmcblk" of the kernel's devices.txt
+constexpr std::uint64_t kBlockBytes = 512;  // the unit of getrusage(2)
 
 }  // namespace
 
-std::optional<std::uint64_t> parse_written_bytes(std::string_view text) {
-  // With the line break, because "cancelled_write_bytes: " has the same ending.
-  constexpr std::string_view kLine = "\nwrite_bytes: ";
-  const std::size_t at = text.find(kLine);
-  if (at == std::string_view::npos) return std::nullopt;
-  const std::string_view rest = text.substr(at + kLine.size());
-  std::uint64_t bytes = 0;
-  const auto [end, failed] = std::from_chars(rest.data(), rest.data() + rest.size(), bytes);
-  if (failed != std::errc() || end == rest.data()) return std::nullopt;
-  return bytes;
+bool DiskWrites::are_counted() {
+  static const bool counted = exists("/proc/self/io");
+  return counted;
 }
 
-std::optional<std::uint64_t> bytes_written_to_disk() {
-  const auto text = read_file("/proc/self/io");
-  return text ? parse_written_bytes(to_text(*text)) : std::nullopt;
+// /proc/self/io has the same count, but only root can read it while NoCoreDumps protects a key.
+std::optional<std::uint64_t> DiskWrites::total() {
+  rusage used = {};
+  if (!are_counted() || ::getrusage(RUSAGE_SELF, &used) != 0) return std::nullopt;
+  const auto blocks = static_cast<unsigned long>(used.ru_oublock);
+  bytes_ += kBlockBytes * (blocks - std::exchange(blocks_, blocks));
+  return bytes_;
 }
 
 bool lies_on_card(const std::string& path) {

@@ -3,16 +3,22 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 
 namespace signet {
 
-/// Bytes that this process has written to disks since it started, as counted by the kernel
-/// (/proc/self/io): whole pages, without file systems in memory. None if the kernel does not count
-/// them.
-std::optional<std::uint64_t> bytes_written_to_disk();
-/// The number in the line "write_bytes: " of /proc/PID/io.
-std::optional<std::uint64_t> parse_written_bytes(std::string_view text);
+/// Counts the bytes that this process has written to disks since it started, as the kernel does:
+/// whole pages, without file systems in memory.
+class DiskWrites {
+ public:
+  /// False if the kernel was built without CONFIG_TASK_IO_ACCOUNTING.
+  static bool are_counted();
+  /// Never decreases. None unless are_counted().
+  std::optional<std::uint64_t> total();
+
+ private:
+  unsigned long blocks_ = 0;  // the kernel's count, which wraps around on 32-bit systems
+  std::uint64_t bytes_ = 0;
+};
 
 /// True if the folder of `path` is on an SD card or eMMC, which wear out early.
 bool lies_on_card(const std::string& path);

@@ -5,8 +5,10 @@
 #include <filesystem>
 #include <string>
 
+#include <linux/magic.h>
 #include <sched.h>
 #include <sys/mount.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "core/base/check.hpp"
@@ -16,10 +18,9 @@ namespace signet::test {
 /// An empty folder, removed with all that is in it.
 class TemporaryFolder {
  public:
-  TemporaryFolder() {
-    std::array<char, 32> name{"/tmp/signet-test-XXXXXX"};
-    SIGNET_CHECK(::mkdtemp(name.data()) != nullptr, "mkdtemp");
-    path_ = name.data();
+  TemporaryFolder() : TemporaryFolder("/tmp") {}
+  explicit TemporaryFolder(const std::string& parent) : path_(parent + "/signet-test-XXXXXX") {
+    SIGNET_CHECK(::mkdtemp(path_.data()) != nullptr, "mkdtemp");
   }
   ~TemporaryFolder() {
     std::error_code ignored;
@@ -29,6 +30,10 @@ class TemporaryFolder {
   TemporaryFolder& operator=(const TemporaryFolder&) = delete;
 
   const std::string& path() const { return path_; }
+  bool is_in_memory() const {
+    struct statfs about = {};
+    return ::statfs(path_.c_str(), &about) == 0 && about.f_type == TMPFS_MAGIC;
+  }
   std::string operator/(const std::string& name) const { return path_ + "/" + name; }
 
  private:
