@@ -1,3 +1,5 @@
+#include "tests/core/data/data_files.hpp"
+#include "tests/support/sanitized.hpp"
 #include "tests/system/scene.hpp"
 
 namespace signet {
@@ -129,6 +131,33 @@ TEST_CASE("a folder of data that is not there is named before anything is begun"
   auto coordinator = scene.start_coordinator({"--data", scene / "nowhere"});
   check_error(scene, coordinator, 4, {scene / "nowhere", "put the data there"});
   CHECK_FALSE(exists(scene.state()));
+}
+
+TEST_CASE("data past a limit end a command with a message, also under ulimit -v", "[system]") {
+  if (kSanitized || SIGNET_EMULATED != 0) SKIP("sanitizers and emulators reserve more memory");
+  Scene scene;
+  write_text(scene.job(), R"(name = "limits"
+data = { format = "csv", label = "k", classes = 2 }
+model = { input = [1], layers = [{ type = "dense", units = 2 }] }
+)");
+  constexpr std::size_t kPiece = std::size_t{1} << 20U;
+  std::string rows;
+  while (rows.size() < kPiece) rows += "1,0\n";
+  const std::vector<std::pair<std::string, std::string>> pieces{
+      {std::string(kPiece, '1'), "more than 16 MiB"},
+      {std::string(kPiece, ',') + "\n", "more than 262144 columns"},
+      {rows, "not enough memory"}};
+  for (const auto& [piece, words] : pieces) {
+    // Members of a gzip file are joined: these expand to 512 MiB.
+    std::string file = to_text(gzip_bytes(view_bytes(std::string("x,k\n1,0\n2,1\n"))));
+    const std::string member = to_text(gzip_bytes(view_bytes(piece)));
+    for (int i = 0; i < 512; ++i) file += member;
+    write_text(scene / "large.csv.gz", file);
+    auto limited = scene.start({"/bin/sh", "-c", "ulimit -v 200000; exec \"$@\"", "sh", kCliProgram,
+                                "simulate", scene.job(), "--data", scene / "large.csv.gz"},
+                               "signet");
+    check_error(scene, limited, 4, {"large.csv.gz", words});
+  }
 }
 
 }  // namespace system_bad_data_test

@@ -59,7 +59,7 @@ void send_nonsense(const Scene& scene, Rng& rng) {
 
 TEST_CASE("strangers, garbage and a flood of connections do not disturb a run", "[system]") {
   const auto knobs = endless_job();
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   auto round = await_rounds(scene, coordinator, 0, 10);
@@ -85,7 +85,7 @@ TEST_CASE("strangers, garbage and a flood of connections do not disturb a run", 
 
 TEST_CASE("invalid messages are logged, but not each of them", "[system]") {
   JobKnobs knobs;
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   require_soon(scene, [&] { return coordinator.says("agents may join"); });
   Rng rng(8);
@@ -102,7 +102,7 @@ TEST_CASE("invalid messages are logged, but not each of them", "[system]") {
 TEST_CASE("a second agent with the same name waits and logs this, and the first one continues",
           "[system]") {
   const auto knobs = endless_job();
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   const auto round = await_rounds(scene, coordinator, 0, 10);

@@ -9,11 +9,12 @@ namespace system_bad_setup_test {
 using namespace test;
 
 /// Fails unless the process ends with `code` and says all of the words on stderr, the first of them
-/// in its first line.
+/// in the first line that is not about its keys.
 void check_says(const Scene& scene, Process& process, int code, const Words& words) {
   require_exit(scene, process, code);
-  const std::string text = process.err();
+  std::string text = process.err();
   INFO(text);
+  if (text.find("encrypted; the fleet") < text.find('\n')) text.erase(0, text.find('\n') + 1);
   CHECK(text.substr(0, text.find('\n')).find(words.front()) != std::string::npos);
   for (const auto& word : words) {
     INFO(word);
@@ -184,7 +185,7 @@ TEST_CASE("a folder without write access is reported with a hint", "[system]") {
   const std::string folder = scene / "closed";
   std::filesystem::create_directories(folder);
   REQUIRE(::chmod(folder.c_str(), 0555) == 0);
-  if (::access(folder.c_str(), W_OK) == 0) SKIP("this user may write to any folder");
+  if (programs_run_as_root()) SKIP("root may write to any folder");
   auto coordinator = scene.start_coordinator({"--state", folder + "/run.signet"});
   check_says(scene, coordinator, 5, {folder, "Permission denied"});
 }

@@ -1,5 +1,6 @@
+#include "core/platform/files/disk_use.hpp"
 #include "tests/core/platform/words.hpp"
-#include "tests/system/scene.hpp"
+#include "tests/system/asking.hpp"
 
 namespace signet {
 namespace system_disk_test {
@@ -36,6 +37,33 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   const auto ending = finish_soon(scene, coordinator, agents);
   CHECK(coordinator.says("going on with run"));
   check_as_undisturbed(knobs, ending.stopped);
+}
+
+TEST_CASE("the limit of disk writes holds up the rounds of an ordinary user with keys",
+          "[system][keys]") {
+  auto knobs = endless_job();
+  knobs.agents = 1;
+  knobs.hidden = 1024;
+  knobs.batch = 4;
+  knobs.snapshot_every = 1;  // 280 kB
+  knobs.rounds = 400;
+  Scene scene(knobs);
+  const TemporaryFolder disk("/var/tmp");
+  if (!DiskWrites::are_counted() || disk.is_in_memory()) SKIP("writes are not counted here");
+  scene.set_state(disk / "run.signet");
+  write_text(scene / "coordinator.toml", "writes_gb_per_day = 0.1\n");
+  auto coordinator = scene.start_coordinator({"--config", scene / "coordinator.toml"});
+  auto agents = scene.start_agents();
+  require_soon(scene,
+               [&] { return coordinator.says("writes_gb_per_day") || !coordinator.running(); });
+  INFO(scene.story());
+  REQUIRE(coordinator.says("rounds wait from now on"));
+  // A fifth of the limit is written at once: 20 MB.
+  const auto held = status(scene);
+  CHECK(held.at("waiting").get<std::string>().find("writes_gb_per_day") != std::string::npos);
+  CHECK(held.at("round") > 10);
+  CHECK(held.at("round") < knobs.rounds);
+  stop_here(scene, coordinator);
 }
 
 }  // namespace system_disk_test

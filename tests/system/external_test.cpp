@@ -138,11 +138,10 @@ struct OwnScene {
     return scene / ("trainer-" + std::to_string(index) + ".sock");
   }
   Process start_agent(std::size_t index) {
-    const std::string config = scene / ("agent-" + std::to_string(index) + ".toml");
-    write_text(config, "[trainer]\nsocket = \"" + socket(index) + "\"\n");
+    scene.configure(index, "[trainer]\nsocket = \"" + socket(index) + "\"\n");
     Words words = program(kAgentProgram);
     for (const auto& word :
-         {std::string("run"), std::string("--config"), config, std::string("--name"),
+         {std::string("run"), std::string("--config"), scene.config(index), std::string("--name"),
           Scene::name_of(index), std::string("--coordinator"), scene.address()})
       words.push_back(word);
     return scene.start(words, Scene::name_of(index));
@@ -164,6 +163,7 @@ struct OwnScene {
 
  private:
   Process start(double deadline_max_s) {
+    scene.add_board(2);  // for a trainer that the agent starts
     write_start(scene / "start.safetensors", {1, 1, -1});
     std::ostringstream job;
     job << "name = \"own\"\n[model]\ntype = \"external\"\nparameters = " << kParameters
@@ -176,6 +176,7 @@ struct OwnScene {
          {std::string("run"), scene.job(), std::string("--listen"), scene.address(),
           std::string("--state"), scene.state(), std::string("--json"), scene.json(),
           std::string("--export"), scene.model(), std::string("--progress"), std::string("line"),
+          std::string("--encryption"), std::string("on"),
           // Test data that a machine's configuration has for other jobs.
           std::string("--data"), scene / ""})
       words.push_back(word);
@@ -259,7 +260,7 @@ TEST_CASE("a trainer that an agent started ends with it", "[system]") {
   const std::string marks = own.scene / "started";
   auto words = program(kAgentProgram);
   for (const auto& word :
-       {std::string("run"), std::string("--name"), std::string("third"),
+       {std::string("run"), std::string("--config"), own.scene.config(2),
         std::string("--coordinator"), own.scene.address(), std::string("--trainer"),
         "cd / && sh -c 'echo $$ $SIGNET_TRAINER >" + marks + "; exec sleep 600'"})
     words.push_back(word);
@@ -283,7 +284,7 @@ TEST_CASE("an agent whose trainer fails at each start gives up, and both sides s
   OwnScene own;
   auto words = program(kAgentProgram);
   for (const auto& word :
-       {std::string("run"), std::string("--name"), std::string("third"),
+       {std::string("run"), std::string("--config"), own.scene.config(2),
         std::string("--coordinator"), own.scene.address(), std::string("--trainer"),
         std::string("echo no such module >&2; exit 5")})
     words.push_back(word);

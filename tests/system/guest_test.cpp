@@ -67,23 +67,22 @@ TEST_CASE("rules for pauses change with a reload, and the service manager is inf
   Scene scene(knobs);
   FakeBoard board;
   board.put_zone(0, "cpu-thermal", "60000");
-  const std::string file = scene / "agent.toml";
   const std::string addressed = "coordinator = \"" + scene.address() + "\"\n";
-  write_text(file, addressed);
+  scene.configure(0, addressed);
   auto coordinator = scene.start_coordinator();
   manager.emplace("60000000");
   std::vector<Process> agents;
-  agents.push_back(scene.start_agent(0, {"--config", file, "--board-root", board.root()}));
+  agents.push_back(scene.start_agent(0, {"--board-root", board.root()}));
   require_soon(scene, [&] { return heard("STATUS=round "); });
 
-  write_text(file, addressed + "[guest]\ntoo_hot_c = 55\n");
+  scene.configure(0, addressed + "[guest]\ntoo_hot_c = 55\n");
   agents[0].signal(SIGHUP);
   require_soon(scene, [&] { return heard("abstained: too hot (60 C)"); });
   manager.reset();
   CHECK_FALSE(agents[0].says("too_hot_c: changed"));
   CHECK(agent(scene, 0).at("remark") == "abstained: too hot (60 C)");
 
-  write_text(file, addressed);
+  scene.configure(0, addressed);
   agents[0].signal(SIGHUP);
   await_rounds(scene, coordinator, round_shown(coordinator), 5);
   finish_soon(scene, coordinator, agents);

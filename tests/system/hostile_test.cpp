@@ -72,7 +72,7 @@ TEST_CASE(
   // No round closes without the vote by hand, so that what it says is of the open one.
   knobs.agents = knobs.quorum = 2;
   knobs.rounds = 1'000'000;
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto honest = scene.start_agent(0);
   require_soon(scene, [&] { return coordinator.says("agents may join"); });
@@ -105,7 +105,7 @@ TEST_CASE(
     "frames of ZeroMQ's first protocol, half frames and silence take no round from the others",
     "[system]") {
   const auto knobs = endless_job();
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   const auto round = await_rounds(scene, coordinator, 0, 10);
@@ -130,7 +130,7 @@ TEST_CASE("the memory for a thousand connections is limited and reusable", "[sys
   if (kSanitized) SKIP("a bound of memory, and this is a sanitizer's");
   constexpr std::size_t kConnections = 1000;
   constexpr std::uint64_t kEachMost = 64 * 1024;  // bytes, of a connection that says nothing more
-  Scene scene(endless_job());
+  Scene scene(endless_job(), Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   auto round = await_rounds(scene, coordinator, 0, 20);
@@ -156,7 +156,7 @@ TEST_CASE("the memory for a thousand connections is limited and reusable", "[sys
 }
 
 TEST_CASE("a connection that does not finish its handshake is closed", "[system]") {
-  Scene scene;
+  Scene scene({}, Keys::None);
   auto coordinator = scene.start_coordinator();
   require_soon(scene, [&] { return RawPeer(scene.port()).shake_hands(); });
   RawPeer silent(scene.port()), greeted(scene.port());
@@ -170,7 +170,7 @@ TEST_CASE("a connection that does not finish its handshake is closed", "[system]
 }
 
 TEST_CASE("connections beyond the first limit of descriptors do not shut agents out", "[system]") {
-  Scene scene(endless_job());
+  Scene scene(endless_job(), Keys::None);
   Words command{"/bin/sh", "-c", "ulimit -Sn 128; exec \"$@\"", "sh"};
   const Words run = scene.coordinator_command({"--progress", "line"});
   command.insert(command.end(), run.begin(), run.end());
@@ -211,7 +211,7 @@ TEST_CASE("an endless message is dropped before it fills the memory, and the run
   if (kSanitized) SKIP("a bound of memory, and this is a sanitizer's");
   auto knobs = endless_job();
   knobs.heartbeat_s = 0.1;
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   await_rounds(scene, coordinator, 0, 20);

@@ -327,7 +327,7 @@ TEST_CASE("a board joins and votes over one port, which a router may map to anot
   auto token =
       parse_token(scene.token({"--address", "tcp://127.0.0.1:" + std::to_string(outside)}));
   REQUIRE(token);
-  token->enrolment_port = 1;  // a closed port
+  token->enrolment_port = static_cast<std::uint16_t>(outside + 2);  // a closed port
   {
     Wiretap port(outside, scene.port());
     auto joining = scene.join(0, to_text(*token));
@@ -410,7 +410,8 @@ TEST_CASE("secrets are in no log, no process list, no core dump and no file of o
     const std::string files = "/proc/" + std::to_string(process->pid());
     const std::string status = text_of(files + "/status");
     CHECK(status.find("State:") != std::string::npos);
-    if (::geteuid() != 0) CHECK_FALSE(read_file(files + "/environ"));
+    struct stat about = {};
+    CHECK((::stat((files + "/environ").c_str(), &about) == 0 && about.st_uid == 0));
   }
   const auto secret_of = [](const std::string& path) { return read_key_file(path)->secret_key; };
   const Words secrets{token, token.substr(80, 30), secret_of(scene.key(0)),

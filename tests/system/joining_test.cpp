@@ -108,7 +108,7 @@ TEST_CASE("problems when a board joins are reported with a remedy", "[system][ke
   auto nowhere = scene.join(1, token, {"--config", scene / "no/such/agent.toml"});
   require_exit(scene, nowhere, 3);
   CHECK(words_missing(nowhere.err(), {"does not exist"}) == "");
-  const std::string unreachable = scene.token({"--address", "tcp://127.0.0.1:1"});
+  const std::string unreachable = scene.token({"--address", scene.address()});
   coordinator.kill();
   auto nobody = scene.join(1, unreachable, {"--timeout-s", "1"});
   require_exit(scene, nobody, 6);
@@ -144,11 +144,12 @@ TEST_CASE("a key file that others may read stops the board and the coordinator",
 
 TEST_CASE("an agent without keys only connects to another machine if this is allowed",
           "[system][keys]") {
-  Scene scene;
-  auto agent = scene.start_agent(0, {"--coordinator", "tcp://192.0.2.1:7300"});
+  Scene scene({}, Keys::None);
+  // Not a loopback address, although a connection would not leave this machine.
+  const std::string address = "tcp://0.0.0.0:" + std::to_string(scene.port());
+  auto agent = scene.start_agent(0, {"--coordinator", address});
   require_exit(scene, agent, 3);
-  CHECK(words_missing(agent.err(),
-                      {"tcp://192.0.2.1:7300", "signet-agent join", "--encryption off"}) == "");
+  CHECK(words_missing(agent.err(), {address, "signet-agent join", "--encryption off"}) == "");
 }
 
 TEST_CASE("orders to a coordinator without keys are refused with a remedy", "[system][keys]") {

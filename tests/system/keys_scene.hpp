@@ -10,14 +10,11 @@
 
 namespace signet::test {
 
-/// A fleet whose boards have keys, on this machine.
+/// A fleet on this machine whose boards get their keys by tokens.
 class KeysScene : public Scene {
  public:
-  explicit KeysScene(const JobKnobs& knobs = {}) : Scene(knobs), agents_(knobs.agents) {}
-
-  std::string fleet() const { return folder_of(state()) + "/signet.fleet"; }
-  std::string config(std::size_t index) const { return *this / (name_of(index) + ".toml"); }
-  std::string key(std::size_t index) const { return *this / (name_of(index) + ".key"); }
+  explicit KeysScene(const JobKnobs& knobs = {})
+      : Scene(knobs, Keys::None), agents_(knobs.agents) {}
 
   Process start_encrypted(const Words& more = {}) {
     Words all{"--progress", "line", "--encryption", "on"};

@@ -76,7 +76,7 @@ TEST_CASE("a killed agent has its name back at once, however seldom agents show 
   // test waits. An update that came before its subscription is asked for within 38 s.
   knobs.heartbeat_s = 30;
   knobs.silence_s = 10'000;
-  Scene scene(knobs);
+  Scene scene(knobs, Keys::None);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   Rng rng(5);

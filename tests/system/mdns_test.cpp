@@ -45,7 +45,8 @@ TEST_CASE("an agent finds the coordinator that has its key among those announced
   const std::string folder = scene / "bin";
   const OnlyPath path(folder);
   // A liar with the fleet's own key, where nobody is; and another fleet, where the coordinator is.
-  write_text(scene / "said", announced(1, key) + announced(scene.port(), std::string(40, 'x')) +
+  write_text(scene / "said", announced(free_ports(), key) +
+                                 announced(scene.port(), std::string(40, 'x')) +
                                  announced(scene.port(), key));
   write_browser(folder, scene / "said");
   std::vector<Process> agents;

@@ -18,6 +18,7 @@
 #include "core/base/check.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
+#include "tests/system/ordinary_user.hpp"
 
 namespace signet::test {
 
@@ -46,8 +47,8 @@ inline std::string text_of(const std::string& path) {
   return bytes ? to_text(*bytes) : "";
 }
 
-/// A program that runs, with files for what it says. It dies with the object, with the test's
-/// process, or before.
+/// A program that runs as an ordinary user, with files for its output. Their folder is its working
+/// and home folder. It dies with the object, with the test's process, or before.
 class Process {
  public:
   /// Begins `command` (a path and arguments); its output goes to `log`.out and `log`.err, or stdout
@@ -120,8 +121,6 @@ class Process {
   }
 
   [[noreturn]] void become(char** arguments, pid_t parent, const std::string& tty) const {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (::getppid() != parent) ::_exit(127);  // It died before the line above.
     const std::string out = tty.empty() ? log_ + ".out" : tty, err = log_ + ".err";
     constexpr int kWrite = O_WRONLY | O_CREAT | O_APPEND | O_NOCTTY;
     const int ends[3] = {::open("/dev/null", O_RDONLY), ::open(out.c_str(), kWrite, 0600),
@@ -130,6 +129,11 @@ class Process {
       if (::dup2(ends[i], i) < 0) ::_exit(127);
     for (const int end : ends)
       if (end > 2) ::close(end);
+    const std::string folder = folder_of(log_);
+    if (::chdir(folder.c_str()) != 0 || !become_ordinary_user()) ::_exit(127);
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);       // A change of the user would clear it.
+    if (::getppid() != parent) ::_exit(127);  // It died before the line above.
+    ::setenv("HOME", folder.c_str(), 1);
     ::unsetenv("JOURNAL_STREAM");
     ::execv(arguments[0], arguments);
     ::_exit(127);

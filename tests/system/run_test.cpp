@@ -138,11 +138,9 @@ TEST_CASE("agents use the batch size of their own configuration", "[system]") {
   JobKnobs knobs;
   knobs.rounds = 10;
   Scene scene(knobs);
-  write_text(scene / "agent.toml", "[training]\nbatch = 4\n");
+  for (std::size_t i = 0; i < knobs.agents; ++i) scene.configure(i, "[training]\nbatch = 4\n");
   auto coordinator = scene.start_coordinator();
-  std::vector<Process> agents;
-  for (std::size_t i = 0; i < knobs.agents; ++i)
-    agents.push_back(scene.start_agent(i, {"--config", scene / "agent.toml"}));
+  auto agents = scene.start_agents();
   const auto figures = require_finish(scene, coordinator, agents);
   Job job = job_of(scene);
   CHECK(figures.at("digest") != to_hex(simulate(scene, job).digest));
@@ -178,12 +176,11 @@ TEST_CASE("an agent that joins in the middle of a run catches up and votes", "[s
   auto knobs = endless_job();
   knobs.agents = 2;
   Scene scene(knobs);
+  scene.add_board(2);
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   await_rounds(scene, coordinator, 0, 50);
-  auto command = scene.agent_command(0);
-  std::replace(command.begin(), command.end(), Scene::name_of(0), std::string("newcomer"));
-  agents.push_back(scene.start(command, "newcomer"));
+  agents.push_back(scene.start_agent(2, {"--shard", "0/2"}));
   require_soon(scene, [&] { return coordinator.says("agents 3/3"); });
   const auto ending = finish_soon(scene, coordinator, agents);
   CHECK(ending.finished.at("agents") == 3);

@@ -13,6 +13,8 @@
 #include <nlohmann/json.hpp>
 #include <sys/socket.h>
 
+#include "coordinator/store/fleet_file.hpp"
+#include "core/platform/net/keys.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"
@@ -115,13 +117,14 @@ class PortHolder {
   bool open_ = false;
 };
 
-/// A free port whose next one is free too. Below those that the system gives to connections, and
+/// A free port whose next two are free too. Below those that the system gives to connections, and
 /// tests that run at the same time begin to look at different places.
 inline unsigned free_ports() {
   static unsigned next = 0;
   for (int tries = 0; tries < 1000; ++tries) {
-    const unsigned port = 20'000 + (static_cast<unsigned>(::getpid()) * 8 + 2 * next++) % 12'000;
-    if (PortHolder(port).open() && PortHolder(port + 1).open()) return port;
+    const unsigned port = 20'000 + (static_cast<unsigned>(::getpid()) * 16 + 4 * next++) % 12'000;
+    if (PortHolder(port).open() && PortHolder(port + 1).open() && PortHolder(port + 2).open())
+      return port;
   }
   SIGNET_CHECK(false, "no free ports between 20000 and 32000");
 }
@@ -139,12 +142,35 @@ inline void write_folder(const std::string& path, const Folder& files) {
   }
 }
 
+/// Whether the boards of a scene are enrolled from the start, and all traffic is encrypted.
+enum class Keys : std::uint8_t { Enrolled, None };
+
 /// One fleet on this machine: a folder with data, a job, a port, and the processes.
 class Scene {
  public:
-  explicit Scene(const JobKnobs& knobs = {}) : knobs_(knobs), port_(free_ports()) {
+  explicit Scene(const JobKnobs& knobs = {}, Keys keys = Keys::Enrolled)
+      : knobs_(knobs), keys_(keys), port_(free_ports()) {
     write_folder(data(), make_idx_set(kTrain, kTest, kSide, kClasses, 1));
     write_text(job(), job_text(knobs));
+    if (keys == Keys::None) return;
+    const auto own = create_key_file(fleet() + ".key");
+    REQUIRE(own);
+    server_key_ = own->public_key;
+    for (std::size_t i = 0; i < knobs.agents; ++i) add_board(i);
+  }
+
+  /// Enrols a board while no coordinator runs, and writes its key and configuration.
+  void add_board(std::size_t index) const {
+    const auto keys = create_key_file(key(index));
+    const auto members = open_fleet_file(fleet());
+    REQUIRE((keys && members));
+    REQUIRE((*members)->save(BoardEnrolled{keys->public_key, name_of(index), {}}));
+    configure(index, "");
+  }
+  /// Writes the configuration of an enrolled board: its keys, and `text`.
+  void configure(std::size_t index, const std::string& text) const {
+    write_text(config(index),
+               "server_key = \"" + server_key_ + "\"\nkey_file = \"" + key(index) + "\"\n" + text);
   }
 
   std::string operator/(const std::string& name) const { return folder_ / name; }
@@ -153,6 +179,9 @@ class Scene {
   std::string state() const { return state_.empty() ? folder_ / "run.signet" : state_; }
   std::string json() const { return folder_ / "run.json"; }
   std::string model() const { return folder_ / "run.safetensors"; }
+  std::string fleet() const { return folder_ / "signet.fleet"; }
+  std::string config(std::size_t index) const { return folder_ / (name_of(index) + ".toml"); }
+  std::string key(std::size_t index) const { return folder_ / (name_of(index) + ".key"); }
   std::string address() const { return "tcp://127.0.0.1:" + std::to_string(port_); }
   unsigned port() const { return port_; }
   /// Where the state file lies from now on.
@@ -164,6 +193,8 @@ class Scene {
                              std::string("--state"), state(), std::string("--data"), data(),
                              std::string("--json"), json(), std::string("--export"), model()})
       words.push_back(word);
+    if (keys_ == Keys::Enrolled)
+      words.insert(words.end(), {"--encryption", "on", "--fleet", fleet()});
     return with_options(std::move(words), more);
   }
   Words agent_command(std::size_t index, const Words& more = {}) const {
@@ -173,6 +204,7 @@ class Scene {
           address(), std::string("--data"), data(), std::string("--shard"),
           std::to_string(index) + "/" + std::to_string(knobs_.agents)})
       words.push_back(word);
+    if (keys_ == Keys::Enrolled) words.insert(words.end(), {"--config", config(index)});
     return with_options(std::move(words), more);
   }
   static std::string name_of(std::size_t index) { return "agent-" + std::to_string(index); }
@@ -219,8 +251,9 @@ class Scene {
 
   TemporaryFolder folder_;
   JobKnobs knobs_;
+  Keys keys_;
   unsigned port_;
-  std::string state_;
+  std::string state_, server_key_;
   std::vector<std::string> logs_;
 };
 

@@ -32,26 +32,39 @@ std::string agent_file(const Scene& scene, const std::string& level) {
   return "coordinator = \"" + scene.address() + "\"\n[log]\nlevel = \"" + level + "\"\n";
 }
 
+TEST_CASE("the daemons of a scene run as an ordinary user, with keys", "[system][keys]") {
+  if (programs_run_as_root()) SKIP("programs cannot run as another user here");
+  Scene scene;
+  auto coordinator = scene.start_coordinator();
+  auto agent = scene.start_agent(0);
+  require_soon(scene, [&] { return coordinator.says("agent agent-0 joined"); });
+  CHECK(coordinator.says("encrypted; the fleet of"));
+  for (const Process* process : {&coordinator, &agent}) {
+    const std::string about = text_of("/proc/" + std::to_string(process->pid()) + "/status");
+    CHECK(about.find("Uid:\t0\t") == std::string::npos);
+    CHECK(about.find("CapEff:\t0000000000000000\n") != std::string::npos);
+  }
+}
+
 TEST_CASE("an agent reports its status to the service manager, and reloads its log level",
           "[system]") {
   Listener manager;
   Scene scene;
-  const std::string file = scene / "agent.toml";
-  write_text(file, agent_file(scene, "info"));
-  auto agent = scene.start_agent(0, {"--config", file});
+  scene.configure(0, agent_file(scene, "info"));
+  auto agent = scene.start_agent(0);
   require_soon(scene, [&] { return manager.heard("READY=1"); });
   require_soon(scene, [&] { return manager.heard("STATUS=looking for the coordinator"); });
   require_soon(scene, [&] { return manager.heard("WATCHDOG=1"); });
 
   manager.forget();
-  write_text(file, agent_file(scene, "debug") + "[data]\npath = \"elsewhere\"\n");
+  scene.configure(0, agent_file(scene, "debug") + "[data]\npath = \"elsewhere\"\n");
   agent.signal(SIGHUP);
   require_soon(scene, [&] { return manager.heard("RELOADING=1\nMONOTONIC_USEC="); });
   require_soon(scene, [&] { return manager.heard("READY=1"); });
   CHECK(agent.says("the configuration was reloaded: log level debug"));
   CHECK_FALSE(agent.says("data.path: changed"));  // --data goes before the file
 
-  write_text(file, "nmae = 1\n");
+  scene.configure(0, "nmae = 1\n");
   agent.signal(SIGHUP);
   require_soon(scene, [&] { return agent.says("the configuration was not reloaded"); });
   CHECK(agent.says("did you mean name?"));
