@@ -56,6 +56,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.unfit_data = m.live ? 0 : refused(m, RefusalReason::DataMismatch);
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
+  conduct.outlying = m.outlying;
   conduct.shares_key = Admission::shares_key(m, now);
   conduct.shares_name = Admission::shares_name(m, now);
   if (m.live) conduct.fetched = m.fetched;

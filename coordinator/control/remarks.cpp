@@ -64,6 +64,10 @@ std::string connection(const Conduct& c) {
   return "does not receive published updates: open port " + std::to_string(c.update_port);
 }
 
+std::string scale(const Conduct& c) {
+  return c.outlying.empty() ? "" : "at the start of the run: " + c.outlying;
+}
+
 std::string abstention(const Conduct& c) {
   return c.abstention.empty() ? "" : "abstained: " + c.abstention;
 }
@@ -92,7 +96,7 @@ const char* to_string(AgentState state) {
 std::string remark_on(const Conduct& conduct) {
   std::string all;
   for (const auto look :
-       {absence, connection, signs, counting, replica, abstention, lateness, messages}) {
+       {absence, connection, scale, signs, counting, replica, abstention, lateness, messages}) {
     const std::string one = look(conduct);
     if (!one.empty()) all += (all.empty() ? "" : "; ") + one;
   }

@@ -70,6 +70,7 @@ struct Conduct {
   std::uint64_t resyncs = 0, wrong_digests = 0, malformed = 0, unfit_data = 0;
   std::string abstention;    ///< reason of its last answer, if that was an abstention; otherwise ""
   std::string failure;       ///< error with which it left
+  std::string outlying;      ///< see Member::outlying
   bool shares_key = false;   ///< another board uses the same key
   bool shares_name = false;  ///< another board wants to join under the same name
   std::uint64_t fetched = 0;      ///< successive updates that it had to request

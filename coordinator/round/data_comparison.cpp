@@ -9,30 +9,53 @@
 #include <vector>
 
 #include "core/base/short_number.hpp"
+#include "core/data/names.hpp"
+#include "core/data/outlying_boards.hpp"
 #include "core/vote/class_separation.hpp"
 
 namespace signet {
 
 namespace {
 
-// An agent's data may be this many times as large as the middle agent's without a warning.
-constexpr double kSizeMost = 1000;
+// Warnings on single agents, so that a large fleet does not fill the log.
+constexpr std::size_t kOutlyingLogged = 20;
 // From this class_separation() on, training for unequal data is better (docs/learning.md).
 constexpr double kSeparated = 0.02;
 // Few samples differ by chance. The separation must also be this many standard deviations.
 constexpr double kBeyondChance = 3;
 
-/// Root mean square of all inputs, in raw units.
-double size_of(const DataSummary& data) {
-  double sum = 0;
-  std::size_t known = 0;
-  for (std::size_t i = 0; i < data.mean.size(); ++i) {
-    const double square = data.mean[i] * data.mean[i] + data.variance[i];
-    if (std::isnan(square)) continue;  // no value here
-    sum += square;
-    ++known;
+std::string entry_name(const Job& job, const DataSummary& data, const OutlyingEntry& one) {
+  if (!one.target && data.mean.size() == 1 && columns_count(job) > 1) return "input";
+  const auto& names = one.target ? job.data.target_columns : data.columns;
+  return std::string(one.target ? "target " : "column ") + (one.entry < names.size()
+                                                                ? names_text({names[one.entry]})
+                                                                : std::to_string(one.entry + 1));
+}
+
+std::string difference_text(const DataSummary& data, const OutlyingEntry& one) {
+  const std::string factor =
+      one.factor < 1e6 ? std::to_string(std::lround(one.factor)) : short_number(one.factor);
+  switch (one.kind) {
+    case OutlyingEntry::Kind::Stuck: return "stuck at a value far from the other boards'";
+    case OutlyingEntry::Kind::Larger: return factor + " times as large as on the other boards";
+    case OutlyingEntry::Kind::Smaller: return factor + " times smaller than on the other boards";
+    case OutlyingEntry::Kind::Shifted: break;
   }
-  return known == 0 ? 0 : std::sqrt(sum / static_cast<double>(known));
+  return "around " + short_number((one.target ? data.target_mean : data.mean)[one.entry]) +
+         ", far from the other boards' values";
+}
+
+/// "its column 'heat' is ...", for the entries of one board.
+std::string outlying_text(const Job& job, const DataSummary& data,
+                          const std::vector<OutlyingEntry>& entries) {
+  constexpr std::size_t kNamed = 3;
+  std::string text;
+  for (const OutlyingEntry& one : std::span(entries).first(std::min(kNamed, entries.size())))
+    text += (text.empty() ? "its " : ", its ") + entry_name(job, data, one) + " is " +
+            difference_text(data, one);
+  if (entries.size() > kNamed)
+    text += ", and " + std::to_string(entries.size() - kNamed) + " more differ";
+  return text;
 }
 
 /// Numbers of samples of each class, in a common order. Empty if an agent did not send them.
@@ -70,24 +93,33 @@ DataComparison::DataComparison(const Job& job)
       local_steps_(vote_plan(job).local_steps),
       advises_(job.distribution != Distribution::Unequal) {}
 
-std::vector<Note> DataComparison::check_sizes(const Roster::Participants& participants) {
-  std::vector<std::pair<double, const Member*>> sizes;
-  for (const Member* member : participants)
-    if (member->live && member->ready && size_of(member->data) > 0)
-      sizes.emplace_back(size_of(member->data), member);
-  if (sizes.empty()) return {};
-  const auto middle = sizes.begin() + static_cast<std::ptrdiff_t>((sizes.size() - 1) / 2);
-  std::ranges::nth_element(sizes, middle);
-  const double usual = middle->first;
-  std::vector<Note> notes;
-  for (const auto& [size, member] : sizes)
-    if (size > kSizeMost * usual)
-      notes.push_back({NoteLevel::Warning, "the data of agent " + member->name + " are " +
-                                               short_number(size / usual) +
-                                               " times as large as the middle agent's, and all "
-                                               "inputs are normalised by them: correct "
-                                               "broken samples and begin a new run with --fresh"});
-  return notes;
+std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
+                                                           const Roster::Participants& participants,
+                                                           std::vector<Note>& notes) {
+  std::vector<Member*> members;
+  std::vector<DataSummary> parts;
+  for (Member* member : participants) {
+    if (!member->live || !member->ready) continue;
+    members.push_back(member);
+    parts.push_back(member->data);
+  }
+  const std::vector<OutlyingEntry> outlying = find_outlying(parts);
+  leave_out(outlying, parts);
+  std::map<std::size_t, std::vector<OutlyingEntry>> by_board;
+  for (const OutlyingEntry& one : outlying) by_board[one.board].push_back(one);
+  for (const auto& [board, entries] : by_board) {
+    Member& member = *members[board];
+    member.outlying = outlying_text(job, member.data, entries);
+    if (notes.size() >= kOutlyingLogged) continue;
+    const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
+    notes.push_back({NoteLevel::Warning,
+                     "agent " + member.name + ": " + member.outlying +
+                         (left_out ? "; these figures are left out of the normalisation"
+                                   : "; no majority shows which boards are right, so that the "
+                                     "normalisation may suit none") +
+                         ". Check the sensor and its unit, and begin a new run with --fresh"});
+  }
+  return parts;
 }
 
 std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member& member) {

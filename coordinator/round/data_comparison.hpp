@@ -18,9 +18,11 @@ class DataComparison {
  public:
   explicit DataComparison(const Job& job);
 
-  /// Warnings on agents whose data are far larger than the others'. Called before the first round:
-  /// all inputs are normalised together, so that one broken sample could make all the others equal.
-  static std::vector<Note> check_sizes(const Roster::Participants& participants);
+  /// The summaries of the ready agents, without the figures that would spoil the normalisation of
+  /// the others (find_outlying()). Sets Member::outlying, and adds warnings to `notes`.
+  static std::vector<DataSummary> summaries_to_pool(const Job& job,
+                                                    const Roster::Participants& participants,
+                                                    std::vector<Note>& notes);
 
   /// Notes on the figures that an agent withholds because it has too few samples.
   static std::vector<Note> check_few_samples(const Job& job, const Member& member);

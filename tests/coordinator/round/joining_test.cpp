@@ -206,8 +206,8 @@ TEST_CASE("an agent whose data are far larger than the others' is named before t
     fixture.tell(RoundFixture::peer_of("eve"), RoundFixture::hello_of("eve", false));
     fixture.tell(RoundFixture::peer_of("eve"), hello);
     REQUIRE(fixture.machine().begun());
-    CHECK(fixture.warned("the data of agent eve are") == broken);
-    CHECK_FALSE(fixture.warned("the data of agent ada"));
+    CHECK(fixture.warned("agent eve: its column") == broken);
+    CHECK_FALSE(fixture.warned("agent ada:"));
   }
 }
 
