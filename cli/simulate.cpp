@@ -112,9 +112,9 @@ SimulateOptions options_of(const SimulateCommand& command, Watcher& watcher) {
 
 /// x_0 from the model file of the job; empty if it names none.
 Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
-                              const Network& network, const std::vector<std::string>& columns) {
+                              const Network& network) {
   if (job.start.empty()) return GivenModel();
-  auto model = load_given_model(job, command.job_file, network, columns, read_file);
+  auto model = load_given_model(job, command.job_file, network, read_file);
   if (!model) return about_job(command, model.error());
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
@@ -123,7 +123,7 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
 
 ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateCommand& command,
                   const Job& job, const Network& network) {
-  auto start = read_start(command, job, network, data.notes().columns);
+  auto start = read_start(command, job, network);
   if (!start) return end_with(ExitCode::Configuration, start.error());
 
   Watcher watcher(command, job);
@@ -132,6 +132,7 @@ ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateComma
   SimulateOptions options = options_of(command, watcher);
   options.start = std::move(start->parameters);
   options.start_tensors = start->tensors;
+  options.start_terms = start->terms;
   auto trace = simulate(job, std::move(data), std::move(test), options);
   watcher.clear();
   if (!trace) return end_with(ExitCode::Data, trace.error());

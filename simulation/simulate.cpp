@@ -134,6 +134,7 @@ Result<Trace> vote(const Job& job, std::vector<Dataset> shards, std::optional<Da
   fleet_options.batches = std::move(batches);
   fleet_options.start = options.start;
   fleet_options.start_tensors = options.start_tensors;
+  fleet_options.start_terms = options.start_terms;
   fleet_options.liars = options.liars.value_or(LiarSpec{});
   fleet_options.presence = options.presence;
   fleet_options.observer = &tracer;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "agent/trainer/trainer.hpp"
+#include "coordinator/round/start_terms.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/job/job.hpp"
@@ -46,6 +47,7 @@ struct SimulateOptions {
   /// Called once for each completed round; may be empty.
   std::function<void(const TraceRow&)> progress;
   SharedTensors start_tensors = {};  ///< of an external model
+  StartTerms start_terms = {};
 };
 
 /// Trains `job` on `train` in this process, with job.round.agents agents named agent-0, agent-1,

@@ -46,6 +46,7 @@ struct FleetOptions {
   std::vector<std::size_t> batches;
   std::vector<float> start = {};     ///< x_0 of the model; empty: from the job's seed
   SharedTensors start_tensors = {};  ///< of an external model
+  StartTerms start_terms = {};
   LiarSpec liars;
   /// An agent that is away has stopped, and starts anew when it returns. Only without faults.
   PresenceSpec presence = {};

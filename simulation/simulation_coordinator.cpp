@@ -59,6 +59,7 @@ bool Simulation::recover_coordinator() {
     return false;
   }
   if (!state->tensors) state->tensors = options_.start_tensors;
+  state->start = options_.start_terms;
   state->boards_decide = !evaluator_ && job_.evaluate.holdout;
   if (job->distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(*job, Distribution::Unequal));

@@ -89,7 +89,7 @@ place_configuration() {
 }
 
 # What the unit of a board says to systemd. The runtime folder is where the program counts starts that failed, to wait
-# longer before each: container engines start it again at once.
+# longer before each: container engines start it again at once. An agent keeps its models in the state folder.
 describe() { # DEB
   local port words options
   read -ra words < <(sed -n "s#^ExecStart=/usr/bin/$name ##p" "$(dirname "$0")/../${name#signet-}/deploy/$name.service")
@@ -100,7 +100,8 @@ describe() { # DEB
   umoci config --image "$layout:latest" --os linux --architecture "$arch" --config.entrypoint "/usr/bin/$name" \
     "${options[@]}" --config.user $user:$user --config.workingdir "/var/lib/$name" --config.volume "/var/lib/$name" \
     --config.stopsignal SIGTERM --config.env PATH=/usr/bin \
-    --config.env "RUNTIME_DIRECTORY=/var/lib/$name" --config.env SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
+    --config.env "RUNTIME_DIRECTORY=/var/lib/$name" --config.env "STATE_DIRECTORY=/var/lib/$name" \
+    --config.env SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
     --config.label "org.opencontainers.image.title=$name" \
     --config.label "org.opencontainers.image.description=$(dpkg-deb -f "$1" Description | head -n 1)" \
     --config.label "org.opencontainers.image.version=$version" \

@@ -16,8 +16,9 @@ config::TextRule file_rule() {
 void add_model_keys(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"model.file",
-       "File for the current model, for `signet-agent predict`; \"\" is model.safetensors in the "
-       "service's state folder, or no file without a service.",
+       "File for the newest model, for `signet-agent predict`; that of each job is beside it, as "
+       "NAME.JOB.safetensors. \"\" is model.safetensors in the service's state folder, or "
+       "AGENT.JOB.safetensors in the working folder without a service.",
        "\"/var/lib/signet-agent/model.safetensors\""},
       agent_model_keys::file_rule(), [](auto& c) -> auto& { return c.model.file; });
   keys.number(

@@ -29,6 +29,9 @@ constexpr Duration kFindEvery = std::chrono::seconds(15);
 // model, two hand-overs to the worker take as long as the gradient, and heartbeats are not delayed
 // noticeably.
 constexpr Duration kBrief = std::chrono::milliseconds(2);
+// Half of the time that the service has to stop.
+constexpr Duration kWaitForWorker = std::chrono::seconds(10);
+constexpr std::uint64_t kRoundsOfDivergence = 10;
 
 ExitCode exit_code_of(Ending ending) {
   switch (ending) {
@@ -92,20 +95,34 @@ ExitCode AgentDaemon::run() {
     look_for_trouble();
     look_for_coordinator();
     if (!ended_ && steady_now() >= session_.deadline()) step(TimePassed{});
-    model_.look(steady_now(), storable_replica(), trainer_, worker_);
+    if (!ended_) model_.look(steady_now(), current_model(), worker_);
     look_at_data();
     report_status();
   }
-  model_.finish(storable_replica(), trainer_);
+  store_last_model();
   return *ended_;
 }
 
-/// The parameters for the board's model file, or null. Gives their tensors to the keeper.
-const Replica* AgentDaemon::storable_replica() {
-  const bool good = session_.replica() && !session_.replica_is_bad();
-  const auto model = session_.exchange().model(good ? &*session_.replica() : nullptr);
-  model_.use_tensors(model.tensors);
-  return model.replica;
+ModelKeeper::Current AgentDaemon::current_model() const {
+  const auto [replica, tensors] = session_.model();
+  const bool external = trainer_ && trainer_->external();
+  // The outputs of an external model are unknown here, so that only its trainer shows divergence.
+  return {replica, tensors, external ? nullptr : trainer_,
+          external && session_.rounds_not_finite() >= kRoundsOfDivergence};
+}
+
+/// A gradient in progress uses the trainer's data and local layers, which the file needs. Local
+/// layers exist nowhere else, so that only a signal limits the wait for them.
+void AgentDaemon::store_last_model() {
+  const ModelKeeper::Current current = current_model();
+  model_.store(current, worker_);
+  const Instant until = steady_now() + kWaitForWorker;
+  const bool external = trainer_ && trainer_->external();
+  model_.finish([&] {
+    service_.alive(steady_now());
+    return !external &&
+           (steady_now() < until || (model_.has_local_layers() && signals_.received() == 0));
+  });
 }
 
 void AgentDaemon::look_at_signals() {
@@ -248,7 +265,11 @@ void AgentDaemon::perform_one(Subscribe& action) {
 
 void AgentDaemon::perform_one(LoadData& action) {
   brief_ = false;
-  model_.begin(action.job);
+  ModelKeeper::Current last = current_model();
+  last.replica = action.last.replica.get();
+  last.tensors = action.last.tensors;
+  model_.store(std::exchange(last, {}), worker_);
+  model_.begin(action.job, action.name);
   // Before the new one is created, because the memory may not suffice for both.
   trainer_.reset();
   worker_.post([this, job = std::move(action.job),
@@ -275,7 +296,7 @@ void AgentDaemon::perform_one(LoadData& action) {
 void AgentDaemon::perform_one(UseNormalisation& action) {
   model_.use(session_.run(), action.normalisation);
   worker_.post([trainer = trainer_, normalisation = std::move(action.normalisation),
-                own_layers = model_.own_layers()] {
+                own_layers = model_.own_layers(*session_.replica(), action.given_start)] {
     trainer->set_normalisation(normalisation);
     if (own_layers)
       if (const auto parameters = own_layers(); !parameters.empty())

@@ -69,7 +69,8 @@ class AgentDaemon {
   void look_for_coordinator();
   void found(const Result<std::vector<std::string>>& addresses);
   void report_status();
-  const Replica* storable_replica();
+  ModelKeeper::Current current_model() const;
+  void store_last_model();
   void look_at_signals();
   void look_at_board();
   void look_at_data();

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "agent/config/config.hpp"
+#include "agent/model/board_models.hpp"
+#include "agent/model/write_queue.hpp"
 #include "agent/trainer/trainer.hpp"
 #include "core/base/time.hpp"
 #include "core/model/file/model_card.hpp"
@@ -15,53 +17,52 @@
 
 namespace signet {
 
-/// Stores the current model in a file of this board, so that it can be used during training and
-/// without the coordinator. Used by the daemon's loop; its worker writes the files.
+/// Decides when a board stores the current model, so that it can be used during training and
+/// without the coordinator. Used by the daemon's loop; its worker writes the files, because only
+/// that may use the trainer.
 ///
 /// Memory: two more copies of the parameters while a file is written.
 class ModelKeeper {
  public:
-  explicit ModelKeeper(const ModelRules& rules);
+  /// The model as the loop knows it.
+  struct Current {
+    const Replica* replica = nullptr;  ///< null while there is no valid one
+    SharedTensors tensors = {};        ///< of an external model
+    std::shared_ptr<const Trainer> trainer = {};
+    bool diverged = false;  ///< the trainer has shown it
+  };
+
+  explicit ModelKeeper(ModelRules rules) : rules_(std::move(rules)) {}
 
   /// Sets the job and the normalisation of the run.
-  void begin(const Job& job);
+  void begin(const Job& job, const std::string& agent_name);
   void use(RunId run, const Normalisation& normalisation);
-  /// Sets the names and buffers of an external model for the next file.
-  void use_tensors(const SharedTensors& tensors) {
-    if (card_) card_->tensors = tensors;
-  }
-  /// After use(): returns the layers that this board trained for itself (trainable = "local") in
-  /// the run so far, from the stored model; null if there are none to continue with. The result may
-  /// be called on another thread, and returns all parameters, or none.
-  std::function<std::vector<float>()> own_layers() const;
+  /// After use(): returns a function for another thread that calls find_local_layers(); null if the
+  /// model has no such layers, or none is stored.
+  std::function<std::vector<float>()> own_layers(const Replica& replica, bool given_start) const;
 
   /// Time of the next look().
   Instant due() const { return due_; }
-  /// Writes the model if it is due and `replica` has changed since the last file. `replica` is null
-  /// while there is no valid one.
-  void look(Instant now, const Replica* replica, const std::shared_ptr<const Trainer>& trainer,
-            Worker& worker);
-  /// Writes the final model immediately.
-  void finish(const Replica* replica, const std::shared_ptr<const Trainer>& trainer);
+  /// Calls store() if that is due.
+  void look(Instant now, const Current& current, Worker& worker);
+  /// Has the model written after the worker's other tasks, if it has changed since the last file.
+  void store(const Current& current, Worker& worker);
+  /// Before the process ends: waits for the worker to write all models, as long as `waits` says so,
+  /// which is called several times a second. Then writes them without the trainer.
+  void finish(const std::function<bool()>& waits);
+  bool has_local_layers() const;
 
  private:
-  /// A model to be written.
-  struct Order {
-    ModelCard card;
-    std::vector<float> parameters;
-    std::shared_ptr<const Trainer> trainer;
-    std::string file;
-    bool onnx = false;
-  };
-  std::optional<Order> order(const Replica* replica, const std::shared_ptr<const Trainer>& trainer);
-  static void write(Order order);
-
   ModelRules rules_;
-  std::string file_;  // "" if no model is stored
+  std::optional<BoardModels> files_;       // none if no model is stored
+  std::vector<BoardModels> former_files_;  // under earlier names of this agent
+  std::string agent_name_;
   std::optional<ModelCard> card_;
+  std::uint64_t seed_ = 0;
   bool normalised_ = false;
   Instant due_ = kNever;
   std::optional<RoundId> written_;  // round of the stored model
+  std::shared_ptr<WriteQueue> queue_ = std::make_shared<WriteQueue>();
 };
 
 }  // namespace signet

@@ -165,6 +165,7 @@ void AgentSession::advance(Instant now) {
   }
   catch_up_ = {};
   broadcast_.settle();
+  pass_on_normalisation();  // also if the board pauses, because its model file needs it
   if (end_.run_is_over()) return end_when_final(now);
   train_or_vote(now);
   measure_on(now);
@@ -214,6 +215,11 @@ void AgentSession::apply_pending(Instant now) {
   }
 }
 
+/// The learner must not be computing a gradient.
+void AgentSession::pass_on_normalisation() {
+  if (!std::exchange(normalised_, true)) out_.add(UseNormalisation{normalisation_, given_start_});
+}
+
 void AgentSession::train_or_vote(Instant now) {
   const RoundId round = replica_->next_round();
   if (vote_.round && *vote_.round == round) {
@@ -222,8 +228,6 @@ void AgentSession::train_or_vote(Instant now) {
   }
   vote_ = {};
   if (rests(now)) return abstain_for_now(now, round);
-  // Not earlier, because the learner must not be changed while it computes a gradient.
-  if (!std::exchange(normalised_, true)) out_.add(UseNormalisation{normalisation_});
   training_ = learner_used_ = true;
   training_since_ = now;
   out_.add(Train{round, terms_, agent_});

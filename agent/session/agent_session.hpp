@@ -44,6 +44,12 @@ class AgentSession {
   /// The replica has a wrong digest. It must not be used; a snapshot will replace it.
   bool replica_is_bad() const { return replica_bad_; }
   const TensorExchange& exchange() const { return exchange_; }
+  /// The newest model that may be stored; its replica is null if there is none.
+  TensorExchange::Model model() const {
+    return exchange_.model(replica_ && !replica_bad_ ? &*replica_ : nullptr);
+  }
+  /// Successive rounds without a finite gradient.
+  std::uint64_t rounds_not_finite() const { return not_finite_; }
   std::uint64_t votes() const { return votes_; }
   std::uint64_t resyncs() const { return resyncs_; }
   bool ended() const { return end_.ended(); }
@@ -96,6 +102,7 @@ class AgentSession {
   void begin(Instant now, const Welcome& welcome);
   void advance(Instant now);
   void apply_pending(Instant now);
+  void pass_on_normalisation();
   void train_or_vote(Instant now);
   void send_vote(Instant now);
   bool rests(Instant now) const;
@@ -141,9 +148,11 @@ class AgentSession {
   RunId run_;
   Normalisation normalisation_;
   bool normalised_ = false;  // the learner has normalisation_
+  bool given_start_ = false;
   std::optional<Replica> replica_;
-  bool begun_ = false;        // a welcome has confirmed that the run has begun
-  bool replica_bad_ = false;  // the digest was wrong: only a snapshot helps
+  LoadData::LastModel last_model_;  // from forget_replica() to load_data()
+  bool begun_ = false;              // a welcome has confirmed that the run has begun
+  bool replica_bad_ = false;        // the digest was wrong: only a snapshot helps
   RoundId open_round_;
   PendingUpdates pending_;
   VoteTerms terms_;  // the last ones that the coordinator has said

@@ -19,7 +19,7 @@ void AgentSession::measure_on(Instant now) {
   if (!holdout_.needs_part() || exchange_.is_open() || !may_measure(now)) return;
   // The learner must not be changed while it computes a gradient.
   if (training_ && !normalised_) return;
-  if (!std::exchange(normalised_, true)) out_.add(UseNormalisation{normalisation_});
+  pass_on_normalisation();
   holdout_.request_part();
 }
 

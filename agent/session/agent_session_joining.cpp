@@ -108,6 +108,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
 }
 
 void AgentSession::forget_replica() {
+  if (const auto [replica, tensors] = model(); replica != nullptr)
+    last_model_ = {std::make_shared<const Replica>(*replica), tensors};
   replica_.reset();
   begun_ = false;
   catch_up_ = {};
@@ -121,7 +123,7 @@ void AgentSession::load_data() {
   loading_ = Loading::UnderWay;
   normalised_ = false;  // for the new learner
   learner_used_ = false;
-  out_.add(LoadData{*job_, joining_.name()});
+  out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {})});
 }
 
 /// Samples of classes that the run does not know are left out. Fails if these are all samples.
@@ -170,6 +172,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   open_round_ = begun_ ? std::max(open_round_, welcome.round) : welcome.round;
   if (!begun_ || welcome.round >= open_round_) terms_ = welcome.terms;
   agent_ = welcome.agent;
+  given_start_ = welcome.digest != 0;
   begun_ = true;
   update_port_ = welcome.update_port;
   out_.add(Subscribe{welcome.update_port});

@@ -84,9 +84,17 @@ struct Subscribe {
 struct LoadData {
   Job job;
   std::string name;  ///< the agent's name, which its batches depend on
+  /// The model of the work so far, which the session has given up.
+  struct LastModel {
+    std::shared_ptr<const Replica> replica;  ///< null if there is none
+    SharedTensors tensors;
+  };
+  LastModel last = {};
 };
+/// The session has a valid replica when it gives this.
 struct UseNormalisation {
   Normalisation normalisation;
+  bool given_start = false;  ///< the run began with a given model
 };
 /// Compute the contribution to `round` in the background, then send the event Trained. The
 /// session's replica does not change until then.

@@ -63,7 +63,7 @@ class Learner final : public Trainer {
   /// matter, and are not used afterwards.
   const Contribution& learn(RoundId round, std::span<const float> parameters, Workspace& lent);
   void restore_own_layers(std::span<const float> parameters) override;
-  void put_own_layers(std::span<float> parameters) const override;
+  bool put_own_layers(std::span<float> parameters) const override;
   HoldoutSums measure(std::span<const float> parameters, std::size_t first) override;
   HoldoutSums measure(std::span<const float> parameters, std::size_t first, Workspace& lent) const;
 

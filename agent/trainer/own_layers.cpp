@@ -59,19 +59,25 @@ void OwnLayers::restore(std::span<const float> parameters) {
   velocity_.assign(values_.size(), 0.0F);
 }
 
-void OwnLayers::put(std::span<float> parameters) const {
-  if (values_.empty()) return;
+bool OwnLayers::put(std::span<float> parameters) const {
+  if (values_.empty()) return false;
   for_each_own([&](const Run& run, std::size_t first) {
     std::copy_n(values_.data() + first, run.size, parameters.data() + run.offset);
   });
+  return true;
 }
 
-std::span<float> OwnLayers::take_gradient(std::span<float> gradient) {
+std::span<float> OwnLayers::take_gradient(std::span<float> gradient, double loss) {
+  double squares = 0;
+  for_each_own([&](const Run& run, std::size_t) {
+    for (const double value : gradient.subspan(run.place, run.size)) squares += value * value;
+  });
+  const float rate = double{rate_} * squares > loss ? static_cast<float>(loss / squares) : rate_;
   for_each_own([&](const Run& run, std::size_t first) {
     for (std::size_t i = 0; i < run.size; ++i) {
       float& velocity = velocity_[first + i];
-      velocity = momentum_ * velocity + gradient[run.place + i];
-      values_[first + i] -= rate_ * velocity;
+      velocity = momentum_ * velocity + rate * gradient[run.place + i];
+      values_[first + i] -= velocity;
     }
   });
   return shared_part(gradient);

@@ -12,7 +12,9 @@ namespace signet {
 /// that the fleet votes on. Replicas keep the initial values in their place, and are thus equal.
 ///
 /// They move by SGD with momentum, with the gradients that the board computes for its votes; for
-/// votes on changes, by its local steps.
+/// votes on changes, by its local steps. The rate of a step is at most loss / |gradient|^2
+/// (Polyak's step size), because the curvature of a layer grows with the number and size of its
+/// inputs.
 ///
 /// Memory: d floats, and 2 floats for each own parameter.
 class OwnLayers {
@@ -26,13 +28,14 @@ class OwnLayers {
 
   // Both take a vector over all parameters that the board trains, and return what the fleet votes
   // on, at the front of the same memory. The rest changes the own parameters.
-  std::span<float> take_gradient(std::span<float> gradient);
+  std::span<float> take_gradient(std::span<float> gradient, double loss);
   std::span<float> take_change(std::span<float> change);
 
   /// Replaces the own parameters by those in `parameters` ([dimension]).
   void restore(std::span<const float> parameters);
-  /// Copies the own parameters to their places. No change before the first complete().
-  void put(std::span<float> parameters) const;
+  /// Copies the own parameters to their places. Returns false, without a change, before the
+  /// first complete() or restore().
+  bool put(std::span<float> parameters) const;
 
  private:
   /// A contiguous part of the parameters that the board trains.

@@ -63,9 +63,9 @@ class Trainer {
   /// call.
   virtual const Contribution& learn(RoundId round, std::span<const float> parameters) = 0;
   // Layers that only this board trains (trainable = "local"), in a vector of all parameters.
-  // Without such layers, both do nothing.
+  // put_own_layers() returns false, without a change, if none were trained or restored.
   virtual void restore_own_layers(std::span<const float> /*parameters*/) {}
-  virtual void put_own_layers(std::span<float> /*parameters*/) const {}
+  virtual bool put_own_layers(std::span<float> /*parameters*/) const { return false; }
   /// Judges `parameters` on the next of the samples that are kept out of the training (see
   /// DataSummary::held_out), from number `first` on: about as many as a gradient takes.
   virtual HoldoutSums measure(std::span<const float> /*parameters*/, std::size_t /*first*/) {

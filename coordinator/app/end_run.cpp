@@ -6,8 +6,8 @@
 #include "coordinator/app/run.hpp"
 #include "coordinator/console/report.hpp"
 #include "coordinator/daemon/daemon.hpp"
-#include "coordinator/results/kept_file.hpp"
 #include "core/base/digest.hpp"
+#include "core/export/kept_file.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
@@ -28,6 +28,7 @@ FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon) {
   report.rounds_since_start = daemon.rounds_since_start();
   report.seconds_since_start = daemon.seconds_since_start();
   report.closing_seconds = daemon.closing_seconds();
+  report.boards_evaluate = run.job.evaluate.holdout.has_value();
   report.has_accuracy = has_accuracy(run.job.model.loss);
   if (const auto agents = daemon.mean_agents()) {
     const Traffic traffic = run.transport->traffic();
@@ -50,16 +51,18 @@ void save_ending(Run& run, const FinalReport& report) {
     log_warning("how the run ended was not saved: {}", saved.error().message);
 }
 
-/// The report of another run is renamed instead of overwritten.
-Status write_report(const std::string& given, const FinalReport& report) {
+/// The report of another run is renamed instead of overwritten. One of this run stays unless the
+/// new one `has_news`.
+Status write_report(const std::string& given, const FinalReport& report, bool has_news) {
   const std::string path = link_target(given);
   const std::string json = report_json(report);
   const auto there = read_file(path);
-  if (!there || run_of_report(to_text(*there)) == report.run)
-    return write_file_atomically(path, view_bytes(json));
+  const auto write = [&] { return write_file_atomically(path, view_bytes(json)); };
+  if (!there) return write();
+  if (run_of_report(to_text(*there)) == report.run) return has_news ? write() : Status();
   const auto earlier = free_dated_name(path);
   if (!earlier) return earlier.error();
-  return write_keeping(path, view_bytes(json), *earlier);
+  return replace_keeping(path, *earlier, write);
 }
 
 }  // namespace
@@ -80,12 +83,17 @@ ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code) {
     if (!written) log_error("the model was not written: {}", written.error().message);
     if (!written && code == ExitCode::Done) code = ExitCode::Other;
   }
+  if (const auto best = daemon.best_model();
+      best && (report.model_path.empty() || best->path != daemon.model_path()))
+    report.best = {best->path, best->round(), best->score().accuracy, best->score().loss};
   save_ending(run, report);
   if (const auto memory = resident_memory()) report.memory_peak_bytes = memory->peak;
   std::fputs(report_table(report).c_str(), stdout);
   std::fflush(stdout);
   if (run.options.json_file)
-    if (auto written = write_report(*run.options.json_file, report); !written)
+    if (auto written =
+            write_report(*run.options.json_file, report, judged || !daemon.repeats_end());
+        !written)
       return fail(ExitCode::Other, written.error());
   return report.summary.different > 0 ? ExitCode::Other : code;
 }

@@ -97,9 +97,9 @@ ExitCode serve(Run& run, std::optional<LongStart>& start, Waker& waker,
   ProgressDisplay progress(run.options.progress);
   ModelCard card = model_card(run.job);
   card.shared_layers_only = has_local_layers(run.job.model);
-  const ModelFile model_file(std::filesystem::absolute(export_path(run.config, run.job)),
-                             {run.machine->status(steady_now()).run, std::move(card),
-                              run.network->blocks(), exports_onnx(run.config)});
+  const ModelFile model_file(
+      std::filesystem::absolute(export_path(run.config, run.job)),
+      {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config)});
   CoordinatorDaemon daemon(
       run.job,
       {*run.machine, *run.transport, *run.store, waker, signals, progress, model_file,

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "coordinator/app/run.hpp"
-#include "coordinator/model/given_model.hpp"
 #include "coordinator/round/agents_job.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/set_aside.hpp"
@@ -107,14 +106,11 @@ Status begin_anew(const std::string& state) {
 /// Reads the initial model of a new run, once.
 Status read_given(Run& run) {
   if (run.job.start.empty() || run.given) return {};
-  auto model = load_given_model(
-      run.job, run.options.job_file, *run.network,
-      run.evaluator ? run.evaluator->notes().columns : named_features(run.job.data), read_file);
+  auto model = load_given_model(run.job, run.options.job_file, *run.network, read_file);
   if (!model) return model.error();
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
-  run.given = std::move(model->parameters);
-  run.given_tensors = model->tensors;
+  run.given = *std::move(model);
   return {};
 }
 
@@ -132,9 +128,9 @@ RunPlan plan_of(Run& run, const Job& job) {
   if (!job.start.empty())
     plan.given_parameters = [&run]() -> Result<std::vector<float>> {
       if (auto read = read_given(run); !read) return read.error();
-      return *std::exchange(run.given, std::nullopt);
+      return run.given->parameters;
     };
-  plan.given_tensors = [&run] { return run.given_tensors; };
+  plan.given_tensors = [&run] { return run.given ? run.given->tensors : nullptr; };
   return plan;
 }
 
@@ -169,6 +165,20 @@ Result<RunState> open_state(Run& run) {
   run.store.reset();
   if (auto begun = begin_anew(state); !begun) return begun.error();
   return recover_from(run, state);
+}
+
+/// The state file only has the parameters of a given model until the run begins, so that the rest
+/// is read again after a restart.
+StartTerms take_start_terms(Run& run, const RunState& state) {
+  if (run.job.start.empty() || state.normalisation || external_parameters(run.job.model) > 0)
+    return {};
+  const Status read = read_given(run);
+  if (read && run.given->parameters == state.parameters) return std::move(run.given->terms);
+  log_warning(
+      "{}; the run has its parameters, but not its normalisation and its order of columns and "
+      "classes: restore the file, or start over with --fresh",
+      read ? "model.start: " + run.job.start + " has changed" : read.error().message);
+  return {};
 }
 
 /// The job for the round machine, which compares the names in the agents' data with those in the
@@ -265,6 +275,8 @@ std::optional<ExitCode> open_run(Run& run) {
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
       return fail(ExitCode::Data, {aligned.error().kind, "test data: " + aligned.error().message});
+  state->start = take_start_terms(run, *state);
+  run.given.reset();
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;
   if (run.job.distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(run.job, Distribution::Unequal));

@@ -9,6 +9,7 @@
 #include "coordinator/config/config.hpp"
 #include "coordinator/config/options.hpp"
 #include "coordinator/model/evaluator.hpp"
+#include "coordinator/model/given_model.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/config/exit_code.hpp"
@@ -28,8 +29,7 @@ struct Run {
   Job job;
   std::optional<Network> network;
   std::optional<Evaluator> evaluator;        // none without test data
-  std::optional<std::vector<float>> given;   // from model.start, until the run begins
-  SharedTensors given_tensors;               // from model.start of an external model
+  std::optional<GivenModel> given;           // from model.start, until the run is opened
   std::optional<NoCoreDumps> no_core_dumps;  // none without a secret key
   std::optional<OpenedFleet> fleet;          // none without keys
   std::unique_ptr<CoordinatorTransport> transport;

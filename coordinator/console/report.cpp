@@ -29,7 +29,9 @@ std::string against_float32(const std::optional<double>& bytes, double float32) 
 }
 
 std::string judged_row(const FinalReport& r) {
-  const std::string none = r.rounds > 0 ? "no test data" : "no round was done";
+  const std::string none = r.rounds == 0       ? "no round was done"
+                           : r.boards_evaluate ? "not known: no board evaluated the last model"
+                                               : "no test data";
   const std::string by = r.holdout_boards == 0
                              ? ""
                              : fmt::format("  (on what {} board{} held out)", r.holdout_boards,
@@ -45,6 +47,14 @@ std::string model_text(const FinalReport& r) {
   return r.rounds > 0 ? "not written" : "none: no round was done";
 }
 
+std::string best_row(const FinalReport& r) {
+  if (!r.best) return "";
+  const std::string result = r.best->accuracy ? fmt::format("{:.2f} %", 100 * *r.best->accuracy)
+                                              : "loss " + human_loss(r.best->loss.value_or(0));
+  return table_row("best model",
+                   fmt::format("{}  ({} after {} rounds)", r.best->path, result, r.best->round));
+}
+
 }  // namespace
 
 std::string report_table(const FinalReport& r) {
@@ -57,7 +67,8 @@ std::string report_table(const FinalReport& r) {
          table_row("each agent received",
                    against_float32(r.bytes_down_per_agent, r.float32_bytes_per_agent())) +
          table_row("all replicas equal", replicas_equal_text(r)) +
-         table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r));
+         table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r)) +
+         best_row(r);
 }
 
 std::string report_json(const FinalReport& r) {
@@ -81,6 +92,7 @@ std::string report_json(const FinalReport& r) {
       {"model", r.model_path},
       {"run", r.run},
       {"holdout_boards", r.holdout_boards},
+      {"best_model", r.best ? r.best->path : ""},
   };
   // File names may not be valid UTF-8.
   return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";

@@ -22,6 +22,14 @@ struct FinalReport {
   std::optional<double> test_accuracy, test_loss;
   std::uint64_t holdout_boards = 0;  ///< that measured both on their own samples; 0: the test data
   std::string model_path;            ///< empty if no model was written
+  /// An earlier model of the run with a better result than that in `model_path`.
+  struct Best {
+    std::string path;
+    std::uint64_t round = 0;
+    std::optional<double> accuracy, loss;
+  };
+  std::optional<Best> best;
+  bool boards_evaluate = false;         ///< the job has evaluate.holdout
   std::uint64_t memory_peak_bytes = 0;  ///< physical memory of this process
   /// Mean time from the arrival of the last vote to the publication of the update: the
   /// coordinator's part of the duration of a round.

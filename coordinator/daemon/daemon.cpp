@@ -22,15 +22,26 @@ constexpr Duration kGuardEvery = std::chrono::milliseconds(100);
 constexpr Duration kLongestWait = kGuardEvery;
 constexpr int kFramesPerTurn = 256;
 
+ExportQueue exports_of(const Job& job, const CoordinatorDaemon::Parts& parts) {
+  const auto best = parts.model_file.best();
+  return {best ? best->score() : ModelScore(), job.rate.horizon == Horizon::Open,
+          parts.budget.per_day(), steady_now()};
+}
+
 }  // namespace
 
 CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts)
-    : job_(job), parts_(std::move(parts)), started_(steady_now()), worker_(parts_.waker) {}
+    : job_(job),
+      parts_(std::move(parts)),
+      exports_(exports_of(job_, parts_)),
+      started_(steady_now()),
+      worker_(parts_.waker) {}
 
 ExitCode CoordinatorDaemon::run() {
   const auto before = parts_.store.ending();
   if (!before) return saved(before.error()), *failed_;
   if (*before && exists((*before)->model)) model_path_ = (*before)->model;
+  if (*before && (*before)->how == StoredEnding::How::Done) ended_before_ = (*before)->next_round;
   if (!saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_})))
     return *failed_;
   service_.ready();
@@ -64,6 +75,7 @@ ExitCode CoordinatorDaemon::run() {
     report_status();
   }
   parts_.progress.clear();
+  if (failed_ == ExitCode::State) write_waiting_model();
   if (failed_) return *failed_;
   return summary_->diverged ? ExitCode::TrainingFailed : ExitCode::Done;
 }

@@ -12,6 +12,7 @@
 #include "coordinator/enrolment/registrar.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/page/page_feed.hpp"
+#include "coordinator/results/export_queue.hpp"
 #include "coordinator/results/model_file.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
@@ -73,8 +74,14 @@ class CoordinatorDaemon {
   /// Result of the final parameters; nullopt without a round, or without test data and evaluations
   /// by boards. Takes as long as an evaluation.
   std::optional<Score> judge_final();
-  /// Writes the final parameters to the model file. Fails like ModelFile::write().
+  /// Writes the best model if it still waits, and then the final one. Fails like
+  /// ModelFile::write().
   Status write_final_model(const std::optional<Score>& judged);
+  /// The file with the best evaluated model of the run, if there is one.
+  std::optional<ModelLabels> best_model() const { return parts_.model_file.best(); }
+  const std::string& model_path() const { return parts_.model_file.path(); }
+  /// True if the run had ended in the same round before this process started.
+  bool repeats_end() const { return summary_ && ended_before_ == summary_->next_round; }
 
  private:
   void step(const CoordinatorEvent& event);
@@ -104,29 +111,26 @@ class CoordinatorDaemon {
   void on_judgement(const BoardsJudged& judged);
   void on_snapshot(const SaveSnapshot& snapshot);
   void write_offered_model();
-  /// Null without test data. Only used by the worker's thread.
-  const Dataset* test_data() const {
-    return parts_.evaluator ? &parts_.evaluator->data() : nullptr;
-  }
+  Status write_model(const ExportedModel& model, const Normalisation& normalisation);
+  void on_model_written(const Status& written, RoundId round);
+  void write_waiting_model();
+  std::optional<ExportedModel> final_model(const std::optional<Score>& judged);
+  void record(const std::vector<Evaluated>& evaluations);
   void work_off(const std::function<void()>& work);
   void spare_disk();
   void on_report(const RoundReport& report);
-
-  /// A model that will be written when the last one is old enough.
-  struct Offered {
-    SharedSnapshot snapshot;
-    std::optional<double> accuracy, loss;
-    SharedTensors tensors = {};
-  };
 
   Job job_;
   Parts parts_;
   std::optional<double> accuracy_, loss_;    // on the test data, or what boards hold out
   std::optional<RoundId> judged_by_boards_;  // round of the parameters that boards evaluated last
-  std::optional<Offered> offered_;
+  bool judged_by_enough_ = false;
+  ExportQueue exports_;
+  // Evaluations are saved after their model, so that no crash leaves a best result without a file.
+  std::vector<Evaluated> unrecorded_;
+  std::optional<RoundId> ended_before_;
   std::string model_path_;  // "" if no model has been written
   bool writing_model_ = false;
-  Instant next_model_ = Instant::min();
   Instant next_disk_look_ = Instant::min();
   DiskWrites disk_writes_;
   std::optional<std::uint64_t> written_;  // bytes written to the disk

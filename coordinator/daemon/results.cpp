@@ -13,9 +13,6 @@ namespace signet {
 
 namespace {
 
-// Minimum interval between exported models, if no evaluation shows which one is better.
-constexpr Duration kModelEvery = std::chrono::minutes(1);
-constexpr Duration kModelUnjudgedEvery = std::chrono::minutes(10);
 constexpr Duration kDiskLookEvery = std::chrono::milliseconds(100);
 
 std::optional<double> accuracy_of(const Job& job, double accuracy) {
@@ -25,6 +22,11 @@ std::optional<double> accuracy_of(const Job& job, double accuracy) {
 StoredEvaluation evaluation_of(RoundId round, std::optional<double> accuracy, double loss) {
   constexpr double kNone = std::numeric_limits<double>::quiet_NaN();
   return {round, accuracy.value_or(kNone), loss};
+}
+
+ExportedModel exported(const OfferedModel& model) {
+  const SnapshotRecord& x = *model.snapshot;
+  return {x.next_round, x.digest, x.parameters, model.score, model.tensors};
 }
 
 }  // namespace
@@ -47,10 +49,8 @@ void CoordinatorDaemon::on_evaluation(const SharedSnapshot& snapshot, const Judg
   loss_ = judged.loss();
   const RoundId round = snapshot->next_round;
   add_evaluation_to_page(round);
-  if (!saved(parts_.store.save_evaluation(evaluation_of(round, accuracy_, *loss_)))) return;
-  if (summary_ || failed_) return;
-  step(Evaluated{round, judged.accuracy(), judged.loss()});
-  if (parts_.machine.best_evaluation().since == 0) offered_ = {snapshot, accuracy_, loss_};
+  unrecorded_.push_back({round, judged.accuracy(), judged.loss()});
+  exports_.add_evaluated({snapshot, {accuracy_, loss_}}, false);
 }
 
 void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
@@ -58,54 +58,81 @@ void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
   accuracy_ = accuracy_of(job_, judged.accuracy);
   loss_ = judged.loss;
   judged_by_boards_ = judged.next_round;
+  judged_by_enough_ = judged.enough;
   add_evaluation_to_page(judged.next_round);
-  if (!saved(parts_.store.save_evaluation(evaluation_of(judged.next_round, accuracy_, *loss_))))
-    return;
-  if (judged.best && judged.snapshot != nullptr)
-    offered_ = {judged.snapshot, accuracy_, loss_, parts_.machine.merger().tensors()};
+  unrecorded_.push_back({judged.next_round, judged.accuracy, judged.loss});
+  if (judged.enough && judged.snapshot != nullptr)
+    exports_.add_evaluated({judged.snapshot, {accuracy_, loss_}, parts_.machine.merger().tensors()},
+                           judged.best);
 }
 
-// Without evaluations, each snapshot is exported.
+void CoordinatorDaemon::record(const std::vector<Evaluated>& evaluations) {
+  for (const Evaluated& each : evaluations) {
+    if (failed_ || !saved(parts_.store.save_evaluation(evaluation_of(
+                       each.next_round, accuracy_of(job_, each.accuracy), each.loss))))
+      return;
+    if (parts_.evaluator && !summary_) step(each);
+  }
+}
+
+// Without evaluations, snapshots are exported.
 void CoordinatorDaemon::on_snapshot(const SaveSnapshot& snapshot) {
-  const bool judges = (parts_.evaluator || judged_by_boards_) && job_.evaluate.every > 0;
-  const bool ends = parts_.machine.finished();
-  if (judges || ends || offered_ || steady_now() < next_model_) return;
+  const bool by_boards = job_.evaluate.holdout && exports_.has_evaluations();
+  const bool judges = (parts_.evaluator || by_boards) && job_.evaluate.every > 0;
+  if (judges || parts_.machine.finished() || !exports_.wants_unevaluated(steady_now())) return;
   const TensorMerger& merger = parts_.machine.merger();
   if (merger.has_buffers()) {
-    if (merger.snapshot()) offered_ = {merger.snapshot(), {}, {}, merger.tensors()};
+    if (merger.snapshot()) exports_.add_unevaluated({merger.snapshot(), {}, merger.tensors()});
     return;
   }
-  offered_ = {std::make_shared<const SnapshotRecord>(
-                  SnapshotRecord{snapshot.next_round,
-                                 snapshot.digest,
-                                 {snapshot.parameters.begin(), snapshot.parameters.end()}}),
-              {},
-              {},
-              merger.tensors()};
+  if (snapshot.next_round == RoundId{0}) return;  // the parameters are not trained yet
+  exports_.add_unevaluated({std::make_shared<const SnapshotRecord>(SnapshotRecord{
+                                snapshot.next_round,
+                                snapshot.digest,
+                                {snapshot.parameters.begin(), snapshot.parameters.end()}}),
+                            {},
+                            merger.tensors()});
 }
 
 void CoordinatorDaemon::write_offered_model() {
-  const Instant now = steady_now();
-  if (!offered_ || writing_model_ || now < next_model_) return;
-  const std::uint64_t size = offered_->snapshot->parameters.size() * sizeof(float);
-  next_model_ = now + std::max(offered_->loss ? kModelEvery : kModelUnjudgedEvery,
-                               parts_.budget.interval_of(size));
+  if (writing_model_) return;
+  auto offered = exports_.take(steady_now());
+  if (!offered) return record(std::exchange(unrecorded_, {}));
   writing_model_ = true;
-  worker_.post([this, model = *std::exchange(offered_, std::nullopt),
+  worker_.post([this, model = *std::move(offered), evaluations = std::exchange(unrecorded_, {}),
                 normalisation = parts_.machine.normalisation()]() -> Worker::Completion {
-    const SnapshotRecord& x = *model.snapshot;
-    const Status written = parts_.model_file.write(
-        {x.next_round, x.digest, x.parameters, model.accuracy, model.loss, model.tensors},
-        normalisation, test_data());
-    return [this, written, round = x.next_round] {
+    return [this, evaluations, written = write_model(exported(model), normalisation),
+            round = model.snapshot->next_round] {
       writing_model_ = false;
-      if (!written) return log_warning("the model was not written: {}", written.error().message);
-      log_debug("the model of round {} is in {}", round.value, parts_.model_file.path());
-      if (model_path_ == parts_.model_file.path() || summary_) return;
-      model_path_ = parts_.model_file.path();
-      saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_}));
+      on_model_written(written, round);
+      record(evaluations);
     };
   });
+}
+
+/// Only for the worker's thread, which owns the test data.
+Status CoordinatorDaemon::write_model(const ExportedModel& model,
+                                      const Normalisation& normalisation) {
+  if (!parts_.evaluator) return parts_.model_file.write(model, normalisation, nullptr);
+  if (auto aligned = parts_.evaluator->align(normalisation); !aligned) return aligned;
+  return parts_.model_file.write(model, normalisation, &parts_.evaluator->data());
+}
+
+void CoordinatorDaemon::on_model_written(const Status& written, RoundId round) {
+  if (!written) return log_warning("the model was not written: {}", written.error().message);
+  log_debug("the model of round {} is in {}", round.value, parts_.model_file.path());
+  if (std::exchange(model_path_, parts_.model_file.path()) == parts_.model_file.path()) return;
+  saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_}));
+}
+
+/// Waits for the worker's evaluation and model, and writes the best model regardless of any limit.
+void CoordinatorDaemon::write_waiting_model() {
+  work_off([] {});
+  if (const auto best = exports_.take_best()) {
+    Status written;
+    work_off([&] { written = write_model(exported(*best), parts_.machine.normalisation()); });
+    on_model_written(written, best->snapshot->next_round);
+  }
 }
 
 /// Runs `work` on the worker's thread. Meanwhile it reports to the service manager and answers
@@ -142,8 +169,7 @@ std::optional<CoordinatorDaemon::Score> CoordinatorDaemon::judge_final() {
   });
   accuracy_ = accuracy_of(job_, judged.accuracy());
   loss_ = judged.loss();
-  if (auto done = parts_.store.save_evaluation(evaluation_of(round, accuracy_, *loss_)); !done)
-    log_warning("the final evaluation was not saved: {}", done.error().message);
+  unrecorded_.push_back({round, judged.accuracy(), judged.loss()});
   add_evaluation_to_page(round);
   show_page();
   return Score{accuracy_, *loss_};
@@ -157,28 +183,32 @@ void CoordinatorDaemon::add_evaluation_to_page(RoundId round) {
 }
 
 Status CoordinatorDaemon::write_final_model(const std::optional<Score>& judged) {
+  write_waiting_model();
+  Status written;
+  if (const auto model = final_model(judged))
+    work_off([&] { written = write_model(*model, parts_.machine.normalisation()); });
+  record(std::exchange(unrecorded_, {}));
+  return written;
+}
+
+/// None if the last file has to stay.
+std::optional<ExportedModel> CoordinatorDaemon::final_model(const std::optional<Score>& judged) {
   const Replica& x = parts_.machine.replica();
   const TensorMerger& merger = parts_.machine.merger();
-  ExportedModel model{x.next_round(), x.digest(), x.parameters(), {}, {}, merger.tensors()};
+  ExportedModel model{x.next_round(),   x.digest(),        x.parameters(), {},
+                      merger.tensors(), summary_->diverged};
   // Buffers only fit the parameters of their round.
   if (summary_->stopped && merger.has_buffers() &&
       model.tensors->buffers_round != model.round.value) {
-    if (const SharedSnapshot& last = merger.snapshot()) {
-      log_info("the model file gets round {}, the last one with merged BatchNorm statistics",
-               last->next_round.value);
-      model = {last->next_round, last->digest, last->parameters, {}, {}, merger.tensors()};
-    } else if (!model_path_.empty()) {
-      return {};
-    }
-  } else if (judged) {
-    model.test_accuracy = judged->accuracy;
-    model.test_loss = judged->loss;
+    const SharedSnapshot& last = merger.snapshot();
+    if (!last) return model_path_.empty() ? std::optional(model) : std::nullopt;
+    log_info("the model file gets round {}, the last one with merged BatchNorm statistics",
+             last->next_round.value);
+    return exported({last, {}, merger.tensors()});
   }
-  Status written;
-  work_off([&] {
-    written = parts_.model_file.write(model, parts_.machine.normalisation(), test_data());
-  });
-  return written;
+  if (judged && (parts_.evaluator || judged_by_enough_))
+    model.score = {judged->accuracy, judged->loss};
+  return model;
 }
 
 // While writes are limited, each round is followed by another check, so that rounds close at even

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <utility>
 
+#include "coordinator/model/start_meaning.hpp"
 #include "core/config/text.hpp"
+#include "core/job/job_card.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/model/file/starting_point.hpp"
@@ -36,24 +39,24 @@ std::vector<std::string> describe_start(const StartingPoint& start, const std::s
   return lines;
 }
 
-/// Warnings if the inputs may differ: the weights of the first layer depend on the order of the
-/// columns.
-std::vector<std::string> doubts(ByteView file, std::span<const std::string> columns) {
+/// None for a file of another program. Those of signet 0.1.0 only have a normalisation.
+Result<std::optional<ModelCard>> card_of(ByteView file, const Job& job) {
   const auto metadata = metadata_from_safetensors(file);
-  if (!metadata || !describes_model(*metadata) || columns.empty()) return {};
-  const auto card = card_from_metadata(*metadata, nullptr);
-  if (!card || card->feature_names.empty() || std::ranges::equal(card->feature_names, columns))
-    return {};
-  return {"the starting model was trained on the columns " + listed(card->feature_names) +
-          ", but this run has the columns " + listed({columns.begin(), columns.end()}) +
-          ": put them into the same order, or the first layer has to learn anew"};
+  if (!metadata) return metadata.error();
+  const bool described = describes_model(*metadata);
+  if (!described && std::ranges::count(*metadata, Metadata::value_type("format", "signet")) == 0)
+    return std::optional<ModelCard>();
+  ModelCard known = model_card(job);
+  known.class_names = job.data.class_names;
+  auto card = card_from_metadata(*metadata, &known);
+  if (card) return std::optional(*std::move(card));
+  return card.error();
 }
 
 }  // namespace given_model_detail
 
 Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
-                                    const Network& network, std::span<const std::string> columns,
-                                    const ReadFile& read_file) {
+                                    const Network& network, const ReadFile& read_file) {
   namespace detail = given_model_detail;
   const std::string path = std::filesystem::path(job_file).parent_path() / job.start;
   const auto about_start = [&](const Error& error) {
@@ -72,8 +75,16 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
   }
   auto start = begin_with(*file, network.blocks(), network.initial_parameters(job.seed));
   if (!start) return about_start(start.error());
-  auto about = detail::describe_start(*start, path);
-  return GivenModel{std::move(start->parameters), std::move(about), detail::doubts(*file, columns)};
+  GivenModel given{{}, detail::describe_start(*start, path), {}};
+  if (const auto card = detail::card_of(*file, job); !card) {
+    given.reservations.push_back("the normalisation and the names in " + path +
+                                 " are not used: " + card.error().message);
+  } else if (*card) {
+    given.terms = match_start(job, network.blocks(), **card, *start, given.reservations);
+  }
+  if (given.terms.keeps_scales) given.about.push_back("inputs are normalised as in " + path);
+  given.parameters = std::move(start->parameters);
+  return given;
 }
 
 }  // namespace signet

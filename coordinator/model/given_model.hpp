@@ -1,9 +1,9 @@
 #pragma once
 
-#include <span>
 #include <string>
 #include <vector>
 
+#include "coordinator/round/start_terms.hpp"
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
@@ -18,13 +18,12 @@ struct GivenModel {
   std::vector<std::string> about,
       reservations;            ///< log lines: the layers that were used, and warnings
   SharedTensors tensors = {};  ///< of an external model
+  StartTerms terms = {};
 };
 
 /// Reads the file in `job.start`, which must not be empty; `job_file` is the path of the job file.
-/// `columns` are the features of the run if they are known, else empty. Fails like `read_file` and
-/// begin_with(), and with Mismatch: "model.start: FILE: ...".
+/// Fails like `read_file` and begin_with(), and with Mismatch: "model.start: FILE: ...".
 Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
-                                    const Network& network, std::span<const std::string> columns,
-                                    const ReadFile& read_file);
+                                    const Network& network, const ReadFile& read_file);
 
 }  // namespace signet

@@ -1,6 +1,6 @@
-# The exported model, and which earlier file it may replace.
-add_library(signet_results STATIC kept_file.cpp model_file.cpp)
+# Which models of a run are exported, and when.
+add_library(signet_results STATIC export_queue.cpp model_file.cpp)
 add_library(signet::results ALIAS signet_results)
 target_link_libraries(signet_results
-  PUBLIC signet::data signet::model_file
-  PRIVATE signet::config signet::job signet::onnx signet::platform signet::predict signet::warnings)
+  PUBLIC signet::data signet::export signet::round
+  PRIVATE signet::job signet::predict signet::warnings)

@@ -106,6 +106,7 @@ bool Evaluations::close() {
   const std::size_t usual = std::max(closed.expected, run_.job.round.agents);
   const bool enough =
       closed.boards.size() >= run_.job.round.quorum && 2 * closed.boards.size() >= usual;
+  judged.enough = enough;
   if (!enough)
     run_.out.note(NoteLevel::Info, "after round " + std::to_string(closed.round.value) + " only " +
                                        count_text(closed.boards.size(), "board") +

@@ -153,7 +153,8 @@ struct BoardsJudged {
   SharedSnapshot snapshot;  ///< null where test data decide, and at the end of the run
   double accuracy = 0;      ///< means nothing where the job's loss has none
   double loss = 0;
-  bool best = false;  ///< so far, as far as the boards can tell
+  bool best = false;   ///< so far, as far as the boards can tell
+  bool enough = true;  ///< so many boards answered that the result can be compared with others
 };
 /// State for comparisons with later evaluations by boards; see HoldoutBest.
 struct SaveHoldout {

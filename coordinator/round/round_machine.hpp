@@ -18,6 +18,7 @@
 #include "coordinator/round/events.hpp"
 #include "coordinator/round/round_status.hpp"
 #include "coordinator/round/run_end.hpp"
+#include "coordinator/round/start_terms.hpp"
 #include "coordinator/round/tensor_merger.hpp"
 #include "core/base/time.hpp"
 #include "core/job/job.hpp"
@@ -46,6 +47,7 @@ struct RunState {
   /// For Distribution::Auto: the job for agents if the data turn out to be unequal.
   std::string unequal_job_text = {};
   SharedTensors tensors = {};  ///< of an external model; null if none were given or saved
+  StartTerms start = {};       ///< of a given model, until the run has begun
 };
 
 /// The coordinator's side of the protocol for one run: it gathers agents, collects their votes,
@@ -168,6 +170,7 @@ class RoundMachine {
   Replica replica_;
   std::unique_ptr<RateController> controller_;
   std::optional<Normalisation> normalisation_;
+  StartTerms start_;
 
   Phase phase_ = Phase::Gathering;
   std::unique_ptr<VoteRule> rule_;

@@ -32,12 +32,6 @@ class WriteBudget {
     return now + std::chrono::duration_cast<Duration>(
                      std::chrono::duration<double>(-left_ / per_second_));
   }
-  /// Interval at which writing `size` bytes uses a tenth of the budget.
-  Duration interval_of(std::uint64_t size) const {
-    const double tenth = per_second_ / 10;
-    return std::chrono::duration_cast<Duration>(
-        std::chrono::duration<double>(static_cast<double>(size) / tenth));
-  }
 
  private:
   std::uint64_t per_day_;

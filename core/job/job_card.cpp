@@ -13,6 +13,10 @@ ModelCard model_card(const Job& job) {
   return card;
 }
 
+std::string unused_class_name(std::size_t output) {
+  return "unused " + std::to_string(output);
+}
+
 void add_data(const Normalisation& scales, ModelCard& card) {
   // A single entry is used for all inputs; entries of columns are used for each row of a window.
   const bool own = card.data.series.windows() && scales.mean.size() > 1;
@@ -25,7 +29,7 @@ void add_data(const Normalisation& scales, ModelCard& card) {
   card.class_names = scales.classes;
   // Outputs for classes that no agent has.
   while (card.class_names.size() < card.data.classes)
-    card.class_names.push_back("unused " + std::to_string(card.class_names.size()));
+    card.class_names.push_back(unused_class_name(card.class_names.size()));
 }
 
 }  // namespace signet

@@ -8,6 +8,9 @@ namespace signet {
 /// Describes the trained model, without normalisation and origin, which depend on the run.
 ModelCard model_card(const Job& job);
 
+/// The name of an output for which no class was gathered.
+std::string unused_class_name(std::size_t output);
+
 /// Adds the run's normalisation of inputs and targets, and the names of columns and classes.
 void add_data(const Normalisation& scales, ModelCard& card);
 

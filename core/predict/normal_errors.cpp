@@ -8,6 +8,7 @@
 namespace signet {
 
 std::vector<ErrorQuantile> quantiles_of(std::vector<double> errors) {
+  std::erase_if(errors, [](double error) { return !std::isfinite(error); });
   std::sort(errors.begin(), errors.end());
   std::vector<ErrorQuantile> quantiles;
   // Another sample exceeds the i-th of n sorted errors with probability (n - i) / (n + 1).

@@ -114,7 +114,7 @@ def agent_peak_mib(build, folder, threads, data_memory):
     with open(f"{folder}/job.toml", "w") as file:
         file.write(job.replace("every = 47", "every = 0"))
     with open(f"{folder}/agent.toml", "w") as file:
-        file.write(f'[data]\nmemory = "{data_memory}"\n[training]\nthreads = {threads}\n')
+        file.write(f'[data]\nmemory = "{data_memory}"\n[training]\nthreads = {threads}\n[model]\nevery_s = 0\n')
     address = f"tcp://127.0.0.1:{free_ports()}"
     quiet = dict(stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     coordinator = subprocess.Popen(

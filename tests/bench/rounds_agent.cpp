@@ -69,6 +69,7 @@ int run(const std::string& name, const std::string& coordinator,
   AgentConfig config;
   config.name = name;
   config.coordinator = coordinator;
+  config.model.every = Duration::zero();
   std::optional<AgentTransport::Encryption> encryption;
   if (!keys.empty()) {
     auto own = read_key_file(keys[1]);

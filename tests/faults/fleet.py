@@ -138,7 +138,7 @@ class Fleet:
         log = self.path(f"{role}-{self.starts}.log")
         with open(log, "w") as file:
             process = subprocess.Popen([*before, "setpriv", "--pdeathsig", "KILL", *command], stdin=stdin,
-                                       stdout=file, stderr=subprocess.STDOUT,
+                                       stdout=file, stderr=subprocess.STDOUT, cwd=self.folder,
                                        env=os.environ | {"OMP_NUM_THREADS": "1"})
         process.log, process.role = log, role
         return process
@@ -294,6 +294,7 @@ def run(name, options, body):
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, leave)
     # In the build folder, because /tmp may lie in memory, where durability costs nothing.
+    options.build = os.path.abspath(options.build)
     options.folder = tempfile.mkdtemp(prefix=f"{name}-", dir=options.build)
     rows, code = [], 1
     try:

@@ -40,6 +40,7 @@ const std::vector<Module>& modules_of_core() {
        {"core/base", "core/kernels", "core/signs", "core/vote", "core/optim", "core/job",
         "core/wire"}},
       {"core/platform", {"core/base"}},
+      {"core/export", {"core/base", "core/model", "core/onnx", "core/config", "core/platform"}},
   };
   return modules;
 }

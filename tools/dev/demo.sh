@@ -70,8 +70,9 @@ start_demo() { # PORT
     "${demo_fresh[@]}" "${demo_options[@]}" </dev/null &
   demo_coordinator=$!
   for ((agent = 0; agent < demo_agents; agent++)); do
+    mkdir -p "$demo_folder/agent-$agent"
     # One thread each: the agents share this machine's processors.
-    OMP_NUM_THREADS=1 "$binaries/agent/signet-agent" run --name "agent-$agent" \
+    STATE_DIRECTORY=$demo_folder/agent-$agent OMP_NUM_THREADS=1 "$binaries/agent/signet-agent" run --name "agent-$agent" \
       --coordinator "tcp://127.0.0.1:$port" --data "$demo_data" --shard "$agent/$demo_agents" \
       >"$demo_folder/agent-$agent.log" 2>&1 </dev/null &
     demo_pids[$agent]=$!

@@ -55,7 +55,8 @@ start_agent() { # JOB FOLDER NUMBER ARCH PORT
   if [[ $1 == votes ]]; then
     start_program "$2/agent-$3.log" "$4" tests/bench/bench_agent "agent-$3" "tcp://127.0.0.1:$5"
   else
-    start_program "$2/agent-$3.log" "$4" agent/signet-agent run --name "agent-$3" \
+    mkdir -p "$2/agent-$3"
+    STATE_DIRECTORY=$2/agent-$3 start_program "$2/agent-$3.log" "$4" agent/signet-agent run --name "agent-$3" \
       --coordinator "tcp://127.0.0.1:$5" --data "$root/build/digits" --shard "$3/3"
   fi
 }

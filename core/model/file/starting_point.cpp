@@ -155,6 +155,10 @@ Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock
     return Error{ErrorKind::Mismatch, "none of its layers (" + detail::shapes_text(sources) +
                                           ") has the shape of one of the job's (" +
                                           detail::shapes_text(all) + ")"};
+  for (const auto& [layer, source] : start.taken) {
+    start.has_first |= layer == all.front().name && source == sources.front().name;
+    start.has_last |= layer == all.back().name && source == sources.back().name;
+  }
   for (const Wanted& layer : left) start.random.push_back(layer.name);
   for (const TensorView& tensor : *tensors) {
     const auto [name, role] = detail::split_name(tensor.name);

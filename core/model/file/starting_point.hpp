@@ -19,6 +19,8 @@ struct StartingPoint {
   std::vector<Taken> taken;             ///< layers from the file
   std::vector<std::string> random;      ///< layers without a counterpart in the file
   std::vector<std::string> not_needed;  ///< other tensors of the file
+  /// The model's first layer is the first one of the file, and its last layer the last one.
+  bool has_first = false, has_last = false;
 };
 
 /// Replaces layers of `random`, the x_0 of a model with these blocks, by those of a safetensors

@@ -1,6 +1,8 @@
 #include "agent/model/model_keeper.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <future>
 #include <thread>
 
 #include "core/model/file/trained_model.hpp"
@@ -42,6 +44,13 @@ Job small_autoencoder() {
   return job;
 }
 
+void store(ModelKeeper& keeper, const ModelKeeper::Current& current) {
+  Waker waker;
+  Worker worker(waker);
+  keeper.store(current, worker);
+  keeper.finish([] { return true; });
+}
+
 /// A keeper whose clock the test moves.
 class Scene {
  public:
@@ -50,7 +59,7 @@ class Scene {
     rules_.file = folder_ / "m.safetensors";
     rules_.onnx = true;
     keeper_.emplace(rules_);
-    keeper_->begin(small_autoencoder());
+    keeper_->begin(small_autoencoder(), "ada");
   }
   ~Scene() { static_cast<void>(bool{set_log_level("info")}); }
 
@@ -59,12 +68,12 @@ class Scene {
   void look(int second, std::uint64_t round) {
     const Replica replica = at_round(round);
     worker_.emplace(waker_);
-    keeper_->look(Instant(seconds(second)), &replica, trainer_, *worker_);
+    keeper_->look(Instant(seconds(second)), {&replica, {}, trainer_}, *worker_);
     while (!worker_->idle()) std::this_thread::yield();
   }
   void finish(std::uint64_t round) {
     const Replica replica = at_round(round);
-    keeper_->finish(&replica, trainer_);
+    store(*keeper_, {&replica, {}, trainer_});
   }
   std::optional<ModelCard> kept() const {
     const auto bytes = read_file(rules_.file);
@@ -90,49 +99,139 @@ class Scene {
 /// A board whose second layer, of 6 parameters, is its own.
 class OwnLayer final : public Trainer {
  public:
+  /// `value`: of these parameters; none if they were not trained.
+  explicit OwnLayer(std::optional<float> value) : value_(value) {}
   DataSummary summary() const override { return {}; }
   std::vector<float> initial_parameters() const override { return {}; }
   void set_normalisation(Normalisation /*normalisation*/) override {}
   const Contribution& learn(RoundId /*round*/, std::span<const float> /*at*/) override {
     return none_;
   }
-  void put_own_layers(std::span<float> parameters) const override {
-    std::fill(parameters.begin() + 6, parameters.end(), 0.5F);
+  bool put_own_layers(std::span<float> parameters) const override {
+    if (value_) std::fill(parameters.begin() + 6, parameters.end(), *value_);
+    return value_.has_value();
   }
 
  private:
+  std::optional<float> value_;
   Contribution none_;
 };
 
-TEST_CASE("after a restart, a board finds its own layers in the model of the same run",
-          "[agent][model]") {
-  const TemporaryFolder folder;
-  ModelRules rules;
-  rules.file = folder / "m.safetensors";
-  Job job = small_autoencoder();
-  ModelKeeper without(rules);
-  without.begin(job);
-  without.use(RunId{7}, {});
-  CHECK_FALSE(without.own_layers());
-
-  job.model.layers.push_back(job.model.layers.front());
-  job.model.layers.back().trainable = false;
-  job.model.layers.back().local = true;
-  const auto own_layers = [&](RunId run) {
-    ModelKeeper keeper(rules);
-    keeper.begin(job);
-    keeper.use(run, {});
-    return keeper.own_layers()();
+/// A board that takes part in runs of models with a local layer, each in a process of its own.
+class Board : public TemporaryFolder {
+ public:
+  /// Replicas have `shared` in their shared layer, and `start` in their local one.
+  struct Run {
+    std::string job;
+    std::uint64_t id = 0;
+    float shared = 1, start = 1;
+    Normalisation normalisation = {};
   };
-  CHECK(own_layers(RunId{7}).empty());
-  ModelKeeper keeper(rules);
-  keeper.begin(job);
-  keeper.use(RunId{7}, {});
-  const Replica replica(std::vector<float>(12, 1.0F), RoundId{3});
-  keeper.finish(&replica, std::make_shared<OwnLayer>());
-  CHECK(own_layers(RunId{7}) ==
-        std::vector<float>{1, 1, 1, 1, 1, 1, 0.5F, 0.5F, 0.5F, 0.5F, 0.5F, 0.5F});
-  CHECK(own_layers(RunId{8}).empty());
+
+  void train(const Run& run, std::optional<float> own) const {
+    ModelKeeper keeper = keeper_of(run);
+    const Replica replica = replica_of(run);
+    store(keeper, {&replica, {}, std::make_shared<OwnLayer>(own)});
+  }
+  /// The value that the local layer begins with; 0 if it is that of the replica.
+  float finds(const Run& run, bool given_start) const {
+    const auto parameters = keeper_of(run).own_layers(replica_of(run), given_start)();
+    return parameters.empty() ? 0 : parameters.back();
+  }
+  /// The value of the local layer in a file; 0 without the file.
+  float own_in(const std::string& name) const {
+    const auto bytes = read_file(*this / (name + ".safetensors"));
+    return bytes ? read_model_file(*bytes)->parameters.back() : 0;
+  }
+  std::size_t files() const { return names_in(path(), "")->size(); }
+
+ private:
+  static Replica replica_of(const Run& run) {
+    std::vector<float> x(6, run.shared);
+    x.resize(12, run.start);
+    return {std::move(x), RoundId{3}};
+  }
+  ModelKeeper keeper_of(const Run& run) const {
+    Job job = small_autoencoder();
+    job.name = run.job;
+    job.model.layers.push_back(job.model.layers.front());
+    job.model.layers.back().trainable = false;
+    job.model.layers.back().local = true;
+    ModelKeeper keeper({.file = *this / "m.safetensors"});
+    keeper.begin(job, "ada");
+    keeper.use(RunId{run.id}, run.normalisation);
+    return keeper;
+  }
+};
+
+TEST_CASE("a board keeps the model of each job and run", "[agent][model]") {
+  const Board board;
+  board.train({"doors", 1}, 10);
+  board.train({"doors", 1}, 11);
+  board.train({"pumps", 2}, 20);
+  CHECK(board.own_in("m") == 20);
+  CHECK(board.own_in("m.doors") == 11);
+  CHECK(board.own_in("m.pumps") == 20);
+  CHECK(board.files() == 3);
+  board.train({"doors", 3}, 30);
+  CHECK(board.own_in("m.doors") == 30);
+  CHECK(board.files() == 4);
+  CHECK(board.finds({"doors", 1}, false) == 11);
+  CHECK(board.finds({"pumps", 2}, false) == 20);
+  CHECK(board.finds({"doors", 4}, false) == 0);
+}
+
+TEST_CASE("the only file of an earlier version becomes that of its job", "[agent][model]") {
+  const Board board;
+  board.train({"doors", 1}, 10);
+  std::filesystem::remove(board / "m.doors.safetensors");
+  CHECK(board.finds({"doors", 1}, false) == 10);
+  board.train({"pumps", 2}, 20);
+  CHECK(board.own_in("m.doors") == 10);
+  CHECK(board.files() == 3);
+}
+
+TEST_CASE("a run that continues a model takes the local layers that belong to it",
+          "[agent][model]") {
+  const Board board;
+  board.train({"doors", 1, 2}, 10);
+  board.train({"doors", 2, 5}, 20);
+  CHECK(board.finds({"next", 3, 2.1F}, true) == 10);
+  CHECK(board.finds({"next", 3, 4.9F}, true) == 20);
+  // The starting model has a trained layer of its own there, or needs other inputs.
+  CHECK(board.finds({"next", 3, 2, 7}, true) == 0);
+  CHECK(board.finds({"next", 3, 2, 1, {{4}, {2}}}, true) == 0);
+}
+
+TEST_CASE("local layers that are untrained or have diverged replace nothing", "[agent][model]") {
+  const Board board;
+  board.train({"doors", 1}, 10);
+  const std::uint64_t run = GENERATE(1U, 2U);
+  board.train({"doors", run}, std::nullopt);
+  board.train({"doors", run}, 5e21F);
+  CHECK(board.own_in("m") == 10);
+  CHECK(board.own_in("m.doors") == 10);
+  CHECK(board.finds({"doors", run}, false) == (run == 1 ? 10 : 0));
+}
+
+TEST_CASE("the last model is written without the trainer while a gradient uses it",
+          "[agent][model]") {
+  Scene scene;
+  scene.keeper().use(RunId{7}, {});
+  Waker waker;
+  Worker worker(waker);
+  std::promise<void> gradient;
+  worker.post([done = gradient.get_future().share()]() -> Worker::Completion {
+    done.wait();
+    return [] {};
+  });
+  const Replica replica({1, 0, 0, 1, 0, 0}, RoundId{4});
+  scene.keeper().store({&replica, {}, std::make_shared<DataOnly>()}, worker);
+  scene.keeper().finish([] { return false; });
+  gradient.set_value();
+  const ModelCard card = scene.kept().value_or(ModelCard());
+  CHECK(card.round == 4);
+  CHECK(card.seen.high.empty());
 }
 
 TEST_CASE("a board keeps the model a minute after the start, then once an hour", "[agent][model]") {

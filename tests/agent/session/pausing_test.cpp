@@ -33,6 +33,7 @@ TEST_CASE("a paused agent answers each round at once and computes nothing", "[ag
     CHECK(fixture.in_step());
   }
   CHECK(fixture.session().votes() == 0);
+  CHECK(fixture.told_normalisations.size() == 1);  // for its model file
 }
 
 TEST_CASE("an agent that may train again votes in the round that it abstained from",

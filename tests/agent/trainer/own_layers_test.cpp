@@ -36,6 +36,8 @@ std::vector<float> counted_from(float first, std::size_t size) {
   return values;
 }
 
+constexpr double kLargeLoss = 1e9;  // it does not limit the rate
+
 }  // namespace
 
 TEST_CASE("own layers take their part of a gradient, and the fleet votes on the rest",
@@ -47,7 +49,7 @@ TEST_CASE("own layers take their part of a gradient, and the fleet votes on the 
 
   // Over the 4 + 6 + 3 parameters that the board trains.
   std::vector<float> gradient = counted_from(100, 13);
-  const auto shared = own.take_gradient(gradient);
+  const auto shared = own.take_gradient(gradient, kLargeLoss);
   CHECK(std::vector<float>(shared.begin(), shared.end()) ==
         std::vector<float>{100, 101, 102, 103, 110, 111, 112});
   std::vector<float> moved = x;
@@ -57,7 +59,7 @@ TEST_CASE("own layers take their part of a gradient, and the fleet votes on the 
 
   // The second time with momentum: 0.5 * g + g.
   gradient = counted_from(100, 13);
-  own.take_gradient(gradient);
+  own.take_gradient(gradient, kLargeLoss);
   own.put(moved);
   CHECK(moved[4] == x[4] - 0.5F * 104 - 0.5F * 156);
 
@@ -66,6 +68,31 @@ TEST_CASE("own layers take their part of a gradient, and the fleet votes on the 
   own.take_change(change);
   own.put(moved);
   CHECK(moved[9] == x[9] - 1);
+}
+
+TEST_CASE("a local layer behind a wide one learns a regression with the default rate",
+          "[agent][trainer]") {
+  Job job = test::small_job();
+  LayerSpec relu;
+  relu.kind = LayerKind::Relu;
+  job.model.input = {2};
+  job.model.layers = {dense(GENERATE(8U, 2048U)), relu, dense(1, false, true)};
+  job.model.loss = LossKind::MeanSquaredError;
+  job.model.outputs = 1;
+  job.training = {};
+  std::vector<float> features, targets;
+  for (int u = 0; u < 20; ++u)
+    for (int v = 0; v < 20; ++v) {
+      features.insert(features.end(), {static_cast<float>(u), static_cast<float>(v)});
+      targets.push_back(static_cast<float>(u - v) / 8);  // the variance is about 1
+    }
+  auto learner = Learner::create(job, "ada", Dataset({2}, features, {}, targets));
+  REQUIRE(learner);
+  learner->set_normalisation(normalisation_from(learner->summary()));
+  std::vector<float> x = learner->initial_parameters();
+  CHECK_FALSE(learner->put_own_layers(x));
+  for (std::uint64_t round = 0; round < 150; ++round) learner->learn(RoundId{round}, x);
+  CHECK(learner->learn(RoundId{150}, x).loss < 0.05);
 }
 
 TEST_CASE("a board learns its own last layer while the others stay as they are",

@@ -103,6 +103,19 @@ TEST_CASE("a run without a round has no model, which its report shows", "[coordi
         std::string::npos);
 }
 
+TEST_CASE("a report names the file of a better model", "[coordinator][console]") {
+  FinalReport report = sample_report();
+  CHECK(report_table(report).find("best model") == std::string::npos);
+  CHECK(nlohmann::json::parse(report_json(report))["best_model"].get<std::string>().empty());
+  report.best = {"m.best.safetensors", 15, 0.9, 0.3};
+  report.test_accuracy.reset();
+  report.boards_evaluate = true;
+  const std::string table = report_table(report);
+  CHECK(table.find("m.best.safetensors  (90.00 % after 15 rounds)") != std::string::npos);
+  CHECK(table.find("no board evaluated the last model") != std::string::npos);
+  CHECK(nlohmann::json::parse(report_json(report))["best_model"] == "m.best.safetensors");
+}
+
 TEST_CASE("a report contains the number of its run", "[coordinator][console]") {
   CHECK(run_of_report(report_json(sample_report())) == "00000000000000aa");
   for (const char* other : {"", "my diary", "[1]", "{}", R"({"run": 7})"})

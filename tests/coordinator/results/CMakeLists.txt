@@ -1,1 +1,1 @@
-signet_add_tests(results SOURCES model_file_test.cpp LINK signet::platform signet::results)
+signet_add_tests(results SOURCES export_queue_test.cpp model_file_test.cpp LINK signet::platform signet::results)

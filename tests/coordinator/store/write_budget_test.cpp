@@ -40,11 +40,5 @@ TEST_CASE("continuous writing stays within the limit of any 24 hours", "[coordin
   }
 }
 
-TEST_CASE("a file that is written once in its interval takes a tenth of the budget",
-          "[coordinator][store]") {
-  const WriteBudget budget(kPerDay, kStart);
-  CHECK(seconds(budget.interval_of(1'600'000'000)) == Approx(86400));
-}
-
 }  // namespace write_budget_test
 }  // namespace signet

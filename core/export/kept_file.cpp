@@ -1,4 +1,4 @@
-#include "coordinator/results/kept_file.hpp"
+#include "core/export/kept_file.hpp"
 
 #include <filesystem>
 #include <system_error>
@@ -9,14 +9,15 @@
 
 namespace signet {
 
-Status write_keeping(const std::string& path, ByteView content, const std::string& earlier) {
+Status replace_keeping(const std::string& path, const std::string& earlier,
+                       const std::function<Status()>& replace) {
   // The old file gets a second name first, so that there is always a file at `path`. FAT does not
   // support that.
   std::error_code failed;
   std::filesystem::create_hard_link(path, earlier, failed);
   if (failed)
     if (auto renamed = rename_file(path, earlier); !renamed) return renamed;
-  auto written = write_file_atomically(path, content);
+  auto written = replace();
   if (!written) std::ignore = failed ? rename_file(earlier, path) : remove_file(earlier);
   return written;
 }

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <condition_variable>
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+#include "agent/model/board_models.hpp"
+#include "agent/trainer/trainer.hpp"
+#include "core/base/time.hpp"
+
+namespace signet {
+
+/// Models that wait to be written, in order. The worker writes them; the loop takes over if the
+/// process must end during a long gradient. Thread-safe.
+class WriteQueue {
+ public:
+  struct Order {
+    BoardModels files;
+    ModelCard card;
+    std::vector<float> parameters;           ///< of the replica
+    std::shared_ptr<const Trainer> trainer;  ///< may be null
+    bool diverged = false;
+  };
+
+  void add(Order order);
+  /// Writes the oldest model, if there is one, with the trainer's data figures and local layers. No
+  /// other thread may use the trainer meanwhile.
+  void write_next();
+  /// True if all models are written; waits at most `limit` for that.
+  bool wait_until_empty(Duration limit);
+  /// Waits for the file that is being written, and writes all others without their trainers.
+  void write_rest();
+
+ private:
+  void write_oldest(bool with_trainer);
+
+  std::mutex writing_;  // held during a write, which add() must not wait for
+  std::mutex mutex_;    // for the members below
+  std::condition_variable written_;
+  std::deque<Order> orders_;
+  std::size_t unwritten_ = 0;  // orders_, and the one that is being written
+};
+
+}  // namespace signet

@@ -1,0 +1,107 @@
+#include "coordinator/model/start_meaning.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "core/data/names.hpp"
+#include "core/job/job_card.hpp"
+
+namespace signet {
+
+namespace {
+
+/// Outputs without a name have their number as a label.
+std::vector<std::string> names_or_numbers(std::vector<std::string> names, std::size_t count) {
+  while (names.size() < count) names.push_back(std::to_string(names.size()));
+  return names;
+}
+
+/// A card repeats the entries of columns for each row of a window.
+std::vector<float> per_column(const std::vector<float>& values, std::size_t columns) {
+  if (values.size() <= 1) return values;
+  std::vector<float> each(columns);
+  for (std::size_t i = 0; i < columns; ++i) each[i] = values[i * (values.size() / columns)];
+  return each;
+}
+
+void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
+                  std::vector<std::string>& warnings) {
+  const std::size_t columns = card.columns_count();
+  const bool same_count = columns == columns_count(job);
+  if (!same_count && card.normalisation.mean.size() > 1) return;
+  terms.keeps_order = true;
+  if (same_count) terms.of_file.columns = card.feature_names;
+  terms.of_file.mean = per_column(card.normalisation.mean, columns);
+  terms.of_file.deviation = per_column(card.normalisation.deviation, columns);
+  terms.keeps_scales = job.normalise != Normalise::None;
+  if (!terms.keeps_scales && !card.normalisation.mean.empty())
+    warnings.emplace_back(
+        "the starting model needs normalised inputs, but data.normalise is \"none\": leave out "
+        "that key, unless the data are scaled already");
+}
+
+/// Row i of the last layer gets the values of row order[i].
+void reorder_outputs(const std::vector<ParameterBlock>& blocks,
+                     const std::vector<std::size_t>& order, std::vector<float>& parameters) {
+  for (const ParameterBlock& block : std::span(blocks).last(2)) {  // weight and bias
+    float* rows = parameters.data() + block.offset;
+    const std::vector<float> before(rows, rows + block.size);
+    const std::size_t width = block.size / order.size();
+    for (std::size_t i = 0; i < order.size(); ++i)
+      std::copy_n(before.data() + order[i] * width, width, rows + i * width);
+  }
+}
+
+/// Returns the row of the file for each of the job's outputs.
+std::vector<std::size_t> match_classes(const Job& job, const ModelCard& card, StartTerms& terms) {
+  std::vector<std::string> of_file = names_or_numbers(card.class_names, card.model.outputs);
+  if (!job.data.gathers_classes)
+    return order_like(names_or_numbers(job.data.class_names, job.model.outputs), of_file);
+  while (!of_file.empty() && of_file.back() == unused_class_name(of_file.size() - 1))
+    of_file.pop_back();
+  terms.of_file.classes = std::move(of_file);
+  return {};
+}
+
+std::vector<std::size_t> match_targets(const Job& job, const ModelCard& card, StartTerms& terms,
+                                       std::vector<std::string>& warnings) {
+  const std::vector<std::string>& wanted = job.data.target_columns;
+  std::vector<std::string> of_file = card.data.target_columns;
+  if (of_file.size() != wanted.size()) return {};
+  spell_as(wanted, of_file);
+  std::vector<std::size_t> order = order_like(wanted, of_file);
+  const Normalisation& scales = card.target_normalisation;
+  std::vector<bool> known;
+  for (const std::size_t from : order) {
+    known.push_back(of_file[from] == wanted[known.size()]);
+    if (scales.mean.empty()) continue;
+    terms.of_file.target_mean.push_back(scales.mean[from % scales.mean.size()]);
+    terms.of_file.target_deviation.push_back(scales.deviation[from % scales.mean.size()]);
+  }
+  if (std::ranges::count(known, false) > 0)
+    warnings.push_back("the starting model predicts " + names_text(of_file) + ", but this run " +
+                       names_text(wanted) +
+                       ": give them the same names, or the last layer has to learn anew");
+  if (job.normalise != Normalise::None) terms.keeps_target = std::move(known);
+  return order;
+}
+
+}  // namespace
+
+StartTerms match_start(const Job& job, const std::vector<ParameterBlock>& blocks,
+                       const ModelCard& card, StartingPoint& start,
+                       std::vector<std::string>& warnings) {
+  StartTerms terms;
+  if (start.has_first) match_inputs(job, card, terms, warnings);
+  const bool same_outputs = start.has_last && card.model.loss == job.model.loss &&
+                            card.model.outputs == job.model.outputs &&
+                            blocks.back().size == job.model.outputs;
+  if (!same_outputs || job.model.loss == LossKind::Reconstruction) return terms;
+  const auto order = job.model.loss == LossKind::SoftmaxCrossEntropy
+                         ? match_classes(job, card, terms)
+                         : match_targets(job, card, terms, warnings);
+  if (!order.empty()) reorder_outputs(blocks, order, start.parameters);
+  return terms;
+}
+
+}  // namespace signet

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "coordinator/round/events.hpp"
+#include "coordinator/store/write_budget.hpp"
+#include "core/base/time.hpp"
+#include "core/export/model_score.hpp"
+
+namespace signet {
+
+/// A model that may be exported.
+struct OfferedModel {
+  SharedSnapshot snapshot;
+  ModelScore score = {};
+  SharedTensors tensors = {};
+};
+
+/// Chooses the models that are exported during a run. No I/O. At most one model waits.
+///
+/// The best evaluated model is due at once. An endless run also exports its newest evaluated model
+/// once a minute, because its data may have changed since the best one. A run without evaluations
+/// exports a model every ten minutes. All of them together use a tenth of the limit of disk writes.
+class ExportQueue {
+ public:
+  /// `kept`: the best result in the files of this run.
+  ExportQueue(ModelScore kept, bool endless, std::uint64_t bytes_per_day, Instant now);
+
+  /// `preferred`: boards found it the best so far, although other boards gave a better result.
+  void add_evaluated(OfferedModel model, bool preferred);
+  bool has_evaluations() const { return best_.known(); }
+  bool wants_unevaluated(Instant now) const;
+  void add_unevaluated(OfferedModel model);
+
+  /// The model to write now, if any.
+  std::optional<OfferedModel> take(Instant now);
+  /// At the end: the best model if it still waits, regardless of the limit.
+  std::optional<OfferedModel> take_best();
+
+ private:
+  ModelScore best_;
+  bool endless_;
+  WriteBudget budget_;
+  std::uint64_t bytes_ = 0;  // of all models that were taken
+  std::optional<OfferedModel> waiting_;
+  bool waiting_is_best_ = false;
+  std::optional<Instant> taken_;  // time of the last one
+};
+
+}  // namespace signet
