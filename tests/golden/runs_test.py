@@ -122,7 +122,8 @@ class SavedRuns(GoldenTest):
                                  golden_json("windows/predictions.json"), 1e-4)
 
     def test_finished_runs_take_more_rounds_and_boards_keep_their_local_layers(self) -> None:
-        for run, options in {"windows": ["--data", str(TABLES)], "local": []}.items():
+        for run in ("windows", "local"):
+            options = ["--data", str(TABLES)] if run == "windows" else []
             with self.subTest(run), Scene(PROGRAMS, GOLDEN / run, GOLDEN / run / "stopped") as scene:
                 scene.start_coordinator("--rounds", "41", *options)
                 scene.start_agents(TABLES)

@@ -25,7 +25,7 @@ except ImportError as error:
     print(f"skipped: {error}")
     sys.exit(4)
 
-SIGNET, AGENT, COORDINATOR, LIBRARY = map(os.path.abspath, sys.argv[1:5])
+SIGNET, AGENT, COORDINATOR, LIBRARY = (os.path.abspath(path) for path in sys.argv[1:5])
 ROWS, CODE = 72, -1  # The code is also a value of the features from times.
 
 

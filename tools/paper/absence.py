@@ -33,7 +33,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 def run_of(options: argparse.Namespace, cell: tuple, arm: Arm, seed: int) -> Run:
     split, condition = cell
-    keys = {"training.batch": BATCH, "evaluate.every": 0}
+    keys: dict[str, object] = {"training.batch": BATCH, "evaluate.every": 0}
     told = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(ROUNDS), "--split", split,
             *conditions(ROUNDS)[condition]]
     if arm.name == OURS:
@@ -63,10 +63,10 @@ def measure(options: argparse.Namespace) -> Study:
 def row_of(study: Study, split: str, condition: str) -> dict:
     cell = (split, condition)
     arms = {name: study.best(cell, name) for name in (OURS, *COMBINATIONS)}
-    row = {"split": split, "condition": condition,
-           "rates": {name: arms[name].rate for name in COMBINATIONS},
-           "by_seed": {name: study.accuracies(cell, arm) for name, arm in arms.items()},
-           **{name: study.accuracy(cell, arm) for name, arm in arms.items()}}
+    row: dict = {"split": split, "condition": condition,
+                 "rates": {name: arms[name].rate for name in COMBINATIONS},
+                 "by_seed": {name: study.accuracies(cell, arm) for name, arm in arms.items()},
+                 **{name: study.accuracy(cell, arm) for name, arm in arms.items()}}
     row["combine"] = max(COMBINATIONS, key=lambda name: row[name])
     row["fedavg"] = row[row["combine"]]
     return row

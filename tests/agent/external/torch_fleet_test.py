@@ -35,7 +35,7 @@ stop.rounds = 120
 """
 
 
-class Model(nn.Module):
+class Model(torch.nn.Module):
     def __init__(self, order=1):
         super().__init__()
         parts = [("words", nn.Embedding(4, 2, padding_idx=1)), ("norm", nn.BatchNorm1d(2)), ("last", nn.Linear(2, 2))]
@@ -116,5 +116,5 @@ class Fleet(unittest.TestCase):
 if "SIGNET_TRAINER" in os.environ:
     train()
 elif __name__ == "__main__":
-    os.environ["PATH"] = os.pathsep.join([*map(os.path.abspath, sys.argv[1:]), os.environ["PATH"]])
+    os.environ["PATH"] = os.pathsep.join([*(os.path.abspath(folder) for folder in sys.argv[1:]), os.environ["PATH"]])
     unittest.main(argv=sys.argv[:1])

@@ -32,7 +32,7 @@ def gradient_of(model, data, steps=1):
     return torch.stack([torch.from_numpy(part.gradient) for part in parts]).mean(0)
 
 
-class TwoInputs(nn.Linear):
+class TwoInputs(torch.nn.Linear):
     def forward(self, left, right):
         return super().forward(torch.cat([left, right], 1)), "more"
 
