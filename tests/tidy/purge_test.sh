@@ -1,0 +1,67 @@
+#!/usr/bin/env bash
+# purge_test.sh FOLDER: runs FOLDER/COMPONENT/postrm of both services against a scratch root.
+set -euo pipefail
+
+scripts=$1
+golden=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../golden" && pwd -P)
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+export DPKG_ROOT="$folder/a root"
+date=2026-12-17-210842
+
+# A script that ignored the scratch root would purge this machine.
+for component in agent coordinator; do grep -q DPKG_ROOT "$scripts/$component/postrm"; done
+
+files() { for name; do mkdir -p "$(dirname -- "$name")" && echo content >"./$name"; done; }
+models() { for name; do cp "$golden/v2/windows/stopped/run.safetensors" "./$name.safetensors"; done; }
+foreign_models() { for name; do cp "$golden/v2/feedback/start.safetensors" "./$name.safetensors"; done; }
+listing() { (cd "$DPKG_ROOT" && find . -mindepth 1 | sort); }
+
+users_files() {
+  files data/train.csv logs/today.csv train.csv data-2026.csv notes.json mine.onnx .hidden '-rf' 'two words' \
+    old.signet/run.signet run.signet.backup signet.fleet.backup data.cache.backup
+  models windows.backup model.backup pretrained
+  foreign_models start model.windows.mine "windows.$date-3" "model.$date-3"
+  ln -s start.safetensors linked.signet
+}
+agent_files() {
+  files data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
+  models model model.windows "model.$date" "model.windows.$date-2" model.windows.diverged "model.windows.diverged.$date"
+}
+coordinator_files() {
+  files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,.control} "windows.$date.signet" "small.$date.signet" \
+    signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
+  models windows windows.best "windows.$date" "windows.$date.best" windows.diverged
+  cp "$golden/v1/model.safetensors" small.safetensors
+}
+
+check() { # COMPONENT PLACE USERS_FILES: the place of the state is a folder or a link
+  local component=$1 state=$DPKG_ROOT/var/lib/signet-$1 before installed
+  rm -rf "$DPKG_ROOT"
+  mkdir -p "$DPKG_ROOT"/{var/lib,etc/signet,srv/disk}
+  : >"$DPKG_ROOT/etc/signet/job.toml"
+  if [[ $2 == link ]]; then ln -s ../../srv/disk "$state"; fi
+  if [[ $3 == yes ]]; then (mkdir -p "$state/" && cd "$state" && users_files); fi
+  before=$(listing)
+  (mkdir -p "$state/" && cd "$state" && "${component}_files")
+  touch "$DPKG_ROOT/etc/signet/$component".{toml,key}
+  installed=$(listing)
+
+  sh "$scripts/$component/postrm" remove
+  diff <(echo "$installed") <(listing)
+  for _ in first again; do
+    sh "$scripts/$component/postrm" purge
+    diff <(echo "$before") <(listing) || {
+      echo "FAILED: $*" >&2
+      exit 1
+    }
+  done
+}
+
+for component in agent coordinator; do
+  for place in folder link; do
+    check "$component" "$place" yes
+    check "$component" "$place" no
+  done
+done
+echo "purging deletes the files of the services only"
