@@ -56,17 +56,19 @@ check_same_key() { # REPOSITORY
 
 # By their hashes as well: a board that reads while the folder changes finds what its list names.
 write_index() { # REPOSITORY ARCH
-  local folder=dists/$repository_suite/main/binary-$2 file
+  local folder=dists/$repository_suite/main/binary-$2 file bits
   (
     cd "$1" || exit
-    mkdir -p "$folder/by-hash/SHA256"
+    mkdir -p "$folder"/by-hash/SHA{256,512}
     apt-ftparchive --arch "$2" packages pool >"$folder/Packages.new"
     mv "$folder/Packages.new" "$folder/Packages"
     gzip -9nc "$folder/Packages" >"$folder/Packages.gz.new"
     mv "$folder/Packages.gz.new" "$folder/Packages.gz"
     find "$folder/by-hash" -type f -mtime +30 -delete
     for file in Packages Packages.gz; do
-      cp "$folder/$file" "$folder/by-hash/SHA256/$(sha256sum "$folder/$file" | cut -d ' ' -f 1)"
+      for bits in 256 512; do # apt asks for the strongest hash that Release lists
+        cp "$folder/$file" "$folder/by-hash/SHA$bits/$("sha${bits}sum" "$folder/$file" | cut -d ' ' -f 1)"
+      done
     done
   )
 }
