@@ -4,9 +4,13 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 if(PROJECT_IS_TOP_LEVEL)
   set_property(GLOBAL PROPERTY USE_FOLDERS ON)
+  if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)
+  endif()
 endif()
 
-option(SIGNET_WERROR "Warnings of our own code are errors" ${PROJECT_IS_TOP_LEVEL})
+# The presets turn it on. With other compilers and flags, a new warning must not stop a user's build.
+option(SIGNET_WERROR "Warnings of our own code are errors" OFF)
 set(SIGNET_CPU "baseline" CACHE STRING
     "x86-64 only: 'baseline' runs anywhere (what packages use); 'host' uses the level this machine has")
 
