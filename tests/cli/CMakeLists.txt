@@ -8,5 +8,5 @@ if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME "cli: the commands of docs/model.md do what it says"
     COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/model_page_test.py $<TARGET_FILE_DIR:signet>
             $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator>)
-  set_tests_properties("cli: the commands of docs/model.md do what it says" PROPERTIES TIMEOUT 300)
+  set_tests_properties("cli: the commands of docs/model.md do what it says" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
 endif()

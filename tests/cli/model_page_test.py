@@ -43,8 +43,6 @@ class ModelPage(unittest.TestCase):
         out = {}
         with tempfile.TemporaryDirectory() as folder:
             for name, language, text, _ in blocks:
-                if language == "python" and not has_numpy():
-                    continue
                 text = text.replace("signet-agent run", f"signet-agent run --coordinator {at}")
                 text = text.replace("signet-coordinator run", f"signet-coordinator run --page '' --listen {at}")
                 # A service's folder is one of this test's; and nobody waits for readings without an end.
@@ -82,4 +80,7 @@ class ModelPage(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    if not has_numpy():
+        print("skipped: NumPy is not installed")
+        sys.exit(4)
     unittest.main(argv=sys.argv[:1])

@@ -1,6 +1,7 @@
 """Builds the examples of docs/library.md in a folder of their own, and runs them.
 
-Arguments: how the library gets there (installed, built or fetched), CMake, the build folder, and signet.
+Arguments: how the library gets there (installed, built, fetched or cloned), CMake, the build folder, and signet.
+"fetched" takes the working tree; "cloned" takes the last commit, and compiles each file alone and optimised.
 """
 
 import json
@@ -18,6 +19,7 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 WAY, CMAKE, BUILD, SIGNET = sys.argv[1:]
 BLOCK = re.compile(r"<!-- library-test: ([\w.]+) -->\n```\w+\n(.*?)```(?:\n\n```text\n(.*?)```)?", re.S)
 SKIPPED = 4
+FROM_GIT = ("fetched", "cloned")
 
 INSTALLED = {
     "include/signet/error.hpp", "include/signet/input.hpp", "include/signet/model.hpp", "include/signet/trainer.hpp",
@@ -56,7 +58,8 @@ def probabilities(sample):
 
 def run(*command, folder=None):
     """Returns what the command prints; it must succeed."""
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False, timeout=280)
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False,
+                          timeout=1800 if WAY == "cloned" else 280)
     if done.returncode != 0:
         raise AssertionError(f"{command} ended with {done.returncode}:\n{done.stdout}{done.stderr}")
     return done.stdout
@@ -99,8 +102,8 @@ class LibraryPage(unittest.TestCase):
     def setUp(self):
         with open(os.path.join(ROOT, "docs", "library.md"), encoding="utf-8") as page:
             self.blocks = {name: (text, output) for name, text, output in BLOCK.findall(page.read())}
-        if WAY == "fetched":  # The same folder each time, so that the compiler cache knows the files.
-            self.scratch = BUILD + "/tests/library/fetched"
+        if WAY in FROM_GIT:  # The same folder each time, so that the compiler cache knows the files.
+            self.scratch = f"{BUILD}/tests/library/{WAY}"
             shutil.rmtree(self.scratch, ignore_errors=True)
         else:
             scratch = tempfile.TemporaryDirectory()
@@ -122,15 +125,27 @@ class LibraryPage(unittest.TestCase):
         self.assertEqual({name for name in files if not re.search(r"signetTargets-\w+\.cmake$", name)}, INSTALLED)
         return ["-DCMAKE_PREFIX_PATH=" + prefix]
 
-    def fetch(self):
-        """The library as a part of the example's build."""
-        repository = self.scratch + "/signet.git"
-        os.mkdir(repository)
-        commit_tree(repository)
+    def fetch_from(self, repository):
+        """Makes the library a part of the example's build."""
         fetch = self.blocks["fetch"][0].replace("https://example.org/signet.git", "file://" + repository)
         project = self.blocks["CMakeLists.txt"][0].replace("find_package(signet REQUIRED)\n", fetch)
         self.assertIn("file://", project)
         write(self.example + "/CMakeLists.txt", project)
+
+    def clone(self):
+        """This repository's last commit, in a release build."""
+        repository = self.scratch + "/signet.git"
+        run("git", "init", "--quiet", "--bare", "--initial-branch=main", repository)
+        run("git", "-C", repository, "fetch", "--quiet", "--update-shallow", ROOT, "HEAD:main")
+        self.fetch_from(repository)
+        return ["-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON"]
+
+    def fetch(self):
+        """The working tree."""
+        repository = self.scratch + "/signet.git"
+        os.mkdir(repository)
+        commit_tree(repository)
+        self.fetch_from(repository)
         # Neither optimised nor for a debugger, which would take the compiler several times as long.
         # Without the packages that pictures and compressed data need.
         return ["-DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON", "-DCMAKE_BUILD_TYPE=Debug", "-DCMAKE_CXX_FLAGS_DEBUG=",
@@ -148,10 +163,10 @@ class LibraryPage(unittest.TestCase):
 
     def test_the_examples_print_what_the_page_says(self):
         options = {"installed": self.find_installed, "built": lambda: ["-Dsignet_DIR=" + BUILD],
-                   "fetched": self.fetch}[WAY]()
+                   "fetched": self.fetch, "cloned": self.clone}[WAY]()
         run(CMAKE, "-S", self.example, "-B", self.build, "-G", "Ninja", *options)
         run(CMAKE, "--build", self.build, "--parallel", "2")
-        if WAY == "fetched":
+        if WAY in FROM_GIT:
             self.check_guest()
         self.assertEqual(run(self.build + "/vote"), self.blocks["vote.cpp"][1])
         self.check_model()
@@ -180,7 +195,7 @@ class LibraryPage(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if WAY == "fetched" and not os.path.exists(os.path.join(ROOT, ".git")):
-        print("this tree is no git repository")
+    if WAY in FROM_GIT and not os.path.exists(os.path.join(ROOT, ".git")):
+        print("skipped: this tree is no git repository")
         sys.exit(SKIPPED)
     unittest.main(argv=sys.argv[:1])

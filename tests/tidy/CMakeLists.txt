@@ -9,10 +9,17 @@ if(NOT CMAKE_CROSSCOMPILING)
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/cross_test.sh)
   add_test(NAME "tidy: each command of README.md and docs/boards.md is one that the tests of packages and images run"
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/guides_test.sh)
+  add_test(NAME "tidy: purging a package deletes the files that its service made, and no others"
+    COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/purge_test.sh ${signet_packages_dir})
+  add_test(NAME "tidy: a complete test run fails if a test is skipped for an unexpected reason"
+    COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/skips_test.sh)
   if(SIGNET_GIT)
+    set(name "tidy: lint checks all new and changed files, and remembers only those that passed")
+    add_test(NAME ${name} COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.sh)
+    set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 4)
     add_test(NAME "tidy: a version counts commits, and packages of later ones are later for dpkg"
       COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/version_test.sh)
-    add_test(NAME "tidy: CI keeps to its minutes, names what it leaves out, and ends with the number of tests"
+    add_test(NAME "tidy: CI fails unless its required steps finish, and names the optional ones that it leaves out"
       COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/ci_test.sh)
   endif()
 endif()

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# .ci/run with a ./dev that only says what was asked: the budget, what is left out, and the last line.
+# .ci/run with a ./dev that only says what was asked: the limits, what is left out, and the last line.
 set -euo pipefail
 
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
@@ -18,18 +18,22 @@ cat >"$folder/dev" <<'DEV'
 #!/usr/bin/env bash
 echo "$*" >>"$(dirname "$0")/asked"
 case "$*" in
-  test)
+  "test --complete")
     echo "building dev ... 600.5 s"
-    [[ -z ${FAKE_SLOW:-} ]] || { printf ' 1/3 Test #1: quick ...  Passed  0.1 sec\n 2/3 Test #2: a: b, c ...***Failed 1 sec\n' >build/dev.ctest.log; sleep 30; }
+    printf '%b' "${FAKE_TESTS:-}" >build/dev.ctest.log
+    [[ ${FAKE_SLOW:-} != test ]] || sleep 60
     echo "tested in 300.2 s; every test is in build/dev.ctest.log"
     echo "12 passed, 0 failed, 1 skipped"
     ;;
   bench*--json*) printf '{}' >"$(sed 's/.*--json //' <<<"$*")" ;;
   kills*) echo "a round was lost" && exit "${FAKE_KILLS:-0}" ;;
+  "${FAKE_FAILING:-none}"*) exit 1 ;;
+  "${FAKE_SLOW:-none}"*) sleep 60 ;;
 esac
 DEV
 chmod +x "$folder/dev"
-mkdir -p "$folder/tests/bench"
+mkdir -p "$folder/tests/bench" "$folder/tests/library"
+: >"$folder/tests/library/library_page_test.py"
 cat >"$folder/tests/bench/gradients.py" <<'PY'
 import sys
 open(sys.argv[sys.argv.index("--json") + 1], "w").write("{}")
@@ -37,7 +41,8 @@ PY
 export PATH=$folder/bin:$PATH
 mkdir "$folder/bin"
 printf '#!/bin/sh\nexit 1\n' >"$folder/bin/ninja"
-chmod +x "$folder/bin/ninja"
+printf '#!/bin/sh\n' | tee "$folder/bin/cmake" >"$folder/bin/ctest"
+chmod +x "$folder"/bin/*
 
 fail() {
   printf 'FAILED: %s\n%s\n' "$1" "$output" >&2
@@ -56,7 +61,7 @@ ends_with() { [[ $(tail -n 1 <<<"$output") == "$1" ]] || fail "the last line is 
 run 1 HEAD # the report for Unity cannot be built here, and one failing step is a failure
 has 'failed: report for Unity'
 ends_with '12 passed, 0 failed, 1 skipped'
-grep -qx "lint --since $(git -C "$folder" rev-parse HEAD) --seconds 480" "$folder/asked" || fail 'the revision is not passed on'
+grep -qx "lint --since $(git -C "$folder" rev-parse HEAD)" "$folder/asked" || fail 'the revision is not passed on'
 
 printf '#!/bin/sh\nexit 0\n' >"$folder/bin/ninja"
 mkdir -p "$folder/build/dev/tests/tidy"
@@ -74,15 +79,36 @@ FAKE_KILLS=3 run 1
 has 'failed: kills'
 tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not repeat the cause'
 
-# Stopped in its tests: what was counted so far counts, and a test that failed is a failure.
-FAKE_SLOW=1 run 1 --minutes 0.08
-has 'left out: tests (stopped after'
-has 'left out: format'
-has 'left out: shellcheck and clang-tidy on what changed'
+[[ $(head -n 5 "$folder/asked" | paste -sd ,) == 'test --complete,format --check,lint,page --check,neon' ]] ||
+  fail 'the required steps do not come first, or lint is limited'
+
+for command in format lint 'page --check' neon; do
+  FAKE_FAILING=$command run 1
+done
+
+# The time ends before any test has run.
+FAKE_SLOW='test' run 1 --minutes 0.04
+has 'failed: tests (stopped after'
+has 'failed: format (not started'
+has 'failed: lint (not started'
+has 'failed: NEON kernels under qemu (not started'
+has 'left out: kills'
+ends_with '0 passed, 0 failed'
+
+# The tests that have ended by then are counted.
+FAKE_TESTS=' 1/3 Test #1: quick ...  Passed  0.1 sec\n 2/3 Test #2: a: b, c ...***Failed 1 sec\n' FAKE_SLOW='test' run 1 --minutes 0.08
 has 'failed test: a: b, c'
 ends_with '1 passed, 1 failed'
 
+FAKE_SLOW=lint run 1 --minutes 0.1
+has 'failed: lint ('
+ends_with '12 passed, 0 failed, 1 skipped'
+
+FAKE_SLOW=mca run 0 --minutes 0.15
+has 'left out: cycles on ARM processors (stopped after'
+
+run 2 no-such-revision
 run 2 --minutes soon
-run 2 one two
+run 2 HEAD HEAD^
 run 2 --hours 1
-echo "the budget of .ci/run holds"
+echo "the limits of .ci/run hold"

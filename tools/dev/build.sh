@@ -100,9 +100,13 @@ run_check32() {
 }
 
 run_tests() {
-  local preset=dev
-  if (($# > 0)) && [[ $1 != -- ]]; then
+  local preset=dev complete=''
+  if (($# > 0)) && [[ $1 != -- && $1 != --complete ]]; then
     preset=$1
+    shift
+  fi
+  if [[ ${1:-} == --complete ]]; then
+    complete=yes
     shift
   fi
   if (($# > 0)); then
@@ -113,11 +117,13 @@ run_tests() {
   case $preset in
     release | bench | fuzz) fail_usage "the preset $preset has no tests; ./dev test uses dev" ;;
     amd64 | arm64 | armhf)
+      [[ -z $complete ]] || fail_usage "--complete is not for the preset $preset"
       run_cross "$preset" "$@"
       return
       ;;
   esac
   need_packages_of_preset "$preset"
+  if [[ -n $complete ]]; then need_packages demo lint readers torch; fi
   build_preset "$preset"
   run_ctest "$preset" "$@"
 }
@@ -130,15 +136,49 @@ run_onnx() {
   /usr/bin/python3 "$root/tests/core/onnx/readers_test.py" "$root/build/dev/tests/core/onnx/test_onnx"
 }
 
-# Runs the tests of a built preset; the last line printed counts them.
+# Prints the skipped tests whose output has no reason after "skipped: ", or one that is not expected. Catch2 wraps lines.
+unexpected_skips() { # EXPECTED_REASONS LOG OUTPUT_OF_TESTS
+  awk '
+    function judge(   count, parts, i, reason, known) {
+      if (!(name in skipped)) return
+      gsub(/[ \t]+/, " ", output)
+      count = split(output, parts, "skipped: ")
+      for (i = 2; i <= count; ++i) {
+        known = 0
+        for (reason in expected) if (index(parts[i], reason) == 1) known = 1
+        if (!known) { skipped[name] = " (" substr(parts[i], 1, 70) ")"; return }
+      }
+      if (count > 1) delete skipped[name]
+    }
+    FILENAME == ARGV[1] { if (/^[^#]/) expected[$0] = 1; next }
+    FILENAME == ARGV[2] {
+      if (sub(/^[ \t]*[0-9]+ - /, "") && sub(/ \(Skipped\)$/, "")) skipped[$0] = ""
+      next }
+    sub(/^[0-9]+\/[0-9]+ Test: /, "") { name = $0; next }
+    /^Output:$/ { output = ""; next }
+    /^<end of output>$/ { judge(); next }
+    name in skipped { output = output " " $0 }
+    END { for (name in skipped) print "unexpected skip: " name skipped[name] }' "$@"
+}
+
+# Runs the tests of a built preset; the last line printed counts them. If the caller has set `complete`, an unexpected
+# skip is a failure.
 run_ctest() { # PRESET [CTEST ARGUMENT...]
-  local preset=$1 started code=0 log=$root/build/$1.ctest.log
+  local preset=$1 started skips code=0 log=$root/build/$1.ctest.log
   shift
   started=$(now_ms)
   say "testing $preset"
   (cd "$root" && ctest --preset "$preset" --output-on-failure -j 2 "$@") 2>&1 |
     tee "$log" | show_only_failures || code=${PIPESTATUS[0]}
   say "tested in $(seconds_since "$started"); every test is in ${log#"$root"/}"
+  if [[ -n ${complete:-} ]]; then
+    skips=$(unexpected_skips "$root/tests/expected_skips.txt" "$log" "$root/build/$preset/Testing/Temporary/LastTest.log")
+    if [[ -n $skips ]]; then
+      say "$skips"
+      say "add a missing package to tools/dev/packages.sh, or a limit of this machine to tests/expected_skips.txt"
+      code=1
+    fi
+  fi
   count_tests "$log" "$code"
 }
 

@@ -2,6 +2,9 @@
 # ./dev format and ./dev lint. Sourced by ./dev, which sets root.
 : "${root:?}"
 
+# clang-tidy checks the files that changed since the first revision, mypy those added since the second.
+readonly tidy_since=aed1f7c types_since=dc27f01
+
 # Files of the tree with these endings, including new ones, but no ignored ones.
 files_named() { # PATTERN...
   run_in_root git ls-files --cached --others --exclude-standard -- "$@" |
@@ -43,100 +46,66 @@ run_shellcheck() {
     run_in_root shellcheck -x "${scripts[@]}"
 }
 
-# Tests need no types.
-run_python_checks() {
+need_revision() { # REVISION
+  run_in_root git rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
+    fail_usage "git knows no revision '$1'; in a shallow clone, run: git fetch --unshallow"
+}
+
+python_files_added() { # REVISION
+  run_in_root git diff --name-only -M --diff-filter=A "$1" -- '*.py'
+  run_in_root git ls-files --others --exclude-standard -- '*.py'
+}
+
+# Each folder is checked separately, because its scripts import each other, and names repeat between folders. Tests and
+# examples need no annotations, but those that they have must be right.
+check_types() {
+  local files folder untyped code=0
+  files=$(python_files_added "$types_since" | grep -vE '^(tests|python/examples)/' || true)
+  files+=$'\n'$(python_files_added "$tidy_since" | grep -E '^(tests|python/examples)/' || true)
+  for folder in $(xargs -r dirname <<<"$files" | sort -u); do
+    untyped=()
+    if [[ $folder =~ ^(tests|python/examples) ]]; then untyped=(--allow-untyped-defs --allow-incomplete-defs --no-check-untyped-defs); fi
+    say "$folder:"
+    grep -x "$folder/[^/]*" <<<"$files" |
+      run_in_root env MYPYPATH=python xargs /usr/bin/mypy --cache-dir build/mypy "${untyped[@]}" || code=1
+  done
+  return "$code"
+}
+
+run_flake8() {
   local scripts
   mapfile -t scripts < <(files_named '*.py')
   quietly "flake8 on the Python files" "$root/build/flake8.log" run_in_root flake8 "${scripts[@]}"
-  quietly "mypy on python/" "$root/build/mypy.log" \
-    run_in_root /usr/bin/mypy --cache-dir build/mypy python
 }
 
-# Folders with a changed source or header; a test's own folder is not a module.
-changed_modules() { # REVISION
-  {
-    run_in_root git diff --name-only --diff-filter=d "$1" -- '*.cpp' '*.hpp'
-    run_in_root git ls-files --others --exclude-standard -- '*.cpp' '*.hpp'
-  } | grep -v '^tests/' | xargs -r -n 1 dirname | sort -u
-}
-
-# Checks one file, unless the time is up. Writes findings to the folder of results.
-lint_file() { # FILE RESULTS DEADLINE_MS
-  local name=${1//\//_}
-  if (($3 > 0 && $(now_ms) >= $3)); then
-    say "$1" >"$2/$name.late"
-  elif ! clang-tidy -p "$root/build/lint" --quiet "$root/$1" >"$2/$name.log" 2>&1; then
-    say "$1" >"$2/$name.bad"
-  fi
-}
-
-# Kernels of another processor are not compiled here: clang-tidy would have to guess their flags.
-keep_compiled() {
-  local file kept=()
-  for file in "${files[@]}"; do
-    if grep -qF "\"file\": \"$root/$file\"" "$root/build/lint/compile_commands.json"; then
-      kept+=("$file")
-    else
-      say "clang-tidy: $file is not part of this machine's build"
-    fi
-  done
-  files=("${kept[@]}")
-}
-
-run_clang_tidy() { # SECONDS MODULE...
-  local limit=$1 deadline=0 results=$root/build/lint-results files=() module started
-  shift
-  for module in "$@"; do
-    [[ -d $root/$module ]] || fail_usage "there is no module '$module' (example: core/vote)"
-    mapfile -t -O "${#files[@]}" files < <(cd "$root" && find "$module" -maxdepth 1 -name '*.cpp')
-  done
-  keep_compiled
-  if ((${#files[@]} == 0)); then
-    say "clang-tidy: no changed source outside tests/"
-    return
-  fi
-  rm -rf "$results"
-  mkdir -p "$results"
-  started=$(now_ms)
-  ((limit > 0)) && deadline=$((started + limit * 1000))
-  printf 'clang-tidy on %d files ... ' "${#files[@]}"
-  export -f lint_file now_ms say
-  printf '%s\0' "${files[@]}" |
-    xargs -0 -P "$(jobs_at_once)" -I '{}' bash -c 'lint_file "$@"' lint '{}' "$results" "$deadline"
-  report_lint "$results" "$started"
-}
-
-report_lint() { # RESULTS STARTED_MS
-  local late bad file
-  mapfile -t late < <(find "$1" -name '*.late' -exec cat {} +)
-  mapfile -t bad < <(find "$1" -name '*.bad')
-  say "$(seconds_since "$2")"
-  ((${#late[@]} == 0)) || say "  time was up before these ${#late[@]}: ${late[*]}"
-  for file in "${bad[@]}"; do cat "${file%.bad}.log" >&2; done
-  ((${#bad[@]} == 0)) || fail "clang-tidy found something in ${#bad[@]} files, see above"
-}
-
+# A check with findings does not stop the others.
 run_lint() {
-  local modules=() since=HEAD seconds=0
+  local arguments=() since=$tidy_since seconds=0 code=0
   while (($# > 0)); do
     case $1 in
       --since) since=${2:?"./dev lint --since REVISION"} && shift ;;
       --seconds) seconds=${2:?"./dev lint --seconds N"} && shift ;;
+      --fresh) arguments=(--fresh "${arguments[@]}") ;;
       -*) fail_usage "unknown option '$1'; ./dev help lists them" ;;
-      *) modules+=("${1%/}") ;;
+      *)
+        [[ -d $root/$1 ]] || fail_usage "there is no module '$1' (example: core/vote)"
+        arguments+=("$(run_in_root realpath --relative-to=. "$1")")
+        ;;
     esac
     shift
   done
   require_number --seconds "$seconds" 0 86400
   need_git "./dev lint"
-  need_packages build test lint
-  if ((${#modules[@]} == 0)); then
-    run_in_root git rev-parse --verify --quiet "$since^{commit}" >/dev/null ||
-      fail_usage "--since: git knows no revision '$since'"
-    mapfile -t modules < <(changed_modules "$since")
-  fi
+  need_revision "$since"
+  need_revision "$types_since"
+  need_packages build test bench lint
+  # For the headers with which clang-tidy reads the NEON kernels.
+  if [[ $(dpkg --print-architecture 2>/dev/null) == amd64 ]]; then need_packages arm64; fi
   build_preset lint signet_schemas_generate # clang-tidy reads generated headers too
-  run_shellcheck
-  run_python_checks
-  run_clang_tidy "$seconds" "${modules[@]}"
+  run_shellcheck || code=1
+  run_flake8 || code=1
+  quietly "mypy on the new Python files" "$root/build/mypy.log" check_types || code=1
+  run_in_root /usr/bin/python3 tools/dev/tidy.py --since "$since" --build build/lint --jobs "$(jobs_at_once)" \
+    --seconds "$seconds" "${arguments[@]}" || code=1
+  return "$code"
 }

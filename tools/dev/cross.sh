@@ -11,9 +11,10 @@ sysroot_packages() { # TRIPLET
   packages_of build test | grep -E -e '-dev$' -e '^catch2$'
 }
 
-make_sysroot() { # ARCH TRIPLET
-  local packages
-  read -rd '' -a packages < <(sysroot_packages "$2") || true
+make_sysroot() { # ARCH
+  local packages triplet=aarch64-linux-gnu
+  [[ $1 == arm64 ]] || triplet=arm-linux-gnueabihf
+  read -rd '' -a packages < <(sysroot_packages "$triplet") || true
   quietly "sysroot for $1" "$root/build/sysroot-$1.log" \
     "$root/tools/mksysroot.sh" "$1" "$root/build/sysroot-$1" "${packages[@]}"
 }
@@ -38,6 +39,19 @@ test_once() { # ARCH [CTEST ARGUMENT...]
   fi
   run_ctest "$@"
   if (($# == 1)); then say "$sum" >"$passed"; fi
+}
+
+# Builds only the tests of core/kernels for a board, and runs them under qemu.
+run_neon() { # [ARCH]
+  local arch=${1:-arm64}
+  if (($# > 1)) || [[ ! $arch =~ ^(arm64|armhf)$ ]]; then fail_usage "./dev neon takes arm64 or armhf"; fi
+  if [[ $(dpkg --print-architecture) == arm* ]]; then
+    arch=dev # The kernels of this machine are the NEON ones.
+  fi
+  need_packages_of_preset "$arch"
+  if [[ $arch != dev ]]; then make_sysroot "$arch"; fi
+  build_preset "$arch" test_kernels
+  run_ctest "$arch" -R '^kernels:'
 }
 
 run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
@@ -69,10 +83,7 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
   [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
   need_packages_of_preset "$arch"
   need_packages package
-  case $arch in
-    arm64) make_sysroot arm64 aarch64-linux-gnu ;;
-    armhf) make_sysroot armhf arm-linux-gnueabihf ;;
-  esac
+  if [[ $arch != amd64 ]]; then make_sysroot "$arch"; fi
   if [[ $tests == yes ]]; then
     build_preset "$arch"
     test_once "$arch" "$@"

@@ -98,8 +98,8 @@ run_federation() {
   local arch mixed
   (($# == 0)) || fail_usage "./dev federation takes no arguments"
   need_packages build test arm64 armhf qemu package
-  make_sysroot arm64 aarch64-linux-gnu
-  make_sysroot armhf arm-linux-gnueabihf
+  make_sysroot arm64
+  make_sysroot armhf
   for arch in amd64 arm64 armhf; do
     build_preset "$arch" signet-agent signet-coordinator bench_agent
   done

@@ -32,6 +32,7 @@ build libqrencode-dev          its link for a phone
 build libmosquitto-dev         reports runs to Home Assistant
 test  catch2                   tests
 test  mosquitto                MQTT broker for tests
+test  openssl                  makes its certificates
 test  python3                  runs the tests of the studies
 test  python3-numpy            runs the example of a trainer
 readers python3-numpy          compares what other programs make of exported models
@@ -45,7 +46,7 @@ rounds python3                 starts the processes of the benchmark of rounds
 tables python3-pandas          reads the table of a benchmark for comparison
 peer  python3-zmq              the vote that the benchmark of rounds is compared with
 peer  python3-numpy            the same
-torch python3-torch            the gradients that ours are compared with
+torch python3-torch            tests of PyTorch models, and gradients to compare ours with
 torch libopenblas0-pthread     its matrix products: without it, it is several times slower
 paper python3                  runs the studies
 paper python3-numpy            the same
@@ -62,7 +63,8 @@ lint  clang-format             layout of the C++ files
 lint  clang-tidy               static checks of the C++ files
 lint  shellcheck               static checks of the scripts
 lint  flake8                   static checks of the Python files
-lint  mypy                     checks types in python/
+lint  python3                  runs clang-tidy
+lint  mypy                     checks the types of the Python files
 page  nodejs                   checks the sources of the page, and runs its tests
 npm   npm                      installs the tools for them
 browser chromium               opens the page

@@ -15,8 +15,9 @@ need_npm() {
 prepare_page_folder() {
   mkdir -p "$page_folder"
   cp "$page_sources"/{package.json,tsconfig.json,eslint.config.js} "$page_folder"
-  rm -rf "$page_folder/src" "$page_folder/built"
+  rm -rf "$page_folder/src" "$page_folder/built" "$page_folder/tests"
   cp -r "$page_sources/src" "$page_folder"
+  cp -r "$root/tests/page" "$page_folder/tests"
   cmp -s "$page_sources/package-lock.json" "$page_folder/package-lock.json" && return
   cp "$page_sources/package-lock.json" "$page_folder"
   if ! (cd "$page_folder" && quietly "npm's packages" "$root/build/page.npm.log" npm ci --no-audit --no-fund); then
@@ -26,7 +27,8 @@ prepare_page_folder() {
 }
 
 check_page_sources() {
-  (cd "$page_folder" && quietly "eslint on the page" "$root/build/page.eslint.log" npx --no-install eslint src)
+  (cd "$page_folder" && quietly "eslint on the page and its tests" "$root/build/page.eslint.log" \
+    npx --no-install eslint src tests)
 }
 
 make_page_scripts() {

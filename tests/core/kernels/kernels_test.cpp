@@ -136,6 +136,13 @@ TEST_CASE("portable kernels come last and are always available", "[core][kernels
   CHECK(all_kernels().back().available());
 }
 
+#if defined(__aarch64__) || defined(__arm__)
+TEST_CASE("the tests on ARM processors run the NEON kernels", "[core][kernels]") {
+  CHECK(all_kernels().front().name == "neon");
+  CHECK(all_kernels().front().available());
+}
+#endif
+
 TEST_CASE("every available table answers its known questions", "[core][kernels]") {
   test::for_each_table([](const Kernels& table) {
     INFO("kernels " << table.name);

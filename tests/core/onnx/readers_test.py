@@ -112,15 +112,15 @@ def by_page(folder):
 
 
 def check_page(folder):
-    if not os.path.exists("/usr/include/opencv4/opencv2/dnn.hpp"):
-        print("the C++ program of docs/model.md was not built: there is no libopencv-dnn-dev")
-        return 0
     away = difference(by_page(folder), read_floats(os.path.join(folder, "page")))
     print(f"{'docs/model.md':22} {'state.cpp':22} {away:.1e}{'' if away <= LARGEST_DIFFERENCE else '  WRONG'}")
     return int(not away <= LARGEST_DIFFERENCE)
 
 
 def main():
+    if not os.path.exists("/usr/include/opencv4/opencv2/dnn.hpp"):
+        print("skipped: there is no libopencv-dnn-dev; ./dev onnx installs what is needed")
+        return 77
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run([sys.argv[1], "[.samples]"], env=dict(os.environ, SIGNET_ONNX_SAMPLES=folder), check=True,
                        stdout=subprocess.DEVNULL)
