@@ -1,0 +1,6 @@
+if(NOT CMAKE_CROSSCOMPILING)
+  find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+  set(name "lifecycle: no event loses a model or a user's file, or stops a board")
+  add_test(NAME ${name} COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/lifecycle_test.py ${PROJECT_BINARY_DIR})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 900 LABELS slow)
+endif()
