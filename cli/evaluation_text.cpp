@@ -9,6 +9,7 @@
 
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
+#include "coordinator/console/quality_rows.hpp"
 #include "core/config/text.hpp"
 #include "core/predict/prediction_text.hpp"
 
@@ -137,6 +138,7 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   if (!e.classes.empty())
     text += table_row("accuracy", fmt::format("{:.2f} %", 100 * e.accuracy()));
   text += table_row("loss", fmt::format("{:.4g}", e.loss));
+  text += trivial_row(e.quality) + warning_rows(e.quality);
   if (!e.classes.empty()) {
     text += classes_table(card, e);
     text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
@@ -161,6 +163,10 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
     json["classes"] = classes_json(card, e);
     json["confusion"] = confusion_json(card, e);
   }
+  json["trivial"] = e.quality.trivial;
+  json["trivial_accuracy"] = or_null(e.quality.trivial_accuracy);
+  json["trivial_loss"] = or_null(e.quality.trivial_loss);
+  json["warnings"] = e.quality.warnings;
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
   if (!e.errors.empty())
     json["errors"] = {{"median", quantile(e.errors, 0.5)},

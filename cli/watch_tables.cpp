@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "coordinator/console/progress.hpp"
+#include "coordinator/console/quality_rows.hpp"
 #include "core/vote/data_likeness.hpp"
 
 namespace signet {
@@ -69,6 +70,12 @@ std::string judged_rows(const StatusAnswer& s) {
   std::string loss = s.test_loss ? table_row("test loss", human_loss(*s.test_loss)) : "";
   if (!s.test_accuracy && s.test_loss) return loss;
   return table_row("test accuracy", shown("{:.2f} %", s.test_accuracy, 100)) + loss;
+}
+
+std::string comparison_rows(const StatusAnswer& s) {
+  Quality quality = s.quality;
+  if (s.holdout_boards > 0) quality.worst_accuracy = quality.worst_loss = {};  // see holdout_rows()
+  return quality_rows(quality);
 }
 
 constexpr std::size_t kClassesShown = 20;
@@ -151,7 +158,7 @@ std::string status_table(const StatusAnswer& s) {
   if (s.state == "collecting") text += table_row("open round", shown_votes(s));
   return text + table_row("rate", shown("{:.2e}", s.rate)) +
          table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
-         holdout_rows(s) + (runs ? live_rows(s) : "") +
+         comparison_rows(s) + holdout_rows(s) + (runs ? live_rows(s) : "") +
          (s.model.empty() ? "" : table_row("trained model", s.model)) +
          table_row("training time", human_time(s.training_s)) +
          (runs ? table_row("coordinator up for", human_time(s.uptime_s)) : "");

@@ -39,7 +39,7 @@ Result<std::unique_ptr<Simulation>> Simulation::create(Job job, std::vector<Data
       fleet->job_, fleet->run_, fleet->initial_parameters_,
       [self = fleet.get()](std::string what) { self->violation(std::move(what)); });
   if (test) {
-    auto evaluator = Evaluator::create(fleet->job_.model, std::move(*test));
+    auto evaluator = Evaluator::create(fleet->job_, std::move(*test));
     if (!evaluator) return evaluator.error();
     fleet->evaluator_.emplace(std::move(*evaluator));
   }

@@ -142,6 +142,8 @@ class AgentSession {
   std::string job_text_;
   std::optional<Job> job_;
   DataSummary summary_;
+  // For Normalise::Board: summary_ when the data were loaded, so that new rows change no scale.
+  std::optional<DataSummary> own_figures_;
   std::vector<float> initial_;
 
   // Run:

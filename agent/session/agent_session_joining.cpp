@@ -176,8 +176,11 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   begun_ = true;
   update_port_ = welcome.update_port;
   out_.add(Subscribe{welcome.update_port});
-  if (normalisation_ != welcome.normalisation) {
-    normalisation_ = welcome.normalisation;
+  Normalisation normalisation = own_figures_
+                                    ? own_normalisation(*own_figures_, welcome.normalisation)
+                                    : welcome.normalisation;
+  if (normalisation_ != normalisation) {
+    normalisation_ = std::move(normalisation);
     normalised_ = false;
   }
   if (!replica_) {
@@ -226,6 +229,8 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
 void AgentSession::on(Instant now, const DataLoaded& event) {
   loading_ = Loading::Done;
   summary_ = event.summary;
+  own_figures_.reset();
+  if (job_ && job_->normalise == Normalise::Board) own_figures_ = summary_;
   initial_ = event.initial_parameters;
   // Only a trainer that is not there yet has no samples.
   const std::string loaded = summary_.samples > 0

@@ -25,6 +25,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.name = identity_.name;
   hello.software = identity_.software;
   hello.one_connection = hello.sends_tensors = true;
+  hello.job_version = kJobVersion;
   out_.send(hello);
   const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();
   if (!joined_ && hello_wait_ > 10 * kHelloFirst)

@@ -93,6 +93,7 @@ class Learner final : public Trainer {
   Normalisation normalisation_;
   HoldoutSplit split_;
   ReportedSamples reported_;
+  std::vector<float> class_offsets_;  // empty without training.balance_classes
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
   std::unique_ptr<VoteEncoder> encoder_;

@@ -63,7 +63,13 @@ struct Workspace : GradientSpace {
   GradientSpace& of_thread(std::size_t index) { return index == 0 ? *this : others[index - 1]; }
   /// Makes room for so many threads.
   void grow(std::size_t threads, const ModelSpec& spec) {
-    while (others.size() + 1 < threads) others.emplace_back(spec);
+    while (others.size() + 1 < threads)
+      others.emplace_back(spec).batch.class_offsets = batch.class_offsets;
+  }
+  /// For the gradients of all threads; see BatchView::class_offsets.
+  void use_class_offsets(const std::vector<float>& offsets) {
+    batch.class_offsets = offsets;
+    for (GradientSpace& other : others) other.batch.class_offsets = offsets;
   }
 
   SignStatistics statistics;

@@ -75,6 +75,7 @@ ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code) {
     report.test_loss = judged->loss;
     report.holdout_boards = judged->boards;
   }
+  report.quality = daemon.final_quality();
   return_freed_memory();
   // Before the first round, the parameters are random and not worth exporting.
   if (report.rounds > 0) {

@@ -96,7 +96,8 @@ ExitCode serve(Run& run, std::optional<LongStart>& start, Waker& waker,
   const auto mqtt = open_mqtt(run, page ? page->feed.get() : nullptr);
   ProgressDisplay progress(run.options.progress);
   ModelCard card = model_card(run.job);
-  card.shared_layers_only = has_local_layers(run.job.model);
+  card.scales_on_boards = run.job.normalise == Normalise::Board;
+  card.shared_layers_only = has_local_layers(run.job.model) || card.scales_on_boards;
   const ModelFile model_file(
       std::filesystem::absolute(export_path(run.config, run.job)),
       {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config)});

@@ -32,9 +32,24 @@ Result<std::optional<Evaluator>> load_evaluator(const Job& job, const std::strin
   auto test = load_dataset(job.data, path, Part::Evaluation, machine_files());
   if (!test) return test.error();
   for (const std::string& line : reservations(test->notes())) log_warning("test data: {}", line);
-  auto evaluator = Evaluator::create(job.model, std::move(*test));
+  auto evaluator = Evaluator::create(job, std::move(*test));
   if (!evaluator) return evaluator.error();
   return std::optional<Evaluator>(std::move(*evaluator));
+}
+
+Status explain_board_scales(const Run& run) {
+  if (exports_onnx(run.config))
+    return Error{ErrorKind::Mismatch,
+                 "with data.normalise = \"board\", only boards have a complete model to write as "
+                 ".onnx; set model.onnx in an agent's configuration"};
+  log_info(
+      "each board normalises by its own figures, and stores its complete model; the coordinator's "
+      "file has none, and is for another training to begin with");
+  if (run.evaluator)
+    log_info(
+        "the test data are normalised by their own figures, like one more board; to judge several "
+        "places, use evaluate.holdout");
+  return {};
 }
 
 RunId draw_run_id() {
@@ -254,6 +269,9 @@ std::optional<ExitCode> prepare_run(Run& run) {
         "each board has layers of its own, and stores its complete model; the coordinator's file "
         "has the shared layers, for another training to begin with");
   }
+  if (run.job.normalise == Normalise::Board)
+    if (const auto possible = explain_board_scales(run); !possible)
+      return fail(ExitCode::Configuration, possible.error());
   if (!run.evaluator && !run.job.evaluate.holdout)
     log_info(
         "there are no test data, and nothing will tell how good the model is: {}have each board "

@@ -5,6 +5,8 @@
 
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
+#include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/json_fields.hpp"
 #include "core/base/digest.hpp"
 
 namespace signet {
@@ -59,7 +61,7 @@ std::string best_row(const FinalReport& r) {
 
 std::string report_table(const FinalReport& r) {
   const RunSummary& s = r.summary;
-  return table_row("ended", s.why) + judged_row(r) +
+  return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} a second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +
          table_row("each agent sent",
@@ -92,6 +94,7 @@ std::string report_json(const FinalReport& r) {
       {"model", r.model_path},
       {"run", r.run},
       {"holdout_boards", r.holdout_boards},
+      {"quality", to_json_value(r.quality)},
       {"best_model", r.best ? r.best->path : ""},
   };
   // File names may not be valid UTF-8.

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "coordinator/round/events.hpp"
+#include "core/predict/quality.hpp"
 
 namespace signet {
 
@@ -21,7 +22,8 @@ struct FinalReport {
   bool has_accuracy = true;              ///< otherwise only the loss evaluates the model
   std::optional<double> test_accuracy, test_loss;
   std::uint64_t holdout_boards = 0;  ///< that measured both on their own samples; 0: the test data
-  std::string model_path;            ///< empty if no model was written
+  Quality quality;
+  std::string model_path;  ///< empty if no model was written
   /// An earlier model of the run with a better result than that in `model_path`.
   struct Best {
     std::string path;

@@ -20,6 +20,7 @@ struct RunFigures {
   std::string model = {};                     ///< path of the last exported model; "": none
   std::optional<std::uint64_t> written = {};  ///< bytes written to the disk; none: unknown
   std::uint64_t writes_per_day = 0;           ///< limit of those bytes in 24 hours
+  Quality quality = {};
 };
 
 /// Limit of the agents in an answer, so that it does not delay training.

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/control/quality_watch.hpp"
 #include "coordinator/control/remarks.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
@@ -57,12 +58,19 @@ Status add_last_round(Store& store, StatusAnswer& answer) {
 }
 
 Status add_evaluation(Store& store, LossKind loss, StatusAnswer& answer) {
+  const auto saved = store.quality();
+  if (!saved) return saved.error();
+  auto quality = read_quality(*saved);
+  if (!quality) return quality.error();
+  answer.quality = std::move(*quality);
   const auto all = store.evaluations();
   if (!all) return all.error();
   if (all->empty()) return {};
   const StoredEvaluation& last = all->back();
   if (has_accuracy(loss)) answer.test_accuracy = known(last.test_accuracy);
   answer.test_loss = known(last.test_loss);
+  // A coordinator that was killed has not saved that of its last evaluation.
+  if (answer.quality.round != last.next_round.value) answer.quality = {};
   return {};
 }
 

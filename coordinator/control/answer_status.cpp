@@ -144,6 +144,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.test_accuracy = figures.test_accuracy;
   answer.test_loss = figures.test_loss;
   answer.model = figures.model;
+  answer.quality = figures.quality;
   add_holdout(machine, answer);
   answer.loss_ratio = status.loss_ratio;
   answer.refused = refused_by_reason(status.refused, figures.unframed);

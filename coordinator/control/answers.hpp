@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "core/predict/quality.hpp"
+
 namespace signet {
 
 // Answers from a running coordinator or a state file. Fields are the keys of `--json`, which
@@ -60,6 +62,7 @@ struct StatusAnswer {
   /// The board with the worst result, and its accuracy, if the loss has one, or its mean loss.
   std::string holdout_worst;
   std::optional<double> holdout_worst_accuracy, holdout_worst_loss;
+  Quality quality;  ///< of the last evaluation
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;

@@ -45,6 +45,35 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("holdout_worst", a.holdout_worst);
   visit.later("holdout_worst_accuracy", a.holdout_worst_accuracy);
   visit.later("holdout_worst_loss", a.holdout_worst_loss);
+  visit.later("quality", a.quality);
+}
+
+template <typename Answer, typename Visit>
+void each_quality_field(Answer& a, Visit&& visit) {
+  visit("round", a.round);
+  visit("accuracy", a.accuracy);
+  visit("loss", a.loss);
+  visit("trivial", a.trivial);
+  visit("trivial_accuracy", a.trivial_accuracy);
+  visit("trivial_loss", a.trivial_loss);
+  visit("classes", a.classes);
+  visit("mean_recall", a.mean_recall);
+  visit("rare_classes", a.rare_classes);
+  visit("worst_board", a.worst_board);
+  visit("worst_accuracy", a.worst_accuracy);
+  visit("worst_loss", a.worst_loss);
+  visit("start_accuracy", a.start_accuracy);
+  visit("start_loss", a.start_loss);
+  visit("start_train_loss", a.start_train_loss);
+  visit("warnings", a.warnings);
+}
+
+template <typename Answer, typename Visit>
+void each_rare_class_field(Answer& a, Visit&& visit) {
+  visit("name", a.name);
+  visit("samples", a.samples);
+  visit("recall", a.recall);
+  visit("precision", a.precision);
 }
 
 template <typename Answer, typename Visit>

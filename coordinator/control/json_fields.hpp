@@ -1,6 +1,6 @@
 #pragma once
 
-// Internal to coordinator/control: conversion between fields and JSON.
+// Conversion between the fields of answers and JSON.
 
 #include <concepts>
 #include <map>
@@ -17,9 +17,13 @@ namespace signet {
 
 using Json = nlohmann::ordered_json;
 
-// Classes are objects in the answer's own; their fields are written and read below.
+// These are objects in the answer's own; their fields are written and read below.
 Json to_json_value(const std::vector<ClassAnswer>& classes);
 bool from_json_value(const Json& json, ClassAnswer& value);
+Json to_json_value(const std::vector<RareClass>& classes);
+bool from_json_value(const Json& json, RareClass& value);
+Json to_json_value(const Quality& quality);
+bool from_json_value(const Json& json, Quality& value);
 
 /// null if unknown.
 template <typename T>
@@ -104,21 +108,5 @@ struct FieldReader {
     if (object.contains(key)) (*this)(key, value);
   }
 };
-
-inline Json to_json_value(const std::vector<ClassAnswer>& classes) {
-  Json list = Json::array();
-  for (const ClassAnswer& one : classes) {
-    Json object = Json::object();
-    each_class_field(one, FieldWriter{object});
-    list.push_back(std::move(object));
-  }
-  return list;
-}
-inline bool from_json_value(const Json& json, ClassAnswer& value) {
-  if (!json.is_object()) return false;
-  FieldReader reader{json, ""};
-  each_class_field(value, reader);
-  return reader.wrong.empty();
-}
 
 }  // namespace signet

@@ -44,6 +44,7 @@ ExitCode CoordinatorDaemon::run() {
   if (*before && (*before)->how == StoredEnding::How::Done) ended_before_ = (*before)->next_round;
   if (!saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_})))
     return *failed_;
+  if (!saved(restore_quality())) return *failed_;
   service_.ready();
   first_round_ = last_round_ = steady_now();
   if (const auto memory = resident_memory()) memory_before_ = memory->now;
@@ -155,6 +156,7 @@ void CoordinatorDaemon::step(const CoordinatorEvent& event) {
   parts_.machine.step(step_begun_, event, actions);
   for (auto& action : actions)
     if (!perform(action)) return;
+  evaluate_start();
   for (PeerId& peer : std::exchange(gone_, {})) step(PeerGone{std::move(peer)});
 }
 
@@ -215,6 +217,8 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
 
 void CoordinatorDaemon::on_report(const RoundReport& report) {
   ++rounds_;
+  quality_.add_round(report.round, report.train_loss);
+  if (report.round == RoundId{0}) save_quality();
   if (parts_.page != nullptr) parts_.page->add(report);
   untidy_ = true;
   last_round_ = steady_now();

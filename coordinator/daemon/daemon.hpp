@@ -9,6 +9,7 @@
 
 #include "coordinator/console/progress.hpp"
 #include "coordinator/control/orders.hpp"
+#include "coordinator/control/quality_watch.hpp"
 #include "coordinator/enrolment/registrar.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/page/page_feed.hpp"
@@ -74,6 +75,8 @@ class CoordinatorDaemon {
   /// Result of the final parameters; nullopt without a round, or without test data and evaluations
   /// by boards. Takes as long as an evaluation.
   std::optional<Score> judge_final();
+  /// After judge_final(). Also saves the last evaluation for `signet status`.
+  Quality final_quality();
   /// Writes the best model if it still waits, and then the final one. Fails like
   /// ModelFile::write().
   Status write_final_model(const std::optional<Score>& judged);
@@ -117,11 +120,18 @@ class CoordinatorDaemon {
   std::optional<ExportedModel> final_model(const std::optional<Score>& judged);
   void record(const std::vector<Evaluated>& evaluations);
   void work_off(const std::function<void()>& work);
+  Status restore_quality();
+  void save_quality();
+  /// Of the evaluator's last result. Only used by the worker's thread.
+  Quality test_quality(const Normalisation& normalisation) const;
+  void evaluate_start();
   void spare_disk();
   void on_report(const RoundReport& report);
 
   Job job_;
   Parts parts_;
+  QualityWatch quality_{job_};
+  bool start_evaluated_ = false;
   std::optional<double> accuracy_, loss_;    // on the test data, or what boards hold out
   std::optional<RoundId> judged_by_boards_;  // round of the parameters that boards evaluated last
   bool judged_by_enough_ = false;

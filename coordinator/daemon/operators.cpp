@@ -47,8 +47,16 @@ void CoordinatorDaemon::answer_question() {
 
 RunFigures CoordinatorDaemon::figures(Instant now) const {
   const Traffic traffic = parts_.transport.traffic();
-  return {accuracy_, traffic.received, traffic.sent, traffic.refused,        now - started_,
-          loss_,     model_path_,      written_,     parts_.budget.per_day()};
+  return {accuracy_,
+          traffic.received,
+          traffic.sent,
+          traffic.refused,
+          now - started_,
+          loss_,
+          model_path_,
+          written_,
+          parts_.budget.per_day(),
+          quality_.quality(parts_.machine)};
 }
 
 std::string CoordinatorDaemon::answer_to(std::string_view question) {

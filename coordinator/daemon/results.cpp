@@ -40,7 +40,10 @@ void CoordinatorDaemon::evaluate(SharedSnapshot snapshot) {
   worker_.post([this, snapshot = std::move(snapshot),
                 normalisation = parts_.machine.normalisation()]() -> Worker::Completion {
     const Judgement judged = parts_.evaluator->judge(snapshot->parameters, normalisation);
-    return [this, judged, snapshot] { on_evaluation(snapshot, judged); };
+    return [this, judged, snapshot, quality = test_quality(normalisation)] {
+      quality_.add_test(snapshot->next_round, quality);
+      on_evaluation(snapshot, judged);
+    };
   });
 }
 
@@ -58,6 +61,7 @@ void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
   accuracy_ = accuracy_of(job_, judged.accuracy);
   loss_ = judged.loss;
   judged_by_boards_ = judged.next_round;
+  quality_.add_held_out(judged.next_round, parts_.machine);
   judged_by_enough_ = judged.enough;
   add_evaluation_to_page(judged.next_round);
   unrecorded_.push_back({judged.next_round, judged.accuracy, judged.loss});
@@ -163,10 +167,13 @@ std::optional<CoordinatorDaemon::Score> CoordinatorDaemon::judge_final() {
     return Score{accuracy_, *loss_, parts_.machine.held_out()->boards};
   }
   Judgement judged;
+  Quality quality;
   work_off([&] {
     judged = parts_.evaluator->judge(parts_.machine.replica().parameters(),
                                      parts_.machine.normalisation());
+    quality = test_quality(parts_.machine.normalisation());
   });
+  quality_.add_test(round, std::move(quality));
   accuracy_ = accuracy_of(job_, judged.accuracy());
   loss_ = judged.loss();
   unrecorded_.push_back({round, judged.accuracy(), judged.loss()});

@@ -14,6 +14,13 @@ Result<Evaluator> Evaluator::create(const ModelSpec& spec, Dataset test) {
   return Evaluator(std::move(*network), std::move(test));
 }
 
+Result<Evaluator> Evaluator::create(const Job& job, Dataset test) {
+  auto evaluator = create(job.model, std::move(test));
+  if (evaluator && job.normalise == Normalise::Board)
+    evaluator->own_figures_ = evaluator->test_.summarise(normalised_count(job));
+  return evaluator;
+}
+
 std::size_t Evaluator::batch_size() const {
   const std::size_t sample = std::max<std::size_t>(1, test_.features_count()) * sizeof(float);
   return std::clamp<std::size_t>(kBatchBytes / sample, 1, kBatch);
@@ -28,18 +35,42 @@ Judgement Evaluator::judge(std::span<const float> parameters, const Normalisatio
   const std::size_t most = batch_size();
   const Status aligned = align(normalisation);
   SIGNET_CHECK(aligned, "the test data's names were compared when the run began");
+  const Normalisation scales =
+      own_figures_ ? own_normalisation(*own_figures_, normalisation) : normalisation;
   Judgement sum;
+  classes_.assign(test_.labels().empty() ? 0 : network_.outputs_count(), {});
   std::vector<std::size_t> indices;
+  std::vector<std::int32_t> found;
   for (std::size_t from = 0; from < test_.size(); from += most) {
     indices.resize(std::min(most, test_.size() - from));
     std::iota(indices.begin(), indices.end(), from);
-    test_.gather(indices, normalisation, batch_);
-    const Judgement part = network_.judge(parameters, batch_.view());
+    test_.gather(indices, scales, batch_);
+    found.resize(batch_.labels.size());
+    const Judgement part = network_.judge(parameters, batch_.view(), found);
+    for (std::size_t i = 0; i < found.size(); ++i) {
+      ClassCounts& of_label = classes_[static_cast<std::size_t>(batch_.labels[i])];
+      ++of_label.samples;
+      if (found[i] == batch_.labels[i]) ++of_label.correct;
+      if (found[i] >= 0) ++classes_[static_cast<std::size_t>(found[i])].predicted;
+    }
     sum.samples += part.samples;
     sum.correct += part.correct;
     sum.loss_sum += part.loss_sum;
   }
+  last_ = sum;
   return sum;
+}
+
+Quality Evaluator::quality(const std::vector<std::string>& classes) const {
+  Quality quality;
+  if (!classes_.empty()) quality.accuracy = last_.accuracy();
+  quality.loss = last_.loss();
+  const auto name = [&](std::size_t label) {
+    return label < classes.size() ? classes[label] : std::to_string(label);
+  };
+  add_classes(classes_, name, quality);
+  add_trivial_regression(test_, quality);
+  return quality;
 }
 
 }  // namespace signet

@@ -2,11 +2,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
+#include "core/job/job.hpp"
 #include "core/model/network.hpp"
+#include "core/predict/quality.hpp"
 
 namespace signet {
 
@@ -18,6 +21,8 @@ class Evaluator {
 
   /// Fails like Network::create().
   static Result<Evaluator> create(const ModelSpec& spec, Dataset test);
+  /// With data.normalise = "board", the test data count as one more board.
+  static Result<Evaluator> create(const Job& job, Dataset test);
 
   const Dataset& data() const { return test_; }
   const DataNotes& notes() const { return test_.notes(); }
@@ -27,6 +32,9 @@ class Evaluator {
 
   /// Aligns the data first, which must succeed.
   Judgement judge(std::span<const float> parameters, const Normalisation& normalisation);
+  /// The result of the last judge(), with the trivial answer and rare classes. `classes` are the
+  /// names of the labels, if they have some.
+  Quality quality(const std::vector<std::string>& classes) const;
   /// Limit of the memory that judge() allocates and keeps.
   std::uint64_t working_bytes() const;
 
@@ -37,7 +45,10 @@ class Evaluator {
 
   Network network_;
   Dataset test_;
+  std::optional<DataSummary> own_figures_;  // replace those of the run
   Batch batch_;
+  Judgement last_;
+  std::vector<ClassCounts> classes_;  // of last_; empty without labels
 };
 
 }  // namespace signet

@@ -24,6 +24,11 @@ std::vector<float> per_column(const std::vector<float>& values, std::size_t colu
   return each;
 }
 
+bool can_keep_scales(const Job& job, const ModelCard& card) {
+  return job.normalise != Normalise::None && job.normalise != Normalise::Board &&
+         !card.scales_on_boards;
+}
+
 void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
                   std::vector<std::string>& warnings) {
   const std::size_t columns = card.columns_count();
@@ -33,8 +38,12 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   if (same_count) terms.of_file.columns = card.feature_names;
   terms.of_file.mean = per_column(card.normalisation.mean, columns);
   terms.of_file.deviation = per_column(card.normalisation.deviation, columns);
-  terms.keeps_scales = job.normalise != Normalise::None;
-  if (!terms.keeps_scales && !card.normalisation.mean.empty())
+  terms.keeps_scales = can_keep_scales(job, card);
+  if (card.scales_on_boards != (job.normalise == Normalise::Board))
+    warnings.emplace_back(
+        "only one of this job and the starting model has data.normalise = \"board\": the inputs "
+        "have other scales than it was trained with, and the first rounds will be worse");
+  if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
         "the starting model needs normalised inputs, but data.normalise is \"none\": leave out "
         "that key, unless the data are scaled already");
@@ -82,7 +91,7 @@ std::vector<std::size_t> match_targets(const Job& job, const ModelCard& card, St
     warnings.push_back("the starting model predicts " + names_text(of_file) + ", but this run " +
                        names_text(wanted) +
                        ": give them the same names, or the last layer has to learn anew");
-  if (job.normalise != Normalise::None) terms.keeps_target = std::move(known);
+  if (can_keep_scales(job, card)) terms.keeps_target = std::move(known);
   return order;
 }
 

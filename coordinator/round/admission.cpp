@@ -3,8 +3,10 @@
 #include <bit>
 #include <vector>
 
+#include "coordinator/round/agents_job.hpp"
 #include "coordinator/round/data_comparison.hpp"
 #include "coordinator/round/data_terms.hpp"
+#include "core/data/names.hpp"
 
 namespace signet {
 
@@ -39,7 +41,13 @@ bool Admission::check_hello(const PeerId& peer, const Hello& hello, const std::s
                            {}});
     return false;
   }
-  return true;
+  const std::string unknown = setting_unknown_to(hello.job_version, run_.job);
+  if (unknown.empty()) return true;
+  const std::string why = "the job has " + unknown + ", which the version of agent " +
+                          names_text({name}) + " does not know; update that agent";
+  if (std::has_single_bit(++too_old_)) run_.out.note(NoteLevel::Warning, why);
+  run_.out.refuse(peer, {RefusalReason::Protocol, why, {}});
+  return false;
 }
 
 Admission::Claim Admission::claim_name(Instant now, const PeerId& peer, const Hello& hello,
@@ -188,6 +196,7 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.round = run_.replica.next_round();
   welcome.update_port = member.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
+  welcome.omit_moments = run_.job.normalise == Normalise::Board;
   welcome.omit_class_samples = !welcome.begun && run_.job.distribution != Distribution::Auto;
   if (member.proven) welcome.name = member.name;
   if (!run_.job.start.empty()) welcome.digest = run_.replica.digest();

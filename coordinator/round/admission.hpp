@@ -69,6 +69,7 @@ class Admission {
   std::string job_text_, unequal_job_text_;
   std::uint16_t update_port_;
   ExpectedAgents expected_;
+  std::uint64_t too_old_ = 0;  // hellos of agents that cannot follow the job
   bool old_agent_logged_ = false;
 };
 

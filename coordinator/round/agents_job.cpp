@@ -21,4 +21,10 @@ std::string text_for_agents(Job job) {
   return canonical_text(job);
 }
 
+std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
+  if (job_version >= 1) return "";
+  if (job.normalise == Normalise::Board) return "data.normalise = \"board\"";
+  return job.training.balance_classes ? "training.balance_classes" : "";
+}
+
 }  // namespace signet

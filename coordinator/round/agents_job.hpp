@@ -11,4 +11,8 @@ namespace signet {
 /// messages.
 std::string text_for_agents(Job job);
 
+/// A setting of the job that an agent with this Hello::job_version cannot follow; "" if there is
+/// none.
+std::string setting_unknown_to(std::uint16_t job_version, const Job& job);
+
 }  // namespace signet

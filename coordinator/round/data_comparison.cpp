@@ -117,7 +117,8 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                          (left_out ? "; these figures are left out of the normalisation"
                                    : "; no majority shows which boards are right, so that the "
                                      "normalisation may suit none") +
-                         ". Check the sensor and its unit, and begin a new run with --fresh"});
+                         ". Check the sensor and its unit, and begin a new run with --fresh; if "
+                         "its data are right, set data.normalise = \"board\""});
   }
   return parts;
 }

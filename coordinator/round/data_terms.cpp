@@ -12,12 +12,6 @@ namespace {
 // Limit of samples per agent: that of a learner; the sum over all agents cannot overflow.
 constexpr std::uint64_t kSamplesMax = std::numeric_limits<std::uint32_t>::max();
 
-std::size_t entries_of(const Job& job) {
-  if (job.normalise == Normalise::None) return 0;
-  if (job.normalise == Normalise::All) return 1;
-  return columns_count(job);
-}
-
 void add_classes(const std::vector<std::string>& more, std::vector<std::string>& classes) {
   classes.insert(classes.end(), more.begin(), more.end());
   sort_classes(classes);
@@ -33,7 +27,7 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
                      std::span<const DataSummary* const> others) {
   DataTerms terms;
   terms.samples_min = external_parameters(job.model) > 0 ? 0 : 1;
-  terms.entries = entries_of(job);
+  terms.entries = normalised_count(job);
   terms.classes_max = job.data.classes;
   terms.begun = begun_with.has_value();
   if (begun_with) {

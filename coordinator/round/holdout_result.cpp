@@ -27,13 +27,19 @@ std::vector<double> weights_of(std::span<const BoardHoldout* const> boards) {
   return weights;
 }
 
-std::vector<double> losses_of(std::span<const BoardHoldout* const> boards) {
+/// Weighted mean of a loss of each board, limited relative to their median.
+template <typename Loss>
+double mean_loss(std::span<const BoardHoldout* const> boards, const std::vector<double>& weights,
+                 const Loss& loss_of) {
   std::vector<double> losses;
-  for (const BoardHoldout* board : boards)
-    losses.push_back(board->sums.loss_sum / static_cast<double>(board->sums.samples));
+  for (const BoardHoldout* board : boards) losses.push_back(loss_of(board->sums));
   const double most = kHoldoutLossMost * middle(losses);
-  for (double& loss : losses) loss = std::min(loss, most);
-  return losses;
+  double sum = 0, weight = 0;
+  for (std::size_t i = 0; i < losses.size(); ++i) {
+    sum += weights[i] * std::min(losses[i], most);
+    weight += weights[i];
+  }
+  return sum / weight;
 }
 
 void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result,
@@ -52,6 +58,7 @@ void find_mistakes(const std::vector<double>& confusion, HoldoutResult& result) 
   for (std::size_t i = 0; i < confusion.size(); ++i) {
     HoldoutResult::Class& one = result.classes[i / classes];
     const std::size_t found = i % classes;
+    result.classes[found].predicted += confusion[i];
     if (found == i / classes || confusion[i] <= one.taken) continue;
     one.taken = confusion[i];
     one.taken_for = found;
@@ -62,7 +69,7 @@ void find_mistakes(const std::vector<double>& confusion, HoldoutResult& result) 
 
 HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
   SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
-  const std::vector<double> weights = weights_of(boards), losses = losses_of(boards);
+  const std::vector<double> weights = weights_of(boards);
   HoldoutResult result;
   std::vector<double> confusion;
   for (std::size_t i = 0; i < boards.size(); ++i) {
@@ -71,11 +78,16 @@ HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
     ++result.boards;
     result.weight += weights[i];
     result.accuracy += scale * static_cast<double>(sums.correct);
-    result.loss += weights[i] * losses[i];
     add_classes_of(sums, scale, result, confusion);
   }
   result.accuracy /= result.weight;
-  result.loss /= result.weight;
+  result.loss = mean_loss(boards, weights, [](const HoldoutSums& sums) {
+    return sums.loss_sum / static_cast<double>(sums.samples);
+  });
+  if (std::ranges::all_of(
+          boards, [](const BoardHoldout* board) { return board->sums.trivial_loss.has_value(); }))
+    result.trivial_loss = mean_loss(
+        boards, weights, [](const HoldoutSums& sums) { return sums.trivial_loss.value_or(0); });
   find_mistakes(confusion, result);
   return result;
 }

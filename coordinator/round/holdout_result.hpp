@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -30,11 +31,13 @@ struct HoldoutResult {
     double samples = 0, correct = 0;  ///< weighted like the boards
     std::size_t taken_for = 0;        ///< the class that it is most often confused with
     double taken = 0;                 ///< how often; 0: never, or unknown
+    double predicted = 0;             ///< 0 if there are too many classes for a confusion matrix
   };
   std::uint64_t boards = 0;
   double weight = 0;  ///< sum of the boards' weights
   double accuracy = 0, loss = 0;
-  std::vector<Class> classes;  ///< empty without classes, or if there are too many
+  std::optional<double> trivial_loss;  ///< of a regression, if all boards have sent theirs
+  std::vector<Class> classes;          ///< empty without classes, or if there are too many
 };
 
 /// `boards` must not be empty, and must have counts for the same classes.

@@ -174,6 +174,12 @@ Status MemoryStore::save_tensors(ByteView tensors) {
   return {};
 }
 
+Status MemoryStore::save_quality(ByteView quality) {
+  if (auto room = take_room(); !room) return room;
+  disk_->written_.quality = to_bytes(quality);
+  return {};
+}
+
 Result<std::optional<RoundId>> MemoryStore::last_round() {
   const auto& rounds = disk_->written_.rounds;
   return rounds.empty() ? std::nullopt : std::optional(rounds.rbegin()->first);

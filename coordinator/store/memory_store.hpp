@@ -36,7 +36,7 @@ class MemoryDisk {
     std::map<RoundId, std::shared_ptr<const StoredSnapshot>> snapshots;
     std::map<RoundId, StoredEvaluation> evaluations;
     std::optional<StoredEnding> ending;
-    Bytes holdout, tensors;
+    Bytes holdout, tensors, quality;
   };
 
   Content written_, synchronised_;
@@ -69,6 +69,7 @@ class MemoryStore final : public Store {
   Status save_ending(const StoredEnding& ending) override;
   Status save_holdout(ByteView state) override;
   Status save_tensors(ByteView tensors) override;
+  Status save_quality(ByteView quality) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -79,6 +80,7 @@ class MemoryStore final : public Store {
   Result<std::optional<StoredEnding>> ending() override { return disk_->written_.ending; }
   Result<Bytes> holdout() override { return disk_->written_.holdout; }
   Result<Bytes> tensors() override { return disk_->written_.tensors; }
+  Result<Bytes> quality() override { return disk_->written_.quality; }
 
  private:
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk) : disk_(std::move(disk)) {}

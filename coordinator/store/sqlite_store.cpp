@@ -67,6 +67,10 @@ class SqliteStore final : public Store {
     return save_blob(kCreateHoldout, "INSERT OR REPLACE INTO holdout (id, state) VALUES (1, ?)",
                      state);
   }
+  Status save_quality(ByteView quality) override {
+    return save_blob(kCreateQuality, "INSERT OR REPLACE INTO quality (id, state) VALUES (1, ?)",
+                     quality);
+  }
   Status save_tensors(ByteView tensors) override {
     return save_blob(kCreateTensors, "INSERT OR REPLACE INTO tensors (id, state) VALUES (1, ?)",
                      tensors);
@@ -84,6 +88,7 @@ class SqliteStore final : public Store {
   Result<std::optional<StoredEnding>> ending() override;
   Result<Bytes> holdout() override { return blob("holdout", "SELECT state FROM holdout"); }
   Result<Bytes> tensors() override { return blob("tensors", "SELECT state FROM tensors"); }
+  Result<Bytes> quality() override { return blob("quality", "SELECT state FROM quality"); }
 
  private:
   Error corrupt(const std::string& what) const {

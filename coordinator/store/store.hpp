@@ -135,6 +135,8 @@ class Store {
   virtual Status save_holdout(ByteView state) = 0;
   /// Saves the names and buffers of an external model, replacing the previous ones.
   virtual Status save_tensors(ByteView tensors) = 0;
+  /// Saves the result of saved_quality(), replacing the previous one.
+  virtual Status save_quality(ByteView quality) = 0;
 
   /// The newest snapshot with a valid digest. nullopt if there are no snapshots; Corrupt if all are
   /// damaged.
@@ -151,6 +153,7 @@ class Store {
   virtual Result<std::optional<StoredEnding>> ending() = 0;
   virtual Result<Bytes> holdout() = 0;  ///< empty: none was saved
   virtual Result<Bytes> tensors() = 0;  ///< empty: none were saved
+  virtual Result<Bytes> quality() = 0;  ///< empty: none was saved
 };
 // Pruning: the two newest snapshots are kept. Rounds before the older one lose their signs, ties,
 // controller and agents, but keep their figures (rate, loss, voters).

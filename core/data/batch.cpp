@@ -9,6 +9,7 @@ BatchView BatchView::slice(std::size_t first, std::size_t count) const {
   BatchView part;
   part.size = count;
   part.target_deviation = target_deviation;
+  part.class_offsets = class_offsets;
   if (count == 0) return part;
   const std::size_t features_count = features.size() / size;
   const std::size_t targets_count = targets.size() / size;

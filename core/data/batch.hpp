@@ -22,6 +22,8 @@ struct BatchView {
   /// Regression: the deviation of each target in its own unit, in which losses are reported; empty:
   /// 1.
   std::span<const float> target_deviation = {};
+  /// Classification: added to the outputs for gradients, but not for evaluations; empty: 0.
+  std::span<const float> class_offsets = {};
 
   /// Samples [first, first + count) of this batch.
   BatchView slice(std::size_t first, std::size_t count) const;
@@ -34,10 +36,13 @@ struct Batch {
   std::vector<std::int32_t> labels;
   std::vector<float> targets;
   std::vector<float> target_deviation = {};
-  RowBuffer raw = {};        ///< buffer for samples from a file
-  std::string problem = {};  ///< why that file could not be read; "" if it could
+  RowBuffer raw = {};                     ///< buffer for samples from a file
+  std::string problem = {};               ///< why that file could not be read; "" if it could
+  std::vector<float> class_offsets = {};  ///< not changed by Dataset::gather()
 
-  BatchView view() const { return {size, features, labels, targets, target_deviation}; }
+  BatchView view() const {
+    return {size, features, labels, targets, target_deviation, class_offsets};
+  }
 };
 
 }  // namespace signet

@@ -148,12 +148,14 @@ void HoldoutSums::add(const HoldoutSums& other) {
   add_each(other.class_samples, class_samples);
   add_each(other.class_correct, class_correct);
   add_each(other.confusion, confusion);
+  if (!trivial_loss) trivial_loss = other.trivial_loss;
 }
 
 Status check_sums(const HoldoutSums& sums) {
   const std::size_t classes = sums.class_samples.size();
   // Not written as "< 0": a NaN is wrong as well.
-  if (!(sums.loss_sum >= 0)) return untrue("a loss is a number from 0 on");
+  if (!(sums.loss_sum >= 0 && sums.trivial_loss.value_or(0) >= 0))
+    return untrue("a loss is a number from 0 on");
   if (sums.samples == 0 || sums.correct > sums.samples)
     return untrue("more are right than there are");
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||

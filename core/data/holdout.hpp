@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/base/result.hpp"
@@ -35,6 +36,9 @@ struct HoldoutSums {
   /// [label, found]; empty with more than kConfusedClassesMax classes. Does not count samples for
   /// which the model found no class.
   std::vector<std::uint32_t> confusion;
+  /// TrivialRegression::loss of all evaluated samples; none without targets, or from earlier
+  /// versions.
+  std::optional<double> trivial_loss = {};
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.
   void count_classes(std::size_t classes);

@@ -347,6 +347,18 @@ Normalisation normalisation_from(const DataSummary& pooled) {
   return result;
 }
 
+Normalisation own_normalisation(const DataSummary& own, const Normalisation& run) {
+  const auto ordered = in_order(own, run.columns);
+  SIGNET_CHECK(ordered, "the columns were compared with those of the run");
+  Normalisation result{.mean = {}, .deviation = {}, .columns = run.columns, .classes = run.classes};
+  for (std::size_t e = 0; e < ordered->mean.size(); ++e)
+    add_scale(ordered->mean[e], ordered->variance[e], result.mean, result.deviation);
+  for (std::size_t e = 0; e < own.target_mean.size(); ++e)
+    add_scale(own.target_mean[e], own.target_variance[e], result.target_mean,
+              result.target_deviation);
+  return result;
+}
+
 Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>& columns) {
   if (columns.empty() || summary.columns.empty() || summary.columns == columns) return summary;
   const auto order = order_of(columns, summary.columns, "columns");

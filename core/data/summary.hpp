@@ -75,6 +75,10 @@ struct Normalisation {
 /// new network: with a deviation outside 0.1 to 10, or a mean beyond 10.
 Normalisation normalisation_from(const DataSummary& pooled);
 
+/// The names of `run`, with means and deviations from one board's `own` summary. Its targets are
+/// always normalised, so that all boards have the same scale. The columns must be those of the run.
+Normalisation own_normalisation(const DataSummary& own, const Normalisation& run);
+
 /// Reorders the entries of `summary` to the order of `columns`. No change if either has no names.
 /// Fails with Mismatch if the names differ, listing both.
 Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>& columns);

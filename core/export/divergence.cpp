@@ -13,7 +13,8 @@ bool has_diverged(const TrainedModel& model) {
   if (external_parameters(model.card.model) > 0) return false;
   // With a normalisation, targets have a size of about 10 at most. Without one, they may have any
   // size whose square is a float.
-  const float limit = model.card.normalisation.mean.empty() ? 1e18F : 1e6F;
+  const bool normalised = !model.card.normalisation.mean.empty() || model.card.scales_on_boards;
+  const float limit = normalised ? 1e6F : 1e18F;
   const std::size_t count = model.card.inputs_count();
   std::vector<float> inputs(2 * count);
   Rng rng(1);

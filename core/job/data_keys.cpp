@@ -191,26 +191,26 @@ Key<Job> outliers_key() {
 }
 
 Key<Job> normalise_key() {
-  static const std::vector<std::string> words{"none", "all", "feature"};
+  static const std::vector<std::string> words{"none", "all", "feature", "board"};
   KeyInfo info{"data.normalise",
                "Normalise the inputs by mean and deviation over the data of all agents: of all "
-               "values together, or of each feature.",
+               "values together, or of each feature. With board, each board normalises inputs and "
+               "targets by its own data.",
                "\"feature\""};
   info.type = "word";
   info.allowed = config::join(words);
   info.default_text =
       "feature for csv and npy with model.input = [features] or data.window, else all";
-  return {
-      info,
-      [](Job& job, const Value& value, const Place& place) {
-        if (const auto word = config::read_word(value, words, place))
-          job.normalise = std::array{Normalise::None, Normalise::All, Normalise::Feature}[*word];
-      },
-      [](const Job& job) {
-        return config::toml_text(words[static_cast<std::size_t>(job.normalise)]);
-      },
-      // Omitted in the sample, so that it is derived from the other keys of the edited file.
-      [](const Job& /*job*/) { return std::string(); }};
+  return {info,
+          [](Job& job, const Value& value, const Place& place) {
+            if (const auto word = config::read_word(value, words, place))
+              job.normalise = static_cast<Normalise>(*word);
+          },
+          [](const Job& job) {
+            return config::toml_text(words[static_cast<std::size_t>(job.normalise)]);
+          },
+          // Omitted in the sample, so that it is derived from the other keys of the edited file.
+          [](const Job& /*job*/) { return std::string(); }};
 }
 
 void add_columns(Keys& keys) {

@@ -235,6 +235,13 @@ Status check_test_data(const Job& job, bool has_test_data) {
       "hold out samples with evaluate.holdout = 0.1 in the job, or leave them out"};
 }
 
+std::size_t normalised_count(const Job& job) {
+  const Normalise kind =
+      job.normalise == Normalise::Board ? job_detail::usual_normalisation(job) : job.normalise;
+  if (kind == Normalise::None) return 0;
+  return kind == Normalise::All ? 1 : columns_count(job);
+}
+
 std::string canonical_text(const Job& job) {
   return job_keys().canonical(job_detail::derived(job));
 }

@@ -20,7 +20,12 @@
 
 namespace signet {
 
-enum class Normalise { None, All, Feature };
+enum class Normalise {
+  None,
+  All,
+  Feature,
+  Board,  ///< like the default of the others, but by each board's own figures
+};
 enum class Distribution {
   Equal,    ///< all agents have samples of the same population
   Unequal,  ///< agents have different classes, habits or places
@@ -48,6 +53,7 @@ struct TrainingSpec {
   // Defaults depend on the job's distribution; see vote_plan().
   std::optional<std::size_t> local_steps;
   std::optional<double> local_rate, noise, error_feedback;
+  bool balance_classes = false;  ///< see balancing_offsets()
 
   bool operator==(const TrainingSpec&) const = default;
 };
@@ -148,6 +154,8 @@ Job decided(Job job, Distribution found);
 /// Number of inputs with their own mean and deviation if data.normalise is feature: those of one
 /// row if samples are windows.
 std::size_t columns_count(const Job& job);
+/// Number of means that normalise the inputs: 0, 1, or columns_count().
+std::size_t normalised_count(const Job& job);
 
 /// The vote settings of a job. Omitted keys have the defaults of its distribution.
 VotePlan vote_plan(const Job& job);

@@ -176,6 +176,14 @@ void check_training(const Job& job, Rules& rules) {
   rules.need(training.micro_batches <= training.batch, {"training.micro_batches", "training.batch"},
              "is " + std::to_string(training.micro_batches) + ", more than training.batch = " +
                  std::to_string(training.batch) + ": each part needs a sample");
+  rules.need(!training.balance_classes || (job.model.loss == LossKind::SoftmaxCrossEntropy &&
+                                           external_parameters(job.model) == 0),
+             {"training.balance_classes"},
+             "is yes, which needs the loss softmax_cross_entropy and a model that agents train "
+             "themselves: leave it out");
+  rules.need(job.normalise != Normalise::Board || external_parameters(job.model) == 0,
+             {"data.normalise"},
+             "is board, but only the trainer of an external model reads the data: leave it out");
   const auto kind = job.rate.controller;
   const bool told = kind == ControllerKind::Fixed || kind == ControllerKind::Cosine;
   rules.need(!told || job.rate.value > 0, {"rate.value", "rate.controller"},

@@ -175,6 +175,26 @@ Key<Job> feedback_key() {
           }};
 }
 
+/// Only written if it is on, so that earlier versions can read all other jobs.
+Key<Job> balance_key() {
+  static const std::vector<std::string> words{"no", "yes"};
+  KeyInfo info{
+      "training.balance_classes",
+      "Favour rare classes: the model then finds more of them, and gives more false alarms.",
+      "\"yes\""};
+  info.type = "word";
+  info.allowed = config::join(words);
+  info.default_text = "\"no\"";
+  return {info,
+          [](Job& job, const Value& value, const Place& place) {
+            if (const auto word = config::read_word(value, words, place))
+              job.training.balance_classes = *word == 1;
+          },
+          [](const Job& job) {
+            return job.training.balance_classes ? config::toml_text(words[1]) : std::string();
+          }};
+}
+
 void add_training(Keys& keys) {
   keys.integer(
       {"training.batch", "Samples that each agent draws for one vote."}, {1, 65536, "samples"},
@@ -183,6 +203,7 @@ void add_training(Keys& keys) {
       {"training.micro_batches", "Parts of the batch, to estimate how often a sign is wrong."},
       {2, kMicroBatchesMax, "parts"},
       [](auto& job) -> auto& { return job.training.micro_batches; });
+  keys.custom(balance_key());
   keys.number(
       {"training.momentum", "Weight of earlier gradients in a vote (local_steps = 1)."},
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });

@@ -26,7 +26,8 @@ bool is_hit(const float* row, std::size_t classes, std::size_t label) {
 }  // namespace
 
 double softmax_cross_entropy(std::span<const float> outputs, std::span<const std::int32_t> labels,
-                             float scale, std::span<float> gradient) {
+                             float scale, std::span<float> gradient,
+                             std::span<const float> offsets) {
   const std::size_t samples = labels.size(), classes = outputs.size() / samples;
   SIGNET_CHECK(gradient.size() == outputs.size(), "one gradient for each output");
   // With Z = Y - max(Y), the loss is log(sum(exp(Z))) - Z[label], and dY = softmax(Z) - 1 at the
@@ -34,6 +35,8 @@ double softmax_cross_entropy(std::span<const float> outputs, std::span<const std
   const auto label = as_array(labels);
   auto Z = as_matrix(gradient, samples, classes);
   Z = as_matrix(outputs, samples, classes);
+  SIGNET_CHECK(offsets.empty() || offsets.size() == classes, "an offset for each class");
+  if (!offsets.empty()) Z.rowwise() += as_row(offsets);
   subtract_maxima(Z);
   double loss = 0;
   for (Index i = 0; i < Z.rows(); ++i) loss -= double{Z(i, label[i])};
@@ -45,6 +48,17 @@ double softmax_cross_entropy(std::span<const float> outputs, std::span<const std
     Z(i, label[i]) -= scale;
   }
   return loss;
+}
+
+std::vector<float> balancing_offsets(std::span<const std::int32_t> labels, std::size_t classes) {
+  std::vector<double> counts(classes);
+  for (const std::int32_t label : labels) ++counts[static_cast<std::size_t>(label)];
+  const double most = std::ranges::max(counts);
+  std::vector<float> offsets(classes);
+  for (std::size_t c = 0; c < classes; ++c)
+    if (counts[c] > 0)
+      offsets[c] = static_cast<float>(std::round(8 * std::log(counts[c] / most)) / 16);
+  return offsets;
 }
 
 void softmax(std::span<float> outputs, std::size_t classes) {

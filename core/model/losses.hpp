@@ -3,15 +3,24 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <vector>
 
 namespace signet {
 
 /// Sum over samples of -log softmax(outputs)[label], in nats.
 ///
 /// Shapes: outputs and gradient [samples, classes], labels [samples] in [0, classes). Overwrites
-/// `gradient` with `scale` times the gradient of the sum with respect to the outputs.
+/// `gradient` with `scale` times the gradient of the sum with respect to the outputs. `offsets`
+/// ([classes], or empty) are added to the outputs first.
 double softmax_cross_entropy(std::span<const float> outputs, std::span<const std::int32_t> labels,
-                             float scale, std::span<float> gradient);
+                             float scale, std::span<float> gradient,
+                             std::span<const float> offsets = {});
+
+/// Offsets with which a model learns probabilities that are divided by the square root of the
+/// classes' shares among `labels`, so that it names rare classes more often. Dividing by the shares
+/// themselves would give too many false alarms. Classes without samples get 0. They are multiples
+/// of 1/16, so that a loss does not give exact counts away.
+std::vector<float> balancing_offsets(std::span<const std::int32_t> labels, std::size_t classes);
 
 /// Sum over samples of the mean over outputs of (y - t)^2.
 ///

@@ -158,7 +158,7 @@ double Network::Body::loss_of(const BatchView& part, std::span<const float> outp
   const std::size_t count = pipeline.outputs_count();
   switch (loss) {
     case LossKind::SoftmaxCrossEntropy:
-      return softmax_cross_entropy(outputs, part.labels, scale, gradient);
+      return softmax_cross_entropy(outputs, part.labels, scale, gradient, part.class_offsets);
     case LossKind::MeanSquaredError:
       return squared_error(outputs, part.targets, count, scale, gradient, part.target_deviation);
     case LossKind::Reconstruction:
@@ -176,6 +176,7 @@ void Network::Body::for_each_part(const BatchView& batch, Work work) const {
     const std::size_t count = (batch.size - first) / (parts - i);
     BatchView part;
     part.size = count;
+    part.class_offsets = batch.class_offsets;
     part.features = batch.features.subspan(first * features_count, count * features_count);
     if (loss == LossKind::SoftmaxCrossEntropy && !batch.labels.empty())
       part.labels = batch.labels.subspan(first, count);
@@ -318,7 +319,9 @@ Judgement Network::judge(std::span<const float> parameters, const BatchView& bat
   body_->check(batch);
   Judgement judgement;
   judgement.samples = batch.size;
-  body_->for_each_part(batch, [&](std::size_t first, const BatchView& part) {
+  BatchView plain = batch;
+  plain.class_offsets = {};
+  body_->for_each_part(plain, [&](std::size_t first, const BatchView& part) {
     const Pass pass{part.size, first, false, 0};
     Pipeline& pipeline = body_->pipeline;
     const auto outputs = pipeline.forward(pass, parameters, part.features);

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/predict/prediction_text.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {
@@ -49,6 +50,7 @@ class Judge {
     result_.loss /= static_cast<double>(data_.size());
     finish_targets();
     std::sort(result_.errors.begin(), result_.errors.end());
+    compare_with_trivial();
     return std::move(result_);
   }
 
@@ -106,6 +108,18 @@ class Judge {
       result_.targets[t].root_mean_square = std::sqrt(sums.squares / count);
       result_.targets[t].explained = spread > 0 ? 1 - sums.squares / spread : 0;
     }
+  }
+
+  void compare_with_trivial() {
+    Quality& quality = result_.quality;
+    const ModelCard& card = predictor_.card();
+    if (!result_.classes.empty()) quality.accuracy = result_.accuracy();
+    quality.loss = result_.loss;
+    add_classes(
+        result_.classes, [&](std::size_t label) { return name_or_number(card.class_names, label); },
+        quality);
+    add_trivial_regression(data_, quality);
+    add_warnings(quality);
   }
 
   const Dataset& data_;

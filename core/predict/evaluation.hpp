@@ -9,22 +9,9 @@
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
+#include "core/predict/quality.hpp"
 
 namespace signet {
-
-/// Number of samples of a class, of its predictions, and of those that were correct.
-struct ClassCounts {
-  std::uint64_t samples = 0, predicted = 0, correct = 0;
-
-  /// Correct predictions divided by the samples or predictions of the class; 0 if there are none.
-  double recall() const { return share(correct, samples); }
-  double precision() const { return share(correct, predicted); }
-
- private:
-  static double share(std::uint64_t part, std::uint64_t all) {
-    return all == 0 ? 0 : static_cast<double>(part) / static_cast<double>(all);
-  }
-};
 
 /// Errors of one target in its own units.
 struct TargetErrors {
@@ -43,6 +30,7 @@ struct Evaluation {
   std::vector<TargetErrors> targets;
   /// Errors of a reconstruction per sample, in ascending order.
   std::vector<double> errors;
+  Quality quality;
 
   double accuracy() const;
 };

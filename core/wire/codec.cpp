@@ -60,7 +60,7 @@ Bytes header_of(const Hello& m) {
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
-      m.sends_tensors, magnitude, target_magnitude, m.late);
+      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -118,7 +118,8 @@ Bytes header_of(const Holdout& m) {
   const auto correct = vector_if_any(b, m.sums.class_correct);
   const auto confusion = vector_if_any(b, m.sums.confusion);
   const auto body = fb::CreateHoldout(b, m.run.value, m.round.value, m.digest, m.sums.samples,
-                                      m.sums.correct, m.sums.loss_sum, samples, correct, confusion);
+                                      m.sums.correct, m.sums.loss_sum, samples, correct, confusion,
+                                      optional_of(m.sums.trivial_loss));
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -247,6 +248,7 @@ Result<Message> read(const fb::Hello& t) {
   if (!columns || !classes) return (columns ? classes : columns).error();
   m.one_connection = t.updates_here();
   m.sends_tensors = t.sends_tensors();
+  m.job_version = t.job_version();
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);
   m.data.class_samples = numbers_of(t.class_samples());
@@ -361,6 +363,7 @@ Result<Message> read(const fb::Holdout& t) {
   m.sums.class_samples = numbers_of(t.class_samples());
   m.sums.class_correct = numbers_of(t.class_correct());
   m.sums.confusion = numbers_of(t.confusion());
+  if (const auto loss = t.trivial_loss()) m.sums.trivial_loss = *loss;
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};
 }

@@ -68,6 +68,9 @@ struct VoteTerms {
   bool operator==(const VoteTerms&) const = default;
 };
 
+/// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
+inline constexpr std::uint16_t kJobVersion = 1;
+
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
   std::string name, software;  ///< name "": the coordinator knows it by the agent's key
@@ -79,6 +82,7 @@ struct Hello {
   bool one_connection = false;  ///< wants updates over this connection
   bool sends_tensors = false;   ///< knows the message Tensors
   bool late = false;  ///< `data` was made for a run that has begun: without moments and classes
+  std::uint16_t job_version = 0;  ///< its kJobVersion
 };
 
 struct Welcome {

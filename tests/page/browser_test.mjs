@@ -55,6 +55,8 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
     await soon("more rounds", async () => (await rounds(page)) > before);
     await soon("three boards", async () => /3 of 3 boards/.test(await text(page, "#taking-part")));
     await soon("a verdict", async () => !/Too early/.test(await text(page, "#learning")));
+    await soon("a comparison", async () => /not behind the trivial answer/.test(await text(page, "#quality")));
+    assert.match(await text(page, "#quality"), /Trivial answer\s+33\.3 % \(always '0'\)/);
     assert.ok(await fits(page), "the page is wider than a phone");
     assert.equal(await page.locator(".chart:visible").count(), 5);
     await picture(page, "phone");

@@ -348,6 +348,7 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.digest = reader.text("digest");
   card.run = reader.text("run");
   card.shared_layers_only = reader.text("trained") == kSharedLayers;
+  card.scales_on_boards = reader.text("normalise") == "board";
 }
 
 /// Checks that `length` is one of the allowed ones.
@@ -416,6 +417,7 @@ Metadata to_metadata(const ModelCard& card) {
                     {"digest", card.digest}};
   if (!card.run.empty()) metadata.emplace_back("run", card.run);
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
+  if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
   add_numbers(metadata, "mean", card.normalisation.mean);
   add_numbers(metadata, "deviation", card.normalisation.deviation);
   metadata.emplace_back("input", text_of(Json(card.model.input)));

@@ -53,6 +53,9 @@ struct ModelCard {
   /// The layers that each board trains for itself have their initial values: the model cannot be
   /// used, but another training can begin with it.
   bool shared_layers_only = false;
+  /// Each board has its own normalisation, and the card has none. shared_layers_only is set, too,
+  /// which earlier versions refuse as well.
+  bool scales_on_boards = false;
   SharedTensors tensors = {};  ///< names and buffers for the file of an external model; may be null
 
   std::size_t inputs_count() const;

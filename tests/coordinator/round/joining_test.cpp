@@ -211,6 +211,33 @@ TEST_CASE("an agent whose data are far larger than the others' is named before t
   }
 }
 
+TEST_CASE("an agent that does not know a setting of the job is refused with its name",
+          "[coordinator][round]") {
+  Job job = test::round_job();
+  job.training.balance_classes = true;
+  RoundFixture fixture(job);
+  Hello hello = RoundFixture::hello_of("ada", false);
+  fixture.tell("old", hello);
+  CHECK(fixture.warned("training.balance_classes, which the version of agent 'ada' does not know"));
+  CHECK(std::get<Refuse>(fixture.sent.at(0).message).reason == RefusalReason::Protocol);
+  hello.job_version = kJobVersion;
+  fixture.tell("new", hello);
+  CHECK(std::holds_alternative<Welcome>(fixture.sent.at(0).message));
+}
+
+TEST_CASE("boards that normalise by their own figures are not asked for them",
+          "[coordinator][round]") {
+  Job job = test::round_job();
+  job.normalise = Normalise::Board;
+  RoundFixture fixture(job);
+  Hello hello = RoundFixture::hello_of("ada", false);
+  fixture.tell("old", hello);
+  CHECK(fixture.warned("data.normalise = \"board\", which the version of agent 'ada'"));
+  hello.job_version = kJobVersion;
+  fixture.tell("new", hello);
+  CHECK(std::get<Welcome>(fixture.sent.at(0).message).omit_moments);
+}
+
 TEST_CASE("names that cannot be are refused", "[coordinator][round]") {
   RoundFixture fixture;
   for (const auto& name : {std::string(), std::string(65, 'a'), std::string("a b"),

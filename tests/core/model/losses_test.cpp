@@ -23,6 +23,18 @@ TEST_CASE("softmax cross-entropy is -log of the label's share", "[core][model]")
   CHECK(gradient[5] == Approx(0.5 * std::exp(3.0) / sum));
 }
 
+TEST_CASE("offsets that balance classes are added to the outputs", "[core][model]") {
+  std::vector<std::int32_t> labels(100, 0);
+  labels.push_back(2);
+  const std::vector<float> offsets = balancing_offsets(labels, 3);
+  CHECK(offsets == std::vector<float>{0, 0, -2.3125F});  // log(1 / 100) / 2 = -2.303
+  const std::vector<float> outputs{1, 1, 3.3125F};
+  std::vector<float> gradient(3);
+  CHECK(softmax_cross_entropy(outputs, std::span(labels).last(1), 1, gradient, offsets) ==
+        Approx(std::log(3.0)));
+  CHECK(gradient[2] == Approx(1.0 / 3 - 1));
+}
+
 TEST_CASE("softmax cross-entropy of huge outputs neither overflows nor vanishes", "[core][model]") {
   const std::vector<float> outputs = {-1e4F, 3e4F, 0, 3e4F};
   const std::vector<std::int32_t> labels = {0, 1};

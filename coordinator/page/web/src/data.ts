@@ -1,5 +1,21 @@
 // The answers of the coordinator: coordinator/page/page_json.hpp. null is "not known".
 
+export interface Quality {
+  round: number;
+  accuracy: number | null;
+  loss: number | null;
+  trivial: string;
+  trivial_accuracy: number | null;
+  trivial_loss: number | null;
+  rare_classes: { name: string; samples: number; recall: number; precision: number | null }[];
+  worst_board: string;
+  worst_accuracy: number | null;
+  worst_loss: number | null;
+  start_accuracy: number | null;
+  start_loss: number | null;
+  warnings: string[];
+}
+
 export interface Status {
   job: string;
   run: string;
@@ -20,6 +36,7 @@ export interface Status {
   training_s: number;
   uptime_s: number;
   ended: string;
+  quality: Quality;
 }
 
 type Column = (number | null)[];

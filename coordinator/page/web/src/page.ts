@@ -39,6 +39,27 @@ function showLearning({ learning, status, evaluations }: Run): void {
   answer("learning", mood, word, judged + learning.text);
 }
 
+function showQuality({ status: { quality: q } }: Run): void {
+  const facts: [string, string][] = [];
+  const result = (name: string, accuracy: number | null, loss: number | null, about = "") => {
+    if (accuracy === null && loss === null) return;
+    facts.push([name, (accuracy === null ? `loss ${number(loss)}` : percent(accuracy, 1)) + (about === "" ? "" : ` (${about})`)]);
+  };
+  result("This model", q.accuracy, q.loss, `after ${count(q.round, "round")}`);
+  result("Trivial answer", q.trivial_accuracy, q.trivial_loss, q.trivial);
+  result("Starting model", q.start_accuracy, q.start_loss);
+  result("Worst board", q.worst_accuracy, q.worst_loss, q.worst_board);
+  for (const { name, samples, recall, precision } of q.rare_classes) {
+    const right = precision === null ? "" : `, precision ${percent(precision)}`;
+    facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
+  }
+  if (q.warnings.length > 0) answer("quality", "bad", "Check it before you use it", q.warnings.join(" "));
+  else if (q.trivial === "") answer("quality", "off", "There is no trivial answer to compare with", "");
+  else answer("quality", "good", "It is not behind the trivial answer", "");
+  byId("quality").hidden = facts.length + q.warnings.length === 0;
+  child(byId("quality"), ".facts").replaceChildren(...facts.flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+}
+
 function showWaiting({ status, newest: rounds }: Run): void {
   if (status.ended !== "") {
     answer("waiting", "off", "For nothing: the run is over", status.ended);
@@ -122,6 +143,7 @@ function showRun(): void {
   if (run === null) return;
   showState(run);
   showLearning(run);
+  showQuality(run);
   showWaiting(run);
   showTakingPart(run);
   showProgress(run);

@@ -1,0 +1,45 @@
+#include "coordinator/control/json_fields.hpp"
+
+namespace signet {
+
+Json to_json_value(const std::vector<ClassAnswer>& classes) {
+  Json list = Json::array();
+  for (const ClassAnswer& one : classes)
+    each_class_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
+Json to_json_value(const std::vector<RareClass>& classes) {
+  Json list = Json::array();
+  for (const RareClass& one : classes)
+    each_rare_class_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
+Json to_json_value(const Quality& quality) {
+  Json object = Json::object();
+  each_quality_field(quality, FieldWriter{object});
+  return object;
+}
+
+// Values other than objects have no fields, so that the first one is missing.
+
+bool from_json_value(const Json& json, ClassAnswer& value) {
+  FieldReader reader{json, ""};
+  each_class_field(value, reader);
+  return reader.wrong.empty();
+}
+
+bool from_json_value(const Json& json, RareClass& value) {
+  FieldReader reader{json, ""};
+  each_rare_class_field(value, reader);
+  return reader.wrong.empty();
+}
+
+bool from_json_value(const Json& json, Quality& value) {
+  FieldReader reader{json, ""};
+  each_quality_field(value, reader);
+  return reader.wrong.empty();
+}
+
+}  // namespace signet

@@ -1,0 +1,51 @@
+// Whether the model is any good.
+#include <utility>
+
+#include "coordinator/daemon/daemon.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+
+Status CoordinatorDaemon::restore_quality() {
+  const auto bytes = parts_.store.quality();
+  if (!bytes) return bytes.error();
+  auto quality = read_quality(*bytes);
+  if (!quality) return quality.error();
+  quality_.restore(std::move(*quality));
+  return {};
+}
+
+void CoordinatorDaemon::save_quality() {
+  const Bytes bytes = saved_quality(quality_.quality(parts_.machine));
+  if (auto done = parts_.store.save_quality(bytes); !done)
+    log_warning("the quality of the model was not saved: {}", done.error().message);
+}
+
+Quality CoordinatorDaemon::test_quality(const Normalisation& normalisation) const {
+  return parts_.evaluator->quality(normalisation.classes.empty() ? job_.data.class_names
+                                                                 : normalisation.classes);
+}
+
+// This is no evaluation of the run: it selects no model, and does not count for stop.patience.
+void CoordinatorDaemon::evaluate_start() {
+  const RoundMachine& machine = parts_.machine;
+  if (job_.start.empty() || !parts_.evaluator || !machine.begun() ||
+      machine.replica().next_round() != RoundId{0} || std::exchange(start_evaluated_, true))
+    return;
+  const auto x = machine.replica().parameters();
+  worker_.post([this, parameters = std::vector<float>(x.begin(), x.end()),
+                normalisation = machine.normalisation()]() -> Worker::Completion {
+    parts_.evaluator->judge(parameters, normalisation);
+    return [this, result = test_quality(normalisation)] {
+      quality_.add_start(result);
+      save_quality();
+    };
+  });
+}
+
+Quality CoordinatorDaemon::final_quality() {
+  save_quality();
+  return quality_.current_quality(parts_.machine);
+}
+
+}  // namespace signet
