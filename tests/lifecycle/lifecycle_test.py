@@ -102,7 +102,7 @@ def main() -> int:
         return 0 if unittest.main(argv=sys.argv[:1], exit=False).result.wasSuccessful() else 1
     finally:
         if options.keep:
-            print(f"the failed seeds are in {folder}")
+            print(f"the folders of failed seeds, if any, are in {folder}")
         else:
             shutil.rmtree(folder)
 
