@@ -142,12 +142,12 @@ class Passes:
 
 
 class Checker:
-    """Checks units, and collects what did not pass."""
+    """Checks units, prints their findings, and records the files that pass."""
 
     def __init__(self, build: Path, marks: dict[str, Path], seconds: int) -> None:
         self.build, self.marks = build, marks
         self.deadline = time.monotonic() + seconds if seconds else None
-        self.findings: list[str] = []
+        self.failed = False
         self.late: list[str] = []
 
     def run_clang_tidy(self, unit: Unit) -> subprocess.CompletedProcess[str]:
@@ -178,7 +178,8 @@ class Checker:
             return
         passed = unit.files()
         if done.returncode != 0:
-            self.findings.append(done.stdout or f"clang-tidy ended with {done.returncode} on {' '.join(passed)}\n")
+            self.failed = True
+            sys.stderr.write(f"{done.stdout}clang-tidy ended with {done.returncode} in {unit.compilation.target}\n")
             unnamed = [file for file in passed if f"{os.path.abspath(file)}:" not in done.stdout]
             # After a crash or a compiler's error, a file without findings may not have been checked.
             complete = done.returncode == 1 and unnamed != passed and "[clang-diagnostic-error]" not in done.stdout
@@ -205,18 +206,16 @@ def main() -> int:
              else changed_files(options.since))
     marks = {file: passes.mark_of(file) for file in files}
     pending = [file for file in files if options.fresh or not marks[file].exists()]
-    print(f"clang-tidy on {len(files)} files, {len(files) - len(pending)} of which passed before ... ", end="",
-          flush=True)
+    print(f"clang-tidy on {len(files)} files, {len(files) - len(pending)} of which passed before", flush=True)
     checker = Checker(options.build, marks, options.seconds)
     with ThreadPoolExecutor(options.jobs) as pool:
         list(pool.map(checker.check, tree.units(pending)))
-    print(f"{time.monotonic() - started:.1f} s", flush=True)
-    sys.stderr.write("".join(checker.findings))
-    if checker.findings:
+    print(f"clang-tidy took {time.monotonic() - started:.1f} s", flush=True)
+    if checker.failed:
         print("clang-tidy has findings, see above", file=sys.stderr)
     if checker.late:
         print(f"the time was up before clang-tidy checked: {' '.join(checker.late)}", file=sys.stderr)
-    return 1 if checker.findings or checker.late else 0
+    return 1 if checker.failed or checker.late else 0
 
 
 if __name__ == "__main__":
