@@ -118,7 +118,7 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
   std::vector<float> readings;
   for (const std::size_t column : *suspicious) {
     readings.clear();
-    const Status read = pass([&](std::span<float> values) {
+    Status read = pass([&](std::span<float> values) {
       for (std::size_t at = column; at < values.size(); at += width)
         if (!std::isnan(values[at])) readings.push_back(values[at]);
       return false;
@@ -134,7 +134,7 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
                              : ", and taken as the nearest of these; for true values, set "
                                "data.outliers = \"keep\""));
     if (keeps) continue;
-    const Status changed = pass([&](std::span<float> values) {
+    Status changed = pass([&](std::span<float> values) {
       bool any = false;
       for (std::size_t at = column; at < values.size(); at += width) {
         if (!(values[at] < fence.low || values[at] > fence.high)) continue;

@@ -21,6 +21,7 @@ namespace onnx_detail {
 using protozero::pbf_writer;
 
 // Field numbers of onnx.proto.
+// NOLINTBEGIN(readability-identifier-naming): unscoped, so that they are named as constants.
 enum ModelField {
   kIrVersion = 1,
   kProducer = 2,
@@ -33,6 +34,7 @@ enum GraphField { kNode = 1, kGraphName = 2, kInitializer = 5, kInput = 11, kOut
 enum NodeField { kNodeInput = 1, kNodeOutput = 2, kNodeName = 3, kOperator = 4, kAttribute = 5 };
 enum AttributeField { kAttributeName = 1, kInteger = 3, kIntegers = 8, kAttributeType = 20 };
 enum TensorField { kDimension = 1, kDataType = 2, kTensorName = 8, kRawData = 9 };
+// NOLINTEND(readability-identifier-naming)
 
 constexpr std::int32_t kFloat = 1;                           // TensorProto.DataType
 constexpr std::int32_t kIntegerType = 2, kIntegersType = 7;  // AttributeProto.AttributeType

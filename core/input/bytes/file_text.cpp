@@ -209,6 +209,7 @@ const CodePage* find_code_page(const std::vector<std::string_view>& texts,
   if (std::ranges::all_of(texts, is_utf8)) return nullptr;
   for (const CodePage& page : kCodePages) {
     std::vector<std::string> names;
+    names.reserve(texts.size());
     for (const std::string_view text : texts) names.push_back(to_utf8(text, &page));
     std::ranges::sort(names);
     if (std::ranges::all_of(
