@@ -144,8 +144,8 @@ class Passes:
 class Checker:
     """Checks units, prints their findings, and records the files that pass."""
 
-    def __init__(self, build: Path, marks: dict[str, Path], seconds: int) -> None:
-        self.build, self.marks = build, marks
+    def __init__(self, build: Path, passes: Passes, seconds: int) -> None:
+        self.build, self.passes = build, passes
         self.deadline = time.monotonic() + seconds if seconds else None
         self.failed = False
         self.late: list[str] = []
@@ -160,6 +160,7 @@ class Checker:
             left_out.append("-readability-redundant-declaration")  # A source may declare what another one defines.
         if all(file.startswith("tests/") for file in unit.files()):
             left_out.append("-clang-analyzer-*")  # It would spend its time in the macros of Catch2.
+            left_out.append("-readability-container-size-empty")  # CHECK(text == "") prints the text if it fails.
         only_these = json.dumps([{"name": os.path.abspath(file)} for file in unit.files()])
         return subprocess.run(["clang-tidy", "--quiet", "--config-file=.clang-tidy", f"--line-filter={only_these}",
                                f"--checks={','.join(left_out)}", str(main.resolve()),
@@ -170,6 +171,7 @@ class Checker:
         if self.deadline and time.monotonic() > self.deadline:
             self.late += unit.files()
             return
+        marks = {file: self.passes.mark_of(file) for file in unit.files()}
         done = self.run_clang_tidy(unit)
         # Sources that the build compiles alone may define equal names.
         if "error: redefinition of" in done.stdout and len(unit.sources) > 1:
@@ -184,11 +186,11 @@ class Checker:
             # After a crash or a compiler's error, a file without findings may not have been checked.
             complete = done.returncode == 1 and unnamed != passed and "[clang-diagnostic-error]" not in done.stdout
             passed = unnamed if complete else []
-        for file in unit.files():
-            if file in passed:
-                self.marks[file].touch()
+        for file, mark in marks.items():
+            if file in passed and mark == self.passes.mark_of(file):  # It may have been edited meanwhile.
+                mark.touch()
             else:
-                self.marks[file].unlink(missing_ok=True)
+                mark.unlink(missing_ok=True)
 
 
 def main() -> int:
@@ -204,10 +206,9 @@ def main() -> int:
     started, tree, passes = time.monotonic(), Tree(options.build), Passes()
     files = ([file for file in tree.files if os.path.dirname(file) in options.modules] if options.modules
              else changed_files(options.since))
-    marks = {file: passes.mark_of(file) for file in files}
-    pending = [file for file in files if options.fresh or not marks[file].exists()]
+    pending = [file for file in files if options.fresh or not passes.mark_of(file).exists()]
     print(f"clang-tidy on {len(files)} files, {len(files) - len(pending)} of which passed before", flush=True)
-    checker = Checker(options.build, marks, options.seconds)
+    checker = Checker(options.build, passes, options.seconds)
     with ThreadPoolExecutor(options.jobs) as pool:
         list(pool.map(checker.check, tree.units(pending)))
     print(f"clang-tidy took {time.monotonic() - started:.1f} s", flush=True)
