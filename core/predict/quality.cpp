@@ -34,7 +34,9 @@ std::string against_trivial(const Quality& q) {
            ", but it finds rare classes. Judge it by their recall and precision.";
   return "The model is no better than " + trivial +
          ". Train for more rounds, and check that the inputs determine the " +
-         (classifies ? "label." : "targets.");
+         (classifies
+              ? "label."
+              : "targets. If boards have levels of their own, try data.normalise = \"board\".");
 }
 
 bool is_worse_than_start(const Quality& q) {

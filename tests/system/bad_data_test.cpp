@@ -134,7 +134,7 @@ TEST_CASE("a folder of data that is not there is named before anything is begun"
 }
 
 TEST_CASE("data past a limit end a command with a message, also under ulimit -v", "[system]") {
-  if (kSanitized || SIGNET_EMULATED != 0) SKIP("sanitizers and emulators reserve more memory");
+  if (kSanitized || SIGNET_EMULATED != 0) SKIP("sanitizers need more memory, and emulators");
   Scene scene;
   write_text(scene.job(), R"(name = "limits"
 data = { format = "csv", label = "k", classes = 2 }

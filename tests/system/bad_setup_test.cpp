@@ -185,7 +185,7 @@ TEST_CASE("a folder without write access is reported with a hint", "[system]") {
   const std::string folder = scene / "closed";
   std::filesystem::create_directories(folder);
   REQUIRE(::chmod(folder.c_str(), 0555) == 0);
-  if (programs_run_as_root()) SKIP("root may write to any folder");
+  if (programs_run_as_root()) SKIP("this user may write to any folder");
   auto coordinator = scene.start_coordinator({"--state", folder + "/run.signet"});
   check_says(scene, coordinator, 5, {folder, "Permission denied"});
 }
