@@ -19,8 +19,8 @@ namespace signet_options_detail {
 constexpr std::int64_t kThreadsMax = 1024;
 constexpr double kRateMin = 1e-12, kRateMax = 1000;  // as for the job's rate.value
 constexpr const char* kMethod = "--method";
-constexpr const char* kForLocalSteps = "is for --method fedavg, fedprox and scaffold";
-constexpr const char* kForVotesToo = "is for --method vote, fedavg, fedprox and scaffold";
+constexpr const char* kForLocalSteps = "is for --method fedavg, its variants and scaffold";
+constexpr const char* kForVotesToo = "is for --method vote, fedavg, its variants and scaffold";
 
 /// Values as parsed by CLI11, before they are checked.
 struct Raw {
@@ -52,29 +52,30 @@ void add_study_options(CLI::App& simulate, Raw& raw) {
       ->type_name("NAME");
   simulate
       .add_option("--momentum", raw.momentum,
-                  "In place of the job's training.momentum (vote), or of the method's 0")
+                  "In place of the job's training.momentum (vote), or of the method's usual one")
       ->type_name("X");
   simulate
       .add_option("--local-steps", raw.local_steps,
-                  "Batches an agent and round: fedavg, fedprox, scaffold; default: 10")
+                  "Batches an agent and round: fedavg and its variants, scaffold; default: 10")
       ->type_name("H");
   simulate.add_option("--mu", raw.mu, "Of fedprox; default: 0.01")->type_name("X");
   simulate
-      .add_option(
-          "--liars", raw.liars,
-          "SHARE:KIND of the agents that vote falsely: 0.33:flip, random, constant, "
-          "collude or bias; or boast of the model with boast. Agents of fedavg, fedprox and "
-          "scaffold falsify their changes (not boast)")
+      .add_option("--liars", raw.liars,
+                  "SHARE:KIND of the agents that vote falsely: 0.33:flip, random, constant, "
+                  "collude, bias or reverse; or boast of the model with boast. Agents of fedavg, "
+                  "its variants and "
+                  "scaffold falsify their changes (not boast)")
       ->type_name("SPEC");
   simulate
-      .add_option("--combine", raw.combine,
-                  "How fedavg, fedprox and scaffold combine the agents' changes: mean, median or "
-                  "trimmed (the mean without the highest and the lowest fifth); default: mean")
+      .add_option(
+          "--combine", raw.combine,
+          "How fedavg, its variants and scaffold combine the agents' changes: mean, median or "
+          "trimmed (the mean without the highest and the lowest fifth); default: mean")
       ->type_name("NAME");
   simulate
       .add_option("--presence", raw.presence,
                   "Share of the rounds in which each agent takes part, such as 0.33: 5 rounds "
-                  "there, 10 away; vote, fedavg, fedprox, scaffold")
+                  "there, 10 away; vote, fedavg and its variants, scaffold")
       ->type_name("SHARE");
   simulate
       .add_option("--away", raw.away,

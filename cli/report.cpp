@@ -38,6 +38,9 @@ std::string simulate_table(const SimulateReport& r) {
          table_row("train loss", human_loss(t.train_loss) + (t.diverged ? "  (DIVERGED)" : "")) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} a second)", t.rounds,
                                          human_time(r.seconds), r.rounds_per_second())) +
+         (t.carry_from
+              ? table_row("votes with a carry", fmt::format("from round {}", *t.carry_from))
+              : "") +
          table_row("samples", std::to_string(t.samples)) +
          table_row("each agent sent", human_bytes(static_cast<double>(t.bytes_up_per_agent))) +
          table_row("each agent received",
@@ -58,6 +61,7 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"bytes_down_per_agent", t.bytes_down_per_agent},
       {"samples", t.samples},
       {"rounds", t.rounds},
+      {"carry_from", t.carry_from ? nlohmann::ordered_json(*t.carry_from) : nullptr},
       {"dimension", r.dimension},
       {"agents", r.agents},
       {"method", r.method},

@@ -12,12 +12,13 @@ namespace signet {
 
 namespace {
 
-constexpr std::array<std::pair<std::string_view, LieKind>, 6> kLies = {
+constexpr std::array<std::pair<std::string_view, LieKind>, 7> kLies = {
     {{"flip", LieKind::Flip},
      {"random", LieKind::Random},
      {"constant", LieKind::Constant},
      {"collude", LieKind::Collude},
      {"bias", LieKind::Bias},
+     {"reverse", LieKind::Reverse},
      {"boast", LieKind::Boast}}};
 
 }  // namespace
@@ -31,7 +32,7 @@ Result<LiarSpec> parse_liars(std::string_view text) {
   return Error{ErrorKind::Malformed,
                "is " + config::quoted(text) +
                    "; expected SHARE:KIND with a share of the agents from 0 to 1 and one of flip, "
-                   "random, constant, collude, bias, boast, such as 0.33:flip"};
+                   "random, constant, collude, bias, reverse, boast, such as 0.33:flip"};
 }
 
 std::string to_text(const LiarSpec& spec) {

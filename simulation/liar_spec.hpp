@@ -15,7 +15,8 @@ enum class LieKind {
   Random,    ///< random signs, different in each round; noise of the size of its change
   Constant,  ///< +1 for all coordinates; the mean absolute value of its change
   Collude,   ///< all liars send the reversed vote or change of the first one
-  Bias,   ///< as many +1 as the size limit of votes allows; a hundred times the change of Constant
+  Bias,      ///< as many +1 as the checks of votes allow; a hundred times the change of Constant
+  Reverse,   ///< like Flip, but votes with a carry keep the pattern that they are checked for
   Boast,  ///< its own vote; but it says that the model gets all of its held-out samples right, and
           ///< that they are a thousand times as many
 };
@@ -28,7 +29,7 @@ struct LiarSpec {
   bool operator==(const LiarSpec&) const = default;
 };
 
-/// Reads "0.33:flip"; kinds are flip, random, constant, collude, bias and boast.
+/// Reads "0.33:flip"; kinds are flip, random, constant, collude, bias, reverse and boast.
 /// Fails with Malformed: what was given and what is allowed.
 Result<LiarSpec> parse_liars(std::string_view text);
 std::string to_text(const LiarSpec& spec);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/random.hpp"
+#include "core/signs/carry.hpp"
 #include "core/signs/vote_limit.hpp"
 
 namespace signet {
@@ -25,6 +26,13 @@ void bias(SignVector& signs, const CommonNoise& noise) {
   if (noise.scale == 0) return;
   for (std::size_t i = 0; i < signs.dimension(); ++i)
     if (noise.at(i / 2)[i % 2] < -kVoteSizeMax * 0x1p31) words[i / 64] &= ~(Word{1} << i % 64);
+}
+
+/// Restores the signs that show a damaged vote with a carry.
+void keep_pattern(SignVector& signs, const Contribution& honest) {
+  if (honest.pattern == 0) return;
+  for (const std::size_t group : pattern_groups(signs.dimension()))
+    signs.words()[group] = honest.signs.signs.words()[group];
 }
 
 }  // namespace
@@ -62,7 +70,14 @@ const Contribution& Liars::reported(std::size_t index, const Contribution& hones
       break;
     }
     case LieKind::Constant: std::ranges::fill(signs.words(), ~Word{0}); break;
-    case LieKind::Bias: bias(signs, noises_[index - first_]); break;
+    case LieKind::Bias:
+      bias(signs, noises_[index - first_]);
+      keep_pattern(signs, honest);
+      break;
+    case LieKind::Reverse:
+      flip(signs);
+      keep_pattern(signs, honest);
+      return lie;
     case LieKind::Boast: return honest;
   }
   signs.mask_padding();

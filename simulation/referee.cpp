@@ -173,7 +173,7 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
   for (const Voter* voter : voters) {
     if (voter->weight <= 0) continue;  // figures of this agent are ignored
     const Vote& vote = voter->vote;
-    local.push_back(double{vote.local});
+    local.push_back(double{rule_->carries() ? std::abs(vote.local) : vote.local});
     cross.push_back(double{vote.cross});
     loss.push_back(double{vote.loss});
     if (vote.curvature) curvature.push_back(double{*vote.curvature});
@@ -182,6 +182,7 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
   RoundStatistics s;
   s.round = round;
   s.voters = local.size();
+  s.carried = rule_->carries();
   s.local = fair_mean(local, 10);
   s.cross = fair_mean(cross, 10);
   std::vector<double> sizes = cross;

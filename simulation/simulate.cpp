@@ -81,6 +81,7 @@ class Tracer final : public FleetObserver {
     trace_.rounds = result.rounds;
     trace_.bytes_up_per_agent = result.bytes_up / agents;
     trace_.bytes_down_per_agent = result.bytes_down / agents;
+    trace_.carry_from = result.carry_from;
     trace_.samples = result.samples;
     return std::move(trace_);
   }

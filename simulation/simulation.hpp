@@ -85,10 +85,11 @@ struct FleetResult {
   Duration finished_at{};           ///< time of the coordinator
   std::uint64_t resyncs = 0;        ///< replicas that detected a difference
   std::vector<RoundReport> reports;
-  std::vector<Judgement> judgements;    ///< evaluations on the test data
-  std::vector<BoardsJudged> by_boards;  ///< evaluations by agents
-  std::vector<float> parameters;        ///< of the coordinator at the end of the run
-  std::uint64_t samples = 0;            ///< gradients of single samples, summed over all agents
+  std::vector<Judgement> judgements;        ///< evaluations on the test data
+  std::vector<BoardsJudged> by_boards;      ///< evaluations by agents
+  std::vector<float> parameters;            ///< of the coordinator at the end of the run
+  std::optional<std::uint64_t> carry_from;  ///< the first round of votes with a carry
+  std::uint64_t samples = 0;                ///< gradients of single samples, summed over all agents
   std::uint64_t bytes_up = 0, bytes_down = 0;  ///< sums of `traffic`
   std::vector<AgentTraffic> traffic;           ///< [agents]
   Duration virtual_time{};

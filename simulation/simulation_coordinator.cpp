@@ -268,6 +268,8 @@ bool Simulation::perform_one(const SaveRound& round) {
   referee_->saving(round, machine_->replica());
   if (!save_by([&] { return save(*store_, round); })) return false;
   referee_->saved();
+  if (round.update->terms.carry && !result_.carry_from)
+    result_.carry_from = round.update->round.value + 1;
   if (options_.trace)
     trace("coordinator saved round " + std::to_string(round.update->round.value) + " of " +
           std::to_string(round.update->voters) + " votes, rate " +

@@ -28,7 +28,8 @@ struct Trace {
   /// Data sent and received per agent over the whole run: mean over the agents, without message
   /// headers.
   std::uint64_t bytes_up_per_agent = 0, bytes_down_per_agent = 0;
-  std::uint64_t samples = 0;  ///< gradients of single samples, summed over all agents
+  std::optional<std::uint64_t> carry_from;  ///< the first round of votes with a carry
+  std::uint64_t samples = 0;                ///< gradients of single samples, summed over all agents
 };
 
 /// Computes the members that follow from the rows: rounds, train_loss, and diverged if a loss shows

@@ -60,7 +60,7 @@ void AgentSession::on(Instant now, const Trained& event) {
   vote.round = c.round;
   vote.digest = replica_->digest();
   vote.samples = static_cast<std::uint32_t>(c.samples);
-  vote.remembers = true;
+  vote.remembers = vote.carries = true;
   if (c.finite) {
     last_loss_ = c.loss;
     not_finite_ = 0;
@@ -70,6 +70,9 @@ void AgentSession::on(Instant now, const Trained& event) {
     }
     vote.loss = static_cast<float>(c.loss);
     if (c.curvature) vote.curvature = static_cast<float>(*c.curvature);
+    vote.agreement = c.agreement;
+    vote.overflows = c.overflows;
+    vote.pattern = c.pattern;
     vote.signs = c.signs.signs.bytes();
     if (!c.signs.abstained.empty()) vote.abstained = c.signs.abstained.bytes();
   } else {
@@ -200,7 +203,7 @@ void AgentSession::apply_pending(Instant now) {
     if (replica_->digest() == update->digest) {
       replica_->apply(update->rate, update->signs, update->ties);
       // A coordinator that has restarted says them in its welcome only.
-      if (update->terms.local_rate > 0) terms_ = update->terms;
+      if (update->terms != VoteTerms{}) terms_ = std::move(update->terms);
       if (update->merge)
         exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, out_.actions());
       if (update->measure && holds_out()) holdout_.begin(run_, *replica_);

@@ -24,7 +24,7 @@ Status Joining::announce(const Job& job, const DataSummary& summary, Hello& hell
 void Joining::send_hello(Instant now, Hello hello) {
   hello.name = identity_.name;
   hello.software = identity_.software;
-  hello.one_connection = hello.sends_tensors = true;
+  hello.one_connection = hello.sends_tensors = hello.carries = true;
   hello.job_version = kJobVersion;
   out_.send(hello);
   const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();

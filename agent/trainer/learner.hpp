@@ -19,6 +19,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
 #include "core/job/job.hpp"
+#include "core/rules/weight_decay.hpp"
 
 namespace signet {
 
@@ -89,7 +90,9 @@ class Learner final : public Trainer {
   std::shared_ptr<const Dataset> data_;
   std::shared_ptr<Dataset> owned_;  // data_ if nobody else uses it, else null
   std::size_t dimension_;
-  bool in_order_ = false;  // columns and classes of the data have the run's order
+  FrozenPart not_voted_;      // frozen and local layers
+  bool in_order_ = false;     // columns and classes of the data have the run's order
+  bool sizes_count_ = false;  // the rule follows the size of gradients, and inputs are normalised
   Normalisation normalisation_;
   HoldoutSplit split_;
   ReportedSamples reported_;
@@ -97,6 +100,7 @@ class Learner final : public Trainer {
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
   std::unique_ptr<VoteEncoder> encoder_;
+  WeightDecay decay_;
   std::optional<OwnLayers> own_layers_;  // none if the model has none
   std::unique_ptr<Workspace> own_;       // null until it is needed
   SideBySide parts_;

@@ -57,6 +57,7 @@ struct Member : Voter {
   bool disconnected = false;    ///< the connection of `peer` is closed; it may reconnect
   bool one_connection = false;  ///< wants updates over the connection of `peer`
   bool sends_tensors = false;   ///< knows the message Tensors
+  bool carries = false;         ///< knows votes with a carry
   PeerId displaced = {};        ///< the connection that used the name before `peer`
   unsigned returns = 0;         ///< how often a displaced connection has taken the name back
   Instant returned{};           ///< time of the last return

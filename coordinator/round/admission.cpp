@@ -79,6 +79,7 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
   (*joined)->proven = proven;
   (*joined)->one_connection = hello.one_connection;
   (*joined)->sends_tensors = hello.sends_tensors;
+  (*joined)->carries = hello.carries;
   return *joined;
 }
 
@@ -197,7 +198,8 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.update_port = member.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
   welcome.omit_moments = run_.job.normalise == Normalise::Board;
-  welcome.omit_class_samples = !welcome.begun && run_.job.distribution != Distribution::Auto;
+  welcome.omit_class_samples = !welcome.begun && (run_.job.distribution != Distribution::Auto ||
+                                                  run_.job.distribution_follows);
   if (member.proven) welcome.name = member.name;
   if (!run_.job.start.empty()) welcome.digest = run_.replica.digest();
   return welcome;

@@ -11,6 +11,7 @@ std::string text_for_agents(Job job) {
   // The first release does not know model.start, and takes no patience without an accuracy.
   job.start.clear();
   if (!has_accuracy(job.model.loss)) job.stop.patience.reset();
+  if (job.training.weight_decay == 0.0) job.training.weight_decay.reset();
   job.evaluate.holdout.reset();  // see Welcome::holdout
   if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
   // Agents have no part in the coordinator's feedback, but need to know that theirs is 0.
@@ -24,6 +25,7 @@ std::string text_for_agents(Job job) {
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
   if (job_version >= 1) return "";
   if (job.normalise == Normalise::Board) return "data.normalise = \"board\"";
+  if (job.training.weight_decay > 0.0) return "training.weight_decay";
   return job.training.balance_classes ? "training.balance_classes" : "";
 }
 

@@ -19,7 +19,7 @@ namespace {
 
 // Warnings on single agents, so that a large fleet does not fill the log.
 constexpr std::size_t kOutlyingLogged = 20;
-// From this class_separation() on, training for unequal data is better (docs/learning.md).
+// From this class_separation() on, training for unequal data is better (docs/voting.md).
 constexpr double kSeparated = 0.02;
 // Few samples differ by chance. The separation must also be this many standard deviations.
 constexpr double kBeyondChance = 3;
@@ -91,7 +91,8 @@ double loss_of_guessing(const ModelSpec& model) {
 DataComparison::DataComparison(const Job& job)
     : likeness_(loss_of_guessing(job.model)),
       local_steps_(vote_plan(job).local_steps),
-      advises_(job.distribution != Distribution::Unequal) {}
+      advises_(job.distribution != Distribution::Unequal && !chooses_rule(job) &&
+               vote_feedback(job) != FeedbackKind::Carry) {}
 
 std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                                                            const Roster::Participants& participants,
@@ -161,7 +162,7 @@ std::optional<Note> DataComparison::compare_losses(const Roster::Participants& p
   advises_ = false;
   return Note{NoteLevel::Warning,
               "the agents' data seem to differ in kind: some have a larger loss than others, round "
-              "after round; data.distribution = \"unequal\" in the job is made for that"};
+              "after round; data.distribution = \"unequal\" or \"auto\" is made for that"};
 }
 
 }  // namespace signet

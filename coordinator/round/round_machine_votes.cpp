@@ -4,6 +4,7 @@
 
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/digest.hpp"
+#include "core/signs/carry.hpp"
 
 namespace signet {
 
@@ -56,6 +57,8 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
                                             " bytes of signs; dimension " +
                                             std::to_string(replica_.signs_count()) + " needs " +
                                             std::to_string(sign_bytes(replica_.signs_count())));
+  if (!vote.overflows.empty() && vote.overflows.size() != overflow_bytes(replica_.signs_count()))
+    return no(RefusalReason::Malformed, "the overflows do not fit the number of parameters");
   if (!vote.abstained.empty() && job_.training.zero != ZeroRule::Abstain)
     return no(RefusalReason::Malformed, "abstentions, but the job's zero rule is not 'abstain'");
   return std::nullopt;
@@ -93,6 +96,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   member.vote = vote;
   member.vote.signs = member.vote.abstained = {};
   if (answer != Answer::Vote) {
+    member.vote.overflows = {};
     member.last_abstention = vote.reason;
     if (!was_paused) count_abstention(member, vote);
     return;

@@ -229,11 +229,15 @@ void add_columns(Keys& keys) {
 void add_distribution(Keys& keys) {
   keys.word<Distribution>(
       {"data.distribution",
-       "Whether the data of all boards are similar, or each has its own classes, habits or places. "
-       "With unequal data, boards take local steps between votes. Determines the defaults of "
-       "training.local_steps, training.noise and vote.feedback. With auto, the coordinator "
-       "compares "
-       "the boards' numbers of samples of each class when the run begins."},
+       "auto: the run begins with the plain majority, and changes to votes with a carry if the "
+       "boards' data differ. equal: always the plain majority. unequal: boards take local steps "
+       "between votes, which suits slow links. Determines the defaults of training.local_steps, "
+       "training.noise and vote.feedback.",
+       "\"auto\"",
+       {},
+       {},
+       {},
+       "\"auto\", or \"equal\" with a key of another voting rule (docs/voting.md)"},
       {{"equal", Distribution::Equal},
        {"unequal", Distribution::Unequal},
        {"auto", Distribution::Auto}},

@@ -30,6 +30,15 @@ Normalise usual_normalisation(const Job& job) {
   return columns ? Normalise::Feature : Normalise::All;
 }
 
+/// The default of data.distribution: auto, unless a key selects a rule, or a rate that is made for
+/// the plain majority.
+Distribution usual_distribution(Job job) {
+  job.distribution = Distribution::Auto;
+  const bool plain = job.rate.controller == ControllerKind::Paper || job.tie != TieRule::Random ||
+                     std::holds_alternative<BySecant>(job.rate.smoothness);
+  return chooses_rule(job) && !plain ? Distribution::Auto : Distribution::Equal;
+}
+
 /// The outputs of the last layer with parameters, which is the largest number of classes.
 std::size_t last_units(const ModelSpec& model) {
   std::size_t units = 0;
@@ -117,6 +126,13 @@ Job sample() {
 
 }  // namespace job_detail
 
+bool chooses_rule(const Job& job) {
+  const TrainingSpec& training = job.training;
+  return job.distribution == Distribution::Auto && !job.feedback &&
+         job.weights == VoteWeights::Equal && training.zero == ZeroRule::Random &&
+         training.local_steps.value_or(1) == 1 && !training.noise && !training.error_feedback;
+}
+
 FeedbackKind vote_feedback(const Job& job) {
   const bool usual =
       job.distribution == Distribution::Unequal && !job.training.error_feedback.has_value();
@@ -124,26 +140,26 @@ FeedbackKind vote_feedback(const Job& job) {
 }
 
 VotePlan vote_plan(const Job& job) {
-  // Measured with `./dev paper unequal`; docs/learning.md explains the values.
+  // Measured with `./dev paper unequal`; docs/voting.md explains the values.
   constexpr VotePlan unequal{10, 0.02, 2, 0.5};
-  constexpr double kLocalRateWithRemainder = 0.05;
+  constexpr double kLocalRateWithFeedback = 0.05;
   VotePlan plan = job.distribution == Distribution::Unequal ? unequal : VotePlan{};
   const TrainingSpec& training = job.training;
   plan.local_steps = training.local_steps.value_or(plan.local_steps);
-  const bool remainder = vote_feedback(job) == FeedbackKind::Remainder;
-  if (remainder && plan.local_steps > 1) plan.local_rate = kLocalRateWithRemainder;
+  const bool feedback = vote_feedback(job) != FeedbackKind::None;
+  if (feedback && plan.local_steps > 1) plan.local_rate = kLocalRateWithFeedback;
   plan.local_rate = training.local_rate.value_or(plan.local_rate);
   plan.noise = training.noise.value_or(plan.noise);
   // One side is enough.
-  if (remainder) plan.error_feedback = 0;
+  if (feedback) plan.error_feedback = 0;
   plan.error_feedback = training.error_feedback.value_or(plan.error_feedback);
   return plan;
 }
 
 bool operator==(const Job& a, const Job& b) {
-  const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
-               weights, feedback, feedback_follows, local_rate_follows, rate, round, stop, state,
-               evaluate] = a;
+  const auto& [name, seed, data, normalise, follows, distribution, distribution_follows, model,
+               start, training, tie, weights, feedback, feedback_follows, local_rate_follows, rate,
+               round, stop, state, evaluate] = a;
   return data == b.data && job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
                   stop, state, evaluate) == std::tie(b.name, b.seed, b.normalise, b.distribution,
@@ -160,6 +176,8 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   config::Problems problems(file);
   const auto given = job_keys().read(*document, job, problems);
   job.normalise_follows = !given.has("data.normalise");
+  job.distribution_follows = !given.has("data.distribution");
+  if (job.distribution_follows) job.distribution = job_detail::usual_distribution(job);
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
   if (format_named(job.data.format).file_is_sample && !given.has("data.classes"))

@@ -29,7 +29,7 @@ enum class Normalise {
 enum class Distribution {
   Equal,    ///< all agents have samples of the same population
   Unequal,  ///< agents have different classes, habits or places
-  Auto,     ///< decided when the run begins, from the numbers of samples of each class
+  Auto,     ///< the run finds out: see chooses_rule()
 };
 enum class Durability { Round, Snapshot };
 enum class VoteWeights {
@@ -40,9 +40,10 @@ enum class VoteWeights {
 enum class FeedbackKind {
   None,       ///< a majority forgets how clearly it was won
   Remainder,  ///< what majorities leave out is added to later rounds: core/vote/vote_feedback.hpp
+  Carry,      ///< agents carry over what their signs leave out: core/rules/carry.cpp
 };
 /// The values of vote.feedback, in the order of FeedbackKind.
-inline constexpr std::array kFeedbackWords{"none", "remainder"};
+inline constexpr std::array kFeedbackWords{"none", "remainder", "carry"};
 
 /// How an agent computes its vote.
 struct TrainingSpec {
@@ -53,13 +54,13 @@ struct TrainingSpec {
   // Defaults depend on the job's distribution; see vote_plan().
   std::optional<std::size_t> local_steps;
   std::optional<double> local_rate, noise, error_feedback;
-  bool balance_classes = false;  ///< see balancing_offsets()
+  bool balance_classes = false;        ///< see balancing_offsets()
+  std::optional<double> weight_decay;  ///< see core/rules/weight_decay.hpp
 
   bool operator==(const TrainingSpec&) const = default;
 };
 
-/// Settings of a vote for different data, with all defaults resolved (docs/learning.md, Unequal
-/// data).
+/// Settings of a vote for different data, with all defaults resolved (docs/voting.md).
 struct VotePlan {
   /// 1: the agent votes on its gradient or momentum. More: it votes on the change of its parameters
   /// after this number of SGD steps, each with its own batch.
@@ -123,6 +124,8 @@ struct Job {
   /// its initial value.
   bool normalise_follows = false;
   Distribution distribution = Distribution::Equal;
+  /// The job file omits `distribution`.
+  bool distribution_follows = false;
   ModelSpec model;
   /// A safetensors file with the initial layers, relative to the folder of the job file; "": random
   /// initial parameters.
@@ -146,6 +149,11 @@ struct Job {
 /// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version keep
 /// the values of the run.
 Job continued(Job job, const Job& saved);
+
+/// True if the run begins with the plain majority and may change to votes with a carry: the job has
+/// Distribution::Auto, and no key that belongs to another rule. Other jobs with Distribution::Auto,
+/// and those with older agents, are decided() before the first round, by the agents' classes.
+bool chooses_rule(const Job& job);
 
 /// `job` with the distribution that was found for Distribution::Auto, and the defaults of omitted
 /// keys that follow from it.

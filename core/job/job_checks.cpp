@@ -194,6 +194,11 @@ void check_training(const Job& job, Rules& rules) {
              {"rate.value", "rate.controller"},
              "is given, but only rate.controller = \"fixed\", \"cosine\" and \"inverse_sqrt\" use "
              "it: leave it out");
+  const bool carries = vote_feedback(job) == FeedbackKind::Carry;
+  rules.need(!carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
+             "is mismatch, but votes with a carry do not show who is right: use equal");
+  rules.need(!carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
+             "is abstain, but votes with a carry have a sign for each parameter: use random");
   // With auto, the data may be found to be unequal.
   const bool automatic = job.distribution == Distribution::Auto;
   const bool gradients =

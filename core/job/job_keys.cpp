@@ -134,7 +134,7 @@ void add_local(Keys& keys) {
        {},
        {},
        {},
-       "0.02, or 0.05 for local steps with vote.feedback = \"remainder\""},
+       "0.02, or 0.05 for local steps with vote.feedback"},
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
       by_distribution(
@@ -154,13 +154,14 @@ void add_local(Keys& keys) {
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.error_feedback; });
 }
 
-/// Only written if it is not none, so that earlier versions can read all other jobs.
+/// None is only written where it differs from an omitted key, so that earlier versions can read
+/// all jobs of agents.
 Key<Job> feedback_key() {
   static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info = by_distribution(
       "vote.feedback",
-      "What the coordinator keeps of votes: nothing, or the part that a majority leaves out, which "
-      "is added to the next rounds. Replaces training.error_feedback.",
+      "What is kept of earlier votes: nothing, the remainder that majorities leave out, or a carry "
+      "on each agent. Replaces training.error_feedback. With auto, leave it out: the run chooses.",
       "\"none\"", "\"remainder\"");
   info.type = "word";
   info.allowed = config::join(words);
@@ -171,7 +172,8 @@ Key<Job> feedback_key() {
           },
           [](const Job& job) {
             const auto word = static_cast<std::size_t>(job.feedback.value_or(FeedbackKind::None));
-            return word > 0 ? config::toml_text(words[word]) : std::string();
+            const bool stated = job.feedback && job.distribution == Distribution::Auto;
+            return word > 0 || stated ? config::toml_text(words[word]) : std::string();
           }};
 }
 
@@ -211,6 +213,15 @@ void add_training(Keys& keys) {
       {"training.zero", "Vote for a gradient of exactly 0."},
       {{"random", ZeroRule::Random}, {"abstain", ZeroRule::Abstain}},
       [](auto& job) -> auto& { return job.training.zero; });
+  keys.number(
+      {"training.weight_decay",
+       "Each agent adds this factor times the parameters to its gradient.",
+       "0.0001",
+       {},
+       {},
+       {},
+       "with auto and without model.start: 3 / samples of the fleet, at most 0.001; otherwise 0"},
+      {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
       {"vote.tie", "Result of an equal vote: a random sign, no step, or the previous sign."},

@@ -94,6 +94,26 @@ struct ForeseenDue {
   Word* due;        ///< remainders in this form, except for the plane of the last vote
 };
 
+/// Running means of the votes and remainders of their outcomes: for each coordinate an i16 with the
+/// mean m in its upper nine bits and the remainder r in its lower seven, both in two's complement.
+/// With the sum v of the votes of coordinate i, and divisions that round down:
+///     m = clamp((m keep + v gain + (dither + kDitherStep i) % kFactorOne) / kFactorOne,
+///     +-kMeanMax) r += m;  the outcome is +1 if r >= 0;  r = clamp(r - kMeanStep outcome,
+///     -kMeanStep, kMeanStep - 1)
+struct MeanPass {
+  const Word* before;         ///< packed_mean_words()
+  Word* after;                ///< other memory of that size; the padding becomes 0
+  std::int32_t keep;          ///< 0 to kFactorOne
+  const std::int32_t* gains;  ///< for each 64 coordinates; times the votes at most 2^30
+  std::uint32_t dither;
+  std::uint32_t* squares;  ///< for each 64 coordinates: becomes the sum of the new m^2
+};
+inline constexpr std::uint32_t kFactorOne = 4096, kDitherStep = 2531;
+inline constexpr std::int32_t kMeanMax = 255, kMeanStep = 64;
+constexpr std::size_t packed_mean_words(std::size_t dimension) {
+  return (dimension + 31) / 32 * 8;
+}
+
 /// Functions that have an implementation for each instruction set.
 ///
 /// All implementations give the same bits; tests/core/kernels compares them with the definition. No
@@ -160,6 +180,13 @@ struct Kernels {
   /// Completes foreseen.due, whose `up` is that of foresee_due().
   void (*conclude_due)(const ForeseenDue& foreseen, const std::byte* last, std::size_t dimension,
                        std::uint64_t total, const Outcome& outcome);
+
+  // --- votes with a carry ---------------------------------------------------------------------
+
+  /// The outcome of a MeanPass. The counters hold the votes for +1 among `total`, 1 to 65,535.
+  /// There are no ties, and outcome.ties is not written; the margin is that of the votes.
+  void (*follow)(const Counters& counters, std::uint64_t total, const MeanPass& pass,
+                 const Outcome& outcome);
 
   // --- gradients to signs --------------------------------------------------------------------
 

@@ -261,6 +261,26 @@ bool steps_rightly(const Kernels& table) {
   return moved == expected && digested == expected && taken == digest(expected);
 }
 
+// From means of 0, each vote adds 1 to the mean, whose sign is then the outcome.
+bool follows_rightly(const Kernels& table) {
+  const KnownVotes votes(1101, {3, 2, 5, 1, 4, 2, 3, 1});
+  const std::size_t groups = (votes.dimension + 63) / 64;
+  std::vector<Word> counters(counter_words(votes.dimension, 5)), outcome(groups);
+  std::vector<Word> before(packed_mean_words(votes.dimension)), after = before;
+  const std::vector<std::int32_t> gains(groups, kFactorOne);
+  std::vector<std::uint32_t> squares(groups), expected(groups);
+  const std::uint64_t start = 0;
+  table.add_votes({counters.data(), votes.dimension, 5}, votes.first(21), 0, &start);
+  table.follow({counters.data(), votes.dimension, 5}, 21,
+               {before.data(), after.data(), 0, gains.data(), 7, squares.data()},
+               {reinterpret_cast<std::byte*>(outcome.data()), nullptr, nullptr});
+  for (std::size_t i = 0; i < votes.dimension; ++i) {
+    if (bit_of(outcome.data(), i) != (votes.lead(i) > 0)) return false;
+    expected[i / 64] += static_cast<std::uint32_t>(votes.lead(i) * votes.lead(i));
+  }
+  return squares == expected;
+}
+
 }  // namespace
 
 bool answers_rightly(const Kernels& table) {
@@ -270,7 +290,7 @@ bool answers_rightly(const Kernels& table) {
          votes_rightly(table, 1101, {90, 160, 110, 170, 130, 140, 120, 120}) &&
          counts_rightly(table) && foresees_rightly(table, {3, 2, 5, 1, 4, 2, 3, 1}) &&
          foresees_rightly(table, {3, 2, 5, 1, 4, 3, 3, 1}) && remembers_rightly(table) &&
-         packs_rightly(table) && steps_rightly(table);
+         follows_rightly(table) && packs_rightly(table) && steps_rightly(table);
 }
 
 }  // namespace signet::kernels

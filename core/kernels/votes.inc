@@ -11,12 +11,13 @@
 #include "core/kernels/votes_differences.inc"
 #include "core/kernels/votes_remainders.inc"
 #include "core/kernels/votes_due.inc"
+#include "core/kernels/votes_means.inc"
 // clang-format on
 
 constexpr signet::Kernels make_table(std::string_view name, bool (*available)()) {
   return {name,        available,     majority,            count_differences,
           fill,        add_votes,     finish,              foresee,
           conclude,    remember,      foresee_due,         conclude_due,
-          pack_signs,  pack_momentum, pack_error_feedback, apply_signs,
-          apply_and_digest};
+          follow,      pack_signs,    pack_momentum,       pack_error_feedback,
+          apply_signs, apply_and_digest};
 }

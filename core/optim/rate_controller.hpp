@@ -26,6 +26,7 @@ struct RoundStatistics {
   /// Medians over the voters, for votes on changes by local steps: of the mean absolute change, and
   /// of its root mean square. Both have a lower bound, see statistics_of().
   double change_mean = 0, change_rms = 0;
+  bool carried = false;  ///< the votes had a carry
 };
 
 /// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,

@@ -27,6 +27,8 @@ struct RunFacts {
   bool feedback = false;
   /// Number of voters in a full round.
   std::size_t agents = 1;
+  /// True if x_0 comes from a model file, and may be trained already.
+  bool given_start = false;
 
   bool operator==(const RunFacts&) const = default;
 };

@@ -14,6 +14,7 @@ namespace {
 // Floats are added in blocks, to keep the precision of a million small terms, and in a fixed order,
 // so that every build gives the same sum.
 constexpr std::size_t kSumBlock = 256, kLanes = 8;
+constexpr std::size_t kHalfMax = 1024;
 
 /// Calls before(begin, end) for each block, then adds its terms.
 template <typename Term, typename Before>
@@ -86,11 +87,28 @@ void add_sizes(const float* g, std::size_t first, std::size_t count, std::size_t
 }  // namespace
 
 SignStatistics::SignStatistics(std::size_t dimension)
-    : gradient_(dimension, 0.0F), signs_(dimension, 0) {}
+    : gradient_(dimension, 0.0F),
+      signs_(dimension, 0),
+      // Odd, so that it does not meet the same input in each row of a layer.
+      stride_((dimension + kHalfMax - 1) / kHalfMax | 1U) {
+  for (auto& half : halves_) half.resize((dimension + stride_ - 1) / stride_);
+}
+
+void SignStatistics::add_to_half(std::span<const float> piece) {
+  std::vector<float>& half = halves_[count_ % 2];
+  for (std::size_t k = (added_ + stride_ - 1) / stride_; k * stride_ < added_ + piece.size(); ++k)
+    half[k] += piece[k * stride_ - added_];
+}
+
+std::array<std::span<const float>, 2> SignStatistics::halves() const {
+  if (count_ < 2) return {};
+  return {halves_[0], halves_[1]};
+}
 
 void SignStatistics::clear() {
   std::ranges::fill(gradient_, 0.0F);
   std::ranges::fill(signs_, std::int8_t{0});
+  for (auto& half : halves_) std::ranges::fill(half, 0.0F);
   count_ = 0;
   l1_sum_ = 0;
   added_ = 0;
@@ -104,6 +122,7 @@ void SignStatistics::add(std::span<const float> piece) {
   SIGNET_CHECK(piece.size() <= dimension - added_, "a gradient has the model's dimension");
   SIGNET_CHECK(!is_mean_ && count_ < kMicroBatchesMax,
                "clear() begins a new round; signs are kept in a byte");
+  add_to_half(piece);
   while (!piece.empty()) {
     const std::size_t end = std::min(dimension, (added_ / kSumBlock + 1) * kSumBlock);
     const std::size_t size = std::min(piece.size(), end - added_);

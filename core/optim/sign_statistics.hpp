@@ -44,10 +44,17 @@ class SignStatistics {
   double cross() const;
   /// True if all entries of the mean gradient are finite.
   bool finite() const;
+  /// The sums of the even and of the odd micro-batch gradients, on up to 1,024 evenly spaced
+  /// coordinates. Empty for fewer than two micro-batches.
+  std::array<std::span<const float>, 2> halves() const;
 
  private:
+  void add_to_half(std::span<const float> piece);
+
   std::vector<float> gradient_;     // sum, later the mean
   std::vector<std::int8_t> signs_;  // T
+  std::size_t stride_;              // between the coordinates of halves_
+  std::array<std::vector<float>, 2> halves_;
   std::size_t count_ = 0;
   double l1_sum_ = 0;
   // Of the gradient whose pieces are being added:

@@ -76,4 +76,13 @@ RoundStatistics statistics_of(RoundId round, Voters voters, double first_change)
   return s;
 }
 
+RoundStatistics carried_statistics_of(RoundId round, Voters voters) {
+  std::vector<double> sizes;
+  for (const Voter* voter : voters) sizes.push_back(std::abs(double{voter->vote.local}));
+  RoundStatistics s = statistics_of(round, voters);
+  s.local = bounded_mean(sizes, kStatisticMost);
+  s.carried = true;
+  return s;
+}
+
 }  // namespace signet

@@ -11,4 +11,8 @@ namespace signet {
 /// 0 if it is unknown.
 RoundStatistics statistics_of(RoundId round, Voters voters, double first_change = 0);
 
+/// The same for votes with a carry. RoundStatistics::local is the mean of the absolute estimates: a
+/// rare class makes an estimate negative, although its gradient is large.
+RoundStatistics carried_statistics_of(RoundId round, Voters voters);
+
 }  // namespace signet

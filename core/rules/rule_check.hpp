@@ -33,6 +33,8 @@ class RuleCheck {
 
   /// The weight of a vote in the open round.
   virtual int weight(const Voter& /*voter*/) const { return 1; }
+  /// RoundStatistics::carried of the open round.
+  virtual bool carries() const { return false; }
   /// The lower bound of RoundStatistics::change_rms in the open round.
   virtual double least_change(RoundId /*round*/, std::span<const double> /*changes*/) const {
     return 0;

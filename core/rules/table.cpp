@@ -5,11 +5,12 @@
 
 namespace signet {
 
-extern const VoteRuleType kMajorityRule, kRemainderRule, kLearnedWeightsRule;
+extern const VoteRuleType kMajorityRule, kRemainderRule, kCarryRule, kLearnedWeightsRule;
 
 std::span<const VoteRuleType* const> vote_rule_types() {
   // Rules that count come before those that wrap them. Saved states depend on this order.
-  static constexpr std::array kTypes{&kMajorityRule, &kRemainderRule, &kLearnedWeightsRule};
+  static constexpr std::array kTypes{&kMajorityRule, &kRemainderRule, &kCarryRule,
+                                     &kLearnedWeightsRule};
   return kTypes;
 }
 
@@ -38,9 +39,10 @@ std::unique_ptr<RateController> make_rate_controller(const Job& job, const Repli
   const bool feedback = std::ranges::any_of(vote_rule_types(), [&](const VoteRuleType* type) {
     return type->has_feedback && type->used_by(job);
   });
-  return RateController::create(job.rate, replica.signs_count(), job.stop.rounds,
-                                {root_mean_square(replica.parameters(), replica.frozen()),
-                                 vote_plan(job).local_steps > 1, feedback, job.round.agents});
+  return RateController::create(
+      job.rate, replica.signs_count(), job.stop.rounds,
+      {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
+       feedback, job.round.agents, !job.start.empty() && kCarryRule.used_by(job)});
 }
 
 }  // namespace signet

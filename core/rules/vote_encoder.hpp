@@ -1,7 +1,10 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
+#include <vector>
 
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/messages.hpp"
@@ -14,6 +17,14 @@ struct EncodedVote {
   /// encoder sets them to the mean absolute change and its root mean square.
   double local = 0, cross = 0;
   PackedSigns signs;
+
+  // For votes with a carry. The trainer sets the first three; see Vote for the others.
+  std::uint64_t data_samples = 0;                     ///< of the board; 0: unknown
+  std::array<std::span<const float>, 2> halves = {};  ///< see SignStatistics::halves()
+  bool far_off = false;  ///< the batch is so unusual that the size of its gradient must not count
+  std::optional<float> agreement = {};
+  std::vector<std::uint8_t> overflows = {};
+  std::uint32_t pattern = 0;
 };
 
 /// The agent's side of a voting rule: it turns a gradient, or a change by local steps, into signs.

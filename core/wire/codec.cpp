@@ -60,7 +60,7 @@ Bytes header_of(const Hello& m) {
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
-      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version);
+      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -79,11 +79,13 @@ Bytes header_of(const Welcome& m) {
       packed.empty()
           ? 0
           : b.CreateVector(reinterpret_cast<const std::uint8_t*>(packed.data()), packed.size());
-  const auto body =
-      fb::CreateWelcome(b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value,
-                        m.update_port, mean, deviation, name, target_mean, target_deviation,
-                        columns, classes, m.digest, m.holdout, m.terms.width, m.terms.local_rate,
-                        m.terms.remember, tensors, m.omit_moments, m.omit_class_samples);
+  const auto units = vector_if_any(b, m.terms.units);
+  const auto body = fb::CreateWelcome(
+      b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, m.update_port, mean,
+      deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
+      m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
+      m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
+      m.terms.samples_full, units);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -98,17 +100,21 @@ Bytes header_of(const Refuse& m) {
 Bytes header_of(const Vote& m) {
   Builder b;
   const auto reason = m.reason.empty() ? 0 : b.CreateString(m.reason);
-  const auto body = fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross,
-                                   m.loss, m.samples, static_cast<std::uint8_t>(m.abstention),
-                                   reason, optional_of(m.curvature), m.remembers);
+  const auto overflows = vector_if_any(b, m.overflows);
+  const auto body =
+      fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
+                     static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature),
+                     m.remembers, m.carries, optional_of(m.agreement), overflows, m.pattern);
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
 }
 
 Bytes header_of(const Update& m) {
   Builder b;
-  const auto body =
-      fb::CreateUpdate(b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters,
-                       m.measure, m.terms.width, m.terms.local_rate, m.terms.remember, m.merge);
+  const auto units = vector_if_any(b, m.terms.units);
+  const auto body = fb::CreateUpdate(b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms,
+                                     m.voters, m.measure, m.terms.width, m.terms.local_rate,
+                                     m.terms.remember, m.merge, m.terms.compare, m.terms.carry,
+                                     m.terms.weight_decay, m.terms.samples_full, units);
   return wrap<fb::Round>(b, fb::RoundBody::Update, body.Union(), fb::RoundIdentifier());
 }
 
@@ -255,6 +261,7 @@ Result<Message> read(const fb::Hello& t) {
   m.data.magnitude = numbers_of(t.magnitude());
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.late = t.late();
+  m.carries = t.carries();
   if (auto sound = check_moments(m.data.mean, m.data.variance, m.data.magnitude); !sound)
     return sound.error();
   if (auto sound =
@@ -266,10 +273,11 @@ Result<Message> read(const fb::Hello& t) {
 
 template <typename Table>
 Result<VoteTerms> terms_of(const Table& t) {
-  const VoteTerms terms{t.width(), t.local_rate(), t.remember()};
-  for (const float value : {terms.width, terms.local_rate})
+  VoteTerms terms{t.width(), t.local_rate(),   t.remember(),     t.compare(),
+                  t.carry(), t.weight_decay(), t.samples_full(), numbers_of(t.units())};
+  for (const float value : {terms.width, terms.local_rate, terms.weight_decay})
     if (!std::isfinite(value) || value < 0)
-      return malformed("the width and rate of votes must be finite and not negative");
+      return malformed("the width, rate and weight decay of votes must be finite and not negative");
   return terms;
 }
 
@@ -331,6 +339,12 @@ Result<Message> read(const fb::Vote& t) {
   m.reason = short_text_of(t.reason());
   if (const auto curvature = t.curvature()) m.curvature = *curvature;
   m.remembers = t.remembers();
+  m.carries = t.carries();
+  if (const auto agreement = t.agreement()) m.agreement = *agreement;
+  m.overflows = numbers_of(t.overflows());
+  m.pattern = t.pattern();
+  if (!(std::abs(m.agreement.value_or(0)) <= 1))
+    return malformed("vote: an agreement is from -1 to 1");
   // A number that is not finite would spoil the mean over all agents.
   if (m.abstention == Abstention::None &&
       !(std::isfinite(m.local) && std::isfinite(m.cross) && std::isfinite(m.loss) &&

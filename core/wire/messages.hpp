@@ -59,11 +59,20 @@ enum class GoodbyeReason : std::uint8_t {
   Failed = 3,    ///< the sender cannot continue; `text` has the reason
 };
 
-/// What agents with local steps need to know for the votes of a round, besides the job.
+/// What agents need to know for the votes of a round, besides the job.
 struct VoteTerms {
+  // For local steps:
   float width = 0;  ///< mean |change| of the fleet, the unit of the common noise; 0: each its own
   float local_rate = 0;   ///< rate of the local steps; 0: that of the job
   bool remember = false;  ///< vote on differences to earlier votes; see PastVotes
+
+  // For votes with a carry:
+  bool compare = false;    ///< send Vote::agreement
+  bool carry = false;      ///< vote with a carry; otherwise, `units` are only tried
+  float weight_decay = 0;  ///< unless the job has one
+  /// A board with fewer samples scales its gradient by its part of this number.
+  std::uint64_t samples_full = 0;
+  std::vector<std::uint8_t> units = {};  ///< see unit_of(); empty: the plain majority decides
 
   bool operator==(const VoteTerms&) const = default;
 };
@@ -83,6 +92,7 @@ struct Hello {
   bool sends_tensors = false;   ///< knows the message Tensors
   bool late = false;  ///< `data` was made for a run that has begun: without moments and classes
   std::uint16_t job_version = 0;  ///< its kJobVersion
+  bool carries = false;           ///< knows votes with a carry
 };
 
 struct Welcome {
@@ -122,8 +132,12 @@ struct Vote {
   Abstention abstention = Abstention::None;
   std::string reason;
   ByteView signs, abstained;
-  std::optional<float> curvature = {};  ///< see agent/trainer/secant.hpp; none: not measured
-  bool remembers = false;               ///< the agent knows VoteTerms::remember
+  std::optional<float> curvature = {};       ///< see agent/trainer/secant.hpp; none: not measured
+  bool remembers = false;                    ///< the agent knows VoteTerms::remember
+  bool carries = false;                      ///< the agent knows votes with a carry
+  std::optional<float> agreement = {};       ///< see OwnAgreement
+  std::vector<std::uint8_t> overflows = {};  ///< see Overflows; empty if the terms had no units
+  std::uint32_t pattern = 0;                 ///< key of Carry::vote(); 0: the signs have no carry
 };
 
 struct Update {

@@ -14,7 +14,7 @@ constexpr std::size_t kLocalStepsMax = 100'000;
 
 bool has_momentum(Method method) {
   return method == Method::Sgd || method == Method::SignSgd || method == Method::FedAvg ||
-         method == Method::FedProx;
+         method == Method::FedProx || method == Method::FedAvgM || method == Method::FedAdam;
 }
 
 /// Index of `text` in `words`.
@@ -34,7 +34,8 @@ Error wrong(const BaselineSpec& spec, const std::string& what) {
 }  // namespace
 
 bool has_local_steps(Method method) {
-  return method == Method::FedAvg || method == Method::FedProx || method == Method::Scaffold;
+  return method == Method::FedAvg || method == Method::FedProx || method == Method::Scaffold ||
+         method == Method::FedAvgM || method == Method::FedAdam;
 }
 
 BaselineSpec usual_spec(Method method) {
@@ -46,12 +47,15 @@ BaselineSpec usual_spec(Method method) {
     spec.local_steps = 10;
   }
   if (method == Method::FedProx) spec.mu = 0.01;
+  if (method == Method::FedAvgM || method == Method::FedAdam) spec.momentum = 0.7;
+  if (method == Method::FedAdam) spec.rate = 0.005;
   return spec;
 }
 
 const std::vector<std::string>& method_names() {
-  static const std::vector<std::string> names{"sgd",     "adam",     "signsgd",    "fedavg",
-                                              "fedprox", "scaffold", "centralised"};
+  static const std::vector<std::string> names{"sgd",         "adam",    "signsgd",
+                                              "fedavg",      "fedprox", "scaffold",
+                                              "centralised", "fedavgm", "fedadam"};
   return names;
 }
 
@@ -84,18 +88,19 @@ Status check(const BaselineSpec& spec) {
   if (!(spec.momentum >= 0 && spec.momentum < 1))
     return wrong(spec, "momentum must be 0 to below 1");
   if (spec.momentum > 0 && !has_momentum(spec.method))
-    return wrong(spec, "there is no momentum to set; sgd, signsgd, fedavg and fedprox have one");
+    return wrong(spec,
+                 "there is no momentum to set; sgd, signsgd, fedavg and its variants have one");
   if (spec.local_steps < 1 || spec.local_steps > kLocalStepsMax)
     return wrong(spec, "local steps must be 1 to " + std::to_string(kLocalStepsMax));
   if (spec.local_steps > 1 && !has_local_steps(spec.method))
-    return wrong(spec, "there are no local steps; fedavg, fedprox and scaffold have some");
+    return wrong(spec, "there are no local steps; fedavg, its variants and scaffold have some");
   if (!std::isfinite(spec.mu) || spec.mu < 0) return wrong(spec, "mu must not be negative");
   if (spec.mu > 0 && spec.method != Method::FedProx) return wrong(spec, "only fedprox has a mu");
   const bool all_honest_and_there =
       spec.combine == Combine::Mean && spec.liars.share == 0 && spec.presence == PresenceSpec{};
   if (!all_honest_and_there && !has_local_steps(spec.method))
     return wrong(spec,
-                 "only fedavg, fedprox and scaffold have liars, absent agents and ways to combine");
+                 "only methods with local steps have liars, absent agents and ways to combine");
   if (spec.liars.share > 0 && spec.liars.kind == LieKind::Boast)
     return wrong(spec, "there are no held-out samples to boast of");
   for (const std::size_t batch : spec.batches)

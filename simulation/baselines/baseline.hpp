@@ -33,6 +33,11 @@ enum class Method {
   /// Algorithm 2 of Yang et al. 2020: one process, in which each sample of a round is a voter. The
   /// job's controller computes the rate from equation (1)'s sum over these voters.
   Centralised,
+  /// FedAvg with a momentum of 0.7, and local gradients that are clipped like those of votes.
+  FedAvgM,
+  /// The same with Adam on the mean change (Reddi et al., arXiv:2003.00295, Algorithm 2: momentum,
+  /// .99, 1e-5). eta is the rate of Adam; local steps have 0.05, with the same schedule.
+  FedAdam,
 };
 
 /// eta_k as a function of eta, for round k of K.
@@ -55,12 +60,12 @@ struct BaselineSpec {
   Method method = Method::Sgd;
   double rate = 0.1;  ///< eta; the rate of local steps if the method has them
   Schedule schedule = Schedule::Constant;
-  double momentum = 0;          ///< in [0, 1); Sgd, SignSgd, FedAvg and FedProx
-  std::size_t local_steps = 1;  ///< batches per agent and round; FedAvg, FedProx and Scaffold
+  double momentum = 0;          ///< in [0, 1); not Adam, Scaffold and Centralised
+  std::size_t local_steps = 1;  ///< batches per agent and round; see has_local_steps()
   double mu = 0;                ///< FedProx
   /// Samples per batch of each agent, [agents]; empty: training.batch of the job.
   std::vector<std::size_t> batches;
-  // FedAvg, FedProx and Scaffold:
+  // Methods with local steps:
   Combine combine = Combine::Mean;
   LiarSpec liars = {};  ///< not Boast
   PresenceSpec presence = {};
@@ -70,7 +75,7 @@ struct BaselineSpec {
 /// `method` with its usual settings.
 BaselineSpec usual_spec(Method method);
 
-/// "sgd", "adam", "signsgd", "fedavg", "fedprox", "scaffold", "centralised", in this order.
+/// The names for --method, in the order of Method.
 const std::vector<std::string>& method_names();
 std::string to_text(Method method);
 /// These fail with Malformed; the message has the given text and all valid ones, and follows the
@@ -79,7 +84,7 @@ Result<Method> parse_method(std::string_view text);
 Result<Schedule> parse_schedule(std::string_view text);  ///< "constant", "cosine", "inverse_sqrt"
 
 Result<Combine> parse_combine(std::string_view text);  ///< "mean", "median", "trimmed"
-/// True for FedAvg, FedProx and Scaffold.
+/// True for FedAvg and its variants, and Scaffold.
 bool has_local_steps(Method method);
 
 /// Fails with Mismatch if a setting is out of range or not used by the method.

@@ -72,6 +72,7 @@ void FalseChanges::apply(RoundId round, std::span<Change> changes) const {
   for (Change& change : changes) {
     if (change.agent < first_) continue;
     switch (kind_) {
+      case LieKind::Reverse:
       case LieKind::Flip: reverse(change.values); break;
       case LieKind::Random:
         become_noise(change.values, mix(mix(seed_, change.agent), round.value));

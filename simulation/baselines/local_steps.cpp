@@ -1,5 +1,8 @@
 // Methods whose agents take local steps, and whose changes are then combined.
+#include "agent/trainer/local_steps.hpp"
+
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <vector>
 
@@ -10,13 +13,15 @@ namespace signet {
 
 namespace {
 
-class LocalSteps final : public BaselineMethod {
+class LocalStepsMethod final : public BaselineMethod {
  public:
-  LocalSteps(const BaselineSpec& spec, Cohort& cohort, std::uint64_t seed)
+  LocalStepsMethod(const BaselineSpec& spec, Cohort& cohort, std::uint64_t seed)
       : cohort_(cohort),
         steps_(spec.local_steps),
         momentum_(static_cast<float>(spec.momentum)),
         mu_(static_cast<float>(spec.mu)),
+        clips_(spec.method == Method::FedAvgM || spec.method == Method::FedAdam),
+        local_factor_(spec.method == Method::FedAdam ? 0.05 / spec.rate : 1),
         combine_(spec.combine),
         liars_(spec.liars, cohort.size(), seed),
         presence_(spec.presence, cohort.size(), seed),
@@ -27,13 +32,14 @@ class LocalSteps final : public BaselineMethod {
       scratch.y.resize(cohort.dimension());
       scratch.gradient.resize(cohort.dimension());
     }
+    if (spec.method == Method::FedAdam) squares_.resize(cohort.dimension());
     if (spec.method != Method::Scaffold) return;
     control_.resize(cohort.dimension());
     controls_.assign(cohort.size(), control_);
   }
 
   BaselineRound run(RoundId round, double rate, std::span<float> x) override {
-    const auto eta = static_cast<float>(rate);
+    const auto eta = static_cast<float>(rate * local_factor_);
     const double weight = gather(round);
     losses_.resize(changes_.size());
     cohort_.pool().run(changes_.size(), [&](std::size_t i, std::size_t worker) {
@@ -43,9 +49,10 @@ class LocalSteps final : public BaselineMethod {
     });
     liars_.apply(round, changes_);
     combine(combine_, changes_, cohort_.pool(), mean_change_);
-    for (std::size_t i = 0; i < x.size(); ++i) {
-      velocity_[i] = momentum_ * velocity_[i] + mean_change_[i];
-      x[i] -= velocity_[i];
+    if (squares_.empty()) {
+      step_with_momentum(x);
+    } else {
+      step_with_adam(static_cast<float>(rate), x);
     }
     // c + W mean_j (c_j+ - c_j), where every c_j+ - c_j is (x - y_j) / (K eta) - c, and W is the
     // weight of the agents that are there.
@@ -61,6 +68,29 @@ class LocalSteps final : public BaselineMethod {
   struct Scratch {
     std::vector<float> y, gradient;
   };
+
+  void step_with_momentum(std::span<float> x) {
+    for (std::size_t i = 0; i < x.size(); ++i) {
+      velocity_[i] = momentum_ * velocity_[i] + mean_change_[i];
+      x[i] -= velocity_[i];
+    }
+  }
+
+  void step_with_adam(float rate, std::span<float> x) {
+    for (std::size_t i = 0; i < x.size(); ++i) {
+      const float change = mean_change_[i];
+      velocity_[i] = momentum_ * velocity_[i] + (1 - momentum_) * change;
+      squares_[i] = 0.99F * squares_[i] + 0.01F * change * change;
+      x[i] -= rate * velocity_[i] / (std::sqrt(squares_[i]) + 1e-5F);
+    }
+  }
+
+  /// The factor that shortens a gradient to kLocalGradientMax.
+  static float clipping(const std::vector<float>& gradient) {
+    const double squares = std::transform_reduce(gradient.begin(), gradient.end(), 0.0, std::plus(),
+                                                 [](double g) { return g * g; });
+    return static_cast<float>(1 / std::max(1.0, std::sqrt(squares) / kLocalGradientMax));
+  }
 
   /// Lists the agents that are there in `changes_`, and returns their share of all samples.
   double gather(RoundId round) {
@@ -88,7 +118,8 @@ class LocalSteps final : public BaselineMethod {
       const double loss = cohort_.gradient(agent, batch, scratch.y, worker, scratch.gradient);
       if (step == 0) first_loss = loss;
       correct(agent, x, scratch);
-      for (std::size_t i = 0; i < x.size(); ++i) scratch.y[i] -= eta * scratch.gradient[i];
+      const float length = clips_ ? eta * clipping(scratch.gradient) : eta;
+      for (std::size_t i = 0; i < x.size(); ++i) scratch.y[i] -= length * scratch.gradient[i];
     }
     for (std::size_t i = 0; i < x.size(); ++i) change[i] = x[i] - scratch.y[i];
     if (!controls_.empty()) renew_control(controls_[agent], eta, change);
@@ -114,6 +145,8 @@ class LocalSteps final : public BaselineMethod {
   Cohort& cohort_;
   std::uint64_t steps_;
   float momentum_, mu_;
+  bool clips_;
+  double local_factor_;  // the local rate divided by the rate
   Combine combine_;
   FalseChanges liars_;
   Presence presence_;
@@ -121,6 +154,7 @@ class LocalSteps final : public BaselineMethod {
   std::vector<double> losses_;   // the same
   std::vector<Scratch> workers_;
   std::vector<float> mean_change_, velocity_;
+  std::vector<float> squares_;                // FedAdam's second moment; empty for other methods
   std::vector<float> control_;                // Scaffold's c; empty for other methods
   std::vector<std::vector<float>> controls_;  // Scaffold's c_j
 };
@@ -129,7 +163,7 @@ class LocalSteps final : public BaselineMethod {
 
 std::unique_ptr<BaselineMethod> make_local_steps(const BaselineSpec& spec, Cohort& cohort,
                                                  std::uint64_t seed) {
-  return std::make_unique<LocalSteps>(spec, cohort, seed);
+  return std::make_unique<LocalStepsMethod>(spec, cohort, seed);
 }
 
 }  // namespace signet

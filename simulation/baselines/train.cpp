@@ -104,6 +104,8 @@ std::unique_ptr<BaselineMethod> make_method(const BaselineSpec& spec, const Job&
     case Method::SignSgd: return make_mean_gradient(spec, cohort);
     case Method::FedAvg:
     case Method::FedProx:
+    case Method::FedAvgM:
+    case Method::FedAdam:
     case Method::Scaffold: return make_local_steps(spec, cohort, job.seed);
     case Method::Centralised: return make_centralised(job, cohort);
   }

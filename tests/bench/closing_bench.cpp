@@ -1,5 +1,5 @@
 // The time that vote.feedback adds to a round of the coordinator's state machine: 32 agents and a
-// million parameters, both kinds of round in turn. "closing" is the time from the last vote until
+// million parameters, all kinds of round in turn. "closing" is the time from the last vote until
 // the update can be saved and published, "round" that of all votes and of the step.
 #include <algorithm>
 #include <memory>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "coordinator/round/round_machine.hpp"
+#include "core/signs/carry.hpp"
 #include "core/signs/common_noise.hpp"
 #include "tests/bench/paired.hpp"
 
@@ -25,6 +26,7 @@ class VotingMachine {
     job.round.agents = kAgents;
     job.distribution = Distribution::Unequal;
     job.feedback = feedback;
+    carries_ = feedback == FeedbackKind::Carry;
     seed_ = job.seed;
     job.stop.rounds = job.state.snapshot_every = UINT64_MAX;
     job.evaluate.every = 0;
@@ -38,7 +40,7 @@ class VotingMachine {
       signs_.emplace_back(kDimension);
       Hello hello;
       hello.name = "agent-" + std::to_string(i);
-      hello.ready = true;
+      hello.ready = hello.carries = true;
       hello.data.samples = 10;
       step(hello.name, hello);
     }
@@ -51,8 +53,11 @@ class VotingMachine {
     const double begun = thread_seconds();
     double last = begun;
     for (std::size_t i = 0; i < kAgents; ++i) {
-      const Vote vote{RunId{1},          round, digest, 1,   1, 1, 10, Abstention::None, "",
-                      signs_[i].bytes(), {},    {},     true};
+      Vote vote{RunId{1},          round, digest, 1,   1, 1, 10, Abstention::None, "",
+                signs_[i].bytes(), {},    {},     true};
+      if (carries_) vote.overflows = overflows_;
+      vote.carries = true;
+      vote.pattern = keys_[i];
       last = thread_seconds();
       step("agent-" + std::to_string(i), vote);
     }
@@ -71,6 +76,13 @@ class VotingMachine {
   void draw_vote(std::size_t agent, RoundId round) {
     const Member& member = machine_->roster().members().at("agent-" + std::to_string(agent));
     SIGNET_CHECK(member.oversized == 0, "every vote counts");
+    if (carries_) {
+      values_.assign(kDimension, 0);
+      PackedSigns packed;
+      keys_[agent] = carry_[agent].vote(values_, 1, units_, agent, packed, overflows_);
+      signs_[agent] = std::move(packed.signs);
+      return;
+    }
     const CommonNoise noise = common_noise(seed_, kAgents, member.id, round, 1);
     std::size_t pair = 0;
     for (Word& word : signs_[agent].words()) {
@@ -94,6 +106,13 @@ class VotingMachine {
   CoordinatorActions actions_;
   Instant now_{};
   std::uint64_t seed_ = 0;
+  // Votes with a carry:
+  bool carries_ = false;
+  std::vector<Carry> carry_{kAgents};
+  std::vector<std::uint32_t> keys_ = std::vector<std::uint32_t>(kAgents);
+  std::vector<std::uint8_t> units_ = std::vector<std::uint8_t>(sign_words(kDimension), 120);
+  std::vector<float> values_;
+  Overflows overflows_;
 };
 
 double ratio_of(const std::vector<double>& with, const std::vector<double>& without) {
@@ -103,16 +122,20 @@ double ratio_of(const std::vector<double>& with, const std::vector<double>& with
 }
 
 void close_rounds(benchmark::State& state) {
-  VotingMachine plain(FeedbackKind::None), feedback(FeedbackKind::Remainder);
+  VotingMachine plain(FeedbackKind::None), feedback(FeedbackKind::Remainder),
+      carry(FeedbackKind::Carry);
   for (auto _ : state) {
-    const int rounds = std::max(3, static_cast<int>(200 * seconds_per_case()));
+    const int rounds = std::max(16, static_cast<int>(200 * seconds_per_case()));
     for (int i = 0; i < rounds; ++i)
-      for (VotingMachine* machine : {&plain, &feedback}) machine->run_round();
+      for (VotingMachine* machine : {&plain, &feedback, &carry}) machine->run_round();
     Row row{"closing", "feedback", kAgents, kDimension};
     row.more = {{"closing_ms", 1e3 * median(feedback.closings)},
                 {"closing_against_none", ratio_of(feedback.closings, plain.closings)},
                 {"round_ms", 1e3 * median(feedback.rounds)},
-                {"round_against_none", ratio_of(feedback.rounds, plain.rounds)}};
+                {"round_against_none", ratio_of(feedback.rounds, plain.rounds)},
+                {"carry_closing_ms", 1e3 * median(carry.closings)},
+                {"carry_round_ms", 1e3 * median(carry.rounds)},
+                {"carry_round_against_remainder", ratio_of(carry.rounds, feedback.rounds)}};
     report(state, row);
     state.SetIterationTime(median(feedback.closings));
   }

@@ -23,6 +23,7 @@ Job fuzzed_job(std::uint8_t rules) {
   } else if ((rules & 8U) != 0) {
     job.rate.smoothness = BySecant{};
   }
+  if ((rules & 0xc6U) == 0x40U) job.feedback = FeedbackKind::Carry;
   job.stop.rounds = 4 + (rules >> 4);
   job.evaluate.every = 2;
   job.state.snapshot_every = 3;

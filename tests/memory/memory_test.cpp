@@ -134,8 +134,10 @@ TEST_CASE("an agent's memory follows from parameters, micro-batch and network", 
           [&](const std::function<void()>& begin) { learn_twice(job, threads, begin); });
       const double thread = drawn * s.sample + s.flow + 1.5 * kMebi;
       const auto more = static_cast<double>(threads - 1);
-      check("agent", job, taken,
-            26 * s.parameters + thread + more * (thread + 4 * s.parameters) + 2.5 * kMebi);
+      const double steps = vote_plan(job).local_steps > 1 ? 4 : 0;
+      check(
+          "agent", job, taken,
+          (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + 2.5 * kMebi);
     }
   }
 }

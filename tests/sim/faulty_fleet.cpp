@@ -165,6 +165,20 @@ void draw_connections(FaultyFleet& drawn) {
     drawn.separate_updates = 1 + static_cast<std::size_t>(draw.below(drawn.agents));
 }
 
+/// Some of the fleets whose other keys allow it vote with a carry, at once or when they disagree.
+void draw_carry(FaultyFleet& drawn) {
+  Job& job = drawn.job;
+  Job automatic = job;
+  automatic.distribution = Distribution::Auto;
+  Draw draw(mix(drawn.seed, 0x63617272));
+  if (!chooses_rule(automatic) || draw.one_in(2)) return;
+  if (job.rate.controller == ControllerKind::Paper || job.stop.rounds % 4 == 0) {
+    job.feedback = FeedbackKind::Carry;
+  } else {
+    job = automatic;
+  }
+}
+
 /// Every run must be over this long after its last fault.
 Duration patience(const FaultyFleet& drawn) {
   const Job& job = drawn.job;
@@ -214,6 +228,7 @@ FaultyFleet draw_faulty_fleet(std::uint64_t seed) {
   // Fleets whose votes are counted in planes, with heavy votes and abstentions, are few.
   if (drawn.agents > MajorityTally::kCountLate && draw.one_in(2))
     drawn.job.weights = VoteWeights::Mismatch;
+  draw_carry(drawn);
   return drawn;
 }
 

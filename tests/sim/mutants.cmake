@@ -81,6 +81,11 @@ signet_mutant(feedback-unpaid "a restart forgets what the last outcome takes out
 [[  paid_ = numbers.paid;
 ]] "")
 
+signet_mutant(carry-scales-forgotten "a restart forgets the scales of the means of votes with a carry"
+  core/vote/vote_means.cpp
+[[  scales_ = std::move(scales);
+]] "")
+
 # --- invariant 2: equal replicas -------------------------------------------------------------
 
 signet_mutant(ties-forgotten-on-replay "a restart replays rounds without their ties"

@@ -9,6 +9,7 @@
 #include "agent/trainer/trainer.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/signs/carry.hpp"
 
 namespace signet::test {
 
@@ -32,6 +33,8 @@ class StubTrainer final : public Trainer {
   std::vector<float> initial_parameters() const override { return std::vector<float>(dimension_); }
   void set_normalisation(Normalisation /*normalisation*/) override {}
 
+  void use_terms(const VoteTerms& terms, AgentId /*agent*/) override { terms_ = terms; }
+
   const Contribution& learn(RoundId round, std::span<const float> parameters) override {
     Rng rng(mix(seed_, mix(round.value, digest(parameters))));
     contribution_ = {};
@@ -45,6 +48,7 @@ class StubTrainer final : public Trainer {
     if (!contribution_.finite) return contribution_;
     if (round.value % 8 == 1) contribution_.curvature = contribution_.loss - 0.25;
     contribution_.signs.signs = coins(rng);
+    answer_terms(rng);
     if (abstains_ && rng.below(3) == 0) contribution_.signs.abstained = coins(rng);
     return contribution_;
   }
@@ -64,6 +68,16 @@ class StubTrainer final : public Trainer {
   }
 
  private:
+  /// Coins disagree with each other, so that a run with "auto" leaves the plain majority. In large
+  /// models they count as damaged votes then.
+  void answer_terms(Rng& rng) {
+    if (terms_.compare) contribution_.agreement = 0.5F;
+    if (terms_.carry) contribution_.pattern = static_cast<std::uint32_t>(rng.below(8));
+    if (!terms_.units.empty()) contribution_.overflows.resize(overflow_bytes(dimension_));
+    for (std::uint8_t& bits : contribution_.overflows)
+      bits = static_cast<std::uint8_t>(rng.next() & rng.next() & rng.next());
+  }
+
   SignVector coins(Rng& rng) const {
     SignVector signs(dimension_);
     for (Word& word : signs.words()) word = rng.next();
@@ -76,6 +90,7 @@ class StubTrainer final : public Trainer {
   bool abstains_;
   std::size_t classes_;
   std::optional<std::uint64_t> held_out_;
+  VoteTerms terms_;
   Contribution contribution_;
 };
 

@@ -115,8 +115,9 @@ TEST_CASE("agents of one class each learn with the setting for unequal data", "[
   CHECK(bits < 212 + 8 * 300);  // 212 parameters, and what stands around them
 }
 
-TEST_CASE("with \"auto\", a run is that of the setting which the data need", "[fleet]") {
+TEST_CASE("with \"auto\" and a key of another rule, the classes decide", "[fleet]") {
   Job job = blobs_job(4, 30);
+  job.training.local_steps = 2;
   const auto digest_of = [&job](Distribution distribution, const std::string& split) {
     job.distribution = distribution;
     return trace_of(job, with_split(split)).digest;

@@ -13,9 +13,9 @@ namespace signet::test {
 // what follows.
 inline auto fields_of(const Hello& m) {
   const auto& [low, high, name, software, run, round, digest, ready, data, one_connection, tensors,
-               late, job_version] = m;
+               late, job_version, carries] = m;
   return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
-                  tensors, late, job_version);
+                  tensors, late, job_version, carries);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
@@ -29,9 +29,9 @@ inline auto fields_of(const Refuse& m) {
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-               curvature, remembers] = m;
+               curvature, remembers, carries, agreement, overflows, pattern] = m;
   return std::tie(run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-                  curvature, remembers);
+                  curvature, remembers, carries, agreement, overflows, pattern);
 }
 inline auto fields_of(const Update& m) {
   const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge] = m;

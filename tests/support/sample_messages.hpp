@@ -20,6 +20,7 @@ inline std::vector<Message> sample_messages() {
                                 {{"running_var", {2}, {1, 4}}},
                                 32,
                                 TensorMatching::ByName};
+  const VoteTerms carry{0, 0, false, true, true, 1e-4F, 6000, std::vector<std::uint8_t>(16, 120)};
   return {
       Hello{1,
             2,
@@ -74,6 +75,26 @@ inline std::vector<Message> sample_messages() {
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, {}, true},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, 1.25}},
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, kJobVersion},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true},
+      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, carry},
+      Vote{run,
+           {42},
+           0xfeed,
+           1,
+           1,
+           1,
+           64,
+           Abstention::None,
+           "",
+           signs.bytes(),
+           {},
+           {},
+           true,
+           true,
+           0.25F,
+           {3, 128},
+           77},
+      Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, carry},
   };
 }
 

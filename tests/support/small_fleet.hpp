@@ -39,7 +39,7 @@ inline Job small_job(std::uint64_t seed = 1) {
 /// small_job() in as few words as it takes: a hundredth of a second less to read than written out
 /// whole, under a sanitizer.
 inline constexpr const char* kSmallJobText = R"(name = "small"
-data = { format = "csv", classes = 3, label = "label", normalise = "feature" }
+data = { format = "csv", classes = 3, label = "label", normalise = "feature", distribution = "equal" }
 model = { input = [6], layers = [{ type = "dense", units = 3 }] }
 training = { batch = 16, micro_batches = 4 }
 stop = { rounds = 60 }

@@ -37,8 +37,8 @@ const std::vector<Module>& modules_of_core() {
         "core/job"}},
       {"core/wire", {"core/base", "core/data", "core/kernels", "core/model", "core/signs"}},
       {"core/rules",
-       {"core/base", "core/kernels", "core/signs", "core/vote", "core/optim", "core/job",
-        "core/wire"}},
+       {"core/base", "core/kernels", "core/signs", "core/vote", "core/model", "core/optim",
+        "core/job", "core/wire"}},
       {"core/platform", {"core/base"}},
       {"core/export", {"core/base", "core/model", "core/onnx", "core/config", "core/platform"}},
   };

@@ -4,7 +4,9 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/round/agents_job.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
+#include "tests/support/small_fleet.hpp"
 
 namespace signet {
 
@@ -76,7 +78,36 @@ Found found_by(const RoundFixture& fixture) {
 
 }  // namespace
 
-TEST_CASE("with \"auto\", agents with different classes get the job for unequal data",
+TEST_CASE("with \"auto\", the run chooses its rule unless an agent is too old for that",
+          "[coordinator][round]") {
+  for (const bool older : {false, true}) {
+    Job job = test::round_job(2);
+    job.distribution = Distribution::Auto;
+    job.distribution_follows = true;
+    RoundFixture fixture(job);
+    for (const std::string name : {"ada", "bob"}) {
+      Hello hello = RoundFixture::hello_of(name, true);
+      hello.carries = name == "ada" || !older;
+      fixture.tell(RoundFixture::peer_of(name), hello);
+      CHECK(fixture.last_to<Welcome>(name)->omit_class_samples == (name == "ada"));
+    }
+    CHECK(fixture.last_to<Welcome>("ada")->terms.compare == !older);
+    CHECK(found_by(fixture).saved == (older ? std::optional(Distribution::Equal) : std::nullopt));
+    CHECK(fixture.warned("agent bob is too old for votes with a carry") == older);
+  }
+}
+
+TEST_CASE("older agents are refused for weight decay, unless it is 0", "[coordinator][round]") {
+  Job job = test::small_job();
+  job.training.weight_decay = 0.01;
+  CHECK(setting_unknown_to(0, job) == "training.weight_decay");
+  CHECK(parse_job(text_for_agents(job), "job")->training.weight_decay == 0.01);
+  job.training.weight_decay = 0;
+  CHECK(setting_unknown_to(0, job).empty());
+  CHECK(text_for_agents(job).find("weight_decay") == std::string::npos);
+}
+
+TEST_CASE("with \"auto\", older agents with different classes get the job for unequal data",
           "[coordinator][round]") {
   const Found found = found_by(begun_with({{100, 10}, {10, 100}, {50, 50}}));
   CHECK(found.job_text == "job for unequal data");

@@ -200,7 +200,6 @@ TEST_CASE("the sample is shipped as jobs/sample.toml and has the defaults for ne
   defaults.data = job.data;
   defaults.data.format = "idx";
   defaults.model = job.model;
-  // The default is "equal", as in the first release.
   defaults.distribution = Distribution::Auto;
   CHECK(job == defaults);
 }

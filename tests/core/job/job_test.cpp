@@ -44,12 +44,9 @@ TEST_CASE("a minimal job has all defaults", "[core][job]") {
   CHECK(job->data.format == "idx");
   CHECK(job->data.classes == 2);
   CHECK(job->normalise == Normalise::All);
-  TrainingSpec training;
-  training.local_steps = 1;
-  training.local_rate = 0.02;
-  training.noise = training.error_feedback = 0;
-  CHECK(job->training == training);
-  CHECK(job->distribution == Distribution::Equal);
+  CHECK(job->training == TrainingSpec{});
+  CHECK(vote_plan(*job) == VotePlan{1, 0.02, 0, 0});
+  CHECK(job->distribution == Distribution::Auto);
   CHECK(job->tie == TieRule::Random);
   CHECK(job->rate == RateSpec{});
   CHECK(job->round == RoundSpec{});
@@ -143,6 +140,36 @@ TEST_CASE("with data.distribution = \"auto\", the settings of votes follow from 
   CHECK(continued(*job, *saved).distribution == Distribution::Auto);
 }
 
+TEST_CASE("a job without data.distribution is auto, unless a key belongs to another rule",
+          "[core][job]") {
+  const auto with = [](const std::string& lines) {
+    return *parse_job(test::smallest_job() + lines, "x.toml");
+  };
+  CHECK(chooses_rule(with("")));
+  CHECK(chooses_rule(*parse_job(canonical_text(with("training.weight_decay = 0")), "saved")));
+  for (const char* line :
+       {"training.local_steps = 2", "training.noise = 0", "training.error_feedback = 0.5",
+        "training.zero = 'abstain'", "vote.tie = 'hold'", "vote.weights = 'mismatch'",
+        "vote.feedback = 'none'", "rate.controller = 'paper'", "rate.smoothness = 'secant'"}) {
+    INFO(line);
+    CHECK(with(line).distribution == Distribution::Equal);
+  }
+  const Job plain = with("data.distribution = 'auto'\nvote.feedback = 'none'");
+  CHECK_FALSE(chooses_rule(*parse_job(canonical_text(plain), "saved")));
+  // A saved run keeps its rule.
+  const Job saved = *parse_job(canonical_text(with("data.distribution = 'equal'")), "saved");
+  CHECK_FALSE(chooses_rule(continued(with(""), saved)));
+  CHECK(changed_keys(saved, continued(with(""), saved)).empty());
+}
+
+TEST_CASE("votes with a carry are refused with learned weights or abstentions", "[core][job]") {
+  const std::string carry = "vote.feedback = 'carry'\n";
+  CHECK(job_test::error_after_smallest(carry + "vote.weights = 'mismatch'")
+            .message.ends_with("use equal"));
+  CHECK(job_test::error_after_smallest(carry + "training.zero = 'abstain'")
+            .message.ends_with("use random"));
+}
+
 TEST_CASE("equation (1) alone is refused where agents do not vote on gradients", "[core][job]") {
   check_contradiction(
       "data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
@@ -186,7 +213,7 @@ TEST_CASE("every key of a job reaches its field", "[core][job]") {
   CHECK(job->model.input == std::vector<std::size_t>{2, 12, 10});
   CHECK(job->start == "models/last month.safetensors");
   CHECK(job->training ==
-        TrainingSpec{100, 5, 0.1, ZeroRule::Abstain, 3, 0.30000000000000004, 1.5, 0.25});
+        TrainingSpec{100, 5, 0.1, ZeroRule::Abstain, 3, 0.30000000000000004, 1.5, 0.25, false, {}});
   CHECK(job->distribution == Distribution::Unequal);
   CHECK(job->tie == TieRule::Previous);
   CHECK(job->rate == RateSpec{ControllerKind::InverseSqrt, 0.30000000000000004, 1234.5,

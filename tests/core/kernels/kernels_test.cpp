@@ -99,6 +99,10 @@ void (*const kMistakes[])(Kernels&) = {
       };
     },
     [](Kernels& k) {
+      k.follow = [](const Counters& counters, std::uint64_t total, const MeanPass& pass,
+                    const Outcome& outcome) { right().follow(counters, total + 1, pass, outcome); };
+    },
+    [](Kernels& k) {
       k.pack_momentum = [](float* momentum, const float* gradient, float beta, std::size_t count,
                            Word* positive, Word* zero) {
         return right().pack_momentum(momentum, gradient, 1.0F - beta, count, positive, zero);

@@ -32,6 +32,44 @@ TEST_CASE("fixed gives one rate", "[core][optim]") {
   CHECK(controller->rate(statistics(399, 500)) == 3e-4F);
 }
 
+TEST_CASE("with a carry, guarded doubles its rate and follows the mean of the estimates",
+          "[core][optim]") {
+  // p = 0.4 / (2 sqrt(400)) = 0.01; rounds 100 to 199 have neither warm-up nor anneal.
+  auto controller = RateController::create({}, kDimension, kRounds, {0.4});
+  const auto rate = [&](std::uint64_t round, double local) {
+    RoundStatistics s = statistics(round, local);
+    s.carried = true;
+    return controller->rate(s);
+  };
+  CHECK(rate(100, 0) == 0);
+  CHECK(rate(101, 40) == Approx(2 * std::sqrt(0.04 * 0.01)));
+  CHECK(rate(102, 2.5) == Approx(2 * std::sqrt(0.01 * 0.01)));
+  CHECK(rate(103, 0) == Approx(0.02));
+}
+
+TEST_CASE("with a carry, the rate of an open run stops falling at round 5,000", "[core][optim]") {
+  RateSpec open;
+  open.horizon = Horizon::Open;
+  const auto rate = [&](std::uint64_t round) {
+    RoundStatistics s = statistics(round, 40);
+    s.carried = true;
+    return RateController::create(open, kDimension, kRounds, {0.4})->rate(s);
+  };
+  CHECK(rate(4000) > rate(5000));
+  CHECK(rate(1'000'000) == rate(5000));
+}
+
+TEST_CASE("from a given start, a step of guarded removes a quarter of the loss at most",
+          "[core][optim]") {
+  const auto rate = [](bool given_start, double local) {
+    return RateController::create({}, kDimension, kRounds, {0.4, false, false, 4, given_start})
+        ->rate(statistics(100, local));
+  };
+  CHECK(rate(false, 1000) == Approx(0.1));
+  CHECK(rate(true, 1000) == Approx(0.25 / 1000));
+  CHECK(rate(true, 1) == rate(false, 1));
+}
+
 TEST_CASE("inverse_sqrt is value / sqrt(K) in every round", "[core][optim][paper:thm1]") {
   auto controller =
       RateController::create(spec(ControllerKind::InverseSqrt, 0.5), kDimension, kRounds);

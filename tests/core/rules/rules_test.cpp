@@ -38,7 +38,9 @@ struct Election {
     agent.vote.round = round;
     agent.vote.local = static_cast<float>(encoded.local);
     agent.vote.cross = static_cast<float>(encoded.cross);
-    agent.vote.remembers = true;
+    agent.vote.remembers = agent.vote.carries = true;
+    agent.vote.overflows = encoded.overflows;
+    agent.vote.pattern = encoded.pattern;
   }
 
   /// The vote of agent `first` arrives first.

@@ -1,6 +1,8 @@
 // Each method beside its definition, written out with one agent after the other in double.
 #include "simulation/baselines/methods.hpp"
 
+#include <numeric>
+
 #include "tests/simulation/baselines/slow_agents.hpp"
 #include "tests/support/catch.hpp"
 
@@ -67,6 +69,35 @@ TEST_CASE("SGD steps along the mean gradient, weighted by samples", "[fleet][bas
       }
       CHECK(quick.run(k).loss == Approx(loss).epsilon(1e-5));
       CHECK(quick.distance(x) < kClose);
+    }
+  }
+}
+
+TEST_CASE("FedAvgM and FedAdam clip local gradients, and step with the mean change",
+          "[fleet][baselines]") {
+  const auto clip = [](const Vector& /*y*/, Vector& g) {
+    const double length = std::sqrt(std::inner_product(g.begin(), g.end(), g.begin(), 0.0));
+    for (double& value : g) value /= std::max(1.0, length / 10);
+  };
+  for (const Method method : {Method::FedAvgM, Method::FedAdam}) {
+    const bool adam = method == Method::FedAdam;
+    const BaselineSpec spec = spec_of(method, adam ? 0.005 : 0.05, 0.7, 3);
+    QuickMethod quick(hidden_job(), spec);
+    SlowAgents agents = slow_agents();
+    Vector x = agents.start(), m(x.size(), 0.0), v(x.size(), 0.0);
+    for (std::uint64_t k = 0; k < kRounds; ++k) {
+      Vector change(x.size(), 0.0);
+      for (std::size_t j = 0; j < agents.size(); ++j) {
+        const Vector y = local_steps(agents, j, k, spec_of(method, 0.05, 0, 3), x, clip);
+        for (std::size_t i = 0; i < x.size(); ++i) change[i] += agents.weight(j) * (x[i] - y[i]);
+      }
+      for (std::size_t i = 0; i < x.size(); ++i) {
+        m[i] = 0.7 * m[i] + (adam ? 0.3 : 1) * change[i];
+        v[i] = 0.99 * v[i] + 0.01 * change[i] * change[i];
+        x[i] -= adam ? spec.rate * m[i] / (std::sqrt(v[i]) + 1e-5) : m[i];
+      }
+      quick.run(k);
+      CHECK(quick.distance(x) < 1e-3);
     }
   }
 }

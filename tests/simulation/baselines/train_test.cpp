@@ -9,9 +9,9 @@ namespace signet {
 namespace {
 
 const std::vector<Method>& all_methods() {
-  static const std::vector<Method> methods{Method::Sgd,        Method::Adam,    Method::SignSgd,
-                                           Method::FedAvg,     Method::FedProx, Method::Scaffold,
-                                           Method::Centralised};
+  static const std::vector<Method> methods{Method::Sgd,         Method::Adam,    Method::SignSgd,
+                                           Method::FedAvg,      Method::FedProx, Method::Scaffold,
+                                           Method::Centralised, Method::FedAvgM, Method::FedAdam};
   return methods;
 }
 
@@ -176,7 +176,8 @@ TEST_CASE("unknown names of methods are refused with all known ones", "[fleet][b
   REQUIRE_FALSE(method);
   CHECK(method.error().kind == ErrorKind::Malformed);
   CHECK(method.error().message ==
-        "is 'adamw'; allowed: sgd, adam, signsgd, fedavg, fedprox, scaffold, centralised; did you "
+        "is 'adamw'; allowed: sgd, adam, signsgd, fedavg, fedprox, scaffold, centralised, "
+        "fedavgm, fedadam; did you "
         "mean adam?");
   const auto schedule = parse_schedule("cos");
   REQUIRE_FALSE(schedule);
@@ -207,7 +208,7 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
   CHECK(contains(error(Method::FedProx, [](Spec& s) { s.mu = -1; }), "must not be negative"));
   CHECK(contains(error(Method::Centralised, [](Spec& s) { s.schedule = Schedule::Cosine; }),
                  "the job's controller says the rate"));
-  const std::string local = "only fedavg, fedprox and scaffold have liars";
+  const std::string local = "only methods with local steps have liars";
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.liars.share = 0.3; }), local));
   CHECK(contains(error(Method::Adam, [](Spec& s) { s.presence.share = 0.3; }), local));
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.combine = Combine::Median; }), local));

@@ -1,0 +1,314 @@
+// Votes with a carry: each agent carries over what its signs left out (Carry), so that the count of
+// the votes follows the mean gradient of all samples, however they are split (VoteMeans). A job
+// with data.distribution = "auto" begins with the plain majority, and changes to this rule when its
+// agents disagree (Disagreement).
+#include <algorithm>
+#include <bit>
+#include <cmath>
+#include <utility>
+
+#include "core/base/random.hpp"
+#include "core/rules/carry_state.hpp"
+#include "core/rules/counting_rule.hpp"
+#include "core/rules/round_statistics.hpp"
+#include "core/rules/table.hpp"
+#include "core/rules/weight_decay.hpp"
+
+namespace signet {
+
+namespace {
+
+// A board counts at most as this many times the samples of the median board.
+constexpr std::uint64_t kSamplesMost = 32;
+
+std::uint32_t dither_of(std::uint64_t seed, RoundId round) {
+  constexpr std::uint64_t kDitherSeed = 0x6361727279;
+  return static_cast<std::uint32_t>(mix(mix(seed, kDitherSeed), round.value));
+}
+
+/// Uses another encoder until the terms ask for a carry. Memory: d floats from then on.
+class CarryEncoder final : public VoteEncoder {
+ public:
+  CarryEncoder(const Job& job, std::unique_ptr<VoteEncoder> plain)
+      : momentum_(static_cast<float>(job.training.momentum)), plain_(std::move(plain)) {}
+
+  void use_terms(const VoteTerms& terms, AgentId agent) override {
+    terms_ = terms;
+    plain_->use_terms(terms, agent);
+  }
+  void encode(std::span<float> vector, std::uint64_t coin, EncodedVote& into) override {
+    into.agreement.reset();
+    into.overflows.clear();
+    into.pattern = 0;
+    if (terms_.compare && !into.halves[1].empty())
+      into.agreement = own_.add(into.halves[0], into.halves[1], momentum_);
+    if (into.far_off || terms_.units.size() != sign_words(vector.size()))
+      return plain_->encode(vector, coin, into);
+    if (terms_.carry) {
+      into.pattern =
+          carry_.vote(vector, share(into), terms_.units, coin, into.signs, into.overflows);
+      return;
+    }
+    probe_units(vector, share(into), terms_.units, into.overflows);
+    plain_->encode(vector, coin, into);
+  }
+
+ private:
+  float share(const EncodedVote& vote) const {
+    if (vote.data_samples == 0 || vote.data_samples >= terms_.samples_full) return 1;
+    return static_cast<float>(vote.data_samples) / static_cast<float>(terms_.samples_full);
+  }
+
+  float momentum_;
+  std::unique_ptr<VoteEncoder> plain_;
+  VoteTerms terms_;
+  OwnAgreement own_;
+  Carry carry_;
+};
+
+std::string mismatch_text(double agreement) {
+  return std::to_string(std::lround(50 * (1 - agreement))) + " %";
+}
+
+class CarryRule final : public CountingRule {
+ public:
+  CarryRule(const Job& job, std::size_t dimension)
+      : CountingRule(dimension, job.round.agents), job_(job), state_(job, dimension) {}
+
+  std::vector<Note> add(Voter& voter, int /*weight*/) override {
+    if (!state_.carries()) {
+      count(voter, 1);
+      return note_older(voter);
+    }
+    voter.weight = state_.counts(voter) ? 1 : 0;
+    if (voter.vote.pattern == 0) return note_older(voter);
+    if (has_pattern(voter.signs, voter.vote.pattern) || !std::has_single_bit(++voter.oversized))
+      return {};
+    return {{NoteLevel::Warning,
+             "agent " + voter.name + " sent damaged votes (" + std::to_string(voter.oversized) +
+                 " so far), which were left out; check its program and memory"}};
+  }
+
+  RoundOutcome close(RoundId round, Voters voters, bool step) override {
+    RoundOutcome outcome =
+        state_.carries() && step ? close_carried(round, voters) : close_plain(round, voters);
+    if (!step) return outcome;
+    weigh_samples(voters);
+    if (state_.means) {
+      state_.means->adapt_units(overflows_of(voters), round.value);
+    } else {
+      compare(round, voters, outcome.notes);
+    }
+    return outcome;
+  }
+
+  VoteTerms terms(RoundId /*round*/) const override {
+    VoteTerms terms;
+    terms.weight_decay = static_cast<float>(state_.figures.weight_decay);
+    terms.compare = !state_.means;
+    if (!state_.means) return terms;
+    terms.carry = state_.carries();
+    terms.samples_full = state_.figures.samples_full;
+    terms.units = state_.means->units();
+    return terms;
+  }
+
+  void forget(const std::string& name) override { state_.pulls.forget(name); }
+  void rename(const std::string& from, const std::string& to) override {
+    state_.pulls.rename(from, to);
+  }
+  SharedBytes state(Bytes other) const override { return state_.state(other); }
+  Result<ByteView> restore(ByteView state) override { return state_.restore(state); }
+
+ private:
+  std::vector<Note> note_older(const Voter& voter) {
+    if (voter.vote.carries || std::exchange(older_logged_, true)) return {};
+    return {
+        {NoteLevel::Warning, "agent " + voter.name + " is too old for votes with a carry: " +
+                                 (state_.means ? "its plain signs count in one of eight rounds"
+                                               : "the plain majority decides while it takes part") +
+                                 "; upgrade it (only the first such agent is logged)"}};
+  }
+
+  RoundOutcome close_plain(RoundId round, Voters voters) {
+    if (state_.carries())
+      for (Voter* voter : voters) count(*voter, voter->weight);
+    const std::vector<Voter*> trusted = complete(voters);
+    return {tally().majority(), statistics_of(round, trusted)};
+  }
+
+  RoundOutcome close_carried(RoundId round, Voters voters) {
+    // As in all rules, all votes count if none has a weight.
+    const bool all = std::ranges::none_of(voters, &Voter::weight);
+    std::vector<Voter*> trusted;
+    std::vector<const SignVector*> votes;
+    std::vector<PullWatch::Voter> pulling;
+    for (Voter* voter : voters) {
+      if (voter->vote.pattern != 0)
+        pulling.push_back(
+            {voter->name, &voter->signs, counted_samples(*voter), double{voter->vote.loss}});
+      if (!all && voter->weight == 0) continue;
+      trusted.push_back(voter);
+      votes.push_back(&voter->signs);
+    }
+    RoundOutcome outcome{state_.means->decide(votes, dither_of(job_.seed, round)),
+                         carried_statistics_of(round, trusted)};
+    for (const std::string& name : state_.pulls.observe(pulling, outcome.majority.signs))
+      outcome.notes.push_back(
+          {NoteLevel::Warning,
+           "agent " + name +
+               " keeps pulling the model in one direction while the loss rises; its votes are left "
+               "out until it stops. Check its data and its program"});
+    return outcome;
+  }
+
+  /// A trainer that does not tell its number of samples counts in full.
+  double counted_samples(const Voter& voter) const {
+    const std::uint64_t full = state_.figures.samples_full, own = voter.data.samples;
+    return static_cast<double>(own == 0 ? full : std::min(own, full));
+  }
+
+  void weigh_samples(Voters voters) {
+    std::vector<std::uint64_t> samples;
+    for (const Voter* voter : voters)
+      samples.push_back(std::clamp<std::uint64_t>(voter->data.samples, 1, UINT32_MAX));
+    std::ranges::sort(samples);
+    state_.figures.samples_full =
+        std::min(samples.back(), kSamplesMost * samples[samples.size() / 2]);
+    double sum = 0;
+    for (const Voter* voter : voters) sum += counted_samples(*voter);
+    // Absent boards are taken to be like the present ones.
+    const double fleet = sum * static_cast<double>(std::max(job_.round.agents, voters.size())) /
+                         static_cast<double>(voters.size());
+    state_.figures.weight_decay = double{default_weight_decay(job_, fleet)};
+  }
+
+  Overflows overflows_of(Voters voters) const {
+    Overflows any(overflow_bytes(state_.dimension));
+    for (const Voter* voter : voters) {
+      const Overflows& own = voter->vote.overflows;
+      if (voter->weight == 0 || own.size() != any.size()) continue;
+      for (std::size_t i = 0; i < any.size(); ++i) any[i] |= own[i];
+    }
+    return any;
+  }
+
+  void compare(RoundId round, Voters voters, std::vector<Note>& notes) {
+    std::vector<Disagreement::Voter> compared;
+    for (const Voter* voter : voters) {
+      if (!voter->vote.carries) return;
+      if (voter->vote.agreement) compared.push_back({&voter->signs, *voter->vote.agreement});
+    }
+    Disagreement& disagreement = state_.figures.disagreement;
+    disagreement.add(compared);
+    if (!disagreement.found()) return;
+    state_.begin_search();
+    const bool throughout = disagreement.own - disagreement.between > Disagreement::kMeanExcess;
+    notes.push_back({NoteLevel::Info,
+                     "the agents' data differ: their signs mismatch in " +
+                         mismatch_text(disagreement.between) + ", those of " +
+                         (throughout ? "each agent's" : "one agent's") + " own micro-batches in " +
+                         mismatch_text(throughout ? disagreement.own : disagreement.highest) +
+                         "; votes with a carry replace the plain majority from round " +
+                         std::to_string(round.value + 1 + VoteMeans::kProbes)});
+  }
+
+  Job job_;
+  CarryState state_;
+  bool older_logged_ = false;
+};
+
+class CarryCheck final : public RuleCheck {
+ public:
+  /// `majority` checks the rounds without a carry or a step.
+  CarryCheck(std::uint64_t seed, CarryState state, std::unique_ptr<RuleCheck> majority)
+      : seed_(seed), state_(std::move(state)), majority_(std::move(majority)) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<CarryCheck>(seed_, state_, majority_->clone());
+  }
+
+  int weight(const Voter& voter) const override { return state_.counts(voter) ? 1 : 0; }
+  bool carries() const override { return state_.carries(); }
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    CarryState saved = state_;
+    const auto other = saved.restore(state);
+    if (!other || (state_.means && !saved.means)) {
+      closed.complain("is saved with a state of the carry that cannot be read");
+      return {};
+    }
+    if (closed.step && state_.carries()) {
+      check_step(closed, *saved.means);
+    } else {
+      majority_->check(closed, {});
+    }
+    if (closed.step && state_.carries()) check_units(closed, *saved.means);
+    state_ = std::move(saved);
+    return *other;
+  }
+
+ private:
+  // The definition at MeanPass.
+  void check_step(const CheckedRound& closed, const VoteMeans& saved) const {
+    const VoteMeans& before = *state_.means;
+    const std::vector<int> sums = closed.sums();
+    const auto votes =
+        static_cast<std::size_t>(std::ranges::count(closed.voters, 1, &Voter::weight));
+    const std::uint32_t dither = dither_of(seed_, closed.round);
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+      const auto noise = static_cast<int>((dither + kDitherStep * i) % kFactorOne);
+      const int sum = before.mean(i) * before.keep() + sums[i] * before.gain(i / 64, votes);
+      const int mean = std::clamp((sum + noise) >> 12, -kMeanMax, kMeanMax);
+      const int owed = before.remainder(i) + mean;
+      const int left =
+          std::clamp(owed - (owed >= 0 ? kMeanStep : -kMeanStep), -kMeanStep, kMeanStep - 1);
+      if (closed.signs->positive(i) != (owed >= 0) || saved.mean(i) != mean ||
+          saved.remainder(i) != left)
+        return closed.complain("is not the outcome of the mean of its votes at coordinate " +
+                               std::to_string(i));
+    }
+  }
+
+  void check_units(const CheckedRound& closed, const VoteMeans& saved) const {
+    for (std::size_t group = 0; group < saved.units().size(); ++group) {
+      const bool overflow = std::ranges::any_of(closed.voters, [&](const Voter* voter) {
+        const Overflows& own = voter->vote.overflows;
+        return state_.counts(*voter) && group / 8 < own.size() &&
+               (own[group / 8] >> group % 8 & 1) != 0;
+      });
+      const int change = overflow ? 1 : (closed.round.value + group) % 4 == 0 ? -1 : 0;
+      if (saved.units()[group] != std::clamp(state_.means->units()[group] + change, 0, 255))
+        return closed.complain("is saved with a wrong unit of group " + std::to_string(group));
+    }
+  }
+
+  std::uint64_t seed_;
+  CarryState state_;  // before the open round
+  std::unique_ptr<RuleCheck> majority_;
+};
+
+}  // namespace
+
+extern constexpr VoteRuleType kCarryRule{
+    .name = "carry",
+    .example = "vote.feedback = \"carry\"\n",
+    .used_by =
+        [](const Job& job) {
+          return chooses_rule(job) || vote_feedback(job) == FeedbackKind::Carry;
+        },
+    .rule =
+        [](const Job& job, std::size_t dimension, std::unique_ptr<VoteRule>& rule) {
+          rule = std::make_unique<CarryRule>(job, dimension);
+        },
+    .check =
+        [](const Job& job, std::size_t dimension, std::unique_ptr<RuleCheck>& check) {
+          check =
+              std::make_unique<CarryCheck>(job.seed, CarryState(job, dimension), std::move(check));
+        },
+    .encoder =
+        [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<VoteEncoder>& encoder) {
+          encoder = std::make_unique<CarryEncoder>(job, std::move(encoder));
+        },
+    .hide_from_agents = [](Job& job) { job.feedback = FeedbackKind::None; },
+};
+
+}  // namespace signet

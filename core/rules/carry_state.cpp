@@ -1,0 +1,67 @@
+#include "core/rules/carry_state.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <type_traits>
+
+#include "core/rules/vote_rule.hpp"
+
+namespace signet {
+
+namespace {
+
+static_assert(std::is_trivially_copyable_v<CarryState::Figures> &&
+                  sizeof(CarryState::Figures) == 48,
+              "saved as six numbers of eight bytes");
+
+/// The mean has to smooth the signs, whatever the job says. Changes by local steps are smoother
+/// than gradients, and their runs are shorter.
+double momentum_of_means(const Job& job) {
+  return vote_plan(job).local_steps > 1 ? 0.7 : std::clamp(job.training.momentum, 0.8, 0.95);
+}
+
+/// With small steps, an honest board needs long to get what it asks for.
+double pull_tolerance(const Job& job) {
+  return job.rate.controller == ControllerKind::Guarded && job.start.empty() ? 0.04 : 0.3;
+}
+
+}  // namespace
+
+CarryState::CarryState(const Job& job, std::size_t signs)
+    : dimension(signs), momentum(momentum_of_means(job)), pulls(signs, pull_tolerance(job)) {
+  if (vote_feedback(job) == FeedbackKind::Carry) begin_search();
+}
+
+// A plain sign stands for a whole unit, which is about eight times a usual gradient.
+bool CarryState::counts(const Voter& voter) const {
+  if (!carries()) return true;
+  if (voter.vote.pattern == 0) return voter.vote.round.value % 8 == 0;
+  return has_pattern(voter.signs, voter.vote.pattern) && !pulls.is_suspect(voter.name);
+}
+
+SharedBytes CarryState::state(const Bytes& other) const {
+  Bytes first = join_state(other, join_state(std::as_bytes(std::span(&figures, 1)),
+                                             join_state(carries() ? pulls.state() : Bytes(), {})));
+  return means ? means->state(std::move(first)) : first;
+}
+
+Result<ByteView> CarryState::restore(ByteView state) {
+  const auto outer = split_state(state);
+  const auto middle = outer ? split_state(outer->second) : outer;
+  const auto inner = middle ? split_state(middle->second) : middle;
+  if (!inner) return inner.error();
+  Figures saved;
+  if (middle->first.size() == sizeof saved) std::memcpy(&saved, middle->first.data(), sizeof saved);
+  if (middle->first.size() != sizeof saved || !(saved.weight_decay >= 0 && saved.weight_decay <= 1))
+    return Error{ErrorKind::Corrupt, "the saved figures of the voting rule are invalid"};
+  figures = saved;
+  means.reset();
+  if (inner->second.empty()) return outer->first;
+  begin_search();
+  if (auto restored = means->restore(inner->second); !restored) return restored.error();
+  if (carries())
+    if (auto restored = pulls.restore(inner->first); !restored) return restored.error();
+  return outer->first;
+}
+
+}  // namespace signet
