@@ -5,7 +5,9 @@ import argparse
 import contextlib
 import io
 import os
+import pathlib
 import random
+import shutil
 import sys
 import tempfile
 import unittest
@@ -26,7 +28,9 @@ import estimates  # noqa: E402
 import fig2  # noqa: E402
 import grid  # noqa: E402
 import liars  # noqa: E402
+import optimisers  # noqa: E402
 import runs  # noqa: E402
+import sets  # noqa: E402
 import smoothness  # noqa: E402
 import unequal  # noqa: E402
 from study import Arm  # noqa: E402
@@ -90,8 +94,8 @@ class SmallStudiesTest(unittest.TestCase):
         centres = [[coin.gauss(0, 0.8) for _ in range(FEATURES)] for _ in range(CLASSES)]
         write_blobs(os.path.join(root, "data", "train.csv"), TRAIN, centres, coin)
         write_blobs(os.path.join(root, "data", "test.csv"), TEST, centres, coin)
-        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, smoothness,
-                      unequal):
+        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, optimisers,
+                      smoothness, unequal):
             study.Runner = SmallRunner
 
     @classmethod
@@ -155,17 +159,36 @@ class SmallStudiesTest(unittest.TestCase):
         self.assertLess(min(tried), best["rate"])
         self.assertGreater(max(tried), best["rate"])
 
-    def test_distribution_compares_equal_samples_and_names_the_choice_of_auto(self):
-        with mock.patch.multiple(distribution, SPLITS=["equal", "classes:1"]):
+    def test_distribution_shows_the_default_near_pooled_adam_where_the_majority_fails(self):
+        with mock.patch.multiple(distribution, CELLS=[("mlp", "classes:1")], BUDGETS={"mlp": (400, 16, 0.0)}):
             study = distribution.measure(self.options())
-        alike, apart = (distribution.row_of(study, cell) for cell in study.arms)
-        self.assertEqual((alike["choices"], apart["choices"]), (["equal"], ["unequal"]))
-        self.assertEqual((alike["auto"], apart["auto"]), (alike["equal"], apart["unequal"]))
-        self.assertGreater(alike["unequal"], alike["equal"] - 0.02)
-        self.assertGreater(apart["unequal"], apart["equal"] + 0.03)
-        for name in distribution.LOCAL_STEPS:
-            self.assertEqual(study.results(("equal",), Arm(name))[0]["samples"], 10 * 700 * 25)
-        self.assertIn("| 1 of 1", distribution.table_of([apart]))
+        row = distribution.row_of(study, ("mlp", "classes:1"))
+        self.assertEqual(row["carry_from"], [22])
+        self.assertGreater(row["auto"], row["adam"] - 0.02)
+        self.assertGreater(row["auto"], row["equal"] + 0.03)
+        self.assertEqual({run.result["samples"] for run in study.runs.values()}, {10 * 400 * 16})
+        self.assertIn(f"{row['auto']:.4f}", distribution.table_of([row]))
+
+    def test_optimisers_have_the_same_samples_and_their_own_bytes(self):
+        with mock.patch.multiple(optimisers, STEPS=600):
+            rows = {row["method"]: row for row in optimisers.rows_of(optimisers.measure(self.options()))}
+        self.assertEqual({row["samples"] for row in rows.values()}, {10 * 600 * 25})
+        self.assertEqual(rows["FedAdam"]["bytes"], 60 * 8 * DIMENSION)
+        self.assertLess(rows["unequal"]["bytes"], rows["FedAdam"]["bytes"] / 8)
+        for name, row in rows.items():
+            self.assertGreater(row["by_seed"]["classes:1"][0], 0.8, name)
+        self.assertIn("FedAvgM", optimisers.table_of(list(rows.values())))
+
+    def test_sets_trains_a_model_with_a_process_for_each_board(self):
+        with tempfile.TemporaryDirectory() as name:
+            folder = pathlib.Path(name)
+            (folder / "boards").mkdir()
+            (folder / "job.toml").write_text(JOB + "[stop]\nrounds = 200\n")
+            for board in ("a.csv", "b.csv"):
+                shutil.copy(os.path.join(SmallRunner.data, "train.csv"), folder / "boards" / board)
+            model = sets.train(pathlib.Path(self.binaries).resolve(), folder, 1, folder)
+            self.assertIn("all replicas equal           yes", (folder / "log").read_text())
+            self.assertGreater(model.stat().st_size, 4 * DIMENSION)
 
     def test_combinations_are_better_than_nothing(self):
         with mock.patch.multiple(combinations, SPLITS=["classes:1"], STEPS=1000):
@@ -192,7 +215,8 @@ class SmallStudiesTest(unittest.TestCase):
             table = absence.table_of(rows)
         self.assertEqual([row["condition"] for row in rows], list(absence.conditions(70)))
         for row in rows:
-            self.assertGreater(row["vote"], 0.6, row["condition"])
+            if "reverse" not in row["condition"]:
+                self.assertGreater(min(row["vote"], row["default"]), 0.6, row["condition"])
             self.assertEqual(row["fedavg"], max(row[name] for name in absence.COMBINATIONS))
             self.assertIn(f"{row['fedavg']:.4f}", table)
         samples = {row["condition"]: [

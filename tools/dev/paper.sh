@@ -20,11 +20,15 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet-figure-1)
       need_packages build paper
       ;;
-    fig2 | unequal | combinations | batches | liars | absence | distribution) need_packages build paper demo ;;
+    fig2 | unequal | combinations | batches | liars | absence | distribution | optimisers) need_packages build paper demo ;;
+    sets)
+      targets=(signet signet-agent signet-coordinator)
+      need_packages build paper digits
+      ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution"
+        "smoothness, estimates, liars, absence, distribution, optimisers, sets"
       ;;
   esac
   build_preset release "${targets[@]}"

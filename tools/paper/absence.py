@@ -1,4 +1,4 @@
-"""Liars and absent agents where the agents' data are unequal: votes as the setting for such data arranges,
+"""Liars and absent agents where the agents' data are unequal: votes by default and with "unequal",
 beside FedAvg with the best of three ways to combine the agents' changes."""
 
 import argparse
@@ -15,13 +15,13 @@ SECONDS = 0.1  # of one round on one processor
 FIRST_RATE = 0.15  # others follow, see Study.tune()
 REACH = 0.015  # ways further below the best one are not repeated with the other seeds
 COMBINATIONS = ["mean", "median", "trimmed"]
-OURS, CLEAN = "vote", "none"
+OURS, DEFAULT, CLEAN = "vote", "default", "none"
 
 
 def conditions(rounds: int) -> dict[str, list[str]]:
     """The options of each condition. One agent is away for the middle half of the rounds."""
     liars = {f"3 of 20: {kind}": ["--liars", f"0.15:{kind}"]
-             for kind in ("flip", "random", "constant", "collude", "bias")}
+             for kind in ("flip", "random", "constant", "collude", "bias", "reverse")}
     return {CLEAN: [], **liars, "each there for a third": ["--presence", "0.33"],
             "one away for the middle half": ["--away", f"{rounds // 4}-{rounds - rounds // 4 - 1}"]}
 
@@ -34,19 +34,21 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 def run_of(options: argparse.Namespace, cell: tuple, arm: Arm, seed: int) -> Run:
     split, condition = cell
     keys: dict[str, object] = {"training.batch": BATCH, "evaluate.every": 0}
-    told = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(ROUNDS), "--split", split,
-            *conditions(ROUNDS)[condition]]
-    if arm.name == OURS:
-        keys["data.distribution"] = "unequal"
+    rounds = ROUNDS * LOCAL_STEPS if arm.name == DEFAULT else ROUNDS
+    told = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(rounds), "--split", split,
+            *conditions(rounds)[condition]]
+    if arm.name in (OURS, DEFAULT):
+        keys["data.distribution"] = "unequal" if arm.name == OURS else "auto"
     else:
         told += ["--method", "fedavg", "--schedule", "cosine", "--rate", repr(arm.rate),
                  "--local-steps", str(LOCAL_STEPS), "--combine", arm.name]
     text = jobs.with_keys(jobs.shipped(options.root, "fashion-mlp"), keys)
-    return Run(text, told, ROUNDS * SECONDS)
+    return Run(text, told, ROUNDS * SECONDS * (5 if arm.name == DEFAULT else 1))
 
 
 def measure(options: argparse.Namespace) -> Study:
-    """The rate of each way to combine is the best one without liars and absent agents."""
+    """The rate of each way to combine is the best one without liars and absent agents. The default, which
+    votes after each batch, has one seed."""
     splits = SPLITS[:1] if options.quick else SPLITS
     study = Study(Runner(options, "absence"), seeds_of(options), 1,
                   lambda cell, arm, seed: run_of(options, cell, arm, seed))
@@ -57,12 +59,13 @@ def measure(options: argparse.Namespace) -> Study:
     study.try_arms({(split, condition): best[split] for split in splits
                     for condition in conditions(ROUNDS) if condition != CLEAN})
     study.repeat(REACH)
+    study.try_arms({cell: [Arm(DEFAULT)] for cell in study.arms})
     return study
 
 
 def row_of(study: Study, split: str, condition: str) -> dict:
     cell = (split, condition)
-    arms = {name: study.best(cell, name) for name in (OURS, *COMBINATIONS)}
+    arms = {name: study.best(cell, name) for name in (OURS, DEFAULT, *COMBINATIONS)}
     row: dict = {"split": split, "condition": condition,
                  "rates": {name: arms[name].rate for name in COMBINATIONS},
                  "by_seed": {name: study.accuracies(cell, arm) for name, arm in arms.items()},
@@ -77,7 +80,7 @@ def rows_of(study: Study) -> list[dict]:
             for condition in conditions(ROUNDS)]
     clean = {row["split"]: row for row in rows if row["condition"] == CLEAN}
     for row in rows:
-        row["lost"] = {name: clean[row["split"]][name] - row[name] for name in (OURS, "fedavg")}
+        row["lost"] = {name: clean[row["split"]][name] - row[name] for name in (OURS, DEFAULT, "fedavg")}
     return rows
 
 
@@ -87,9 +90,9 @@ def table_of(rows: list[dict]) -> str:
         return output.number(row[name]) + lost
 
     return output.table(
-        ["split", "liars or absent", "vote", "FedAvg, best of three", "vote - FedAvg"],
-        [[row["split"], row["condition"], cell(row, OURS), f"{cell(row, 'fedavg')}, {row['combine']}",
-          f"{100 * (row[OURS] - row['fedavg']):+.2f}"] for row in rows])
+        ["split", "liars or absent", "default", "unequal", "FedAvg, best of three"],
+        [[row["split"], row["condition"], cell(row, DEFAULT), cell(row, OURS),
+          f"{cell(row, 'fedavg')}, {row['combine']}"] for row in rows])
 
 
 def draw(options: argparse.Namespace, rows: list[dict], name: str) -> list[str]:
@@ -97,9 +100,10 @@ def draw(options: argparse.Namespace, rows: list[dict], name: str) -> list[str]:
     figure, axes = plots.panels(len(splits), 5.0, 3.8)
     for axis, split in zip(axes, splits):
         chosen = [row for row in rows if row["split"] == split]
-        for number, (key, label) in enumerate({OURS: "vote", "fedavg": "FedAvg, best of three"}.items()):
+        labels = {DEFAULT: "default", OURS: "unequal", "fedavg": "FedAvg, best of three"}
+        for number, (key, label) in enumerate(labels.items()):
             axis.plot([row[key] for row in chosen], range(len(chosen)), label=label,
-                      marker="os"[number], linestyle="none", color=plots.COLOURS[number])
+                      marker="^os"[number], linestyle="none", color=plots.COLOURS[number])
         axis.set_yticks(range(len(chosen)), [row["condition"] for row in chosen], fontsize=7)
         axis.set(xlabel="test accuracy", title=split)
     axes[0].legend(loc="lower left")

@@ -1,5 +1,5 @@
-"""What a wrong `data.distribution` costs: both settings on the same samples, from equal to clearly
-unequal data, and the one that "auto" chooses."""
+"""Does the split of the data matter? A job without settings, beside the plain majority and Adam on the pooled
+data, all with the same samples."""
 
 import argparse
 
@@ -7,60 +7,73 @@ import jobs
 import output
 import plots
 from runs import Run, Runner
-from study import Arm, Study, add_seeds, seeds_of
+from study import Arm, Study, add_only, add_seeds, chosen, seeds_of
 
-AGENTS, BATCH, STEPS = 10, 25, 700
-SPLITS = ["equal", "dirichlet:3", "dirichlet:1", "dirichlet:0.3"]
-LOCAL_STEPS = {"equal": 1, "unequal": 10}  # of each setting
-AUTO = "auto"
-SECONDS = {"equal": 14.0, "unequal": 7.0, AUTO: 0.5}  # of a run on one processor
+AGENTS = 10
+# model: rounds, batch, seconds of a run on one processor
+BUDGETS = {"mlp": (1000, 64, 34.0), "cnn": (705, 25, 100.0)}
+CELLS = [("mlp", "equal"), ("mlp", "dirichlet:0.1"), ("mlp", "classes:1"), ("cnn", "classes:1")]
+DEFAULT, PLAIN, ADAM = "auto", "equal", "adam"
+FIRST_RATE = 0.002  # others follow, see Study.tune()
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--quick", action="store_true", help="one seed")
-    add_seeds(parser, usual=5, first=11)
+    add_only(parser)
+    parser.add_argument("--quick", action="store_true", help="one seed, the small network")
+    add_seeds(parser, usual=3, first=11)
 
 
 def run_of(options: argparse.Namespace, cell: tuple, arm: Arm, seed: int) -> Run:
-    """A run with "auto" equals one with the setting that it chooses, which its first round shows."""
-    rounds = 1 if arm.name == AUTO else STEPS // LOCAL_STEPS[arm.name]
-    keys = {"training.batch": BATCH, "evaluate.every": 0, "data.distribution": arm.name}
-    arguments = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(rounds), "--split", cell[0]]
-    return Run(jobs.with_keys(jobs.shipped(options.root, "fashion-mlp"), keys), arguments, SECONDS[arm.name])
+    """Adam gets the mean gradient of equal shards, so that its runs serve all splits."""
+    model, split = cell
+    rounds, batch, seconds = BUDGETS[model]
+    keys: dict = {"training.batch": batch, "evaluate.every": 0}
+    arguments = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(rounds)]
+    if arm.name == ADAM:
+        arguments += ["--method", "adam", "--schedule", "cosine", "--rate", repr(arm.rate)]
+    else:
+        arguments += ["--split", split]
+        keys["data.distribution"] = arm.name
+    return Run(jobs.with_keys(jobs.shipped(options.root, f"fashion-{model}"), keys), arguments, seconds)
 
 
 def measure(options: argparse.Namespace) -> Study:
+    """The plain majority has one seed."""
     study = Study(Runner(options, "distribution"), seeds_of(options), 1,
                   lambda cell, arm, seed: run_of(options, cell, arm, seed))
-    study.measure({(split,): [Arm(name) for name in (*LOCAL_STEPS, AUTO)] for split in SPLITS})
+    cells = chosen(CELLS, options.only or (["mlp"] if options.quick else None))
+    study.tune({cell: [Arm(DEFAULT), Arm(ADAM, FIRST_RATE)] for cell in cells})
+    study.repeat()
+    study.try_arms({cell: [Arm(PLAIN)] for cell in cells})
     return study
 
 
 def row_of(study: Study, cell: tuple) -> dict:
-    by_seed = {name: study.accuracies(cell, Arm(name)) for name in LOCAL_STEPS}
-    by_samples = {AGENTS * BATCH * steps: name for name, steps in LOCAL_STEPS.items()}
-    choices = [by_samples[result["samples"]] for result in study.results(cell, Arm(AUTO))]
-    by_seed[AUTO] = [by_seed[name][index] for index, name in enumerate(choices)]
-    return {"split": cell[0], "choices": choices, "by_seed": by_seed,
-            **{name: output.mean(values) for name, values in by_seed.items()}}
+    arms = {name: study.best(cell, name) for name in (PLAIN, DEFAULT, ADAM)}
+    return {"model": cell[0], "split": cell[1], "rate": arms[ADAM].rate,
+            "carry_from": [result["carry_from"] for result in study.results(cell, arms[DEFAULT])],
+            "by_seed": {name: study.accuracies(cell, arm) for name, arm in arms.items()},
+            **{name: study.accuracy(cell, arm) for name, arm in arms.items()}}
 
 
 def table_of(rows: list[dict]) -> str:
-    return output.table(
-        ["split", *LOCAL_STEPS, "unequal - equal", "auto chooses unequal", "auto - better one"],
-        [[row["split"], *(output.mean_and_spread(row["by_seed"][name]) for name in LOCAL_STEPS),
-          f"{100 * (row['unequal'] - row['equal']):+.2f}",
-          f"{row['choices'].count('unequal')} of {len(row['choices'])}",
-          f"{100 * (row[AUTO] - max(row[name] for name in LOCAL_STEPS)):+.2f}"] for row in rows])
+    def line(row: dict) -> list[str]:
+        plain, default, adam = (output.mean_and_spread(row["by_seed"][name]) for name in (PLAIN, DEFAULT, ADAM))
+        return [row["model"], row["split"], plain, default,
+                ", ".join(str(first or "never") for first in row["carry_from"]),
+                f"{adam} ({row['rate']:g})", f"{100 * (row[DEFAULT] - row[ADAM]):+.2f}"]
+
+    return output.table(["model", "split", "equal", "default", "carry from round", "pooled Adam (rate)",
+                         "default - Adam"], [line(row) for row in rows])
 
 
 def draw(options: argparse.Namespace, rows: list[dict], name: str) -> list[str]:
     figure, (axis,) = plots.panels(1, 5.0, 3.4)
-    for number, setting in enumerate((*LOCAL_STEPS, AUTO)):
-        axis.plot([at + 0.1 * (number - 1) for at in range(len(rows))], [row[setting] for row in rows],
-                  label=setting, marker="os^"[number], linestyle="none", color=plots.COLOURS[number])
-    axis.set_xticks(range(len(rows)), [row["split"] for row in rows])
-    axis.set(xlabel="split", ylabel="test accuracy")
+    for number, (key, label) in enumerate({PLAIN: "equal", DEFAULT: "default", ADAM: "pooled Adam"}.items()):
+        axis.plot([at + 0.1 * (number - 1) for at in range(len(rows))], [row[key] for row in rows],
+                  label=label, marker="os^"[number], linestyle="none", color=plots.COLOURS[number])
+    axis.set_xticks(range(len(rows)), [f"{row['model']}\n{row['split']}" for row in rows])
+    axis.set(ylabel="test accuracy")
     plots.legend_below(figure, [axis], 3)
     figure.tight_layout(rect=(0, 0.08, 1, 1))
     return plots.save(figure, options.out, name)
@@ -70,8 +83,7 @@ def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
     study = measure(options)
     rows = [row_of(study, cell) for cell in study.arms]
     name = "distribution-quick" if options.quick else "distribution"
-    text = (f"Test accuracy of the small network on Fashion-MNIST after {STEPS} batches of {BATCH} samples on "
-            f"each of {AGENTS} agents, by data.distribution: mean and standard deviation over seeds "
+    text = (f"Test accuracy on Fashion-MNIST with {AGENTS} agents: mean and standard deviation over seeds "
             f"{study.seeds}, differences in points. {study.runner.version}.\n\n{table_of(rows)}")
     data = {"version": study.runner.version, "seeds": study.seeds, "cells": rows}
     output.write_study(options.out, name, text, data)

@@ -5,8 +5,9 @@ import re
 
 
 def shipped(root, name):
+    """With the plain majority, which most studies are about."""
     with open(os.path.join(root, "jobs", f"{name}.toml"), encoding="utf-8") as file:
-        return file.read()
+        return with_keys(file.read(), {"data.distribution": "equal"})
 
 
 def as_toml(value):

@@ -13,7 +13,9 @@ import fig1
 import fig2
 import grid
 import liars
+import optimisers
 import output
+import sets
 import smoothness
 import unequal
 
@@ -22,7 +24,9 @@ STUDIES = {
     "fig2": (fig2, "Figure 2 of the paper: rates of its network, tuned and not."),
     "grid": (grid, "The default controller against tuned rates, in many settings."),
     "unequal": (unequal, "Agents with unequal data, against FedAvg."),
-    "distribution": (distribution, "The cost of a wrong data.distribution, and what auto chooses."),
+    "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
+    "optimisers": (optimisers, "Votes against FedAvg with momentum and FedAdam, by samples and by bytes."),
+    "sets": (sets, "Jobs on real data, with a process for each board."),
     "combinations": (combinations, "Measures against unequal data, alone and together."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),

@@ -1,0 +1,106 @@
+"""Jobs on real data, each trained by a coordinator and one agent for each board.
+
+--data is a folder with a folder for each set, which holds job.toml, boards/ with a table for each board, test.csv or
+test.csv.gz, and reference.json. The last one has "metric" (a key of METRICS), "truth" (the test table's column of
+answers), "positive" (the class for average_precision), and "references" (results of other methods)."""
+
+import argparse
+import csv
+import gzip
+import json
+import os
+import socket
+import subprocess
+import tempfile
+from pathlib import Path
+
+import output
+from study import add_seeds, seeds_of
+
+# name: function of sklearn.metrics, column of `signet predict`
+METRICS = {
+    "macro_f1": ("f1_score", "class"),
+    "balanced_accuracy": ("balanced_accuracy_score", "class"),
+    "average_precision": ("average_precision_score", "p_{positive}"),
+    "roc_auc": ("roc_auc_score", "score"),
+    "mae": ("mean_absolute_error", "{truth}"),
+}
+REFERENCES = ["trivial", "alone", "pooled Adam"]
+SECONDS_MAX = 900
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--data", required=True, metavar="DIR", help="the sets; see tools/paper/sets.py")
+    parser.set_defaults(quick=False)
+    add_seeds(parser)
+
+
+def free_address() -> str:
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return f"tcp://127.0.0.1:{probe.getsockname()[1]}"
+
+
+def train(binaries: Path, folder: Path, seed: int, work: Path) -> Path:
+    """Returns the model file."""
+    boards, address, model = sorted((folder / "boards").iterdir()), free_address(), work / "model.safetensors"
+    commands: list[list] = [
+        [binaries / "coordinator/signet-coordinator", "run", folder / "job.toml", "--listen", address, "--page", "",
+         "--seed", str(seed), "--agents", str(len(boards)), "--export", model],
+        *([binaries / "agent/signet-agent", "run", "--coordinator", address, "--data", board,
+           "--name", board.name.split(".")[0]] for board in boards)]
+    with open(work / "log", "wb") as log:
+        processes = [subprocess.Popen(command, cwd=work, env={**os.environ, "HOME": str(work)}, stdout=log, stderr=log)
+                     for command in commands]
+    try:
+        # The coordinator would wait for an agent that has failed.
+        if any(process.wait(SECONDS_MAX) != 0 for process in reversed(processes)):
+            output.fail(f"{folder.name} failed:\n{(work / 'log').read_text()}")
+    finally:
+        for process in processes:
+            process.kill()
+            process.wait()
+    return model
+
+
+def evaluate(binaries: Path, folder: Path, about: dict, model: Path) -> float:
+    from sklearn import metrics  # other studies do without it
+
+    function, column = METRICS[about["metric"]]
+    test = next(folder.glob("test.csv*"))
+    content = gzip.decompress(test.read_bytes()) if test.suffix == ".gz" else test.read_bytes()
+    answers = [row[about["truth"]] for row in csv.DictReader(content.decode().splitlines())]
+    command: list = [binaries / "cli/signet", "predict", model, test, *(["--probabilities"] if "p_" in column else [])]
+    rows = list(csv.DictReader(subprocess.check_output(command, text=True).splitlines()))
+    # A window is answered at its last line; the header is line 1.
+    truth = [answers[int(row.get("line", index + 2)) - 2] for index, row in enumerate(rows)]
+    predicted = [row[column.format(**about)] for row in rows]
+    if column == "class":
+        return getattr(metrics, function)(truth, predicted, **({"average": "macro"} if "f1" in function else {}))
+    numbers = [float(value == about["positive"] if "positive" in about else value) for value in truth]
+    return getattr(metrics, function)(numbers, list(map(float, predicted)))
+
+
+def row_of(options: argparse.Namespace, folder: Path) -> dict:
+    about, binaries = json.loads((folder / "reference.json").read_text()), Path(options.binaries).resolve()
+    by_seed = []
+    for seed in seeds_of(options):
+        with tempfile.TemporaryDirectory() as work:
+            by_seed.append(evaluate(binaries, folder, about, train(binaries, folder, seed, Path(work))))
+    return {"set": folder.name, "metric": about["metric"], "by_seed": by_seed, "Signet": output.mean(by_seed),
+            **{name: about.get("references", {}).get(name) for name in REFERENCES}}
+
+
+def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
+    folders = sorted(job.parent for job in Path(options.data).resolve().glob("*/job.toml"))
+    if not folders:
+        output.fail(f"--data: no folder in {options.data} has a job.toml")
+    rows = [row_of(options, folder) for folder in folders]
+    names = [*REFERENCES, "Signet"]
+    text = f"Mean over seeds {seeds_of(options)}.\n\n" + output.table(
+        ["set", "metric", *names],
+        [[row["set"], row["metric"], *("-" if row[name] is None else f"{row[name]:.3g}" for name in names)]
+         for row in rows])
+    data = {"seeds": seeds_of(options), "sets": rows}
+    output.write_study(options.out, "sets", text, data)
+    return text, data, []
