@@ -13,7 +13,7 @@ namespace signet {
 
 /// Everything that the rule of carry.cpp saves with a round.
 struct CarryState {
-  CarryState(const Job& job, std::size_t dimension);
+  CarryState(const Job& job, std::size_t signs);
 
   /// Whether the votes of the open round have a carry.
   bool carries() const { return means && !means->probing(); }

@@ -36,7 +36,7 @@ enum class Method {
   /// FedAvg with a momentum of 0.7, and local gradients that are clipped like those of votes.
   FedAvgM,
   /// The same with Adam on the mean change (Reddi et al., arXiv:2003.00295, Algorithm 2: momentum,
-  /// .99, 1e-5). eta is the rate of Adam; local steps have 0.05, with the same schedule.
+  /// .99, 1e-5). eta is the constant rate of Adam; local steps have 0.05 and the schedule.
   FedAdam,
 };
 

@@ -22,6 +22,7 @@ class LocalStepsMethod final : public BaselineMethod {
         mu_(static_cast<float>(spec.mu)),
         clips_(spec.method == Method::FedAvgM || spec.method == Method::FedAdam),
         local_factor_(spec.method == Method::FedAdam ? 0.05 / spec.rate : 1),
+        server_rate_(static_cast<float>(spec.rate)),
         combine_(spec.combine),
         liars_(spec.liars, cohort.size(), seed),
         presence_(spec.presence, cohort.size(), seed),
@@ -52,7 +53,7 @@ class LocalStepsMethod final : public BaselineMethod {
     if (squares_.empty()) {
       step_with_momentum(x);
     } else {
-      step_with_adam(static_cast<float>(rate), x);
+      step_with_adam(round, x);
     }
     // c + W mean_j (c_j+ - c_j), where every c_j+ - c_j is (x - y_j) / (K eta) - c, and W is the
     // weight of the agents that are there.
@@ -76,12 +77,13 @@ class LocalStepsMethod final : public BaselineMethod {
     }
   }
 
-  void step_with_adam(float rate, std::span<float> x) {
+  void step_with_adam(RoundId round, std::span<float> x) {
+    const auto seen = static_cast<float>(1 - std::pow(0.99, static_cast<double>(round.value) + 1));
     for (std::size_t i = 0; i < x.size(); ++i) {
       const float change = mean_change_[i];
       velocity_[i] = momentum_ * velocity_[i] + (1 - momentum_) * change;
       squares_[i] = 0.99F * squares_[i] + 0.01F * change * change;
-      x[i] -= rate * velocity_[i] / (std::sqrt(squares_[i]) + 1e-5F);
+      x[i] -= server_rate_ * velocity_[i] / (std::sqrt(squares_[i] / seen) + 1e-5F);
     }
   }
 
@@ -147,6 +149,7 @@ class LocalStepsMethod final : public BaselineMethod {
   float momentum_, mu_;
   bool clips_;
   double local_factor_;  // the local rate divided by the rate
+  float server_rate_;    // FedAdam's
   Combine combine_;
   FalseChanges liars_;
   Presence presence_;

@@ -18,7 +18,7 @@ VOTES: dict[str, tuple[int, dict]] = {
     "carry with local steps": (10, {"data.distribution": "unequal", "vote.feedback": "carry"}),
 }
 # name: method, local steps, first rate. With 30 local steps, floats take about the bytes of the default.
-OTHERS = {"FedAvgM": ("fedavgm", 10, 0.15), "FedAdam": ("fedadam", 10, 0.0075),
+OTHERS = {"FedAvgM": ("fedavgm", 10, 0.15), "FedAdam": ("fedadam", 10, 0.005),
           "FedAdam, 30 local steps": ("fedadam", 30, 0.0075)}
 
 

@@ -124,7 +124,7 @@ TEST_CASE("with a carry, boards count by their samples, up to 32 median boards",
 
   Boards claimed({{1, UINT64_MAX}, {-1, 50}, {-1, 50}, {-1, 50}, {-1, 50}});
   claimed.play(400);
-  CHECK(claimed.rule->terms(claimed.round).samples_full == 32 * 50);
+  CHECK(claimed.rule->terms(claimed.round).samples_full == 1600);
   CHECK(claimed.position() == Approx(28.0 / 36).margin(0.05));
   CHECK_FALSE(claimed.noted("keeps pulling"));
 }

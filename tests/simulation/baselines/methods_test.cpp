@@ -94,7 +94,10 @@ TEST_CASE("FedAvgM and FedAdam clip local gradients, and step with the mean chan
       for (std::size_t i = 0; i < x.size(); ++i) {
         m[i] = 0.7 * m[i] + (adam ? 0.3 : 1) * change[i];
         v[i] = 0.99 * v[i] + 0.01 * change[i] * change[i];
-        x[i] -= adam ? spec.rate * m[i] / (std::sqrt(v[i]) + 1e-5) : m[i];
+        x[i] -=
+            adam ? spec.rate * m[i] /
+                       (std::sqrt(v[i] / (1 - std::pow(0.99, static_cast<double>(k + 1)))) + 1e-5)
+                 : m[i];
       }
       quick.run(k);
       CHECK(quick.distance(x) < 1e-3);
