@@ -48,7 +48,8 @@ bool contains(const std::string& text, const std::string& part) {
 TEST_CASE("every baseline reaches the accuracy of a linear model", "[fleet][baselines]") {
   for (const Method method : all_methods()) {
     BaselineSpec spec = usual_spec(method);
-    if (method == Method::Adam || method == Method::SignSgd) spec.rate = 0.05;
+    if (method == Method::Adam || method == Method::SignSgd || method == Method::FedAdam)
+      spec.rate = 0.05;
     const Trace trace = train(short_job(4, 60), spec);
     INFO(to_text(method));
     CHECK(*trace.test_accuracy > 0.95);
