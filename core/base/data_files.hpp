@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -25,11 +26,15 @@ struct OpenedFile {
 };
 using OpenFile = std::function<Result<OpenedFile>(const std::string& path)>;
 
+class ReadingAids;  // core/base/reading_aids.hpp
+
 /// Access to files for modules without I/O. core/platform has the implementation.
 struct DataFiles {
   ReadFile read;
   ListFolder list;
   OpenFile open = {};  ///< empty: files are read as a whole
+  /// Null: one thread, no cache, and no progress bar.
+  std::shared_ptr<ReadingAids> aids = {};
 };
 
 }  // namespace signet

@@ -17,7 +17,7 @@ struct DataNotes {
   bool classes_gathered = false;          ///< `classes` are only those of this file
   std::uint64_t lines = 0;                ///< of samples, including ignored ones
   std::uint64_t lines_left_out = 0;       ///< lines that could not be read
-  bool of_pictures = false;               ///< the lines are files of pictures
+  std::string items = "lines";            ///< what the lines are, for messages
   std::vector<std::string> causes = {};   ///< errors of the first ones, with file and line
   std::string series = {};                ///< how rows were combined to samples
   std::vector<std::string> remarks = {};  ///< other deviations from the file's contents

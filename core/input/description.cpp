@@ -170,8 +170,7 @@ std::vector<std::string> reservations(const DataNotes& notes) {
   std::vector<std::string> lines;
   if (notes.lines_left_out > 0) {
     lines.push_back(std::to_string(notes.lines_left_out) + " of " + std::to_string(notes.lines) +
-                    (notes.of_pictures ? " pictures" : " lines") +
-                    " cannot be used and are left out" +
+                    " " + notes.items + " cannot be used and are left out" +
                     (notes.lines_left_out > notes.causes.size() ? "; the first are:" : ":"));
     lines.insert(lines.end(), notes.causes.begin(), notes.causes.end());
   }

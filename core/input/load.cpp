@@ -84,7 +84,7 @@ class DatasetBuilder final : public RowSink {
     notes_.label = spec_.label_column;
     notes_.targets = spec_.target_columns;
     notes_.classes_gathered = spec_.gathers_classes;
-    notes_.of_pictures = format_.file_is_sample;
+    if (format_.file_is_sample) notes_.items = format_.items;
     Dataset data(shape_, *std::move(rows), std::move(labels_), std::move(targets_), notes_);
     if (spec_.series.windows()) data = into_windows(std::move(data));
     if (data.size() == 0 && !sharded_) return no_samples();

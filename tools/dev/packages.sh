@@ -23,6 +23,8 @@ build libsqlite3-dev           the state of a run
 build zlib1g-dev               compressed data sets
 build libjpeg62-turbo-dev      pictures: JPEG
 build libpng-dev               pictures: PNG
+build libsndfile1-dev          sound files
+build libsoxr-dev              their sample rates
 build libxxhash-dev            digests of replicas
 build nlohmann-json3-dev       JSON reports
 build libprotozero-dev         ONNX files
