@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -33,6 +34,8 @@ struct DataFiles {
   ReadFile read;
   ListFolder list;
   OpenFile open = {};  ///< empty: files are read as a whole
+  /// Names of columns in these files, with the names that jobs and models have for them.
+  std::map<std::string, std::string> renamed = {};
   /// Null: one thread, no cache, and no progress bar.
   std::shared_ptr<ReadingAids> aids = {};
 };

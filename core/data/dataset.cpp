@@ -319,6 +319,7 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   if (rows_) {
     Dataset picked = *this;  // The rows are shared.
     copy_rows(first_rows_, 1, indices, picked.first_rows_);
+    copy_rows(periods_, periods_.empty() ? 0 : 1, indices, picked.periods_);
     copy_rows(labels_, labels_.empty() ? 0 : 1, indices, picked.labels_);
     copy_rows(targets_, targets_count(), indices, picked.targets_);
     picked.size_ = indices.size();

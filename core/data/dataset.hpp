@@ -17,6 +17,12 @@
 
 namespace signet {
 
+/// When the first row and the target of a forecast's sample were written: times in ms, or numbers
+/// of rows if the data have no dates.
+struct SamplePeriod {
+  std::int64_t first = 0, last = 0;
+};
+
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
 /// floats. Missing values of a table are NaN until gather() replaces them by the mean. Features may
 /// be in a file; their batches are bit for bit the same.
@@ -37,9 +43,10 @@ class Dataset {
   /// Samples that are `length` consecutive rows of `rows`. Sample i begins with row first_rows[i]
   /// and has the label and targets of its last row. Its features are one series per column,
   /// {columns, 1, length} or another `sample_shape` of that size. The rows are stored once. `about`
-  /// becomes notes().series. Windows must be within the rows.
+  /// becomes notes().series. Windows must be within the rows. A forecast has a period for each.
   static Dataset windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
-                         std::vector<std::size_t> sample_shape, const std::string& about = "");
+                         std::vector<std::size_t> sample_shape, const std::string& about = "",
+                         std::vector<SamplePeriod> periods = {});
 
   std::size_t size() const { return size_; }
   std::size_t features_count() const { return features_count_; }
@@ -53,6 +60,8 @@ class Dataset {
   std::size_t last_row(std::size_t sample) const {
     return first_rows_[sample] + features_count_ / columns_count() - 1;
   }
+  /// One for each sample of a forecast; else empty.
+  std::span<const SamplePeriod> periods() const { return periods_; }
   /// Shape of a sample, for example {28, 28} or {64}.
   const std::vector<std::size_t>& sample_shape() const { return sample_shape_; }
   std::span<const std::int32_t> labels() const { return labels_; }
@@ -124,6 +133,7 @@ class Dataset {
   // Rows of the windows, for which features_ is empty:
   std::shared_ptr<const Dataset> rows_;
   std::vector<std::uint32_t> first_rows_;
+  std::vector<SamplePeriod> periods_;
 };
 
 }  // namespace signet

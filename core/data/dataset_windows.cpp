@@ -10,8 +10,11 @@
 namespace signet {
 
 Dataset Dataset::windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
-                         std::vector<std::size_t> sample_shape, const std::string& about) {
+                         std::vector<std::size_t> sample_shape, const std::string& about,
+                         std::vector<SamplePeriod> periods) {
+  SIGNET_CHECK(periods.empty() || periods.size() == first_rows.size(), "a period for each window");
   Dataset samples;
+  samples.periods_ = std::move(periods);
   samples.sample_shape_ = std::move(sample_shape);
   samples.features_count_ = rows.features_count_ * length;
   SIGNET_CHECK(element_count(samples.sample_shape_) == samples.features_count_,

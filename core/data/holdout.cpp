@@ -98,6 +98,23 @@ std::vector<bool> held_stretches(const Dataset& rows, std::uint64_t bound, std::
   return held;
 }
 
+/// The training ends before the first row of the samples that are held out.
+HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
+  std::vector<std::int64_t> starts;
+  for (const SamplePeriod& period : periods) starts.push_back(period.first);
+  const auto held =
+      static_cast<std::ptrdiff_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(starts.size()));
+  if (held == 0) return {};
+  std::ranges::nth_element(starts, starts.end() - held);
+  const std::int64_t limit = *(starts.end() - held);
+  HoldoutSplit split;
+  for (std::uint32_t i = 0; i < periods.size(); ++i) {
+    if (periods[i].first >= limit) split.held.push_back(i);
+    if (periods[i].last < limit) split.training.push_back(i);
+  }
+  return split.training.empty() ? HoldoutSplit() : split;
+}
+
 Error untrue(const char* what) {
   return {ErrorKind::Malformed, std::string("sums over held-out samples: ") + what};
 }
@@ -107,6 +124,7 @@ Error untrue(const char* what) {
 HoldoutSplit split_holdout(const Dataset& data, double share) {
   HoldoutSplit split;
   if (!(share > 0) || data.size() == 0) return split;
+  if (!data.periods().empty()) return newest_held(data.periods(), share);
   const Dataset* rows = data.window_rows();
   const std::vector<bool> held = rows == nullptr
                                      ? held_rows(data, bound_of(share))

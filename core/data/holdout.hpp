@@ -19,8 +19,9 @@ struct HoldoutSplit {
 
 /// Holds out each sample with probability `share`, by a hash of its features before normalisation.
 /// The choice does not change after restarts, in other runs or when rows are added, and equal
-/// samples are treated equally on all boards. Of consecutive rows, whole sections are held out. If
-/// all samples would be held out, none is.
+/// samples are treated equally on all boards. Of consecutive rows, whole sections are held out. Of
+/// a forecast, the newest samples are: new rows move the limit forwards, so that no sample is held
+/// out after it was used for training. If all samples would be held out, none is.
 HoldoutSplit split_holdout(const Dataset& data, double share);
 
 /// Limits of the number of classes, for counts per class and for the confusion matrix.

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ struct DataNotes {
   std::vector<std::string> causes = {};   ///< errors of the first ones, with file and line
   std::string series = {};                ///< how rows were combined to samples
   std::vector<std::string> remarks = {};  ///< other deviations from the file's contents
+  /// The distinct words, sorted, of each category whose words are to be gathered.
+  std::map<std::string, std::vector<std::string>> words = {};
 
   bool operator==(const DataNotes&) const = default;
 };

@@ -18,6 +18,8 @@ struct Trailer {
   std::uint64_t record_bytes = 0, record_digest = 0, magic = kMagic;
 };
 
+using WordsByColumn = decltype(DataNotes::words);
+
 /// The description of a data set, without its values.
 struct Record {
   std::string key;
@@ -34,9 +36,10 @@ void for_each_field(Fields& record, Each& each) {
   auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes] = record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
-         series, remarks] = notes;
+         series, remarks, words] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
+  each(words);
 }
 
 class RecordWriter {
@@ -54,6 +57,10 @@ class RecordWriter {
     } else {
       put_all(std::as_bytes(std::span(items)));
     }
+  }
+  void operator()(const WordsByColumn& words) {
+    put(words.size());
+    for (const auto& [column, list] : words) (*this)(column), (*this)(list);
   }
 
  private:
@@ -87,6 +94,12 @@ class RecordReader {
     } else {
       items.resize(count_of(sizeof(T)));
       take(std::as_writable_bytes(std::span(items)));
+    }
+  }
+  void operator()(WordsByColumn& words) {
+    for (std::size_t left = count_of(2 * sizeof(std::uint64_t)); left > 0; --left) {
+      std::string column;
+      (*this)(column), (*this)(words[column]);
     }
   }
 

@@ -1,8 +1,13 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "core/data/media_spec.hpp"
 
 namespace signet {
 
@@ -21,10 +26,53 @@ struct SeriesSpec {
   DateOrder dates = DateOrder::Unknown;
   /// CSV: columns of date and time; empty: detected by their contents.
   std::vector<std::string> time_columns = {};
+  /// A forecast: the targets are those of this number of rows, or this time, after the last row of
+  /// a window. At most one is set.
+  std::size_t ahead_rows = 0;
+  std::int64_t ahead_ms = 0;
 
   bool windows() const { return rows > 0; }
+  bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
   bool operator==(const SeriesSpec&) const = default;
 };
+
+/// Milliseconds of a text such as "24h", "1.5 days", "10min" or "30s". None for other texts, and
+/// outside 1 ms to 10 years.
+std::optional<std::int64_t> parse_time_span(std::string_view text);
+/// The same in the largest whole unit up to hours, such as "90min".
+std::string time_span_text(std::int64_t ms);
+
+/// Limits of the words of one category, and of the bytes of a word.
+inline constexpr std::size_t kCategoryWordsMax = 256, kCategoryWordBytesMax = 128;
+
+/// A column of words, which gives one input of 0 or 1 for each word.
+struct Category {
+  std::string column;
+  /// Empty: the words are still to be gathered. The column then gives no inputs, and its words are
+  /// collected in DataNotes::words.
+  std::vector<std::string> words = {};
+
+  bool operator==(const Category&) const = default;
+};
+
+/// Where the rows of a table get their label.
+enum class LabelSource { Column, File, Folder };
+
+/// The job's settings for tables that are not plain columns of numbers below a header.
+struct TableSpec {
+  std::vector<Category> categories = {};  ///< sorted by column
+  std::vector<std::string> header = {};   ///< names of the columns of files without a header
+  LabelSource label_from = LabelSource::Column;
+  std::int64_t interval_ms = 0;  ///< readings are combined to one row in this time; 0: they are not
+  /// Long tables: the columns with a reading's sensor and value; empty: detected by their names.
+  std::vector<std::string> sensor_columns = {};
+  std::string value_column = {};
+
+  bool operator==(const TableSpec&) const = default;
+};
+
+/// Names such as "wind=N", in the order of the categories and their words.
+std::vector<std::string> category_feature_names(const TableSpec& spec);
 
 /// Names such as "hour_sin" and "hour_cos": a periodic feature is a point on a circle.
 std::vector<std::string> time_feature_names(const SeriesSpec& spec);
@@ -68,11 +116,20 @@ struct DataSpec {
   bool channels_last = false;              ///< NPY: samples are [height, width, channels]
   OutlierRule outliers = OutlierRule::Auto;
   SeriesSpec series = {};  ///< CSV, NPY: samples of consecutive rows, and features from times
+  TableSpec table = {};
+  MediaSpec media = {};
 
   bool operator==(const DataSpec&) const = default;
 };
 
-/// spec.feature_columns and the features that are derived from times; empty if it names no columns.
+/// The features that steps compute: those of categories, then those of times.
+std::vector<std::string> derived_features(const DataSpec& spec);
+
+/// The columns of numbers that spec.feature_columns asks for, with the targets of a forecast; empty
+/// if it names no columns.
+std::vector<std::string> numeric_features(const DataSpec& spec);
+
+/// The names of all features in their order; empty if spec.feature_columns is.
 std::vector<std::string> named_features(const DataSpec& spec);
 
 /// The codes for missing values that are numbers.

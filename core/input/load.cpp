@@ -279,7 +279,7 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
 
 Result<Dataset> load_dataset(const DataSpec& spec, const std::string& path, Part part,
                              const DataFiles& files, const DataStorage& storage) {
-  auto sources = find_sources(spec.format, {path}, part, files.list);
+  auto sources = find_sources(spec, {path}, part, files.list);
   if (!sources) return sources.error();
   Reading reading{spec, files};
   return load_dataset(reading, *std::move(sources), part, storage);

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -28,19 +29,25 @@ struct RowSelection {
   bool any() const { return since_ms.has_value() || newest > 0; }
 };
 
+struct IntervalState;
+
 /// The settings and findings of one pass over data files, shared by formats and feature steps.
 struct Reading {
   const DataSpec& spec;
   const DataFiles& files;
   bool answers = true;  ///< false for predictions: labels and targets are not read
   RowSelection selection = {};
-  bool several = false;  ///< there are other files, so that one may be empty
+  bool several = false;      ///< there are other files, so that one may be empty
+  bool wants_times = false;  ///< rows get their times even if no step needs them
 
   DataNotes notes = {};
   /// For each table without a header, the rotated file that has it.
   std::map<std::string, std::string> header_files = {};
   std::pair<std::string, std::vector<std::string>> borrowed_header = {};  ///< the last such file
-  bool times_are_guessed = false;  ///< several columns may have the times of the rows
+  bool times_are_guessed = false;      ///< several columns may have the times of the rows
+  std::int64_t usual_interval_ms = 0;  ///< between the rows of a forecast's series; 0: unknown
+  std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
+  std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
 
   bool has_labels() const { return answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.

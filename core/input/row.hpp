@@ -24,6 +24,7 @@ struct RowLayout {
   std::string label_column =
       {};  ///< for errors: "column 2 ('state')"; "": a folder gives the label
   bool has_times = false;
+  bool has_words = false;  ///< rows have a cell for each category
 };
 
 /// A line of a table, an entry of an array, or a picture. Views are valid during RowSink::add().
@@ -40,6 +41,9 @@ struct InputRow {
   /// With windows: a sample consists of this row and the previous rows of the same series.
   bool ends_sample = true;
   std::uint32_t series = 0;
+  std::size_t series_rows = 0;  ///< rows of the series since its last gap, with this one
+  std::span<const std::string_view> words = {};  ///< the cells of the categories
+  std::optional<WrittenTime> forecast_time = {};
 
   bool has_features() const {
     return std::visit([](auto values) { return !values.empty(); }, features);

@@ -34,8 +34,8 @@ bool matches(const std::string& pattern, const std::string& name) {
 
 class Finder {
  public:
-  Finder(const Format& format, const ListFolder& list, bool rotated)
-      : format_(format), list_(list), rotated_(rotated) {}
+  Finder(const Format& format, const ListFolder& list, bool rotated, bool trees)
+      : format_(format), list_(list), rotated_(rotated), trees_(trees || format.file_is_sample) {}
 
   Status add(const std::string& path, Part part) {
     const auto& names = listing(as_folder(path));
@@ -57,7 +57,8 @@ class Finder {
   Sources finish() && {
     if (others_ > 0)
       found_.remarks.push_back(std::to_string(others_) + " files do not have names of " +
-                               std::string(format_.items) + ", and are ignored");
+                               std::string(format_.has_columns() ? "tables" : format_.items) +
+                               ", and are ignored");
     return std::move(found_);
   }
 
@@ -128,7 +129,7 @@ class Finder {
   }
 
   Status add_folder(const std::string& folder, Part part) {
-    if (format_.file_is_sample) return add_tree(folder, part);
+    if (trees_) return add_tree(folder, part);
     if (part != Part::Train && add_named(folder, format_.test_file, "test", Part::Any)) return {};
     const std::size_t before = found_.files.size();
     const bool named = add_named(folder, format_.train_file, "train", Part::Train);
@@ -191,7 +192,7 @@ class Finder {
     if (train.empty() && !test.empty() && subfolders_count(test) == 0 &&
         subfolders_count(folder) > 1)
       test.clear();
-    const std::string items(format_.items);
+    const std::string items(format_.has_columns() ? "tables" : format_.items);
     if (test.empty() && (part == Part::Test || (part == Part::Evaluation && !train.empty())))
       return Error{ErrorKind::Missing, folder + "test: there is no such folder; put the test " +
                                            items + " there, a folder for each class"};
@@ -227,7 +228,7 @@ class Finder {
 
   const Format& format_;
   const ListFolder& list_;
-  bool rotated_;
+  bool rotated_, trees_;
   std::map<std::string, Result<Names>> listings_;
   Sources found_;
   std::size_t others_ = 0;
@@ -237,9 +238,17 @@ class Finder {
 
 Result<Sources> find_sources(const std::string& format, const std::vector<std::string>& paths,
                              Part part, const ListFolder& list, bool rotated) {
-  const auto known = find_format(format);
+  DataSpec spec;
+  spec.format = format;
+  return find_sources(spec, paths, part, list, rotated);
+}
+
+Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string>& paths, Part part,
+                             const ListFolder& list, bool rotated) {
+  const auto known = find_format(spec.format);
   if (!known) return known.error();
-  sources_detail::Finder finder(**known, list, rotated);
+  sources_detail::Finder finder(**known, list, rotated,
+                                spec.table.label_from != LabelSource::Column);
   for (const std::string& path : paths)
     if (auto added = finder.add(path, part); !added) return added.error();
   return std::move(finder).finish();

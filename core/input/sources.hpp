@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/data_files.hpp"
+#include "core/data/spec.hpp"
 
 namespace signet {
 
@@ -37,6 +38,11 @@ struct Sources {
 /// Fails with Missing if a folder or pattern has no such files. A file need not exist yet.
 Result<Sources> find_sources(const std::string& format, const std::vector<std::string>& paths,
                              Part part, const ListFolder& list, bool rotated = false);
+
+/// The same for a job. If the names of files or folders are the labels of its tables, a folder is
+/// searched with its subfolders, as for pictures.
+Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string>& paths, Part part,
+                             const ListFolder& list, bool rotated = false);
 
 /// True if `path`, which does not exist, stands for tables: as a pattern, or by rotated versions.
 bool stands_for_files(const std::string& path, const ListFolder& list);

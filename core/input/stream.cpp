@@ -15,7 +15,7 @@ class SampleBatcher final : public RowSink {
 
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
-    rings_.clear();
+    if (!reading_.spec.series.forecasts()) rings_.clear();
     return {};
   }
 
@@ -32,7 +32,9 @@ class SampleBatcher final : public RowSink {
     } else {
       append_floats(row.features, features_);
     }
-    if (row.ends_sample) places_.push_back({row.line, std::string(row.group)});
+    if (row.ends_sample)
+      places_.push_back({row.line, std::string(row.group), row.time, row.forecast_time,
+                         std::string(row.time ? "" : row.time_text)});
     return places_.size() < samples_max && features_.size() < values_max ? Status() : idle();
   }
 
@@ -100,7 +102,8 @@ Result<Sources> find_unlabelled(const std::string& format, const std::vector<std
 
 Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
                       SampleSink& sink) {
-  Reading reading{.spec = spec, .files = files, .answers = false};
+  Reading reading{
+      .spec = spec, .files = files, .answers = false, .wants_times = sink.wants_times()};
   SampleBatcher batcher(reading, sink);
   const Status read = read_rows(reading, sources, batcher);
   return read ? batcher.idle() : read;

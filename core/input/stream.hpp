@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -8,6 +9,7 @@
 #include "core/base/data_files.hpp"
 #include "core/data/spec.hpp"
 #include "core/input/sources.hpp"
+#include "core/input/table/written_time.hpp"
 
 namespace signet {
 
@@ -15,6 +17,10 @@ namespace signet {
 struct SamplePlace {
   std::uint64_t line = 0;  ///< from 1
   std::string group;       ///< its value in the column of groups
+  /// The time of that row, if it has one, and the model or the sink needs times.
+  std::optional<WrittenTime> time = {};
+  std::optional<WrittenTime> forecast_time = {};  ///< the time that a forecast is for, if known
+  std::string time_text = {};  ///< what the format has in place of a time, if there is none
 };
 
 /// Receives samples without answers, in the order of their files. An error stops the reading.
@@ -27,6 +33,8 @@ class SampleSink {
   virtual Status add_unreadable(const std::string& file, const Error& problem) = 0;
   /// Reports a guess or an omission.
   virtual void remark(const std::string& /*text*/) {}
+  /// True if the places need times even if the model does not. Parsing them takes time.
+  virtual bool wants_times() const { return false; }
 };
 
 /// Finds data for predictions. Folders may have files of another format than `format`.

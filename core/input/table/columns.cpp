@@ -221,7 +221,9 @@ class ColumnFinder {
   }
 
   Status choose_times() {
-    if (!columns_.times.empty() || (!is_series() && !reading_.selection.any())) return {};
+    if (!columns_.times.empty() ||
+        (!is_series() && !reading_.selection.any() && !reading_.wants_times))
+      return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) ||

@@ -4,6 +4,7 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 
 #include "core/input/table/time_tokens.hpp"
@@ -205,6 +206,15 @@ std::int64_t moment(std::int32_t day, const WrittenTime& time) {
   return day * kDay + time.clock_ms - time.offset_ms;
 }
 
+std::string padded(int number, std::size_t digits = 2) {
+  const std::string text = std::to_string(number);
+  return std::string(digits - std::min(digits, text.size()), '0') + text;
+}
+
+std::string hours_and_minutes(std::int32_t ms) {
+  return padded(ms / kHour) + ":" + padded(ms % kHour / kMinute);
+}
+
 }  // namespace written_time_detail
 
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
@@ -249,6 +259,34 @@ std::optional<std::int64_t> time_between(const WrittenTime& before, const Writte
 std::int64_t WrittenTime::latest_utc_ms(std::int32_t local_offset_ms) const {
   return written_time_detail::moment(std::max(day, other_day), *this) -
          (has_offset ? 0 : local_offset_ms);
+}
+
+WrittenTime time_after(const WrittenTime& time, std::int64_t ms) {
+  using written_time_detail::kDay;
+  const std::int64_t clock = time.clock_ms + ms, rest = (clock % kDay + kDay) % kDay;
+  const auto days = static_cast<std::int32_t>(time.has_date ? (clock - rest) / kDay : 0);
+  WrittenTime later = time;
+  later.day += days;
+  later.other_day += days;
+  later.clock_ms = static_cast<std::int32_t>(rest);
+  later.has_clock = time.has_clock || rest != 0;
+  return later;
+}
+
+std::string iso_text(const WrittenTime& time) {
+  using namespace written_time_detail;
+  const WrittenTime shown = time_after(time, 0);  // 24:00 is the next day
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(shown.day))};
+  std::string text;
+  if (shown.has_date)
+    text = padded(int{date.year()}, 4) + "-" + padded(static_cast<int>(unsigned{date.month()})) +
+           "-" + padded(static_cast<int>(unsigned{date.day()})) + (shown.has_clock ? "T" : "");
+  if (!shown.has_clock) return text;
+  text += hours_and_minutes(shown.clock_ms) + ":" + padded(shown.clock_ms % kMinute / kSecond);
+  if (shown.clock_ms % kSecond != 0) text += "." + padded(shown.clock_ms % kSecond, 3);
+  if (!shown.has_offset) return text;
+  if (shown.offset_ms == 0) return text + "Z";
+  return text + (shown.offset_ms < 0 ? "-" : "+") + hours_and_minutes(std::abs(shown.offset_ms));
 }
 
 WrittenTime with_clock(const WrittenTime& date, const WrittenTime& clock) {

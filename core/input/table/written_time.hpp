@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/data/spec.hpp"
@@ -38,6 +39,13 @@ std::optional<WrittenTime> unix_time(double number);
 /// Milliseconds between two times; none if the second one is earlier. If a date is ambiguous, the
 /// shorter time is used. Times without a date may pass midnight.
 std::optional<std::int64_t> time_between(const WrittenTime& before, const WrittenTime& after);
+
+/// `time` plus `ms`, with the same offset from UTC.
+WrittenTime time_after(const WrittenTime& time, std::int64_t ms);
+
+/// ISO 8601 with the parts that were written, such as 2024-05-31T12:00:00+02:00. An ambiguous date
+/// is read with the day first.
+std::string iso_text(const WrittenTime& time);
 
 /// Combines the date of one column with the time of another.
 WrittenTime with_clock(const WrittenTime& date, const WrittenTime& clock);
