@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/data/error_counts.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
@@ -24,6 +25,23 @@ std::uint64_t digest_of_answers(const Dataset& data, std::span<const std::uint32
   return all;
 }
 
+std::vector<std::uint32_t> count_errors(Network& network, std::span<const float> parameters,
+                                        const BatchView& batch) {
+  std::vector<float> outputs(batch.features.size());
+  network.predict(parameters, batch.features, outputs);
+  const std::size_t width = network.outputs_count();
+  std::vector<std::uint32_t> counts;
+  for (std::size_t first = 0; first < outputs.size(); first += width) {
+    double squares = 0;
+    for (std::size_t i = first; i < first + width; ++i) {
+      const double difference = double{outputs[i]} - double{batch.features[i]};
+      squares += difference * difference;
+    }
+    count_error(squares / static_cast<double>(width), counts);
+  }
+  return counts;
+}
+
 }  // namespace
 
 void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& held) {
@@ -40,7 +58,7 @@ void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& he
 
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
-                             Workspace& space) {
+                             LossKind loss, Workspace& space) {
   const std::vector<std::size_t> indices(held.begin(), held.end());
   data.gather(indices, normalisation, space.batch);
   const BatchView batch = space.batch.view();
@@ -51,6 +69,8 @@ HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset&
   sums.correct = judged.correct;
   sums.loss_sum =
       std::isnan(judged.loss_sum) ? std::numeric_limits<double>::infinity() : judged.loss_sum;
+  if (loss == LossKind::Reconstruction)
+    sums.error_counts = count_errors(space.network, parameters, batch);
   if (found.empty()) return sums;
   sums.count_classes(space.network.outputs_count());
   for (std::size_t i = 0; i < found.size(); ++i) sums.count(batch.labels[i], found[i]);

@@ -25,9 +25,10 @@ class ReportedSamples {
 };
 
 /// Judges `parameters` on the samples `held` of `data`. Does not change the workspace's gradient.
+/// With LossKind::Reconstruction, it also counts the errors of the samples.
 /// Errors: as Network::judge() and Dataset::gather().
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
-                             Workspace& space);
+                             LossKind loss, Workspace& space);
 
 }  // namespace signet

@@ -26,7 +26,13 @@ StoredEvaluation evaluation_of(RoundId round, std::optional<double> accuracy, do
 
 ExportedModel exported(const OfferedModel& model) {
   const SnapshotRecord& x = *model.snapshot;
-  return {x.next_round, x.digest, x.parameters, model.score, model.tensors};
+  return {x.next_round,  x.digest, x.parameters,      model.score,
+          model.tensors, false,    model.error_counts};
+}
+
+std::vector<double> last_error_counts(const RoundMachine& machine) {
+  const auto& result = machine.held_out();
+  return result ? result->error_counts : std::vector<double>();
 }
 
 }  // namespace
@@ -66,7 +72,10 @@ void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
   add_evaluation_to_page(judged.next_round);
   unrecorded_.push_back({judged.next_round, judged.accuracy, judged.loss});
   if (judged.enough && judged.snapshot != nullptr)
-    exports_.add_evaluated({judged.snapshot, {accuracy_, loss_}, parts_.machine.merger().tensors()},
+    exports_.add_evaluated({judged.snapshot,
+                            {accuracy_, loss_},
+                            parts_.machine.merger().tensors(),
+                            last_error_counts(parts_.machine)},
                            judged.best);
 }
 
@@ -95,7 +104,8 @@ void CoordinatorDaemon::on_snapshot(const SaveSnapshot& snapshot) {
                                 snapshot.digest,
                                 {snapshot.parameters.begin(), snapshot.parameters.end()}}),
                             {},
-                            merger.tensors()});
+                            merger.tensors(),
+                            last_error_counts(parts_.machine)});
 }
 
 void CoordinatorDaemon::write_offered_model() {
@@ -202,8 +212,13 @@ Status CoordinatorDaemon::write_final_model(const std::optional<Score>& judged) 
 std::optional<ExportedModel> CoordinatorDaemon::final_model(const std::optional<Score>& judged) {
   const Replica& x = parts_.machine.replica();
   const TensorMerger& merger = parts_.machine.merger();
-  ExportedModel model{x.next_round(),   x.digest(),        x.parameters(), {},
-                      merger.tensors(), summary_->diverged};
+  ExportedModel model{x.next_round(),
+                      x.digest(),
+                      x.parameters(),
+                      {},
+                      merger.tensors(),
+                      summary_->diverged,
+                      last_error_counts(parts_.machine)};
   // Buffers only fit the parameters of their round.
   if (summary_->stopped && merger.has_buffers() &&
       model.tensors->buffers_round != model.round.value) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "coordinator/round/events.hpp"
 #include "coordinator/store/write_budget.hpp"
@@ -15,6 +16,7 @@ struct OfferedModel {
   SharedSnapshot snapshot;
   ModelScore score = {};
   SharedTensors tensors = {};
+  std::vector<double> error_counts = {};  ///< see ExportedModel
 };
 
 /// Chooses the models that are exported during a run. No I/O. At most one model waits.

@@ -5,6 +5,7 @@
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
 #include "core/predict/data_figures.hpp"
+#include "core/predict/normal_errors.hpp"
 
 namespace signet {
 
@@ -19,6 +20,8 @@ Status ModelFile::write(const ExportedModel& model, const Normalisation& normali
   card.round = model.round.value;
   card.digest = to_hex(model.digest);
   card.tensors = model.tensors;
+  if (card.model.loss == LossKind::Reconstruction)
+    card.normal_errors = quantiles_of_counts(model.error_counts);
   add_data(normalisation, card);
   return files_.write(
       finished_model(std::move(card), {model.parameters.begin(), model.parameters.end()}, test),

@@ -3,6 +3,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
@@ -19,6 +20,9 @@ struct ExportedModel {
   ModelScore score = {};
   SharedTensors tensors = {};  ///< of an external model
   bool diverged = false;       ///< the run has ended for this reason
+  /// For a reconstruction without test data: HoldoutResult::error_counts of this model, or else of
+  /// the last one that boards evaluated.
+  std::vector<double> error_counts = {};
 };
 
 /// The exported model of a run: completes parameters to a model, and gives it to ModelFiles.

@@ -79,6 +79,9 @@ HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
     result.weight += weights[i];
     result.accuracy += scale * static_cast<double>(sums.correct);
     add_classes_of(sums, scale, result, confusion);
+    result.error_counts.resize(std::max(result.error_counts.size(), sums.error_counts.size()));
+    for (std::size_t range = 0; range < sums.error_counts.size(); ++range)
+      result.error_counts[range] += scale * sums.error_counts[range];
   }
   result.accuracy /= result.weight;
   result.loss = mean_loss(boards, weights, [](const HoldoutSums& sums) {

@@ -38,6 +38,7 @@ struct HoldoutResult {
   double accuracy = 0, loss = 0;
   std::optional<double> trivial_loss;  ///< of a regression, if all boards have sent theirs
   std::vector<Class> classes;          ///< empty without classes, or if there are too many
+  std::vector<double> error_counts;    ///< of a reconstruction; weighted like the boards
 };
 
 /// `boards` must not be empty, and must have counts for the same classes.

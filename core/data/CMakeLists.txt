@@ -1,5 +1,5 @@
 add_library(signet_data STATIC
-  array.cpp batch.cpp dataset.cpp dataset_windows.cpp feature_rows.cpp holdout.cpp names.cpp outlying_boards.cpp sampler.cpp
+  array.cpp batch.cpp dataset.cpp dataset_windows.cpp error_counts.cpp feature_rows.cpp holdout.cpp names.cpp outlying_boards.cpp sampler.cpp
   saved_dataset.cpp spec.cpp summary.cpp trivial_regression.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)

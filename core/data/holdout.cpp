@@ -10,6 +10,7 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/data/error_counts.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -167,6 +168,9 @@ void HoldoutSums::add(const HoldoutSums& other) {
   add_each(other.class_correct, class_correct);
   add_each(other.confusion, confusion);
   if (!trivial_loss) trivial_loss = other.trivial_loss;
+  error_counts.resize(std::max(error_counts.size(), other.error_counts.size()));
+  for (std::size_t i = 0; i < other.error_counts.size(); ++i)
+    error_counts[i] += other.error_counts[i];
 }
 
 Status check_sums(const HoldoutSums& sums) {
@@ -176,6 +180,8 @@ Status check_sums(const HoldoutSums& sums) {
     return untrue("a loss is a number from 0 on");
   if (sums.samples == 0 || sums.correct > sums.samples)
     return untrue("more are right than there are");
+  if (sums.error_counts.size() > kErrorRanges || total(sums.error_counts) > sums.samples)
+    return untrue("there are more errors than samples, or too many ranges of errors");
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
       (!sums.confusion.empty() && sums.confusion.size() != classes * classes))
     return untrue("the counts of the classes have different sizes");

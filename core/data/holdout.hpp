@@ -40,6 +40,9 @@ struct HoldoutSums {
   /// TrivialRegression::loss of all evaluated samples; none without targets, or from earlier
   /// versions.
   std::optional<double> trivial_loss = {};
+  /// For a reconstruction: the number of samples in each range of errors (error_counts.hpp). Empty
+  /// from earlier versions.
+  std::vector<std::uint32_t> error_counts = {};
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.
   void count_classes(std::size_t classes);

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <utility>
 
 #include "core/base/check.hpp"
+#include "core/data/error_counts.hpp"
 
 namespace signet {
 
@@ -27,6 +30,20 @@ std::vector<ErrorQuantile> quantiles_of(std::vector<double> errors) {
   }
   if (!errors.empty()) add(errors.size() - 1);
   return quantiles;
+}
+
+std::vector<ErrorQuantile> quantiles_of_counts(std::span<const double> counts) {
+  constexpr double samples_max = 100'000;
+  const double total = std::accumulate(counts.begin(), counts.end(), 0.0);
+  std::vector<double> errors(static_cast<std::size_t>(std::min(std::round(total), samples_max)));
+  std::size_t range = 0;
+  double below = 0;  // count of the ranges before it
+  for (std::size_t i = 0; i < errors.size(); ++i) {
+    const double rank = (static_cast<double>(i) + 0.5) / static_cast<double>(errors.size()) * total;
+    while (below + counts[range] < rank) below += counts[range++];
+    errors[i] = error_at(static_cast<double>(range) + (rank - below) / counts[range]);
+  }
+  return quantiles_of(std::move(errors));
 }
 
 double threshold_for(const std::vector<ErrorQuantile>& quantiles, double false_alarms) {

@@ -123,9 +123,10 @@ Bytes header_of(const Holdout& m) {
   const auto samples = vector_if_any(b, m.sums.class_samples);
   const auto correct = vector_if_any(b, m.sums.class_correct);
   const auto confusion = vector_if_any(b, m.sums.confusion);
+  const auto errors = vector_if_any(b, m.sums.error_counts);
   const auto body = fb::CreateHoldout(b, m.run.value, m.round.value, m.digest, m.sums.samples,
                                       m.sums.correct, m.sums.loss_sum, samples, correct, confusion,
-                                      optional_of(m.sums.trivial_loss));
+                                      optional_of(m.sums.trivial_loss), errors);
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -377,6 +378,7 @@ Result<Message> read(const fb::Holdout& t) {
   m.sums.class_samples = numbers_of(t.class_samples());
   m.sums.class_correct = numbers_of(t.class_correct());
   m.sums.confusion = numbers_of(t.confusion());
+  m.sums.error_counts = numbers_of(t.error_counts());
   if (const auto loss = t.trivial_loss()) m.sums.trivial_loss = *loss;
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};

@@ -95,6 +95,7 @@ inline std::vector<Message> sample_messages() {
            {3, 128},
            77},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, carry},
+      Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {}, {0, 4, 2}}},
   };
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/random.hpp"
+#include "core/data/error_counts.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test {
@@ -53,6 +54,29 @@ TEST_CASE("few samples have few quantiles, and the largest error is the last thr
   CHECK(threshold_for(three, 0.25) == 3);
   CHECK(threshold_for(three, 0.5) == 2);
   CHECK(threshold_for(three, 0.75) == 1);
+}
+
+TEST_CASE("counted errors give the threshold of the errors themselves", "[core][predict]") {
+  for (const double scale : {1e-6, 1.0, 300.0}) {
+    std::vector<double> errors;
+    std::vector<std::uint32_t> counts;
+    for (int i = 1; i <= 2000; ++i) errors.push_back(-scale * std::log(i / 2001.0));
+    for (const double error : errors) count_error(error, counts);
+    const auto counted = quantiles_of_counts(std::vector<double>(counts.begin(), counts.end()));
+    for (const double share : {0.5, 0.1, 0.01})
+      CHECK(threshold_for(counted, share) ==
+            Approx(threshold_for(quantiles_of(errors), share)).epsilon(0.02));
+  }
+  CHECK(quantiles_of_counts({}).empty());
+}
+
+TEST_CASE("extreme errors are counted in the outer ranges", "[core][predict]") {
+  std::vector<std::uint32_t> counts;
+  for (const double error : {0.0, 1e-300, 1e300, std::nan("")}) count_error(error, counts);
+  std::vector<std::uint32_t> expected(kErrorRanges);
+  expected.front() = 2;
+  expected.back() = 1;
+  CHECK(counts == expected);
 }
 
 }  // namespace normal_errors_test
