@@ -42,7 +42,7 @@ function(signet_add_tests module)
 endfunction()
 
 foreach(module core/base core/identity core/kernels core/rules core/signs core/vote core/pictures core/data core/input core/model core/onnx core/optim
-             core/config core/job core/predict core/wire core/platform core/export agent coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
+             core/config core/job core/predict core/wire core/platform core/export core/mqtt agent coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
   add_subdirectory(${module})
 endforeach()
 add_subdirectory(bench)  # built on demand: ./dev bench

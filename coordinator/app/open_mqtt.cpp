@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "coordinator/mqtt/home_assistant.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/model/accuracy.hpp"

@@ -3,8 +3,8 @@
 #include <memory>
 
 #include "coordinator/app/run.hpp"
-#include "coordinator/mqtt/mqtt_link.hpp"
 #include "coordinator/page/page_feed.hpp"
+#include "core/mqtt/mqtt_link.hpp"
 
 namespace signet {
 

@@ -1,10 +1,10 @@
 #include "coordinator/config/config.hpp"
 
-#include "coordinator/config/broker_address.hpp"
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/config/page_address.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
+#include "core/mqtt/broker_address.hpp"
 
 namespace signet {
 

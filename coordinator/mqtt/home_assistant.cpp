@@ -108,18 +108,6 @@ bool is_connected(const AgentAnswer& agent) {
 
 }  // namespace
 
-std::string topic_part(const std::string& name) {
-  std::string part;
-  for (const char c : name) {
-    if (c == '.') {
-      part += "_d";
-    } else {
-      part += c == '_' ? std::string("__") : std::string(1, c);
-    }
-  }
-  return part;
-}
-
 void HomeAssistant::send(Instant now, SentPayload& sent, std::string topic, std::string payload) {
   sent = {hash_text(payload), now};
   messages_.push_back({std::move(topic), std::move(payload)});

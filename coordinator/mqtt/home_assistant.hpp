@@ -7,15 +7,9 @@
 
 #include "coordinator/page/page_snapshot.hpp"
 #include "core/base/time.hpp"
+#include "core/mqtt/mqtt_message.hpp"
 
 namespace signet {
-
-/// A retained message: the broker sends it to later subscribers as well.
-struct MqttMessage {
-  std::string topic, payload;
-
-  bool operator==(const MqttMessage&) const = default;
-};
 
 /// Messages that show a run in Home Assistant, by MQTT discovery: the coordinator and each board
 /// are devices with entities. Each call returns what has changed since the last one: about
@@ -69,9 +63,5 @@ class HomeAssistant {
   std::string minute_;                        // the current time
   std::vector<MqttMessage> messages_;
 };
-
-/// Encodes the name of a board for a discovery topic, which may contain letters, digits, _ and -.
-/// Different names have different results.
-std::string topic_part(const std::string& name);
 
 }  // namespace signet

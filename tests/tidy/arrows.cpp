@@ -40,6 +40,7 @@ const std::vector<Module>& modules_of_core() {
        {"core/base", "core/kernels", "core/signs", "core/vote", "core/model", "core/optim",
         "core/job", "core/wire"}},
       {"core/platform", {"core/base"}},
+      {"core/mqtt", {"core/base", "core/platform"}},
       {"core/export", {"core/base", "core/model", "core/onnx", "core/config", "core/platform"}},
   };
   return modules;
@@ -66,6 +67,7 @@ bool may_see_platform(std::string_view path) {
                                         "agent/finder",
                                         "agent/join",
                                         "agent/model",
+                                        "agent/follow",
                                         "cli",
                                         "coordinator/app",
                                         "coordinator/console",

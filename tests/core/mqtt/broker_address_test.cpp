@@ -1,4 +1,4 @@
-#include "coordinator/config/broker_address.hpp"
+#include "core/mqtt/broker_address.hpp"
 
 #include "coordinator/config/config.hpp"
 #include "tests/support/catch.hpp"

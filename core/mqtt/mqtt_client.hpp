@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "coordinator/config/broker_address.hpp"
-#include "coordinator/mqtt/home_assistant.hpp"
+#include "core/mqtt/broker_address.hpp"
+#include "core/mqtt/mqtt_message.hpp"
 
 struct mosquitto;
 
@@ -25,6 +25,8 @@ class MqttClient {
   /// Sends and receives for up to 200 ms. Returns false if the connection or its attempt has
   /// failed.
   bool process();
+  /// Like process(), but returns as soon as the descriptor `wake` is readable.
+  bool process_until(int wake);
   bool connected() const { return connected_; }
   /// True if messages are waiting to be sent.
   bool is_sending() const;

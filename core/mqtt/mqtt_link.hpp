@@ -5,26 +5,31 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/config/broker_address.hpp"
-#include "coordinator/mqtt/home_assistant.hpp"
+#include "core/mqtt/broker_address.hpp"
+#include "core/mqtt/mqtt_message.hpp"
 
 namespace signet {
 
-/// Sends messages to an MQTT broker from a thread of its own, so that the run never waits for the
+/// Sends messages to an MQTT broker from a thread of its own, so that its user never waits for the
 /// broker. Reconnects after failures.
 class MqttLink {
  public:
   struct Setup {
     BrokerAddress broker;
     std::string availability_topic;  ///< for "online", and "offline" as the last will
-    /// Returns the messages to send; `all`: also those that were sent before. Called every five
-    /// seconds while connected, on the thread of the link, and not after close().
+    /// Returns the messages to send; `all`: also those that were sent before. Called on the thread
+    /// of the link, every five seconds and after wake(), but only while the broker takes messages,
+    /// and not after close().
     std::function<std::vector<MqttMessage>(bool all)> messages;
+    std::string subject = "this run";  ///< for the log
   };
   explicit MqttLink(Setup setup);
   ~MqttLink() { close(false); }
   MqttLink(const MqttLink&) = delete;
   MqttLink& operator=(const MqttLink&) = delete;
+
+  /// Requests the messages at once.
+  void wake();
 
   /// Sends the last messages and disconnects, within three seconds. `stay_online`: leaves the
   /// availability at "online", so that the result of a run remains visible. Only the first call has

@@ -1,14 +1,16 @@
-#include "coordinator/mqtt/mqtt_link.hpp"
+#include "core/mqtt/mqtt_link.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <condition_variable>
 #include <mutex>
 #include <thread>
 #include <utility>
 
-#include "coordinator/mqtt/mqtt_client.hpp"
+#include "core/mqtt/mqtt_client.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/threads/waker.hpp"
 
 namespace signet {
 
@@ -27,6 +29,8 @@ struct MqttLink::Shared {
   std::mutex messages_mutex, mutex;
   std::condition_variable changed;
   bool closing = false, stay_online = false, closed = false;  // under the mutex
+  Waker waker;
+  std::atomic<bool> requested = false;
 
   bool is_closing() {
     const std::lock_guard lock(mutex);
@@ -54,7 +58,7 @@ struct MqttLink::Shared {
 };
 
 void MqttLink::Shared::on_connected(MqttClient& client) {
-  log_info("reporting this run to Home Assistant through {}", setup.broker.text());
+  log_info("reporting {} to Home Assistant through {}", setup.subject, setup.broker.text());
   logged = "";
   retry_wait = kRetryFirst;
   client.publish({setup.availability_topic, "online"});
@@ -66,7 +70,8 @@ void MqttLink::Shared::run_connection() {
   bool was_connected = false, works = client.connect();
   Instant next{};
   while (works && !is_closing()) {
-    works = client.process();
+    works = client.connected() ? client.process_until(waker.descriptor()) : client.process();
+    waker.drain();
     if (!client.connected()) {
       // process() returns at once, without an error, if the peer has reset a TLS handshake.
       pause(kHandshakePause);
@@ -75,7 +80,8 @@ void MqttLink::Shared::run_connection() {
     const bool all = !std::exchange(was_connected, true);
     if (all) on_connected(client);
     // Waits until a slow broker has received the previous messages.
-    if (!all && (steady_now() < next || client.is_sending())) continue;
+    if (!all && ((steady_now() < next && !requested) || client.is_sending())) continue;
+    requested = false;
     for (const MqttMessage& message : messages(all)) client.publish(message);
     next = steady_now() + kMessagesEvery;
   }
@@ -114,6 +120,11 @@ void MqttLink::Shared::run() {
 
 MqttLink::MqttLink(Setup setup) : shared_(std::make_shared<Shared>(std::move(setup))) {
   std::thread([shared = shared_] { shared->run(); }).detach();
+}
+
+void MqttLink::wake() {
+  shared_->requested = true;
+  shared_->waker.wake();
 }
 
 void MqttLink::close(bool stay_online) {

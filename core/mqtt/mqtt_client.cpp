@@ -1,10 +1,12 @@
-#include "coordinator/mqtt/mqtt_client.hpp"
+#include "core/mqtt/mqtt_client.hpp"
 
+#include <array>
 #include <cerrno>
 #include <string_view>
 #include <system_error>
 
 #include <mosquitto.h>
+#include <poll.h>
 
 #include "core/base/check.hpp"
 
@@ -25,6 +27,7 @@ MqttClient::MqttClient(const BrokerAddress& broker, const MqttMessage& will) : b
   if (!broker.user.empty())
     mosquitto_username_pw_set(handle_, broker.user.c_str(),
                               broker.password.empty() ? nullptr : broker.password.c_str());
+  mosquitto_int_option(handle_, MOSQ_OPT_TCP_NODELAY, 1);
   if (broker.encrypted) mosquitto_int_option(handle_, MOSQ_OPT_TLS_USE_OS_CERTS, 1);
   mosquitto_will_set(handle_, will.topic.c_str(), static_cast<int>(will.payload.size()),
                      will.payload.data(), 1, true);
@@ -64,6 +67,13 @@ bool MqttClient::process() {
   return note(mosquitto_loop(handle_, kTurnMost, 1)) && refused_ == 0;
 }
 
+bool MqttClient::process_until(int wake) {
+  const auto events = static_cast<short>(is_sending() ? POLLIN | POLLOUT : POLLIN);
+  std::array<pollfd, 2> sources{{{mosquitto_socket(handle_), events, 0}, {wake, POLLIN, 0}}};
+  ::poll(sources.data(), sources.size(), kTurnMost);
+  return note(mosquitto_loop(handle_, 0, 1));
+}
+
 bool MqttClient::is_sending() const {
   return mosquitto_want_write(handle_);
 }
@@ -87,7 +97,8 @@ std::string MqttClient::error_text() const {
 
 void MqttClient::publish(const MqttMessage& message) {
   mosquitto_publish(handle_, nullptr, message.topic.c_str(),
-                    static_cast<int>(message.payload.size()), message.payload.data(), 0, true);
+                    static_cast<int>(message.payload.size()), message.payload.data(), 0,
+                    message.retained);
 }
 
 void MqttClient::disconnect() {

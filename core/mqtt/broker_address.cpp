@@ -1,4 +1,4 @@
-#include "coordinator/config/broker_address.hpp"
+#include "core/mqtt/broker_address.hpp"
 
 #include <charconv>
 #include <utility>
