@@ -48,7 +48,7 @@ std::unique_ptr<MqttLink> open_mqtt(Run& run, PageFeed* feed) {
     if (run.options.config_file) warn_if_readable(*run.options.config_file);
   }
   const auto assistant = std::make_shared<HomeAssistant>(HomeAssistant::Setup{
-      id_of(run), has_accuracy(run.job.model.loss), run.evaluator.has_value()});
+      id_of(run), has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
   const auto messages = [assistant, feed](bool all) {
     if (all) assistant->forget_sent();
     const SharedPageSnapshot snapshot = feed->read(steady_now(), kSnapshotWait);

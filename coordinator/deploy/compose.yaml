@@ -11,6 +11,7 @@ services:
   coordinator:
     <<: *locked
     image: localhost/signet-coordinator
+    hostname: coordinator  # Home Assistant identifies the devices by it
     # The job of the image, for one agent. Mount another one at /etc/signet/job.toml.
     command: run /etc/signet/job.toml --config /etc/signet/coordinator.toml --data data --agents 1 --progress none
     volumes:

@@ -108,25 +108,25 @@ bool is_connected(const AgentAnswer& agent) {
 
 }  // namespace
 
-void HomeAssistant::send(Instant now, SentPayload& sent, std::string topic, std::string payload) {
-  sent = {hash_text(payload), now};
-  messages_.push_back({std::move(topic), std::move(payload)});
+void HomeAssistant::send(Instant now, SentPayload& sent, MqttMessage message) {
+  sent = {hash_text(message.payload), now};
+  messages_.push_back(std::move(message));
 }
 
 /// For configurations of entities: sends a new or changed payload.
 void HomeAssistant::send_config(Instant now, std::string topic, std::string payload) {
   const auto [sent, is_new] = sent_.try_emplace(topic);
   if (is_new || sent->second.payload != hash_text(payload))
-    send(now, sent->second, std::move(topic), std::move(payload));
+    send(now, sent->second, {std::move(topic), std::move(payload)});
 }
 
 /// For states: sends a new or changed payload, and repeats it before it expires.
-void HomeAssistant::send_state(Instant now, std::string topic, std::string payload) {
-  const auto [sent, is_new] = sent_.try_emplace(topic);
+void HomeAssistant::send_state(Instant now, MqttMessage state) {
+  const auto [sent, is_new] = sent_.try_emplace(state.topic);
   const Duration age = now - sent->second.at;
-  const bool changed = sent->second.payload != hash_text(payload);
+  const bool changed = sent->second.payload != hash_text(state.payload);
   if (is_new || (changed && age >= kEvery) || age >= kRepeat)
-    send(now, sent->second, std::move(topic), std::move(payload));
+    send(now, sent->second, std::move(state));
 }
 
 const std::string& HomeAssistant::last_vote(const std::string& who, std::uint64_t votes) {
@@ -145,23 +145,23 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                        {"model", "coordinator"},
                        {"sw_version", kVersion}};
   std::vector<Entity> entities{kState, kRound, kLoss, kBoards, kLastVote};
-  if (setup_.has_test_data) entities.push_back(setup_.has_accuracy ? kAccuracy : kTestLoss);
+  if (setup_.is_evaluated) entities.push_back(setup_.has_accuracy ? kAccuracy : kTestLoss);
   for (const Entity& entity : entities)
     send_config(now, discovery_topic(entity, id),
                 discovery(entity, device, state_topic, availability_topic(), false));
   const std::string& voted = last_vote("", snapshot.rounds_since_start);
-  send_state(now, state_topic,
-             text_of({{"state", s.state},
-                      {"waiting", s.waiting},
-                      {"ended", s.ended},
-                      {"learning", snapshot.learning.text},
-                      {"round", s.round},
-                      {"rounds", s.rounds},
-                      {"train_loss", rounded(s.train_loss)},
-                      {"test_accuracy", rounded(s.test_accuracy, 100)},
-                      {"test_loss", rounded(s.test_loss)},
-                      {"boards", s.agents_ready},
-                      {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}}));
+  send_state(now,
+             {state_topic, text_of({{"state", s.state},
+                                    {"waiting", s.waiting},
+                                    {"ended", s.ended},
+                                    {"learning", snapshot.learning.text},
+                                    {"round", s.round},
+                                    {"rounds", s.rounds},
+                                    {"train_loss", rounded(s.train_loss)},
+                                    {"test_accuracy", rounded(s.test_accuracy, 100)},
+                                    {"test_loss", rounded(s.test_loss)},
+                                    {"boards", s.agents_ready},
+                                    {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
 }
 
 void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
@@ -176,21 +176,34 @@ void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
     send_config(now, discovery_topic(entity, id),
                 discovery(entity, device, state_topic, availability_topic(), true));
   const std::string& voted = last_vote(agent.name, agent.votes);
+  announced_.insert(agent.name);
+  // Home Assistant would take a retained state for a new one after it has expired.
   send_state(
-      now, state_topic,
-      text_of({{"state", agent.state},
-               {"connected", is_connected(agent) ? "ON" : "OFF"},
-               {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)},
-               {"agreement", agent.mismatch ? rounded(1 - *agent.mismatch, 100) : Json(nullptr)},
-               {"heat_c", rounded(agent.heat_c)},
-               {"remark", agent.remark}}));
+      now,
+      {state_topic,
+       text_of({{"state", agent.state},
+                {"connected", is_connected(agent) ? "ON" : "OFF"},
+                {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)},
+                {"agreement", agent.mismatch ? rounded(1 - *agent.mismatch, 100) : Json(nullptr)},
+                {"heat_c", rounded(agent.heat_c)},
+                {"remark", agent.remark}}),
+       false});
 }
 
 /// An empty message deletes the retained one.
-void HomeAssistant::remove_board(Instant now, const AgentAnswer& agent) {
-  const std::string part = topic_part(agent.name), id = "signet_" + setup_.id + "_" + part;
+void HomeAssistant::remove_board(Instant now, const std::string& name) {
+  const std::string part = topic_part(name), id = "signet_" + setup_.id + "_" + part;
   for (const Entity& entity : kBoardEntities) send_config(now, discovery_topic(entity, id), "");
   send_config(now, topic_of("board/" + part), "");
+  announced_.erase(name);
+}
+
+/// Removes the old names of renamed boards.
+void HomeAssistant::remove_former_boards(Instant now, const std::vector<AgentAnswer>& agents) {
+  for (const std::string& name : std::set(announced_))
+    if (messages_.size() < kMessagesPerTurn &&
+        !std::ranges::binary_search(agents, name, {}, &AgentAnswer::name))
+      remove_board(now, name);
 }
 
 std::vector<MqttMessage> HomeAssistant::new_messages(Instant now, std::int64_t clock,
@@ -199,11 +212,12 @@ std::vector<MqttMessage> HomeAssistant::new_messages(Instant now, std::int64_t c
   messages_.clear();
   add_run(now, snapshot);
   const auto& agents = snapshot.agents;
+  remove_former_boards(now, agents);
   const auto next = std::ranges::upper_bound(agents, last_board_, {}, &AgentAnswer::name);
   const auto first = static_cast<std::size_t>(next - agents.begin());
   for (std::size_t i = 0; i < agents.size() && messages_.size() < kMessagesPerTurn; ++i) {
     const AgentAnswer& agent = agents[(first + i) % agents.size()];
-    agent.key == "revoked" ? remove_board(now, agent) : add_board(now, agent);
+    agent.key == "revoked" ? remove_board(now, agent.name) : add_board(now, agent);
     last_board_ = agent.name;
   }
   return std::exchange(messages_, {});

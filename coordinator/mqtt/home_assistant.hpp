@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,7 +25,7 @@ class HomeAssistant {
   struct Setup {
     std::string id;  ///< identifies this coordinator, also after a restart: letters and digits
     bool has_accuracy = true;
-    bool has_test_data = true;
+    bool is_evaluated = true;  ///< on test data or held-out samples
   };
   explicit HomeAssistant(Setup setup) : setup_(std::move(setup)) {}
 
@@ -49,15 +50,17 @@ class HomeAssistant {
 
   std::string topic_of(const std::string& what) const { return "signet/" + setup_.id + "/" + what; }
   void send_config(Instant now, std::string topic, std::string payload);
-  void send_state(Instant now, std::string topic, std::string payload);
-  void send(Instant now, SentPayload& sent, std::string topic, std::string payload);
+  void send_state(Instant now, MqttMessage state);
+  void send(Instant now, SentPayload& sent, MqttMessage message);
   void add_run(Instant now, const PageSnapshot& snapshot);
   void add_board(Instant now, const AgentAnswer& agent);
-  void remove_board(Instant now, const AgentAnswer& agent);
+  void remove_board(Instant now, const std::string& name);
+  void remove_former_boards(Instant now, const std::vector<AgentAnswer>& agents);
   const std::string& last_vote(const std::string& who, std::uint64_t votes);
 
   Setup setup_;
   std::map<std::string, SentPayload> sent_;   // by topic
+  std::set<std::string> announced_;           // names of boards
   std::string last_board_;                    // name of the board; the next call continues after it
   std::map<std::string, Activity> activity_;  // by board; "": the run
   std::string minute_;                        // the current time

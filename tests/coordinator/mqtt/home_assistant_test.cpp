@@ -124,10 +124,34 @@ TEST_CASE("a revoked board is removed, and texts are not interpreted", "[coordin
   CHECK(config.at("value_template") == "{{ value_json.state }}");
 }
 
+TEST_CASE("the old name of a renamed board is removed, also after a lost connection",
+          "[coordinator][mqtt]") {
+  test::PageScene scene;
+  PageSnapshot snapshot = *scene.snapshot();
+  HomeAssistant home = assistant();
+  home.new_messages(scene.fixture.now, kClock, snapshot);
+  snapshot.agents[0].name = "amy";
+  home.forget_sent();
+  const auto messages = home.new_messages(scene.fixture.now, kClock, snapshot);
+  CHECK(std::ranges::count_if(messages, [](const MqttMessage& m) {
+          return m.topic.find("_ada/") != std::string::npos && m.payload.empty() && m.retained;
+        }) == 5);
+  CHECK(payload_of(messages, "signet/5ca1ab1e/board/amy").at("state") == "voting");
+  CHECK(home.new_messages(scene.fixture.now, kClock, snapshot).empty());
+}
+
+TEST_CASE("only states that expire are not retained", "[coordinator][mqtt]") {
+  test::PageScene scene;
+  for (const MqttMessage& m :
+       assistant().new_messages(scene.fixture.now, kClock, *scene.snapshot()))
+    CHECK(m.retained != m.topic.starts_with("signet/5ca1ab1e/board/"));
+}
+
 TEST_CASE("the names of boards are encoded to different topics", "[coordinator][mqtt]") {
   CHECK(topic_part("attic-2") == "attic-2");
+  CHECK(topic_part("a/#") == "a_x2f_x23");
   std::set<std::string> parts;
-  for (const char* name : {"a.b", "a_b", "a_db", "a__b", "a_.b", "a._b", "ab"})
+  for (const char* name : {"a.b", "a_b", "a_db", "a__b", "a_.b", "a._b", "ab", "a b", "a_x20b"})
     CHECK(parts.insert(topic_part(name)).second);
 }
 
