@@ -53,7 +53,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.resyncs = m.resyncs;
   conduct.wrong_digests = refused(m, RefusalReason::WrongDigest);
   conduct.malformed = refused(m, RefusalReason::Malformed);
-  conduct.unfit_data = m.live ? 0 : refused(m, RefusalReason::DataMismatch);
+  conduct.misfit = cleaned(m.misfit);
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
   conduct.outlying = m.outlying;
@@ -73,6 +73,8 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   answer.votes = m.votes;
   answer.abstentions = m.abstentions;
   answer.last_abstention = cleaned(m.last_abstention);
+  answer.paused = m.live && m.abstaining && m.vote.abstention == Abstention::Paused;
+  answer.failed = !m.last_failure.empty() || !m.misfit.empty();
   answer.late = m.late;
   answer.refused = refused_by_reason(m);
   answer.resyncs = m.resyncs;

@@ -93,6 +93,8 @@ struct AgentAnswer {
   // From its last heartbeat:
   std::optional<double> heat_c;  ///< temperature in degrees Celsius; none: no sensor
   std::optional<double> load;    ///< share of its processors in use
+  bool paused = false;  ///< it leaves the board to other work: by its hours, heat, load or battery
+  bool failed = false;  ///< it has left with an error, or its data were refused
 };
 
 /// An unused join token.

@@ -107,6 +107,8 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("holdout_samples", a.holdout_samples);
   visit.later("heat_c", a.heat_c);
   visit.later("load", a.load);
+  visit.later("paused", a.paused);
+  visit.later("failed", a.failed);
 }
 
 template <typename Answer, typename Visit>

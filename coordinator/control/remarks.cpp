@@ -73,7 +73,7 @@ std::string abstention(const Conduct& c) {
 }
 
 std::string messages(const Conduct& c) {
-  if (c.unfit_data > 0) return "its data do not fit the job";
+  if (!c.misfit.empty()) return "its data were refused: it " + c.misfit;
   return c.malformed == 0 ? "" : "sent " + counted(c.malformed, "malformed message");
 }
 

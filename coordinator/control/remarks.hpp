@@ -67,7 +67,8 @@ struct Conduct {
   std::size_t dimension = 0;  ///< number of parameters
   Dissent dissent;
   std::int64_t weight = 1;  ///< weight of its votes
-  std::uint64_t resyncs = 0, wrong_digests = 0, malformed = 0, unfit_data = 0;
+  std::uint64_t resyncs = 0, wrong_digests = 0, malformed = 0;
+  std::string misfit;        ///< why its data were refused
   std::string abstention;    ///< reason of its last answer, if that was an abstention; otherwise ""
   std::string failure;       ///< error with which it left
   std::string outlying;      ///< see Member::outlying

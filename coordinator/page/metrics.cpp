@@ -1,5 +1,6 @@
 #include "coordinator/page/metrics.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <optional>
@@ -72,16 +73,22 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
     out.value(std::uint64_t{s.state == state ? 1U : 0U}, {{"state", state}});
   out.one("rounds_total", "counter", "Rounds that are done, over all restarts.", s.round);
   out.one("rounds_wanted", "gauge", "Rounds that the job asks for.", s.rounds);
+  out.one("remaining_seconds", "gauge", "Estimated time until the last round.",
+          snapshot.seconds_left);
   out.one("training_seconds_total", "counter", "Time of training, over all restarts.",
           s.training_s);
   out.one("uptime_seconds", "gauge", "Time since the coordinator started.", s.uptime_s);
   out.one("quorum", "gauge", "Votes that a round needs.", s.quorum);
   out.one("boards_wanted", "gauge", "Boards that the job asks for.", s.agents_wanted);
   out.one("boards_ready", "gauge", "Boards that are here and can vote.", s.agents_ready);
+  out.one(
+      "boards_paused", "gauge", "Boards that pause for their other work.",
+      static_cast<std::uint64_t>(std::ranges::count(snapshot.agents, true, &AgentAnswer::paused)));
   out.one("step_size", "gauge", "Rate of the last round.", s.rate);
   out.one("train_loss", "gauge", "Mean loss of the last round's voters.", s.train_loss);
   out.one("test_accuracy_ratio", "gauge", "Share of the test data that the model gets right.",
           s.test_accuracy);
+  out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test_loss);
   out.begin("class_accuracy_ratio", "gauge",
             "Share of a class that the model gets right, of what boards hold out.");
   for (const ClassAnswer& one : s.holdout_classes)
@@ -92,10 +99,12 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   for (const auto& [reason, count] : s.refused) out.value(count, {{"reason", reason}});
 }
 
-/// 1 if an agent of the run is connected, else 0; nothing if it is not expected.
+/// 1 if an agent of the run is connected, 0 if it is silent or has failed; nothing if it is not
+/// expected.
 std::optional<double> is_up(const AgentAnswer& agent) {
-  if (agent.key == "revoked" || agent.state == "left" || agent.state == "absent")
-    return std::nullopt;
+  if (agent.key == "revoked") return std::nullopt;
+  if (agent.failed) return 0.0;
+  if (agent.state == "left" || agent.state == "absent") return std::nullopt;
   return agent.state == "lost" ? 0.0 : 1.0;
 }
 
@@ -110,7 +119,7 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot, std::string_
 void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
   using A = AgentAnswer;
   const auto count = [](std::uint64_t n) { return std::optional(static_cast<double>(n)); };
-  write_boards(out, snapshot, "board_up", "gauge", "0: the board is silent.", is_up);
+  write_boards(out, snapshot, "board_up", "gauge", "0: the board is silent, or has failed.", is_up);
   write_boards(out, snapshot, "board_silence_seconds", "gauge", "Since its last message.",
                [](const A& a) { return a.heard_s; });
   write_boards(out, snapshot, "board_votes_total", "counter", "Votes that counted.",
@@ -129,6 +138,8 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
   write_boards(out, snapshot, "board_accuracy_ratio", "gauge",
                "Share of its held-out samples that the model gets right.",
                [](const A& a) { return a.holdout_accuracy; });
+  write_boards(out, snapshot, "board_loss", "gauge", "Mean loss on its held-out samples.",
+               [](const A& a) { return a.holdout_loss; });
   write_boards(out, snapshot, "board_temperature_celsius", "gauge",
                "Temperature of the board's processor.", [](const A& a) { return a.heat_c; });
   write_boards(out, snapshot, "board_load_ratio", "gauge",

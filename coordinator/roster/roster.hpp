@@ -85,6 +85,7 @@ struct Member : Voter {
   Instant last_answer{};              ///< time of its last vote or abstention
   double lateness = 0;                ///< smoothed share of its votes that came too late
   std::string last_failure;           ///< error with which it left, if it could not continue
+  std::string misfit;                 ///< why its data were last refused: "has other columns: ..."
   std::string outlying;               ///< how its data differed from the others' when the run began
   std::optional<Judgement> judged;    ///< last evaluation of the model on its held-out samples
 };

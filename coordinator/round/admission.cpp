@@ -144,13 +144,16 @@ bool Admission::accept_data(Member& member, const Hello& hello,
     if (other != &member && other->live && other->ready) others.push_back(&other->data);
   auto data = fit_to_run(hello.data, data_terms(run_.job, begun_with, others));
   if (!data) {
-    ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
-    run_.out.refuse(
-        member.peer,
-        {RefusalReason::DataMismatch, "agent '" + member.name + "' " + data.error().message, {}});
-    run_.roster.leave(member);
+    std::string why = data.error().message;
+    // Nothing but the order of arrival says who is right.
+    if (!begun_with && !others.empty() && why.starts_with("has other columns"))
+      why +=
+          "; the run has the columns of the boards that came first, unless the job lists them "
+          "in data.features";
+    refuse_data(member, std::move(why));
     return false;
   }
+  member.misfit.clear();
   const bool was_ready = member.ready;
   member.last_failure.clear();
   member.data = *std::move(data);
@@ -171,6 +174,17 @@ bool Admission::accept_data(Member& member, const Hello& hello,
                         (member.joins > 2 ? " (" + count_text(member.joins, "time") + ")" : ""));
   }
   return true;
+}
+
+void Admission::refuse_data(Member& member, std::string why) {
+  const std::uint64_t count =
+      ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
+  const std::string text = "agent '" + member.name + "' " + why;
+  if (std::has_single_bit(count) || (why != member.misfit && count < kFailuresLogged))
+    run_.out.note(NoteLevel::Warning, text);
+  member.misfit = std::move(why);
+  run_.out.refuse(member.peer, {RefusalReason::DataMismatch, text, {}});
+  run_.roster.leave(member);
 }
 
 /// Logs that an agent does not support evaluate.holdout.

@@ -62,6 +62,7 @@ class Admission {
   bool two_boards(Instant now, const PeerId& peer, const std::string& name);
   void check_holder(Instant now, const std::string& name);
   void note_claim(Instant now, Member& holder);
+  void refuse_data(Member& member, std::string why);
   void note_no_holdout(const Member& member);
   void save_agent(Member& member);
 

@@ -14,8 +14,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, board: cellar }
             exp_annotations:
-              summary: "Board cellar is silent"
-              description: "Look at its power and its network; the training goes on without it while the quorum is there."
+              summary: "Board cellar is silent, or has failed"
+              description: "signet agents says why; the training goes on without it while the quorum is there."
   - name: a replica that was replaced
     interval: 1m
     input_series:
@@ -65,3 +65,47 @@ tests:
             exp_annotations:
               summary: "No round was done for 15 minutes"
               description: "signet status says what the run waits for."
+  - name: a planned pause of the quorum, and a pause that does not explain the wait
+    interval: 1m
+    input_series:
+      - { series: 'signet_rounds_total{job="signet", instance="a"}', values: "100x40" }
+      - { series: 'signet_state{job="signet", instance="a", state="collecting"}', values: "1x40" }
+      - { series: 'signet_boards_ready{job="signet", instance="a"}', values: "3x40" }
+      - { series: 'signet_quorum{job="signet", instance="a"}', values: "2x40" }
+      - { series: 'signet_boards_paused{job="signet", instance="a"}', values: "1x40" }
+      - { series: 'signet_rounds_total{job="signet", instance="b"}', values: "100x40" }
+      - { series: 'signet_state{job="signet", instance="b", state="collecting"}', values: "1x40" }
+      - { series: 'signet_boards_ready{job="signet", instance="b"}', values: "3x40" }
+      - { series: 'signet_quorum{job="signet", instance="b"}', values: "2x40" }
+      - { series: 'signet_boards_paused{job="signet", instance="b"}', values: "2x40" }
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: SignetNoProgress
+        exp_alerts:
+          - exp_labels: { severity: critical, job: signet, instance: a }
+            exp_annotations:
+              summary: "No round was done for 15 minutes"
+              description: "signet status says what the run waits for."
+  - name: a coordinator that dies (a), that ends its run (b, c), and another program (d)
+    interval: 1m
+    input_series:
+      - { series: 'up{job="signet", instance="a"}', values: "1x9 0x30" }
+      - { series: 'up{job="signet", instance="b"}', values: "1x9 0x30" }
+      - { series: 'up{job="signet", instance="c"}', values: "1x9 0x30" }
+      - { series: 'up{job="signet", instance="d"}', values: "1x9 0x30" }
+      - { series: 'signet_state{job="signet", instance="a", state="ended"}', values: "0x9 stale" }
+      - { series: 'signet_state{job="signet", instance="b", state="ended"}', values: "0x8 1 stale" }
+      - { series: 'signet_state{job="signet", instance="c", state="ended"}', values: "0x9 stale" }
+      - { series: 'signet_state{job="signet", instance="a", state="collecting"}', values: "1x9 stale" }
+      - { series: 'signet_remaining_seconds{job="signet", instance="a"}', values: "3600-60x9 stale" }
+      - { series: 'signet_state{job="signet", instance="c", state="collecting"}', values: "1x9 stale" }
+      - { series: 'signet_remaining_seconds{job="signet", instance="c"}', values: "560-60x9 stale" }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: SignetCoordinatorDown }
+      - eval_time: 30m
+        alertname: SignetCoordinatorDown
+        exp_alerts:
+          - exp_labels: { severity: critical, job: signet, instance: a }
+            exp_annotations:
+              summary: "The coordinator does not answer"
+              description: "Look at its machine, and at systemctl status signet-coordinator."

@@ -181,9 +181,24 @@ TEST_CASE("an agent whose data do not fit the job receives the reason", "[coordi
   hello.data.samples = 0;
   fixture.tell(RoundFixture::peer_of("ada"), hello);
   CHECK(agent_of(fixture, "ada").state == "left");
-  CHECK(agent_of(fixture, "ada").remark == "its data do not fit the job");
+  CHECK(agent_of(fixture, "ada").remark.starts_with("its data were refused: it has 0 samples"));
+  CHECK(agent_of(fixture, "ada").failed);
   fixture.join("ada");
   CHECK(agent_of(fixture, "ada").remark.empty());
+  CHECK_FALSE(agent_of(fixture, "ada").failed);
+}
+
+TEST_CASE("the remark on other columns names them",
+          "[coordinator][control]") {
+  RoundFixture fixture;
+  for (const std::string name : {"ada", "bob"}) {
+    Hello hello = RoundFixture::hello_of(name, true);
+    hello.data.columns = {"heat", name == "ada" ? "co2" : "CO2_ppm"};
+    fixture.tell(RoundFixture::peer_of(name), hello);
+  }
+  const std::string remark = agent_of(fixture, "bob").remark;
+  for (const char* part : {"'co2'", "'CO2_ppm'", "data.features"})
+    CHECK(remark.find(part) != std::string::npos);
 }
 
 /// One coordinate in ten is wrong, each voter's own.

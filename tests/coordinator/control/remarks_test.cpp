@@ -142,8 +142,8 @@ TEST_CASE("remarks on replicas, abstentions and messages contain numbers and rea
   conduct = good();
   conduct.malformed = 2;
   CHECK(remark_on(conduct) == "sent 2 malformed messages");
-  conduct.unfit_data = 1;
-  CHECK(remark_on(conduct) == "its data do not fit the job");
+  conduct.misfit = "has other columns";
+  CHECK(remark_on(conduct) == "its data were refused: it has other columns");
 }
 
 TEST_CASE("several remarks are in one line, the most serious first", "[coordinator][control]") {

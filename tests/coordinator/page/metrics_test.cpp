@@ -50,5 +50,21 @@ TEST_CASE("a silent board is down, and one that has left is not in the metrics",
   CHECK(has_line(text, "signet_board_up{board=\"cid\"} 1"));
 }
 
+TEST_CASE("metrics have failed and paused boards, and the test loss", "[coordinator][page]") {
+  PageScene scene;
+  PageSnapshot snapshot = *scene.snapshot();
+  snapshot.agents[0].state = "left";
+  snapshot.agents[0].failed = true;
+  snapshot.agents[1].paused = true;
+  snapshot.agents[2].holdout_loss = 0.5;
+  snapshot.status.test_loss = 0.25;
+  snapshot.seconds_left = 90;
+  const std::string text = metrics_text(snapshot);
+  for (const char* line : {"signet_board_up{board=\"ada\"} 0", "signet_board_up{board=\"bob\"} 1",
+                           "signet_boards_paused 1", "signet_board_loss{board=\"cid\"} 0.5",
+                           "signet_test_loss 0.25", "signet_remaining_seconds 90"})
+    CHECK(has_line(text, line));
+}
+
 }  // namespace page_metrics_test
 }  // namespace signet
