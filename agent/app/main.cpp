@@ -10,6 +10,7 @@
 #include "agent/config/config_paths.hpp"
 #include "agent/config/options.hpp"
 #include "agent/daemon/daemon.hpp"
+#include "agent/data/backbone_store.hpp"
 #include "agent/data/board_data.hpp"
 #include "agent/doctor/doctor.hpp"
 #include "agent/external/external_trainer.hpp"
@@ -167,6 +168,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                      trainer_factory(config, options.trainer_command, data, waker));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
+  daemon.prepare_by({keep_backbone, [data](const Job& job) { return data->measure(job.data); }});
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });

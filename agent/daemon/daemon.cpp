@@ -5,6 +5,7 @@
 
 #include "core/base/random.hpp"
 #include "core/base/version.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/kernels/kernels.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -263,17 +264,32 @@ void AgentDaemon::perform_one(Subscribe& action) {
     log_warning("subscribing to updates failed: {}", done.error().message);
 }
 
+/// The answer to LoadData if no trainer can be made for the job yet.
+std::optional<AgentEvent> AgentDaemon::prepare(Job& job) const {
+  if (!preparation_) return std::nullopt;
+  MediaSpec& media = job.data.media;
+  if (!media.backbone_digest.empty() && !preparation_->keep_backbone(media))
+    return BackboneMissing{};
+  if (!has_open_sizes(job)) return std::nullopt;
+  auto sizes = preparation_->measure(job);
+  if (!sizes) return DataFailed{sizes.error()};
+  return SizesMeasured{*std::move(sizes)};
+}
+
 void AgentDaemon::perform_one(LoadData& action) {
   brief_ = false;
   ModelKeeper::Current last = current_model();
   last.replica = action.last.replica.get();
   last.tensors = action.last.tensors;
   model_.store(std::exchange(last, {}), worker_);
-  model_.begin(action.job, action.name);
   // Before the new one is created, because the memory may not suffice for both.
   trainer_.reset();
   worker_.post([this, job = std::move(action.job),
-                name = std::move(action.name)]() -> Worker::Completion {
+                name = std::move(action.name)]() mutable -> Worker::Completion {
+    if (auto answer = prepare(job))
+      return [this, event = *std::move(answer)] {
+        if (!ended_) step(event);
+      };
     auto made = make_trainer_(job, name);
     if (!made)
       return [this, error = made.error()] {
@@ -284,7 +300,8 @@ void AgentDaemon::perform_one(LoadData& action) {
     std::string problem = trainer->problem();
     auto event =
         std::make_shared<DataLoaded>(DataLoaded{trainer->summary(), trainer->initial_parameters()});
-    return [this, trainer, event, problem = std::move(problem)] {
+    return [this, job, name, trainer, event, problem = std::move(problem)] {
+      model_.begin(job, name);
       trainer_ = trainer;
       trainer_problem_ = problem;
       if (!ended_) step(std::move(*event));

@@ -39,6 +39,15 @@ class AgentDaemon {
   void renew_data_by(DataWatch::Renew renew, DataWatch::Confirm confirm) {
     data_.renew_by(std::move(renew), std::move(confirm));
   }
+  /// Functions that run on the worker's thread, before a trainer is made.
+  struct Preparation {
+    /// Stores the bytes of the job's backbone, or gives the job the stored ones. Returns false if
+    /// there are none.
+    std::function<bool(MediaSpec&)> keep_backbone;
+    std::function<Result<DataSizes>(const Job&)> measure;  ///< for jobs with open sizes
+  };
+  /// Without this call, the daemon takes only complete jobs without a backbone.
+  void prepare_by(Preparation preparation) { preparation_ = std::move(preparation); }
   /// Replaces the rules for pausing.
   void set_guest(GuestRules rules);
   /// Runs until the end of the run, a signal, or a permanent error.
@@ -49,6 +58,7 @@ class AgentDaemon {
  private:
   void step(const AgentEvent& event);
   void handle(const AgentEvent& event);
+  std::optional<AgentEvent> prepare(Job& job) const;
   void train(const Train& due);
   void measure(Measure portion);
   void perform(AgentActions actions);
@@ -81,6 +91,7 @@ class AgentDaemon {
   Waker& waker_;
   const StopSignals& signals_;
   TrainerFactory make_trainer_;
+  std::optional<Preparation> preparation_;
   std::shared_ptr<Trainer> trainer_;
   bool brief_ = false;                  // the last gradient took less than kBrief
   std::optional<Train> due_;            // round to train for after all other actions

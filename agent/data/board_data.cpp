@@ -7,6 +7,7 @@
 #include "core/base/version.hpp"
 #include "core/data/saved_dataset.hpp"
 #include "core/input/description.hpp"
+#include "core/input/sizes.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/data_files.hpp"
@@ -111,6 +112,14 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   data_ = std::make_shared<const Dataset>(std::move(*data));
   give_back_freed();
   return data_;
+}
+
+Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
+  if (path_.empty())
+    return Error{ErrorKind::Missing,
+                 "data.path: is not set, but this job trains on the board's data; set path in "
+                 "[data] of the configuration file, or give --data"};
+  return measure_data(spec, path_, machine_files(), Part::Train, keep_.any());
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::renew() {

@@ -12,6 +12,7 @@
 #include "agent/data/file_stamps.hpp"
 #include "agent/data/retention.hpp"
 #include "core/base/result.hpp"
+#include "core/data/sizes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 
@@ -33,6 +34,9 @@ class BoardData {
   /// Keeps at most one copy: callers must release the previous one before. Fails like
   /// load_dataset().
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
+
+  /// The sizes of the data, for a job that leaves them open. Fails like measure_data().
+  Result<DataSizes> measure(const DataSpec& spec) const;
 
   /// Reads the data of the last load() again; null if nothing has changed since the last call.
   /// Ignores an incomplete last line of a growing file. Keeps the previous copy until the new one

@@ -110,6 +110,7 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
     out_.send(Heartbeat{run_, replica_ ? replica_->next_round() : RoundId{}, activity, false,
                         board_.heat_c, board_.load});
     next_heartbeat_ = now + out_.jittered(heartbeat_wait());
+    download_.repeat_if_due(now);
   }
   if (catch_up_.active && now >= catch_up_.repeat_at) request_catch_up(now, true);
   if (begun_ && !training_ && now >= broadcast_.due()) advance(now);
@@ -432,7 +433,9 @@ void AgentSession::on_message(Instant /*now*/, const T& /*message*/) {
 
 std::string AgentSession::status_line() const {
   const std::string at_rest = allowance_.pace == Pace::Full ? "" : ", " + why_at_rest();
+  if (joining_.waits_for_run()) return "waiting for a run" + at_rest;
   if (!joining_.joined()) return "looking for the coordinator" + at_rest;
+  if (download_.active()) return "fetching the backbone, " + download_.progress() + at_rest;
   if (loading_ == Loading::UnderWay) return "loading data" + at_rest;
   if (!begun_ || !replica_) return "waiting for the run to begin" + at_rest;
   std::string round = "round " + std::to_string(replica_->next_round().value);

@@ -10,6 +10,7 @@
 #include "agent/session/broadcast_watch.hpp"
 #include "agent/session/catch_up.hpp"
 #include "agent/session/events.hpp"
+#include "agent/session/file_download.hpp"
 #include "agent/session/holdout_evaluation.hpp"
 #include "agent/session/joining.hpp"
 #include "agent/session/link_pace.hpp"
@@ -69,6 +70,8 @@ class AgentSession {
 
   void on(Instant now, const Arrived& event);
   void on(Instant now, const DataLoaded& event);
+  void on(Instant now, const SizesMeasured& event);
+  void on(Instant now, const BackboneMissing& event);
   void on(Instant now, const DataChanged& event);
   void on(Instant now, const DataFailed& event);
   void on(Instant now, const TrainerFailed& event);
@@ -85,6 +88,7 @@ class AgentSession {
   void on_message(Instant now, const Refuse& refuse);
   void on_message(Instant now, const Update& update);
   void on_message(Instant now, const SnapshotChunk& chunk);
+  void on_message(Instant now, const FileChunk& chunk);
   void on_message(Instant now, const Heartbeat& heartbeat);
   void on_message(Instant now, const Goodbye& goodbye);
   void on_message(Instant now, const Tensors& merged);
@@ -141,6 +145,8 @@ class AgentSession {
   Loading loading_ = Loading::Nothing;
   std::string job_text_;
   std::optional<Job> job_;
+  FileDownload download_{out_};     // of the backbone; part of Loading::UnderWay
+  std::optional<DataSizes> sizes_;  // in place of the summary, if the job has open sizes
   DataSummary summary_;
   // For Normalise::Board: summary_ when the data were loaded, so that new rows change no scale.
   std::optional<DataSummary> own_figures_;

@@ -5,6 +5,7 @@
 #include "agent/session/agent_session.hpp"
 #include "core/base/digest.hpp"
 #include "core/data/names.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
 #include "core/wire/codec.hpp"
 
@@ -19,8 +20,11 @@ void AgentSession::send_hello(Instant now) {
   }
   // Not before a welcome, because only that shows that the data were loaded for the current job.
   if (joining_.joined() && loading_ == Loading::Done) {
-    if (auto filled = joining_.announce(*job_, summary_, hello); !filled)
+    if (sizes_) {
+      joining_.announce(*sizes_, hello);
+    } else if (auto filled = joining_.announce(*job_, summary_, hello); !filled) {
       return end_.fail(run_, Ending::BadData, filled.error());
+    }
   }
   joining_.send_hello(now, std::move(hello));
 }
@@ -73,6 +77,10 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
       welcome.holdout > 0 ? std::optional(welcome.holdout) : std::nullopt;
   const bool anew =
       renamed || !job_ || welcome.job != job_text_ || job_->evaluate.holdout != holdout;
+  if (download_.active() && anew) {
+    download_.cancel();
+    loading_ = Loading::Nothing;
+  }
   if (loading_ == Loading::UnderWay && anew) return;  // repeated after loading
   if (anew) {
     auto job = parse_job(welcome.job, "job");
@@ -91,8 +99,10 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
       forget_replica();
       load_data();
     }
-    out_.note(NoteLevel::Info, "welcome to run " + to_hex(welcome.run.value) + ", job '" +
-                                   job_->name + "'" +
+    const std::string run = has_open_sizes(*job_)
+                                ? "measuring the data for"
+                                : "welcome to run " + to_hex(welcome.run.value) + ",";
+    out_.note(NoteLevel::Info, run + " job '" + job_->name + "'" +
                                    (renamed ? ", as '" + joining_.name() + "'" : ""));
   }
   // The loaded data have only the classes of the last run, and a new run gathers them again.
@@ -104,7 +114,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   if (joining_.accept(welcome)) next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
   if (loading_ != Loading::Done) return;
   if (!joining_.announced()) return send_hello(now);
-  if (welcome.begun) begin(now, welcome);
+  if (welcome.begun && !sizes_) begin(now, welcome);
 }
 
 void AgentSession::forget_replica() {
@@ -121,6 +131,7 @@ void AgentSession::forget_replica() {
 
 void AgentSession::load_data() {
   loading_ = Loading::UnderWay;
+  sizes_.reset();
   normalised_ = false;  // for the new learner
   learner_used_ = false;
   out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {})});
@@ -222,7 +233,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       out_.note(NoteLevel::Warning, said);
       return;
     case RefusalReason::RepeatedVote: return pace_.was_hasty();
-    case RefusalReason::NotBegun: return;
+    case RefusalReason::NotBegun: return joining_.wait_for_run();
   }
 }
 
@@ -239,6 +250,26 @@ void AgentSession::on(Instant now, const DataLoaded& event) {
   out_.note(NoteLevel::Info,
             loaded + "model of " + std::to_string(initial_.size()) + " parameters");
   if (joining_.joined()) send_hello(now);
+}
+
+void AgentSession::on(Instant now, const SizesMeasured& event) {
+  loading_ = Loading::Done;
+  sizes_ = event.sizes;
+  if (joining_.joined()) send_hello(now);
+}
+
+void AgentSession::on(Instant now, const BackboneMissing& /*event*/) {
+  out_.note(NoteLevel::Info, "fetching the job's backbone from the coordinator");
+  download_.begin(now, job_->data.media.backbone_digest);
+}
+
+void AgentSession::on_message(Instant now, const FileChunk& chunk) {
+  auto file = download_.add(now, chunk);
+  if (!file) return end_.exit(Ending::BadJob, file.error().message);
+  if (*file == nullptr) return;
+  job_->data.media.backbone_file = *std::move(file);
+  load_data();
+  job_->data.media.backbone_file.reset();  // the board has stored it
 }
 
 void AgentSession::on(Instant now, const DataChanged& event) {

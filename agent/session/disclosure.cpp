@@ -34,10 +34,6 @@ void trim_counts(std::vector<std::uint32_t>& counts) {
   while (counts.size() > 1 && counts.back() == 0) counts.pop_back();
 }
 
-bool labels_are_free_text(const DataSummary& data) {
-  return data.classes.size() > kGroupMin && 2 * data.classes.size() > data.samples;
-}
-
 /// Coordinators check the number of entries.
 std::vector<double> unknown_moments(std::size_t entries) {
   std::vector<double> moments(entries, std::numeric_limits<double>::quiet_NaN());
@@ -54,6 +50,7 @@ constexpr auto kDataCauses = std::to_array<Cause>({
     {"data.path: is not set", "data.path is not set"},
     {"trainer.socket:", "trainer.socket is not set, or cannot be opened"},
     {"a label of its own", "nearly each sample has a label of its own"},
+    {"a word of its own", "nearly each sample has a word of its own in a column"},
     {"no sample has a class of the run", "no sample has a class of the run"},
     {"is not a number from", "a label is none of the job's classes"},
     {"is not a number", "a value is not a number"},
@@ -140,7 +137,7 @@ Disclosure::Disclosure(const Welcome& welcome)
       scales_targets_(!welcome.normalisation.target_mean.empty()) {}
 
 Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) const {
-  if (!begun_ && labels_are_free_text(exact))
+  if (!begun_ && is_free_text(exact.classes.size(), exact.samples))
     return Error{ErrorKind::Mismatch,
                  "nearly each sample has a label of its own (" +
                      std::to_string(exact.classes.size()) + " labels, " +

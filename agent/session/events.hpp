@@ -29,6 +29,12 @@ struct DataLoaded {
   DataSummary summary;
   std::vector<float> initial_parameters;  ///< x_0, from the job's model and seed
 };
+/// Result of LoadData for a job with open sizes.
+struct SizesMeasured {
+  DataSizes sizes;
+};
+/// Result of LoadData if the job has a backbone that the board has not stored.
+struct BackboneMissing {};
 /// The board has other data with the same columns.
 struct DataChanged {
   DataSummary summary;
@@ -63,9 +69,9 @@ struct AllowanceChanged {
 struct Connected {};
 /// The coordinator rejects this board's key.
 struct KeyDenied {};
-using AgentEvent = std::variant<Arrived, DataLoaded, DataChanged, DataFailed, TrainerFailed,
-                                Trained, Measured, TensorsCollected, TimePassed, AllowanceChanged,
-                                Connected, KeyDenied, StopRequested>;
+using AgentEvent = std::variant<Arrived, DataLoaded, SizesMeasured, BackboneMissing, DataChanged,
+                                DataFailed, TrainerFailed, Trained, Measured, TensorsCollected,
+                                TimePassed, AllowanceChanged, Connected, KeyDenied, StopRequested>;
 
 // Actions for the caller, to be performed in this order.
 
@@ -80,7 +86,8 @@ struct Reconnect {};
 struct Subscribe {
   std::uint16_t port = 0;
 };
-/// Load the data for this job in the background, then send the event DataLoaded or DataFailed.
+/// Load the data for this job in the background, then send the event DataLoaded, SizesMeasured,
+/// BackboneMissing or DataFailed. Store the backbone if the job has its bytes.
 struct LoadData {
   Job job;
   std::string name;  ///< the agent's name, which its batches depend on

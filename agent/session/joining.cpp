@@ -27,8 +27,10 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.one_connection = hello.sends_tensors = hello.carries = true;
   hello.job_version = kJobVersion;
   out_.send(hello);
-  const bool refused = !std::exchange(hello_open_, true) && !waiting_reason_.empty();
-  if (!joined_ && hello_wait_ > 10 * kHelloFirst)
+  const bool answered = !std::exchange(hello_open_, true);
+  const bool refused = answered && !waiting_reason_.empty();
+  no_run_ = no_run_ && answered;
+  if (!joined_ && !no_run_ && hello_wait_ > 10 * kHelloFirst)
     out_.note(
         NoteLevel::Warning,
         std::string(refused ? "the coordinator does not admit this board"
@@ -44,6 +46,7 @@ void Joining::send_hello(Instant now, Hello hello) {
 bool Joining::accept(const Welcome& welcome) {
   disclosure_ = Disclosure(welcome);
   if (std::exchange(joined_, true)) return false;
+  no_run_ = false;
   hello_wait_ = kHelloFirst;
   name_taken_ = denied_ = {};
   return true;
@@ -58,6 +61,14 @@ void Joining::reconnect(const std::string& why) {
   out_.note(NoteLevel::Warning, why + "; joining again");
   waiting_reason_ = why;
   out_.add(Reconnect{});
+}
+
+void Joining::wait_for_run() {
+  if (joined_) return;
+  hello_open_ = false;
+  waiting_reason_.clear();
+  if (!std::exchange(no_run_, true))
+    out_.note(NoteLevel::Info, "the coordinator has no run; waiting for one");
 }
 
 bool Joining::name_taken(Instant now, const std::string& why) {

@@ -31,6 +31,11 @@ class Joining {
 
   /// Adds the summary to `hello`. Fails like Disclosure::fill().
   Status announce(const Job& job, const DataSummary& summary, Hello& hello);
+  /// Adds the answer to a job with open sizes.
+  void announce(const DataSizes& sizes, Hello& hello) {
+    announced_ = true;
+    hello.sizes = sizes;
+  }
   /// Adds the identity, sends `hello`, and plans the next one.
   void send_hello(Instant now, Hello hello);
   /// Returns true for the first welcome since leave().
@@ -43,6 +48,9 @@ class Joining {
   void leave();
   void reconnect(const std::string& why);
   void postpone_hello(Instant now) { next_hello_ = now + out_.jittered(hello_wait_); }
+  /// The coordinator has answered that it has no run. It is ignored after a welcome.
+  void wait_for_run();
+  bool waits_for_run() const { return no_run_; }
   // Both count a refusal, and return true if the agent should give up.
   bool name_taken(Instant now, const std::string& why);
   bool key_denied(Instant now);
@@ -67,6 +75,7 @@ class Joining {
   Disclosure disclosure_;
   bool joined_ = false, announced_ = false, echo_ = false;
   bool hello_open_ = false;  // the last hello was not answered yet
+  bool no_run_ = false;      // the last answer was that the coordinator has no run
   Instant next_hello_;
   Duration hello_wait_ = kHelloFirst;
   Refusals name_taken_, denied_;

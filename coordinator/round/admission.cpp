@@ -23,30 +23,35 @@ constexpr Duration kTwoFor = std::chrono::minutes(5);
 
 }  // namespace
 
-bool Admission::check_hello(const PeerId& peer, const Hello& hello, const std::string& key_name) {
+std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name,
+                                       const Job& job) {
   const std::string& name = key_name.empty() ? hello.name : key_name;
-  if (!hello.name.empty() && hello.name != name) {
-    run_.out.refuse(peer, {RefusalReason::NameMismatch,
-                           "this board's key is enrolled as '" + name + "', and it calls itself '" +
-                               hello.name + "'; leave the name out of its configuration",
-                           {}});
-    return false;
-  }
-  if (hello.protocol_max < kProtocolOldest || hello.protocol_min > kProtocol) {
-    run_.out.refuse(peer, {RefusalReason::Protocol,
-                           "this coordinator speaks protocol " + std::to_string(kProtocolOldest) +
-                               " to " + std::to_string(kProtocol) + ", agent '" + name +
-                               "' speaks " + std::to_string(hello.protocol_min) + " to " +
-                               std::to_string(hello.protocol_max) + "; update the older one",
-                           {}});
-    return false;
-  }
-  const std::string unknown = setting_unknown_to(hello.job_version, run_.job);
-  if (unknown.empty()) return true;
-  const std::string why = "the job has " + unknown + ", which the version of agent " +
-                          names_text({name}) + " does not know; update that agent";
-  if (std::has_single_bit(++too_old_)) run_.out.note(NoteLevel::Warning, why);
-  run_.out.refuse(peer, {RefusalReason::Protocol, why, {}});
+  if (!hello.name.empty() && hello.name != name)
+    return Refuse{RefusalReason::NameMismatch,
+                  "this board's key is enrolled as '" + name + "', and it calls itself '" +
+                      hello.name + "'; leave the name out of its configuration",
+                  {}};
+  if (hello.protocol_max < kProtocolOldest || hello.protocol_min > kProtocol)
+    return Refuse{RefusalReason::Protocol,
+                  "this coordinator speaks protocol " + std::to_string(kProtocolOldest) + " to " +
+                      std::to_string(kProtocol) + ", agent " + names_text({name}) + " speaks " +
+                      std::to_string(hello.protocol_min) + " to " +
+                      std::to_string(hello.protocol_max) + "; update the older one",
+                  {}};
+  const std::string unknown = setting_unknown_to(hello.job_version, job);
+  if (unknown.empty()) return std::nullopt;
+  return Refuse{RefusalReason::Protocol,
+                "the job has " + unknown + ", which the version of agent " + names_text({name}) +
+                    " does not know; update that agent",
+                {}};
+}
+
+bool Admission::check_hello(const PeerId& peer, const Hello& hello, const std::string& key_name) {
+  auto refusal = refusal_of_hello(hello, key_name, run_.job);
+  if (!refusal) return true;
+  if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
+    run_.out.note(NoteLevel::Warning, refusal->text);
+  run_.out.refuse(peer, *std::move(refusal));
   return false;
 }
 

@@ -9,6 +9,11 @@
 
 namespace signet {
 
+/// The refusal for an agent whose name or version does not allow it to take part in `job`.
+/// `key_name` is "" without keys.
+std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name,
+                                       const Job& job);
+
 /// Decides who may join a run, under which name and with which data, and tells them the job. After
 /// a restart, it knows who is not back yet.
 class Admission {

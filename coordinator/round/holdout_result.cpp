@@ -42,8 +42,8 @@ double mean_loss(std::span<const BoardHoldout* const> boards, const std::vector<
   return sum / weight;
 }
 
-void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result,
-                    std::vector<double>& confusion) {
+void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result) {
+  std::vector<double>& confusion = result.confusion;
   result.classes.resize(sums.class_samples.size());
   confusion.resize(sums.confusion.size());
   for (std::size_t i = 0; i < result.classes.size(); ++i) {
@@ -53,7 +53,8 @@ void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result
   for (std::size_t i = 0; i < confusion.size(); ++i) confusion[i] += scale * sums.confusion[i];
 }
 
-void find_mistakes(const std::vector<double>& confusion, HoldoutResult& result) {
+void find_mistakes(HoldoutResult& result) {
+  const std::vector<double>& confusion = result.confusion;
   const std::size_t classes = result.classes.size();
   for (std::size_t i = 0; i < confusion.size(); ++i) {
     HoldoutResult::Class& one = result.classes[i / classes];
@@ -71,14 +72,13 @@ HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
   SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
   const std::vector<double> weights = weights_of(boards);
   HoldoutResult result;
-  std::vector<double> confusion;
   for (std::size_t i = 0; i < boards.size(); ++i) {
     const HoldoutSums& sums = boards[i]->sums;
     const double scale = weights[i] / static_cast<double>(sums.samples);
     ++result.boards;
     result.weight += weights[i];
     result.accuracy += scale * static_cast<double>(sums.correct);
-    add_classes_of(sums, scale, result, confusion);
+    add_classes_of(sums, scale, result);
     result.error_counts.resize(std::max(result.error_counts.size(), sums.error_counts.size()));
     for (std::size_t range = 0; range < sums.error_counts.size(); ++range)
       result.error_counts[range] += scale * sums.error_counts[range];
@@ -91,7 +91,7 @@ HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
           boards, [](const BoardHoldout* board) { return board->sums.trivial_loss.has_value(); }))
     result.trivial_loss = mean_loss(
         boards, weights, [](const HoldoutSums& sums) { return sums.trivial_loss.value_or(0); });
-  find_mistakes(confusion, result);
+  find_mistakes(result);
   return result;
 }
 

@@ -39,6 +39,8 @@ struct HoldoutResult {
   std::optional<double> trivial_loss;  ///< of a regression, if all boards have sent theirs
   std::vector<Class> classes;          ///< empty without classes, or if there are too many
   std::vector<double> error_counts;    ///< of a reconstruction; weighted like the boards
+  /// [true class, predicted class], weighted like the boards; empty if there are too many classes.
+  std::vector<double> confusion = {};
 };
 
 /// `boards` must not be empty, and must have counts for the same classes.

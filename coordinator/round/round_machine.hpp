@@ -122,6 +122,7 @@ class RoundMachine {
   void on_message(Instant now, const PeerId& peer, const Holdout& holdout);
   void on_message(Instant now, const PeerId& peer, const Tensors& report);
   void on_message(Instant now, const PeerId& peer, const CatchUpRequest& request);
+  void on_message(Instant now, const PeerId& peer, const FileRequest& request);
   void on_message(Instant now, const PeerId& peer, const Heartbeat& heartbeat);
   void on_message(Instant now, const PeerId& peer, const Goodbye& goodbye);
   template <typename T>

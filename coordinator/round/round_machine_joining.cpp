@@ -2,6 +2,7 @@
 #include <bit>
 #include <utility>
 
+#include "coordinator/round/file_server.hpp"
 #include "coordinator/round/round_machine.hpp"
 
 namespace signet {
@@ -95,6 +96,11 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
     out_.note(NoteLevel::Info, "agent " + member->name + " takes a snapshot");
   for (auto& frames : catch_up_.answer(request, replica_, deadline_ms()))
     out_.add(SendTo{peer, std::move(frames)});
+}
+
+void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const FileRequest& request) {
+  if (roster_.find(peer) != nullptr) return out_.send(peer, answer_file_request(job_, request));
+  out_.refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
 }
 
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbeat& beat) {

@@ -6,9 +6,22 @@
 
 namespace signet {
 
+namespace {
+
+const char* rule_name(const Job& job, const VoteTerms& terms) {
+  if (terms.carry) return "votes with a carry";
+  if (job.distribution != Distribution::Auto && vote_plan(job).local_steps > 1)
+    return "votes on local steps";
+  if (job.weights == VoteWeights::Mismatch) return "weighted majority";
+  return vote_feedback(job) == FeedbackKind::Remainder ? "majority with a remainder" : "majority";
+}
+
+}  // namespace
+
 RoundStatus RoundMachine::status(Instant now) const {
   RoundStatus status;
   status.job = job_.name;
+  status.rule = rule_name(job_, rule_->terms(replica_.next_round()));
   status.run = run_;
   status.phase = phase_;
   status.round = replica_.next_round();

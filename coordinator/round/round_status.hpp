@@ -23,6 +23,7 @@ enum class RunPhase {
 /// State of a run at a given time. The state of the agents is in RoundMachine::roster().
 struct RoundStatus {
   std::string job;
+  std::string rule;  ///< the voting rule in use: "majority", "votes with a carry", ...
   RunId run;
   RunPhase phase = RunPhase::Gathering;
   RoundId round;             ///< the open round, or the next one

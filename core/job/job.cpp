@@ -9,6 +9,7 @@
 #include "core/job/external_model.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/job/job_keys.hpp"
+#include "core/job/open_sizes.hpp"
 
 namespace signet {
 
@@ -45,6 +46,21 @@ std::size_t last_units(const ModelSpec& model) {
   for (const LayerSpec& layer : model.layers)
     if (layer.kind == LayerKind::Dense) units = layer.units;
   return units;
+}
+
+/// Without data.classes, folders give the classes, and so do all labels if the last layer's units
+/// are omitted, too.
+void derive_classes(Job& job, bool given) {
+  const Format& format = format_named(job.data.format);
+  const bool classifies = job.model.loss == LossKind::SoftmaxCrossEntropy;
+  const std::size_t units = last_units(job.model);
+  const bool open =
+      units == 0 && std::ranges::count(job.model.layers, LayerKind::Dense, &LayerSpec::kind) > 0;
+  if (!given && classifies && (format.file_is_sample || open)) {
+    job.data.gathers_classes = format.supports("gather");
+    job.data.classes = kClassesMax;
+  }
+  if (job.data.gathers_classes) job.data.classes = open ? kClassesMax : units;
 }
 
 std::size_t outputs_of(const Job& job) {
@@ -180,9 +196,8 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   if (job.distribution_follows) job.distribution = job_detail::usual_distribution(job);
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
-  if (format_named(job.data.format).file_is_sample && !given.has("data.classes"))
-    job.data.gathers_classes = job.model.loss == LossKind::SoftmaxCrossEntropy;
-  if (job.data.gathers_classes) job.data.classes = job_detail::last_units(job.model);
+  job_detail::derive_classes(job, given.has("data.classes"));
+  derive_last_units(job);
   check_job(job, given, problems);
   if (!problems.none()) return problems.to_error();
   job_detail::derive(job);
@@ -190,6 +205,7 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
 }
 
 Job continued(Job job, const Job& saved) {
+  job = with_sizes_of(std::move(job), saved);
   if (job.normalise_follows) job.normalise = saved.normalise;
   job.normalise_follows = false;
   if (job.feedback_follows) {

@@ -35,7 +35,7 @@ KeyInfo input_info() {
   info.type = "list of integers";
   info.allowed = "1 to 3 of 1 to 65536 values";
   info.unit = "values";
-  info.required = true;
+  info.default_text = "that of the boards' samples";
   return info;
 }
 

@@ -70,13 +70,14 @@ void read_pair(const config::Value& value, const SizeKey& key, const config::Int
   if ((*sizes)[0] != (*sizes)[1]) layer.*key.height = static_cast<std::size_t>((*sizes)[0]);
 }
 
+/// The units of a dense layer may be omitted; read_layers() checks that it is the last one.
 void read_sizes(const config::Table& table, const LayerRow& row, const config::Place& place,
                 LayerSpec& layer) {
   for (const auto& key : row.type->sizes) {
     const config::IntegerRange range{key.low, key.high, key.unit};
     const auto* entry = find_entry(table, key.name);
     if (entry == nullptr) {
-      if (key.otherwise == nullptr)
+      if (key.otherwise == nullptr && row.kind != LayerKind::Dense)
         inside(place, key.name, place.line)
             .refuse("is missing in " + std::string(row.name) +
                     "; allowed: " + config::allowed_text(range));
@@ -151,13 +152,30 @@ LayerSpec read_layer(const config::Value& value, const config::Place& place) {
   return layer;
 }
 
+void refuse_missing_units(const config::List& list, const std::vector<LayerSpec>& layers,
+                          const config::Place& place) {
+  bool later = false;  // a later layer has parameters
+  for (std::size_t i = layers.size(); i-- > 0;) {
+    const auto* table = std::get_if<config::Table>(&list[i].data);
+    const auto* type = table == nullptr ? nullptr : find_entry(*table, "type");
+    const auto* word = type == nullptr ? nullptr : std::get_if<std::string>(&type->value.data);
+    if (word == nullptr) continue;
+    if (later && *word == "dense" && find_entry(*table, "units") == nullptr)
+      config::Place{place.problems, place.path + "[" + std::to_string(i) + "].units", list[i].line}
+          .refuse("is missing in dense; only the last layer may leave it out; allowed: 1 to " +
+                  std::to_string(kDenseLayer.sizes[0].high) + " units");
+    later = later || has_parameters(layers[i].kind);
+  }
+}
+
 std::string layer_text(const LayerSpec& layer) {
   const LayerType& type = layer_type(layer.kind);
   std::string out = "{ type = " + config::toml_text(std::string(layer_kind_name(layer.kind)));
   for (const auto& key : type.sizes) {
     const std::string size = std::to_string(layer.*key.field);
     const bool is_pair = key.height != nullptr && (layer.*key.height).has_value();
-    if (size == "0" && key.otherwise != nullptr && !is_pair) continue;
+    const bool optional = key.otherwise != nullptr || layer.kind == LayerKind::Dense;
+    if (size == "0" && optional && !is_pair) continue;
     out += ", " + std::string(key.name) + " = " +
            (is_pair ? "[" + std::to_string(*(layer.*key.height)) + ", " + size + "]" : size);
   }
@@ -167,10 +185,14 @@ std::string layer_text(const LayerSpec& layer) {
   return out + " }";
 }
 
-std::string size_row(const SizeKey& key) {
+std::string size_row(LayerKind kind, const SizeKey& key) {
   const config::IntegerRange range{key.low, key.high, key.unit};
+  const std::string required = kind == LayerKind::Dense
+                                   ? "required, except in the last layer, which has the classes, "
+                                     "targets or inputs by default"
+                                   : "required";
   const std::string otherwise =
-      key.otherwise == nullptr ? "required" : "default: " + std::string(key.otherwise);
+      key.otherwise == nullptr ? required : "default: " + std::string(key.otherwise);
   return "`" + std::string(key.name) + "`: " + key.meaning + ", " + config::allowed_text(range) +
          ", " + otherwise;
 }
@@ -195,6 +217,7 @@ std::vector<LayerSpec> read_layers(const config::Value& value, const config::Pla
     layers.push_back(layers_detail::read_layer(
         item, {place.problems, place.path + "[" + std::to_string(i) + "]", item.line}));
   }
+  layers_detail::refuse_missing_units(*list, layers, place);
   return layers;
 }
 
@@ -216,7 +239,7 @@ std::string layer_markdown() {
   for (const auto& row : kLayerTable) {
     std::string keys;
     for (const auto& key : row.type->sizes)
-      keys += (keys.empty() ? "" : "; ") + layers_detail::size_row(key);
+      keys += (keys.empty() ? "" : "; ") + layers_detail::size_row(row.kind, key);
     for (const auto& key : row.type->fractions)
       keys += (keys.empty() ? "`" : "; `") + std::string(key.name) + "`: " + key.meaning + ", " +
               config::allowed_text(layers_detail::fraction_range()) + ", required";

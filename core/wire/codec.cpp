@@ -43,6 +43,20 @@ flatbuffers::Offset<flatbuffers::Vector<flatbuffers::Offset<flatbuffers::String>
   return all.empty() ? 0 : b.CreateVectorOfStrings(all);
 }
 
+flatbuffers::Offset<fb::Sizes> table_of(Builder& b, const DataSizes& sizes) {
+  std::vector<flatbuffers::Offset<fb::ColumnWords>> columns;
+  for (const auto& [column, words] : sizes.words) {
+    const auto name = b.CreateString(column);
+    columns.push_back(fb::CreateColumnWords(b, name, texts_if_any(b, words)));
+  }
+  std::vector<std::uint32_t> extents;
+  for (const std::size_t extent : sizes.shape)
+    extents.push_back(static_cast<std::uint32_t>(extent));
+  const auto shape = b.CreateVector(extents);
+  const auto classes = texts_if_any(b, sizes.classes);
+  return fb::CreateSizes(b, shape, classes, sizes.labels, b.CreateVector(columns));
+}
+
 Bytes header_of(const Hello& m) {
   Builder b;
   const auto name = b.CreateString(m.name);
@@ -56,11 +70,12 @@ Bytes header_of(const Hello& m) {
   const auto class_samples = vector_if_any(b, m.data.class_samples);
   const auto magnitude = vector_if_any(b, m.data.magnitude);
   const auto target_magnitude = vector_if_any(b, m.data.target_magnitude);
+  const auto sizes = m.sizes ? table_of(b, *m.sizes) : 0;
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
-      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries);
+      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -151,6 +166,18 @@ Bytes header_of(const SnapshotChunk& m) {
                            fb::CatchUpIdentifier());
 }
 
+Bytes header_of(const FileRequest& m) {
+  Builder b;
+  const auto body = fb::CreateFileRequest(b, b.CreateString(m.digest), m.chunk);
+  return wrap<fb::CatchUp>(b, fb::CatchUpBody::FileRequest, body.Union(), fb::CatchUpIdentifier());
+}
+
+Bytes header_of(const FileChunk& m) {
+  Builder b;
+  const auto body = fb::CreateFileChunk(b, b.CreateString(m.digest), m.chunk, m.chunks);
+  return wrap<fb::CatchUp>(b, fb::CatchUpBody::FileChunk, body.Union(), fb::CatchUpIdentifier());
+}
+
 Bytes header_of(const Heartbeat& m) {
   Builder b;
   const auto body =
@@ -232,6 +259,25 @@ Status check_moments(const std::vector<double>& means, const std::vector<double>
   return {};
 }
 
+Result<DataSizes> sizes_of(const fb::Sizes& t) {
+  const std::vector<std::uint32_t> shape = numbers_of(t.shape());
+  auto classes = texts_of(t.classes());
+  if (!classes) return classes.error();
+  DataSizes sizes{{shape.begin(), shape.end()}, *std::move(classes), t.labels()};
+  if (t.columns() == nullptr) return sizes;
+  // Many columns may refer to one list, so that the limit applies to all of them together.
+  std::size_t bytes = 0;
+  for (const auto* column : *t.columns()) {
+    auto words = texts_of(column->words());
+    if (!words) return words.error();
+    bytes += column->column()->size() + sizeof(std::string);
+    for (const std::string& word : *words) bytes += word.size() + sizeof(std::string);
+    if (bytes > 4 * kHeaderMax) return malformed("hello: the words of columns are too long");
+    sizes.words[short_text_of(column->column())] = *std::move(words);
+  }
+  return sizes;
+}
+
 Result<Message> read(const fb::Hello& t) {
   Hello m;
   m.protocol_min = t.protocol_min();
@@ -263,6 +309,11 @@ Result<Message> read(const fb::Hello& t) {
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.late = t.late();
   m.carries = t.carries();
+  if (t.sizes() != nullptr) {
+    auto sizes = sizes_of(*t.sizes());
+    if (!sizes) return sizes.error();
+    m.sizes = *std::move(sizes);
+  }
   if (auto sound = check_moments(m.data.mean, m.data.variance, m.data.magnitude); !sound)
     return sound.error();
   if (auto sound =
@@ -399,6 +450,15 @@ Result<Message> read(const fb::SnapshotChunk& t) {
   return Message{SnapshotChunk{{t.run()}, {t.next_round()}, t.digest(), t.chunk(), t.chunks(), {}}};
 }
 
+Result<Message> read(const fb::FileRequest& t) {
+  return Message{FileRequest{short_text_of(t.digest()), t.chunk()}};
+}
+
+Result<Message> read(const fb::FileChunk& t) {
+  if (t.chunk() >= t.chunks()) return malformed("file chunk: number outside the file");
+  return Message{FileChunk{short_text_of(t.digest()), t.chunk(), t.chunks(), {}}};
+}
+
 Result<Message> read(const fb::Heartbeat& t) {
   const auto activity = meaning(t.activity(), Activity::Idle, Activity::Finished);
   if (!activity) return malformed("heartbeat: unknown activity " + std::to_string(t.activity()));
@@ -444,6 +504,8 @@ Result<Message> read_header(ByteView frame) {
     if (root == nullptr) return malformed("catch-up message: the verifier refused it");
     if (const auto* t = root->body_as_CatchUpRequest()) return read(*t);
     if (const auto* t = root->body_as_SnapshotChunk()) return read(*t);
+    if (const auto* t = root->body_as_FileRequest()) return read(*t);
+    if (const auto* t = root->body_as_FileChunk()) return read(*t);
   } else if (header.is(fb::PresenceIdentifier())) {
     const auto* root = header.open<fb::Presence>(fb::PresenceIdentifier());
     if (root == nullptr) return malformed("presence message: the verifier refused it");
@@ -464,11 +526,13 @@ bool attach(Message& message, std::span<const ByteView> raw) {
   if (auto* vote = std::get_if<Vote>(&message))
     return vote->abstention == Abstention::None ? pair(vote->signs, vote->abstained) : raw.empty();
   if (auto* update = std::get_if<Update>(&message)) return pair(update->signs, update->ties);
-  if (auto* chunk = std::get_if<SnapshotChunk>(&message)) {
+  const auto one = [&raw](ByteView& data) {
     if (raw.size() != 1 || raw[0].size() > kChunkBytes) return false;
-    chunk->data = raw[0];
+    data = raw[0];
     return true;
-  }
+  };
+  if (auto* chunk = std::get_if<SnapshotChunk>(&message)) return one(chunk->data);
+  if (auto* chunk = std::get_if<FileChunk>(&message)) return one(chunk->data);
   return raw.empty();
 }
 
@@ -491,6 +555,7 @@ std::vector<Bytes> encode(const Message& message) {
   if (const auto* update = std::get_if<Update>(&message))
     append_raw(frames, update->signs, update->ties);
   if (const auto* chunk = std::get_if<SnapshotChunk>(&message)) append_raw(frames, chunk->data, {});
+  if (const auto* chunk = std::get_if<FileChunk>(&message)) append_raw(frames, chunk->data, {});
   return frames;
 }
 

@@ -23,9 +23,10 @@ const char* to_string(RefusalReason reason) {
 }
 
 const char* kind_of(const Message& message) {
-  static constexpr std::array kinds{"hello",   "welcome",          "refuse",         "vote",
-                                    "update",  "catch-up request", "snapshot chunk", "heartbeat",
-                                    "goodbye", "holdout",          "tensors"};
+  static constexpr std::array kinds{
+      "hello",          "welcome",   "refuse",  "vote",    "update",  "catch-up request",
+      "snapshot chunk", "heartbeat", "goodbye", "holdout", "tensors", "file request",
+      "file chunk"};
   static_assert(kinds.size() == std::variant_size_v<Message>);
   return kinds[message.index()];
 }

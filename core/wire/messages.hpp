@@ -10,6 +10,7 @@
 #include "core/base/ids.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout.hpp"
+#include "core/data/sizes.hpp"
 #include "core/model/external_tensors.hpp"
 
 namespace signet {
@@ -59,7 +60,7 @@ enum class GoodbyeReason : std::uint8_t {
   Failed = 3,    ///< the sender cannot continue; `text` has the reason
 };
 
-/// What agents need to know for the votes of a round, besides the job.
+/// The settings of a round's votes that are not in the job.
 struct VoteTerms {
   // For local steps:
   float width = 0;  ///< mean |change| of the fleet, the unit of the common noise; 0: each its own
@@ -78,7 +79,7 @@ struct VoteTerms {
 };
 
 /// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 1;
+inline constexpr std::uint16_t kJobVersion = 2;
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
@@ -93,6 +94,8 @@ struct Hello {
   bool late = false;  ///< `data` was made for a run that has begun: without moments and classes
   std::uint16_t job_version = 0;  ///< its kJobVersion
   bool carries = false;           ///< knows votes with a carry
+  /// The answer to a job with open sizes; `ready` is false then.
+  std::optional<DataSizes> sizes = {};
 };
 
 struct Welcome {
@@ -186,6 +189,18 @@ struct SnapshotChunk {
   ByteView data;
 };
 
+/// Requests a part of a file that the job names by its digest: the backbone.
+struct FileRequest {
+  std::string digest;
+  std::uint32_t chunk = 0;
+};
+
+struct FileChunk {
+  std::string digest;
+  std::uint32_t chunk = 0, chunks = 0;
+  ByteView data;
+};
+
 struct Heartbeat {
   RunId run;
   RoundId round;
@@ -204,7 +219,7 @@ struct Goodbye {
 };
 
 using Message = std::variant<Hello, Welcome, Refuse, Vote, Update, CatchUpRequest, SnapshotChunk,
-                             Heartbeat, Goodbye, Holdout, Tensors>;
+                             Heartbeat, Goodbye, Holdout, Tensors, FileRequest, FileChunk>;
 
 /// Name of a message's kind for logs, such as "vote".
 const char* kind_of(const Message& message);

@@ -13,9 +13,9 @@ namespace signet::test {
 // what follows.
 inline auto fields_of(const Hello& m) {
   const auto& [low, high, name, software, run, round, digest, ready, data, one_connection, tensors,
-               late, job_version, carries] = m;
+               late, job_version, carries, sizes] = m;
   return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
-                  tensors, late, job_version, carries);
+                  tensors, late, job_version, carries, sizes);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
@@ -52,6 +52,14 @@ inline auto fields_of(const CatchUpRequest& m) {
 inline auto fields_of(const SnapshotChunk& m) {
   const auto& [run, next, digest, chunk, chunks, data] = m;
   return std::tie(run, next, digest, chunk, chunks, data);
+}
+inline auto fields_of(const FileRequest& m) {
+  const auto& [digest, chunk] = m;
+  return std::tie(digest, chunk);
+}
+inline auto fields_of(const FileChunk& m) {
+  const auto& [digest, chunk, chunks, data] = m;
+  return std::tie(digest, chunk, chunks, data);
 }
 inline auto fields_of(const Heartbeat& m) {
   const auto& [run, round, activity, vote_received, heat, load] = m;

@@ -21,6 +21,7 @@ inline std::vector<Message> sample_messages() {
                                 32,
                                 TensorMatching::ByName};
   const VoteTerms carry{0, 0, false, true, true, 1e-4F, 6000, std::vector<std::uint8_t>(16, 120)};
+  const DataSizes sizes{{3, 1, 24}, {"off", "on"}, 7, {{"wind", {"N", "S"}}, {"site", {}}}};
   return {
       Hello{1,
             2,
@@ -96,6 +97,9 @@ inline std::vector<Message> sample_messages() {
            77},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, carry},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {}, {0, 4, 2}}},
+      Hello{1, 1, "kitchen", "", {}, {}, 0, false, {}, true, true, false, kJobVersion, true, sizes},
+      FileRequest{"0123abcd", 3},
+      FileChunk{"0123abcd", 3, 9, chunk},
   };
 }
 

@@ -9,11 +9,11 @@ using namespace test;
 
 /// A table with the columns noise, heat and state. The state is "on" above 20 degrees, and heat is
 /// written in units of 1 / `gain` degrees.
-std::string heat_table(std::uint64_t seed, double gain) {
+std::string heat_table(std::uint64_t seed, double gain, double low = 15, double range = 10) {
   Rng rng(seed);
   std::string text = "noise,heat,state\n";
   for (int row = 0; row < 400; ++row) {
-    const double noise = rng.uniform(), heat = 15 + 10 * double{rng.uniform()};
+    const double noise = rng.uniform(), heat = low + range * double{rng.uniform()};
     text += std::to_string(noise) + "," + std::to_string(gain * heat) +
             (heat > 20 ? ",on\n" : ",off\n");
   }
@@ -60,6 +60,27 @@ TEST_CASE("a board with another unit is named with the column, and the others le
   CHECK(words_missing(agent(scene, 1).at("remark"), {"column 'heat'", "times as large"}) == "");
   CHECK(agent(scene, 0).at("remark").get<std::string>().find("column") == std::string::npos);
   CHECK(stop_here(scene, coordinator).at("test_accuracy").get<double>() > 0.93);
+}
+
+TEST_CASE("the same seed repeats a run with a carry, whatever the order of joining", "[system]") {
+  const auto digest_after = [](const std::vector<std::size_t>& order) {
+    Scene scene(boards(4));
+    write_text(scene / "test.csv", heat_table(9, 1));
+    write_text(scene.job(), "round.deadline_min_s = 100\n" + std::string(kHeatJob));
+    auto coordinator = scene.start_coordinator({"--rounds", "150", "--data", scene / "test.csv"});
+    std::vector<Process> agents;
+    for (const std::size_t i : order) {
+      const std::string name = Scene::name_of(i), file = scene / (name + ".csv");
+      write_text(file, heat_table(i, 1, 15 + 2.5 * static_cast<double>(i), 2.5));
+      agents.push_back(scene.start_agent(i, {"--data", file, "--shard", "0/1"}));
+      require_soon(scene,
+                   [&] { return coordinator.err().find(name + " joined") != std::string::npos; });
+    }
+    const auto figures = require_finish(scene, coordinator, agents);
+    CHECK(words_missing(coordinator.err(), {"votes with a carry replace"}) == "");
+    return figures.at("digest");
+  };
+  CHECK(digest_after({0, 1, 2, 3}) == digest_after({2, 3, 1, 0}));
 }
 
 /// One row in twenty is a failure, with a wear that is a little higher than usual.

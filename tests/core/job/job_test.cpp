@@ -330,7 +330,7 @@ TEST_CASE("the shape of a sample is one to three sizes, and not too large", "[co
 TEST_CASE("an empty job file is refused with all required keys", "[core][job]") {
   const auto error = error_of("");
   CHECK(error.kind == ErrorKind::Malformed);
-  for (const char* key : {"name", "model.input", "model.layers"}) {
+  for (const char* key : {"name", "model.layers"}) {
     INFO(error.message);
     CHECK(error.message.find("jobs/x.toml: " + std::string(key) + ": is missing; example: ") !=
           std::string::npos);

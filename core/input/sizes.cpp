@@ -1,0 +1,101 @@
+#include "core/input/sizes.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "core/data/array.hpp"
+#include "core/data/names.hpp"
+#include "core/input/formats/format.hpp"
+#include "core/input/reading.hpp"
+
+namespace signet {
+namespace {
+
+class SizesSink final : public RowSink {
+ public:
+  Status begin(const RowLayout& layout) override {
+    if (shape.empty()) shape = layout.shape;
+    return {};
+  }
+  Status add(InputRow& row) override {
+    if (row.problem && !first_problem) first_problem = row.problem;
+    if (row.problem) return {};
+    ++rows;
+    largest_label = std::max(largest_label, row.label);
+    return {};
+  }
+
+  std::vector<std::size_t> shape;
+  std::uint64_t rows = 0;
+  std::int32_t largest_label = -1;
+  std::optional<Error> first_problem;
+};
+
+/// Reads the first usable file of each class. Returns the number of all files.
+Result<std::uint64_t> read_one_of_each_class(Reading& reading, const Sources& sources,
+                                             SizesSink& sink) {
+  std::set<std::string> done;
+  reading.several = true;
+  for (const Source& source : sources.files) {
+    if (done.contains(source.label) || (reading.has_labels() && source.label.empty())) continue;
+    const std::uint64_t before = sink.rows;
+    if (auto read = read_rows(reading, {{source}}, sink); !read) return read.error();
+    if (sink.rows > before) done.insert(source.label);
+  }
+  return std::uint64_t{sources.files.size()};
+}
+
+Result<std::uint64_t> read_all(Reading& reading, const Sources& sources, SizesSink& sink) {
+  if (auto read = read_rows(reading, sources, sink); !read) return read.error();
+  return sink.rows;
+}
+
+Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std::string& path) {
+  const auto counts = [&](const std::vector<std::string>& names) {
+    return " (" + std::to_string(names.size()) + " in " + std::to_string(samples) + " samples); ";
+  };
+  if (is_free_text(sizes.classes.size(), samples))
+    return Error{ErrorKind::Mismatch, path + ": nearly each sample has a label of its own" +
+                                          counts(sizes.classes) +
+                                          "correct data.label in the job, or list the classes in "
+                                          "data.classes"};
+  for (const auto& [column, words] : sizes.words)
+    if (is_free_text(words.size(), samples))
+      return Error{ErrorKind::Mismatch,
+                   path + ": nearly each sample has a word of its own in the column " +
+                       quoted_text(column) + counts(words) +
+                       "list the words in data.categories, or ignore the column"};
+  return {};
+}
+
+}  // namespace
+
+Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
+                               const DataFiles& files, Part part, bool rotated) {
+  const auto sources = find_sources(spec, {path}, part, files.list, rotated);
+  if (!sources) return sources.error();
+  Reading reading{spec, files};
+  SizesSink sink;
+  const auto samples = format_named(spec.format).file_is_sample
+                           ? read_one_of_each_class(reading, *sources, sink)
+                           : read_all(reading, *sources, sink);
+  if (!samples) return samples.error();
+  if (sink.rows == 0)
+    return sink.first_problem.value_or(
+        Error{ErrorKind::Mismatch, path + ": there are no samples; at least one is needed"});
+  DataSizes sizes{.shape = std::move(sink.shape), .words = std::move(reading.notes.words)};
+  if (spec.series.windows())
+    sizes.shape = {element_count(sizes.shape).value_or(0), 1, spec.series.rows};
+  if (spec.gathers_classes) {
+    sizes.classes = std::move(reading.notes.classes);
+    sort_classes(sizes.classes);
+  } else if (spec.classes == kClassesMax) {
+    sizes.labels = static_cast<std::uint32_t>(sink.largest_label + 1);
+  }
+  if (auto plain = check_free_text(sizes, *samples, path); !plain) return plain.error();
+  return sizes;
+}
+
+}  // namespace signet

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <span>
+
+#include "core/base/result.hpp"
+#include "core/data/sizes.hpp"
+#include "core/job/job.hpp"
+
+namespace signet {
+
+/// True if the job leaves sizes to the data: model.input, the units of the last layer, or the words
+/// of a column of data.categories. Such a job has no network before with_sizes().
+bool has_open_sizes(const Job& job);
+
+/// Completes a job. It gets the shape that most boards have, and the classes and words of all of
+/// them. `test`, the sizes of the test data, only adds classes. There must be at least one board.
+/// Fails with Mismatch if the result is no valid job or network, naming the key to set.
+Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards,
+                       const DataSizes& test = {});
+
+/// The first board with the shape that most boards have. There must be at least one.
+const DataSizes& most_usual(std::span<const DataSizes> boards);
+
+/// Checks the sizes that an agent reports against the limits of jobs. Fails with Malformed.
+Status check_sizes(const DataSizes& sizes);
+
+/// Completes a job with the sizes of `saved`, for continuing its run. Sizes stay open if `saved`
+/// has none for them.
+Job with_sizes_of(Job job, const Job& saved);
+
+/// Sets the units of the last layer if they are omitted, and other keys determine them.
+void derive_last_units(Job& job);
+
+}  // namespace signet
