@@ -87,16 +87,35 @@ void add_study_options(CLI::App& simulate, Raw& raw) {
       ->type_name("LOW-HIGH");
 }
 
+void add_board_options(CLI::App& simulate, SimulateCommand& command) {
+  simulate
+      .add_option("--boards", command.boards_folder,
+                  "Folder with a file or folder for each board, which is named after it")
+      ->type_name("DIR");
+  simulate.add_option("--test", command.test_path, "Folder, file or pattern of the test data")
+      ->type_name("PATH");
+  simulate
+      .add_option("--export", command.export_path,
+                  "Write the model there: NAME.safetensors, or NAME.onnx for both")
+      ->type_name("FILE");
+  simulate.add_flag("--compare", command.compare,
+                    "Also show the trivial answer, each board alone, and Adam on all data");
+  simulate.footer(
+      "Example:\n  signet simulate job.toml --boards logs --compare --export model.safetensors");
+}
+
 CLI::App* add_simulate(CLI::App& app, Raw& raw) {
   auto* simulate = app.add_subcommand(
       "simulate", "Train with a whole fleet in this process, on a virtual clock.");
-  simulate->add_option("job", raw.command.job_file, "Job file (signet-coordinator sample-job)")
+  simulate->add_option("job", raw.command.job_file, "Job file (signet init writes one)")
       ->required()
       ->type_name("JOB");
+  add_board_options(*simulate, raw.command);
   simulate
-      ->add_option("--data", raw.command.data_path,
-                   "Folder, file or pattern of the data; default for a job with format idx: "
-                   "where Debian puts Fashion-MNIST")
+      ->add_option(
+          "--data", raw.command.data_path,
+          "Folder, file or pattern of data that are dealt out; default for a job with format idx: "
+          "where Debian puts Fashion-MNIST")
       ->type_name("DIR");
   simulate->add_option("--agents", raw.agents, "In place of the job's round.agents")
       ->type_name("N");
@@ -206,6 +225,20 @@ void check_threads(const std::optional<std::string>& text, SimulateOptions& opti
   options.threads = static_cast<std::size_t>(std::max<std::int64_t>(0, *threads));
 }
 
+void check_board_options(const Raw& raw, std::string& message) {
+  const SimulateCommand& command = raw.command;
+  refuse(command.boards_folder && (command.data_path || raw.split || raw.agents), "--boards",
+         "the folder has the boards and their data: leave out --data, --split and --agents",
+         message);
+  refuse(command.trainer && (command.boards_folder || command.test_path || command.compare),
+         "--trainer",
+         "only the command can read its data: leave out --boards, --test and --compare", message);
+  const std::string file = command.export_path.value_or(".onnx");
+  refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
+         "is " + config::quoted(file) + "; allowed: a file that ends in .safetensors or .onnx",
+         message);
+}
+
 /// All errors, one per line; "" if there are none.
 std::string check(Raw& raw) {
   SimulateCommand& command = raw.command;
@@ -229,6 +262,7 @@ std::string check(Raw& raw) {
       "--batches",
       message);
   refuse(command.trainer && command.method != "vote", "--trainer", "is for --method vote", message);
+  check_board_options(raw, message);
   Settings settings;
   parse_number("--rate", raw.rate, settings.rate, message);
   parse_number("--momentum", raw.momentum, settings.momentum, message);

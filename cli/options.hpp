@@ -19,8 +19,10 @@ namespace signet {
 /// Command line of `signet simulate`.
 struct SimulateCommand {
   std::string job_file;
-  std::optional<std::string> data_path;  ///< none: see data_folder() in simulate.hpp
-  JobOverrides overrides;                ///< override the job file
+  std::optional<std::string> data_path;  ///< none: see data_folder() in simulate_data.hpp
+  std::optional<std::string> boards_folder, test_path, export_path;
+  bool compare = false;
+  JobOverrides overrides;  ///< override the job file
   std::string method = "vote";
   // For votes, override the job file; baselines have their own in options.baseline.
   std::optional<double> vote_rate, vote_momentum;

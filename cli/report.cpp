@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "cli/simulate_comparison.hpp"
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "core/base/digest.hpp"
@@ -12,11 +13,48 @@ namespace signet {
 namespace {
 
 /// The accuracy, or the loss if there is no accuracy.
-std::string judged_row(const Trace& t) {
+std::string judged_rows(const SimulateReport& r) {
+  const Trace& t = r.trace;
+  const std::string on = r.held_out ? "  (on held-out samples)" : "";
   if (t.test_accuracy)
-    return table_row("test accuracy", fmt::format("{:.2f} %", 100 * *t.test_accuracy));
-  if (t.test_loss) return table_row("test loss", human_loss(*t.test_loss));
-  return table_row("test accuracy", "no test data");
+    return table_row("test accuracy", fmt::format("{:.2f} %", 100 * *t.test_accuracy) + on);
+  if (!t.test_loss)
+    return table_row("test accuracy", r.held_out ? "too few held-out samples" : "no test data");
+  return table_row("test loss", human_loss(*t.test_loss) + on) +
+         (r.test_mean_error ? table_row("mean absolute error", human_loss(*r.test_mean_error))
+                            : "");
+}
+
+std::string model_rows(const SimulateReport& r) {
+  std::string rows;
+  for (const std::string& path : r.model_files)
+    rows += table_row(rows.empty() ? "model" : "", path);
+  return rows;
+}
+
+nlohmann::ordered_json json_score(const SampleScore& score) {
+  return {{"accuracy", or_null(score.accuracy())},
+          {"loss", or_null(score.loss())},
+          {"mean_absolute_error", or_null(score.mean_error())}};
+}
+
+nlohmann::ordered_json json_scores(const ComparedScores& scores, std::uint64_t samples) {
+  return {{"samples", samples},
+          {"trivial", json_score(scores.trivial)},
+          {"alone", json_score(scores.alone)},
+          {"federated", json_score(scores.federated)},
+          {"pooled_adam", json_score(scores.pooled)}};
+}
+
+/// `same_samples`: all boards were judged on the same ones.
+nlohmann::ordered_json json_compared(const std::vector<std::string>& names,
+                                     const std::vector<ComparedScores>& boards, bool same_samples) {
+  if (boards.empty()) return nullptr;
+  const ComparedScores all = total(boards);
+  auto json = json_scores(all, (same_samples ? boards.front() : all).federated.samples);
+  for (std::size_t i = 0; i < boards.size(); ++i)
+    json["boards"][names[i]] = json_scores(boards[i], boards[i].federated.samples);
+  return json;
 }
 
 nlohmann::ordered_json json_row(const TraceRow& row) {
@@ -34,7 +72,7 @@ std::string simulate_table(const SimulateReport& r) {
   const Trace& t = r.trace;
   return table_row("method",
                    fmt::format("{}, {} agents, {} parameters", r.method, r.agents, r.dimension)) +
-         judged_row(t) +
+         judged_rows(r) +
          table_row("train loss", human_loss(t.train_loss) + (t.diverged ? "  (DIVERGED)" : "")) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} a second)", t.rounds,
                                          human_time(r.seconds), r.rounds_per_second())) +
@@ -46,7 +84,8 @@ std::string simulate_table(const SimulateReport& r) {
          table_row("each agent received",
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
          table_row("memory at most", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
-         table_row("digest", to_hex(t.digest));
+         table_row("digest", to_hex(t.digest)) + model_rows(r) +
+         (r.comparison ? comparison_tables(*r.comparison) : "");
 }
 
 std::string simulate_json(const SimulateReport& r, bool rows) {
@@ -69,7 +108,14 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"rounds_per_second", r.rounds_per_second()},
       {"memory_peak_bytes", r.memory_peak_bytes},
       {"memory_per_agent_bytes", or_null(r.memory_per_agent_bytes)},
+      {"test_mean_absolute_error", or_null(r.test_mean_error)},
+      {"test_is_held_out", r.held_out},
+      {"model_files", r.model_files},
   };
+  if (const auto& c = r.comparison)
+    json["compare"] = {{"adam_rate", c->adam_rate},
+                       {"test", json_compared(c->boards, c->test, true)},
+                       {"held_out", json_compared(c->boards, c->held_out, false)}};
   if (rows) {
     json["rows"] = nlohmann::ordered_json::array();
     for (const TraceRow& row : t.rows) json["rows"].push_back(json_row(row));

@@ -3,7 +3,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "simulation/comparison.hpp"
 #include "simulation/trace.hpp"
 
 namespace signet {
@@ -18,6 +20,10 @@ struct SimulateReport {
   /// Additional memory since before the agents were created, divided by their number: the memory
   /// per agent if there are many. None for baselines.
   std::optional<std::uint64_t> memory_per_agent_bytes;
+  bool held_out = false;                  ///< the results are those of held-out samples
+  std::optional<double> test_mean_error;  ///< of a regression: the mean absolute error
+  std::optional<Comparison> comparison;
+  std::vector<std::string> model_files;
 
   double rounds_per_second() const {
     return seconds > 0 ? static_cast<double>(trace.rounds) / seconds : 0;

@@ -5,15 +5,15 @@
 #include <utility>
 
 #include "cli/report.hpp"
+#include "cli/simulate_data.hpp"
+#include "cli/simulate_export.hpp"
 #include "cli/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
-#include "core/input/description.hpp"
-#include "core/input/load.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/out_of_memory.hpp"
@@ -23,7 +23,7 @@ namespace signet {
 
 namespace {
 
-constexpr const char* kFashionMnist = "/usr/share/datasets/fashion-mnist";
+constexpr int kWarningsMax = 20;  // of the coordinator, which may repeat them in each round
 
 ExitCode end_with(ExitCode code, const Error& error) {
   log_error_lines(error.message);
@@ -33,24 +33,6 @@ ExitCode end_with(ExitCode code, const Error& error) {
 /// Adds the name of the job file to an error.
 Error about_job(const SimulateCommand& command, const Error& error) {
   return {error.kind, command.job_file + ": " + error.message};
-}
-
-/// The test data, if there are some, with the columns and classes of the training data.
-Result<std::optional<Dataset>> load_test(const Job& job, const std::string& folder,
-                                         const DataNotes& training) {
-  auto test = load_dataset(job.data, folder, Part::Test, machine_files());
-  if (test) {
-    for (const std::string& line : reservations(test->notes())) log_warning("test data: {}", line);
-    Normalisation order;
-    order.columns = training.columns;
-    order.classes = training.classes;
-    if (auto aligned = test->align(order); !aligned)
-      return Error{aligned.error().kind, "test data: " + aligned.error().message};
-    return std::optional(std::move(*test));
-  }
-  if (test.error().kind != ErrorKind::Missing) return test.error();
-  log_info("no test data in {}: the accuracy is not measured", folder);
-  return std::optional<Dataset>();
 }
 
 std::uint64_t memory_now() {
@@ -80,6 +62,12 @@ class Watcher {
     if (row.round + 1 == rounds_) memory_ = memory_now();
   }
 
+  void warn(const std::string& text) {
+    if (++warnings_ > kWarningsMax) return;
+    display_.clear();
+    log_warning("{}{}", text, warnings_ == kWarningsMax ? " (further warnings are not shown)" : "");
+  }
+
   void clear() { display_.clear(); }
   /// Memory at the last round minus `before`, per agent.
   std::optional<std::uint64_t> memory_per_agent(std::uint64_t before) const {
@@ -92,6 +80,7 @@ class Watcher {
   ProgressFigures figures_;
   std::uint64_t rounds_, memory_ = 0;
   std::size_t agents_;
+  int warnings_ = 0;
 };
 
 ExitCode tell(const SimulateCommand& command, const SimulateReport& report) {
@@ -107,6 +96,7 @@ SimulateOptions options_of(const SimulateCommand& command, Watcher& watcher) {
   SimulateOptions options = command.options;
   if (options.threads == 0) options.threads = std::max(1U, std::thread::hardware_concurrency());
   options.progress = [&watcher](const TraceRow& row) { watcher.show(row); };
+  options.warn = [&watcher](const std::string& text) { watcher.warn(text); };
   return options;
 }
 
@@ -121,8 +111,49 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
   return model;
 }
 
-ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateCommand& command,
-                  const Job& job, const Network& network) {
+bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
+  return !command.trainer &&
+         (command.compare || command.export_path || job.model.loss == LossKind::MeanSquaredError);
+}
+
+/// Adds the mean error of a regression, and the comparison.
+Status add_scores(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
+                  const ReadyFleet& fleet, std::optional<Dataset> test, SimulateReport& report) {
+  if (fleet.boards.empty()) return {};
+  const FinalModel& model = report.trace.model;
+  if (test)
+    if (auto aligned = test->align(model.normalisation); !aligned) return aligned;
+  if (job.model.loss == LossKind::MeanSquaredError) {
+    Scorer scorer(job);
+    report.test_mean_error =
+        (test ? scorer.score_test(model, *test) : scorer.score_held_out(model, fleet)).mean_error();
+  }
+  if (!command.compare) return {};
+  log_info("comparing with Adam, on all data and on each board alone");
+  auto comparison = compare(job, fleet, test ? &*test : nullptr, report.trace, options);
+  if (!comparison) return comparison.error();
+  report.comparison = *std::move(comparison);
+  return {};
+}
+
+/// Writes the model first, which a long comparison should not delay. The figures are shown even if
+/// that fails.
+ExitCode finish_run(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
+                    SimulationData data, SimulateReport report) {
+  ReadyFleet fleet;
+  if (needs_data_afterwards(command, job))
+    fleet = ready_fleet(job, data.boards, report.trace.model.normalisation);
+  Result<std::vector<std::string>> written = std::vector<std::string>();
+  if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);
+  if (written) report.model_files = *written;
+  if (auto added = add_scores(command, job, options, fleet, std::move(data.test), report); !added)
+    return end_with(ExitCode::Data, added.error());
+  const ExitCode told = tell(command, report);
+  return written ? told : end_with(ExitCode::Other, written.error());
+}
+
+ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job& job,
+                  const Network& network) {
   auto start = read_start(command, job, network);
   if (!start) return end_with(ExitCode::Configuration, start.error());
 
@@ -133,19 +164,23 @@ ExitCode train_on(Dataset data, std::optional<Dataset> test, const SimulateComma
   options.start = std::move(start->parameters);
   options.start_tensors = start->tensors;
   options.start_terms = start->terms;
-  auto trace = simulate(job, std::move(data), std::move(test), options);
+  const bool held_out = !data.test && job.evaluate.holdout;
+  auto trace = simulate(
+      job, data.boards,
+      needs_data_afterwards(command, job) ? data.test : std::exchange(data.test, {}), options);
   watcher.clear();
   if (!trace) return end_with(ExitCode::Data, trace.error());
 
   SimulateReport report;
   report.trace = std::move(*trace);
+  report.held_out = held_out;
   report.method = command.method;
   report.dimension = network.dimension();
   report.agents = job.round.agents;
   report.seconds = seconds(steady_now() - begun);
   if (!command.options.baseline) report.memory_per_agent_bytes = watcher.memory_per_agent(before);
   if (const auto memory = resident_memory()) report.memory_peak_bytes = memory->peak;
-  return tell(command, report);
+  return finish_run(command, job, options, std::move(data), std::move(report));
 }
 
 /// By the user's own programs, one for each board.
@@ -158,11 +193,40 @@ ExitCode train_externally(SimulateCommand command, const Job& job, const Network
   command.options.make_trainer = trainers_by(*command.trainer, job.round.agents);
   // Threads only wait for the programs.
   command.options.threads = job.round.agents;
-  return train_on(Dataset({1}, std::vector<float>(), {}, {}), std::nullopt, command, job, network);
+  return train_on({external_boards(job), std::nullopt}, command, job, network);
+}
+
+Status check_judging(const SimulateCommand& command, const Job& job, bool has_test) {
+  if (has_test && has_local_layers(job.model))
+    return Error{ErrorKind::Mismatch,
+                 "each board has layers of its own (trainable = \"local\"), so that test data "
+                 "cannot show how good its model is; leave them out, and have each board hold out "
+                 "samples with evaluate.holdout = 0.1"};
+  if (has_test || job.evaluate.holdout) return {};
+  const std::string remedy =
+      "give --test, or have each board hold out samples with "
+      "evaluate.holdout = 0.1 in the job";
+  if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
+  if (job.stop.target_accuracy || job.stop.patience)
+    return Error{ErrorKind::Mismatch,
+                 "stop.target_accuracy and stop.patience need test data: " + remedy};
+  log_info("there are no test data, and the result is not measured: {}", remedy);
+  return {};
+}
+
+/// `job` for the boards that were found.
+Result<Job> job_for(const SimulateCommand& command, const Job& job,
+                    const std::vector<BoardPath>& paths) {
+  if (!command.boards_folder) return job;
+  if (job.round.quorum > paths.size())
+    return Error{ErrorKind::Mismatch, "round.quorum is " + std::to_string(job.round.quorum) +
+                                          ", but --boards has only " +
+                                          std::to_string(paths.size()) + "; lower it"};
+  return with_overrides(job, {static_cast<std::int64_t>(paths.size()), {}, {}});
 }
 
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
-               const std::string& folder) {
+               const std::vector<BoardPath>& paths) {
   // Each agent has a replica, a gradient, momentum and statistics.
   const std::uint64_t needed_mb =
       std::uint64_t{21} * network.dimension() * (job.round.agents + 1) / 1'000'000 + 1;
@@ -170,15 +234,22 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
                           "the " + std::to_string(network.dimension()) + " parameters need about " +
                               std::to_string(needed_mb) +
                               " MB besides the data: use a smaller model, or fewer agents");
-  auto data = load_dataset(job.data, folder, Part::Train, machine_files());
+  auto data = load_simulation_data(command, job, paths);
   if (!data) return end_with(ExitCode::Data, data.error());
-  for (const std::string& line : describe(*data)) log_info("{}", line);
-  for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
-  auto test = load_test(job, folder, data->notes());
-  if (!test) return end_with(ExitCode::Data, test.error());
-  if (const auto enough = check_test_data(job, test->has_value()); !enough)
-    return end_with(ExitCode::Configuration, about_job(command, enough.error()));
-  return train_on(std::move(*data), std::move(*test), command, job, network);
+  if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)
+    return end_with(ExitCode::Configuration, about_job(command, possible.error()));
+  return train_on(*std::move(data), command, job, network);
+}
+
+/// For a job that leaves sizes to the data.
+ExitCode size_and_train(const SimulateCommand& command, const Job& job,
+                        const std::vector<BoardPath>& paths) {
+  const auto sizes = measure_fleet(command, job, paths);
+  if (!sizes) return end_with(ExitCode::Data, sizes.error());
+  const auto sized = with_sizes(job, sizes->boards, sizes->test);
+  const auto network = sized ? Network::create(sized->model) : sized.error();
+  if (!network) return end_with(ExitCode::Configuration, about_job(command, network.error()));
+  return train(command, *sized, *network, paths);
 }
 
 ControllerKind controller_for(std::optional<Schedule> schedule) {
@@ -192,21 +263,6 @@ ControllerKind controller_for(std::optional<Schedule> schedule) {
 
 }  // namespace
 
-Result<std::string> data_folder(const SimulateCommand& command, const Job& job) {
-  if (command.data_path) {
-    if (exists(*command.data_path) || stands_for_files(*command.data_path, list_folder))
-      return *command.data_path;
-    return Error{ErrorKind::Missing, "--data: there is no " + *command.data_path};
-  }
-  if (job.data.format != "idx")
-    return Error{ErrorKind::Missing,
-                 "--data is needed: the folder of the data, as the job's format is not idx"};
-  if (exists(kFashionMnist)) return std::string(kFashionMnist);
-  return Error{ErrorKind::Missing, std::string("there is no ") + kFashionMnist +
-                                       ", where Debian's package dataset-fashion-mnist puts it; "
-                                       "install that, or give another folder with --data DIR"};
-}
-
 Job with_vote_settings(Job job, const SimulateCommand& command) {
   if (command.vote_momentum) job.training.momentum = *command.vote_momentum;
   if (!command.vote_rate) return job;
@@ -219,18 +275,29 @@ ExitCode run_simulate(const SimulateCommand& command) {
   auto read = load_job(command.job_file, command.overrides, read_file);
   if (!read) return end_with(ExitCode::Configuration, read.error());
   const Job job = with_vote_settings(std::move(*read), command);
-  const auto network = Network::create(job.model);
-  if (!network) return end_with(ExitCode::Configuration, about_job(command, network.error()));
+  std::optional<Network> network;
+  if (!has_open_sizes(job)) {
+    auto made = Network::create(job.model);
+    if (!made) return end_with(ExitCode::Configuration, about_job(command, made.error()));
+    network = *std::move(made);
+  }
   if (command.json_file)
     if (auto done = check_writable(*command.json_file); !done)
       return end_with(ExitCode::Configuration, done.error());
-  if (external_parameters(job.model) > 0) return train_externally(command, job, *network);
+  if (command.export_path)
+    if (auto done = check_export(*command.export_path, job); !done)
+      return end_with(ExitCode::Configuration, done.error());
+  if (network && external_parameters(job.model) > 0)
+    return train_externally(command, job, *network);
   if (command.trainer)
     return end_with(ExitCode::Usage,
                     {ErrorKind::Mismatch, "--trainer is for a job with model.type = \"external\""});
-  const auto folder = data_folder(command, job);
-  if (!folder) return end_with(ExitCode::Data, folder.error());
-  return train(command, job, *network, *folder);
+  const auto paths = training_paths(command, job);
+  if (!paths) return end_with(ExitCode::Data, paths.error());
+  const auto fitted = job_for(command, job, *paths);
+  if (!fitted) return end_with(ExitCode::Configuration, about_job(command, fitted.error()));
+  if (!network) return size_and_train(command, *fitted, *paths);
+  return train(command, *fitted, *network, *paths);
 }
 
 }  // namespace signet

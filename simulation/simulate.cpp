@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-#include "agent/trainer/learner.hpp"
+#include "core/base/check.hpp"
 #include "core/config/text.hpp"
 #include "core/model/accuracy.hpp"
 #include "simulation/simulation.hpp"
@@ -38,8 +38,12 @@ std::optional<std::size_t> batch_of(std::string_view text) {
 /// Collects the trace of a simulation.
 class Tracer final : public FleetObserver {
  public:
-  Tracer(const std::function<void(const TraceRow&)>& progress, LossKind loss)
-      : progress_(progress), has_accuracy_(has_accuracy(loss)) {}
+  Tracer(const SimulateOptions& options, LossKind loss)
+      : progress_(options.progress), warn_(options.warn), has_accuracy_(has_accuracy(loss)) {}
+
+  void noted(const Note& note) override {
+    if (warn_ && note.level == NoteLevel::Warning) warn_(note.text);
+  }
 
   void reported(const RoundReport& report) override {
     tell();
@@ -83,6 +87,9 @@ class Tracer final : public FleetObserver {
     trace_.bytes_down_per_agent = result.bytes_down / agents;
     trace_.carry_from = result.carry_from;
     trace_.samples = result.samples;
+    trace_.batches_per_round = result.local_steps;
+    trace_.model = {result.parameters, result.normalisation, result.board_parameters,
+                    result.tensors, result.summary->diverged};
     return std::move(trace_);
   }
 
@@ -95,6 +102,7 @@ class Tracer final : public FleetObserver {
   }
 
   const std::function<void(const TraceRow&)>& progress_;
+  const std::function<void(const std::string&)>& warn_;
   bool has_accuracy_;
   Trace trace_;
   std::size_t told_ = 0;
@@ -113,21 +121,13 @@ Job virtual_job(const Job& job, bool has_test, bool always_there) {
   return virtually;
 }
 
-Dataset no_data() {
-  return {{1}, std::vector<float>(), {}, {}};
-}
-
-Result<Trace> vote(const Job& job, std::vector<Dataset> shards, std::optional<Dataset> test,
+Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<Dataset> test,
                    std::vector<std::size_t> batches, const SimulateOptions& options) {
-  // Checks the data once, instead of reporting the same error for each agent.
-  if (!options.make_trainer)
-    if (const auto fits = Learner::create(job, "agent-0", shards.front()); !fits)
-      return fits.error();
-  const std::size_t agents = shards.size();
+  const std::size_t agents = boards.size();
   const Presence presence(options.presence, agents, job.seed);
   if (const auto enough = presence.check(job.round.quorum, job.stop.rounds); !enough)
     return enough.error();
-  Tracer tracer(options.progress, job.model.loss);
+  Tracer tracer(options, job.model.loss);
   FleetFaults none;
   none.delay_min = none.delay_max = none.train_min = none.train_max = kInstant;
   FleetOptions fleet_options;
@@ -140,8 +140,9 @@ Result<Trace> vote(const Job& job, std::vector<Dataset> shards, std::optional<Da
   fleet_options.presence = options.presence;
   fleet_options.observer = &tracer;
   fleet_options.make_trainer = options.make_trainer;
+  fleet_options.needs_all_agents = true;
   const Job virtually = virtual_job(job, test.has_value(), presence.always());
-  auto fleet = Simulation::create(virtually, std::move(shards), std::move(test), none, job.seed,
+  auto fleet = Simulation::create(virtually, boards, std::move(test), none, job.seed,
                                   std::move(fleet_options));
   if (!fleet) return fleet.error();
   const Duration limit =
@@ -149,6 +150,7 @@ Result<Trace> vote(const Job& job, std::vector<Dataset> shards, std::optional<Da
           ? kForEver
           : kRunMin + kRoundMax * static_cast<Duration::rep>(std::min(job.stop.rounds, kRoundsMax));
   const FleetResult result = (*fleet)->run(limit);
+  if (!result.gave_up.empty()) return Error{ErrorKind::Mismatch, result.gave_up};
   if (!result.violations.empty())
     return Error{ErrorKind::Corrupt,
                  "the simulation broke a promise of the protocol, which is an "
@@ -187,30 +189,34 @@ std::vector<std::size_t> spread(const BatchRange& range, std::size_t agents) {
   return sizes;
 }
 
-Result<Trace> simulate(const Job& job, Dataset train, std::optional<Dataset> test,
-                       const SimulateOptions& options) {
-  const std::size_t agents = job.round.agents;
-  std::vector<std::size_t> batches;
-  if (options.batches) batches = spread(*options.batches, agents);
-  if (options.make_trainer) {
-    std::vector<Dataset> nothing;
-    for (std::size_t i = 0; i < agents; ++i) nothing.push_back(no_data());
-    return vote(job, std::move(nothing), std::nullopt, {}, options);
-  }
-  auto shards = split(std::exchange(train, no_data()), options.split, agents, job.seed);
+Result<SimulatedBoards> deal_out(const Job& job, const Dataset& train, const SplitSpec& spec) {
+  auto shards = split(train, spec, job.round.agents, job.seed);
   if (!shards) return shards.error();
-  if (!options.baseline)
-    return vote(job, std::move(*shards), std::move(test), std::move(batches), options);
-  // Baselines do not hold out samples.
-  Job compared = job;
-  compared.evaluate.holdout.reset();
+  return numbered_boards(*std::move(shards));
+}
+
+SimulatedBoards external_boards(const Job& job) {
+  return numbered_boards(
+      std::vector<Dataset>(job.round.agents, Dataset({1}, std::vector<float>(), {}, {})));
+}
+
+Result<Trace> simulate(const Job& job, const SimulatedBoards& boards, std::optional<Dataset> test,
+                       const SimulateOptions& options) {
+  SIGNET_CHECK(boards.size() == job.round.agents, "the run waits for all boards, and no others");
+  if (options.make_trainer) return vote(job, boards, std::nullopt, {}, options);
+  std::vector<std::size_t> batches;
+  if (options.batches) batches = spread(*options.batches, boards.size());
+  // Votes get theirs from the round machine, which would only refuse a board that does not fit.
+  auto normalisation = run_normalisation(job, boards, test ? &*test : nullptr, options.start_terms);
+  if (!normalisation) return normalisation.error();
+  if (!options.baseline) return vote(job, boards, std::move(test), std::move(batches), options);
   BaselineSpec spec = *options.baseline;
   spec.batches = std::move(batches);
   spec.start = options.start;
   spec.liars = options.liars.value_or(LiarSpec{});
   spec.presence = options.presence;
-  return train_baseline(compared, std::move(*shards), std::move(test), spec, options.threads,
-                        options.progress);
+  return train_baseline(job, ready_fleet(job, boards, *std::move(normalisation)), std::move(test),
+                        spec, options.threads, options.progress);
 }
 
 }  // namespace signet

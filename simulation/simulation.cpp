@@ -21,11 +21,19 @@ Result<std::unique_ptr<Simulation>> Simulation::create(Job job, std::vector<Data
                                                        std::optional<Dataset> test,
                                                        FleetFaults faults, std::uint64_t seed,
                                                        FleetOptions options) {
-  SIGNET_CHECK(!shards.empty(), "a fleet has agents");
-  SIGNET_CHECK(options.batches.empty() || options.batches.size() == shards.size(),
+  return create(std::move(job), numbered_boards(std::move(shards)), std::move(test), faults, seed,
+                std::move(options));
+}
+
+Result<std::unique_ptr<Simulation>> Simulation::create(Job job, const SimulatedBoards& boards,
+                                                       std::optional<Dataset> test,
+                                                       FleetFaults faults, std::uint64_t seed,
+                                                       FleetOptions options) {
+  SIGNET_CHECK(!boards.empty(), "a fleet has agents");
+  SIGNET_CHECK(options.batches.empty() || options.batches.size() == boards.size(),
                "a batch size for each agent");
   std::unique_ptr<Simulation> fleet(
-      new Simulation(std::move(job), std::move(shards), faults, seed, std::move(options)));
+      new Simulation(std::move(job), boards, faults, seed, std::move(options)));
   for (std::size_t i = 0; i < fleet->pool_.threads(); ++i) {
     auto workspace = Workspace::create(fleet->job_.model);
     if (!workspace) return workspace.error();
@@ -46,28 +54,29 @@ Result<std::unique_ptr<Simulation>> Simulation::create(Job job, std::vector<Data
   return fleet;
 }
 
-Simulation::Simulation(Job job, std::vector<Dataset> shards, FleetFaults faults, std::uint64_t seed,
-                       FleetOptions options)
+Simulation::Simulation(Job job, const SimulatedBoards& boards, FleetFaults faults,
+                       std::uint64_t seed, FleetOptions options)
     : job_(std::move(job)),
       run_{mix(job_.seed, 0x72756e)},
       faults_(faults),
       options_(std::move(options)),
       dice_(seed),
-      pool_(std::clamp<std::size_t>(options_.threads, 1, shards.size())),
-      liars_(options_.liars, shards.size(), job_.seed),
-      presence_(options_.presence, shards.size(), job_.seed),
+      pool_(std::clamp<std::size_t>(options_.threads, 1, boards.size())),
+      liars_(options_.liars, boards.size(), job_.seed),
+      presence_(options_.presence, boards.size(), job_.seed),
       disk_(options_.disk ? options_.disk : std::make_shared<MemoryFleetDisk>()),
       coordinator_(std::make_unique<Process>()) {
-  for (Dataset& shard : shards) {
+  for (const SimulatedBoard& board : boards) {
     nodes_.push_back(std::make_unique<Node>());
-    nodes_.back()->name = "agent-" + std::to_string(shards_.size());
-    nodes_.back()->rogue = shards_.size() + faults_.rogues >= shards.size();
-    shards_.push_back(std::make_shared<const Dataset>(std::move(shard)));
+    nodes_.back()->name = board.name;
+    nodes_.back()->rogue = shards_.size() + faults_.rogues >= boards.size();
+    shards_.push_back(board.data);
     if (faults_.bandwidth > 0)
       for (auto* wire : {&nodes_.back()->up, &nodes_.back()->down})
         *wire = std::make_unique<Wire>(Wire{SharedLink(faults_.bandwidth), {}, kNever});
   }
   result_.traffic.resize(nodes_.size());
+  result_.local_steps = vote_plan(job_).local_steps;
   if (options_.only) dice_.allow_only(*options_.only);
 }
 
@@ -144,6 +153,7 @@ FleetResult Simulation::run(Duration limit) {
 }
 
 bool Simulation::over() const {
+  if (options_.needs_all_agents && !result_.gave_up.empty()) return true;
   return result_.summary && (present_ == 0 || now_ - Instant{} > result_.finished_at + kAftermath);
 }
 

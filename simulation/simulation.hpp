@@ -17,6 +17,7 @@
 #include "core/base/time.hpp"
 #include "core/data/dataset.hpp"
 #include "core/job/job.hpp"
+#include "simulation/boards.hpp"
 #include "simulation/disk.hpp"
 #include "simulation/faults.hpp"
 #include "simulation/liars.hpp"
@@ -36,6 +37,8 @@ class FleetObserver {
   virtual void judged(RoundId next_round, const Judgement& judgement) = 0;
   /// Agents have evaluated parameters on held-out samples. This replaces test data.
   virtual void judged(const BoardsJudged& /*by_boards*/) {}
+  /// The coordinator writes a line to its log.
+  virtual void noted(const Note& /*note*/) {}
 };
 
 /// Options of a simulated fleet.
@@ -64,6 +67,8 @@ struct FleetOptions {
   std::function<void(Instant, const std::string&)> trace;
   /// Limit of events in a run, beyond which it fails; 0: unlimited.
   std::uint64_t events_max = 0;
+  /// The run ends as soon as an agent gives up, because the coordinator may wait for it for ever.
+  bool needs_all_agents = false;
 };
 
 /// Size of all messages from and to an agent, including lost ones.
@@ -93,6 +98,13 @@ struct FleetResult {
   std::uint64_t bytes_up = 0, bytes_down = 0;  ///< sums of `traffic`
   std::vector<AgentTraffic> traffic;           ///< [agents]
   Duration virtual_time{};
+  std::size_t local_steps = 1;  ///< of a vote, with the distribution that the run has found
+  std::string gave_up;          ///< the first agent that did, with its reason; "": none
+  Normalisation normalisation;  ///< of the run
+  SharedTensors tensors;        ///< of an external model, at the end of the run
+  /// [agents], the final parameters with each agent's local layers; empty without such layers, and
+  /// for an agent that was away at the end.
+  std::vector<std::vector<float>> board_parameters;
 };
 
 /// Simulates a fleet in one process, with the state machines, learners and message encoding of the
@@ -102,7 +114,11 @@ struct FleetResult {
 /// on the calling thread.
 class Simulation {
  public:
-  /// `shards`: one data set per agent. Fails like Network::create().
+  /// Fails like Network::create().
+  static Result<std::unique_ptr<Simulation>> create(Job job, const SimulatedBoards& boards,
+                                                    std::optional<Dataset> test, FleetFaults faults,
+                                                    std::uint64_t seed, FleetOptions options = {});
+  /// The same for numbered_boards().
   static Result<std::unique_ptr<Simulation>> create(Job job, std::vector<Dataset> shards,
                                                     std::optional<Dataset> test, FleetFaults faults,
                                                     std::uint64_t seed, FleetOptions options = {});
@@ -118,7 +134,7 @@ class Simulation {
   struct Delivery;
   struct Later;
 
-  Simulation(Job job, std::vector<Dataset> shards, FleetFaults faults, std::uint64_t seed,
+  Simulation(Job job, const SimulatedBoards& boards, FleetFaults faults, std::uint64_t seed,
              FleetOptions options);
 
   // Events (fleet.cpp):

@@ -202,10 +202,19 @@ void Simulation::exit_agent(std::size_t index, const Exit& exit) {
   if (exit.ending == Ending::Stopped) return stop_agent(index);
   // A rogue agent is refused at some point, and tries again.
   if (exit.ending != Ending::Finished && node.rogue) return stop_agent(index);
-  if (exit.ending != Ending::Finished) violation(node.name + " gave up: " + exit.text);
+  if (exit.ending != Ending::Finished) {
+    violation(node.name + " gave up: " + exit.text);
+    if (result_.gave_up.empty()) result_.gave_up = node.name + ": " + exit.text;
+  }
   const auto& replica = node.session->replica();
   if (exit.ending == Ending::Finished && replica && replica->digest() != referee_->digest())
     violation(node.name + " left without the final replica");
+  if (replica && node.trainer && has_local_layers(job_.model)) {
+    result_.board_parameters.resize(nodes_.size());
+    std::vector<float>& own = result_.board_parameters[index];
+    own.assign(replica->parameters().begin(), replica->parameters().end());
+    node.trainer->put_own_layers(own);
+  }
   if (!std::exchange(node.gone, true)) --present_;
   ++result_.agents_finished;
   result_.resyncs += node.session->resyncs();

@@ -63,8 +63,9 @@ bool Simulation::recover_coordinator() {
   state->boards_decide = !evaluator_ && job_.evaluate.holdout;
   if (job->distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(*job, Distribution::Unequal));
-  auto machine = RoundMachine::create(*job, text_for_agents(*job), std::move(*state), kUpdatePort,
-                                      local(*coordinator_));
+  auto machine = RoundMachine::create(
+      with_test_names(*job, evaluator_ ? &evaluator_->data() : nullptr), text_for_agents(*job),
+      std::move(*state), kUpdatePort, local(*coordinator_));
   if (!machine) {
     violation("restart failed: " + machine.error().message);
     return false;
@@ -197,6 +198,7 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     return save_by([&] { return save(*store_, *normalisation); });
   if (const auto* distribution = std::get_if<SaveDistribution>(&action)) {
     referee_->decided_distribution(distribution->distribution);
+    result_.local_steps = vote_plan(decided(job_, distribution->distribution)).local_steps;
     return save_by([&] { return save(*store_, *distribution); });
   }
   if (const auto* snapshot = std::get_if<SaveSnapshot>(&action)) {
@@ -223,6 +225,7 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     if (options_.observer != nullptr) options_.observer->reported(report->report);
   } else if (const auto* note = std::get_if<Note>(&action)) {
     if (options_.trace) trace("coordinator: " + note->text);
+    if (options_.observer != nullptr) options_.observer->noted(*note);
   } else if (const auto* over = std::get_if<FinishRun>(&action)) {
     if (!over->summary.stopped) finish(*over);
   }
@@ -300,6 +303,8 @@ void Simulation::finish(const FinishRun& action) {
   result_.summary = action.summary;
   result_.finished_at = now_ - Instant{};
   result_.parameters.assign(last.parameters().begin(), last.parameters().end());
+  if (machine_->begun()) result_.normalisation = machine_->normalisation();
+  result_.tensors = machine_->merger().tensors();
   judge(last.next_round(), result_.parameters);
 }
 

@@ -1,8 +1,13 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
+
+#include "core/data/summary.hpp"
+#include "core/model/external_tensors.hpp"
 
 namespace signet {
 
@@ -15,10 +20,26 @@ struct TraceRow {
   std::optional<double> test_accuracy, test_loss;  ///< after the step, if it was evaluated
 };
 
+/// The model at the end of a simulation.
+struct FinalModel {
+  std::vector<float> parameters;
+  Normalisation normalisation;  ///< of the run
+  /// For each board, the parameters with its local layers. Empty if all boards have the same,
+  /// and for a board that was away at the end.
+  std::vector<std::vector<float>> board_parameters = {};
+  SharedTensors tensors = {};  ///< of an external model
+  bool diverged = false;       ///< the run has ended for this reason
+
+  std::span<const float> parameters_of(std::size_t board) const {
+    const bool own = board < board_parameters.size() && !board_parameters[board].empty();
+    return own ? board_parameters[board] : parameters;
+  }
+};
+
 /// Results of a simulation, equal for sign voting and the baselines.
 struct Trace {
   std::vector<TraceRow> rows;
-  std::optional<double> test_accuracy, test_loss;  ///< final results; none without test data
+  std::optional<double> test_accuracy, test_loss;  ///< final; on test data, else held-out ones
   /// Mean training loss of the last twentieth of the rounds, but at least one.
   double train_loss = 0;
   /// A loss or parameter is not finite, or train_loss is above that of the first round.
@@ -30,6 +51,8 @@ struct Trace {
   std::uint64_t bytes_up_per_agent = 0, bytes_down_per_agent = 0;
   std::optional<std::uint64_t> carry_from;  ///< the first round of votes with a carry
   std::uint64_t samples = 0;                ///< gradients of single samples, summed over all agents
+  std::uint64_t batches_per_round = 1;      ///< of each agent
+  FinalModel model;
 };
 
 /// Computes the members that follow from the rows: rounds, train_loss, and diverged if a loss shows

@@ -11,6 +11,7 @@
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/job/job.hpp"
+#include "simulation/boards.hpp"
 #include "simulation/liar_spec.hpp"
 #include "simulation/presence.hpp"
 #include "simulation/trace.hpp"
@@ -93,24 +94,21 @@ Status check(const BaselineSpec& spec);
 /// eta_k.
 double scheduled_rate(const BaselineSpec& spec, std::uint64_t round, std::uint64_t rounds);
 
-/// Trains by `spec` from its x_0, with the samples, their order, the normalisation and the
-/// judgement of a fleet of signet agents named agent-0, agent-1 ...; job.training.momentum, job.tie
-/// and job.rate have no part in it, but for Centralised, which takes the last two. Stops after
-/// job.stop.rounds, or at the first loss or parameter that is not finite; other reasons to stop are
-/// left out.
+/// Trains by `spec` from its x_0, with the samples, their order, the normalisation, the balance of
+/// classes, the weight decay and the judgement of a fleet of agents. Without `test`, held-out
+/// samples judge the model. job.training.momentum, job.tie and job.rate have no part in it, but for
+/// Centralised, which takes the last two. Stops after job.stop.rounds, or at the first loss or
+/// parameter that is not finite; other reasons to stop are left out.
 ///
 /// Bytes:   4 d each way, agent and round in which it is there; Scaffold 8 d; Centralised none.
 /// Threads: bits do not depend on their number.
 /// Memory:  5 to 8 times 4 d bytes for each thread, beside the data; FedAvg and FedProx 4 d for
 /// each
 ///          agent, Scaffold 8 d, Centralised d / 4 for each sample of a round.
-/// Errors:  as check() and Presence::check(); Mismatch when data and model do not fit
-/// (Learner::create), or spec.batches
-///          has another number than there are shards.
+/// Errors:  as check(), Presence::check() and Cohort::create().
 /// `progress` is called after each round; it may be empty.
-Result<Trace> train_baseline(const Job& job, std::vector<Dataset> shards,
-                             std::optional<Dataset> test, const BaselineSpec& spec,
-                             std::size_t threads,
+Result<Trace> train_baseline(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
+                             const BaselineSpec& spec, std::size_t threads,
                              const std::function<void(const TraceRow&)>& progress);
 
 }  // namespace signet

@@ -1,13 +1,14 @@
 #include "simulation/baselines/cohort.hpp"
 
 #include <algorithm>
-#include <map>
 #include <string>
 #include <utility>
 
 #include "agent/trainer/learner.hpp"
 #include "core/base/check.hpp"
 #include "core/base/random.hpp"
+#include "core/model/losses.hpp"
+#include "core/rules/weight_decay.hpp"
 
 namespace signet {
 
@@ -15,61 +16,40 @@ namespace {
 
 constexpr std::uint64_t kBaselineDropout = 0x64726f70;  // a separate random stream
 
-std::string name_of(std::size_t agent) {
-  return "agent-" + std::to_string(agent);
-}
-
-/// Combines the summaries of the agents' data. Learner checks that they suit the model.
-Result<Normalisation> pooled_normalisation(
-    const Job& job, const std::vector<std::shared_ptr<const Dataset>>& shards) {
-  std::map<std::string, DataSummary> summaries;  // sorted by name, as in RoundMachine
-  for (std::size_t i = 0; i < shards.size(); ++i) {
-    const auto learner = Learner::create(job, name_of(i), shards[i]);
-    if (!learner) return Error{learner.error().kind, name_of(i) + ": " + learner.error().message};
-    summaries.emplace(name_of(i), rounded(learner->summary()));
-  }
-  std::vector<DataSummary> parts;
-  parts.reserve(summaries.size());
-  for (auto& [name, summary] : summaries) parts.push_back(std::move(summary));
-  const auto pooled = pool(parts);
-  if (!pooled) return pooled.error();
-  return normalisation_from(*pooled);
-}
-
 }  // namespace
 
-Result<Cohort> Cohort::create(const Job& job, std::vector<Dataset> shards,
+Result<Cohort> Cohort::create(const Job& job, const ReadyFleet& fleet,
                               std::vector<std::size_t> batches, std::size_t threads,
                               std::vector<float> start) {
-  SIGNET_CHECK(!shards.empty(), "a cohort has agents");
-  if (batches.empty()) batches.assign(shards.size(), job.training.batch);
-  if (batches.size() != shards.size())
+  const std::vector<ReadyBoard>& boards = fleet.boards;
+  SIGNET_CHECK(!boards.empty(), "a cohort has agents");
+  if (batches.empty()) batches.assign(boards.size(), job.training.batch);
+  if (batches.size() != boards.size())
     return Error{ErrorKind::Mismatch, std::to_string(batches.size()) + " batch sizes for " +
-                                          std::to_string(shards.size()) + " agents"};
-  std::vector<std::shared_ptr<const Dataset>> shared;
+                                          std::to_string(boards.size()) + " agents"};
   double all = 0;
-  for (Dataset& shard : shards) {
-    all += static_cast<double>(shard.size());
-    shared.push_back(std::make_shared<const Dataset>(std::move(shard)));
-  }
-  auto normalisation = pooled_normalisation(job, shared);
-  if (!normalisation) return normalisation.error();
+  for (const ReadyBoard& board : boards) all += static_cast<double>(board.data->size());
 
   Cohort cohort;
-  cohort.normalisation_ = std::move(*normalisation);
+  cohort.weight_decay_ =
+      static_cast<float>(job.training.weight_decay.value_or(default_weight_decay(job, all)));
   for (std::size_t worker = 0; worker < threads; ++worker) {
-    auto network = Network::create(job.model);
+    auto network = Network::create(board_model(job.model));
     if (!network) return network.error();
     cohort.workspaces_.push_back({std::move(*network), {}, {}});
   }
   cohort.start_ =
       start.empty() ? cohort.workspaces_[0].network.initial_parameters(job.seed) : std::move(start);
-  for (std::size_t i = 0; i < shared.size(); ++i) {
-    const std::uint64_t name = hash_text(name_of(i));
-    const std::size_t samples = shared[i]->size();
-    cohort.agents_.push_back({std::move(shared[i]), mix(mix(job.seed, name), kBaselineDropout),
-                              Sampler(Learner::sampling_seed(job), name, samples, batches[i]),
-                              batches[i], static_cast<float>(static_cast<double>(samples) / all)});
+  for (std::size_t i = 0; i < boards.size(); ++i) {
+    const ReadyBoard& board = boards[i];
+    const std::uint64_t name = hash_text(board.name);
+    const std::size_t samples = board.data->size();
+    cohort.agents_.push_back(
+        {board.data, mix(mix(job.seed, name), kBaselineDropout),
+         Sampler(Learner::sampling_seed(job), name, samples, batches[i], board.split.training),
+         batches[i], static_cast<float>(static_cast<double>(samples) / all), board.normalisation,
+         job.training.balance_classes ? balancing_offsets(board.data->labels(), job.model.outputs)
+                                      : std::vector<float>()});
   }
   cohort.pool_ = std::make_unique<Pool>(threads);
   cohort.vectors_ = std::make_unique<OrderedVectors>(*cohort.pool_, cohort.dimension());
@@ -101,9 +81,13 @@ double Cohort::loss_and_gradient(const Agent& agent, std::span<const std::size_t
                                  std::span<const float> parameters, std::uint64_t noise,
                                  std::size_t worker, std::span<float> into) {
   Workspace& space = workspaces_[worker];
-  agent.data->gather(samples, normalisation_, space.batch);
-  return space.network.loss_and_gradient(whole(parameters, space.whole), space.batch.view(), noise,
-                                         into);
+  agent.data->gather(samples, agent.normalisation, space.batch);
+  space.batch.class_offsets = agent.class_offsets;
+  const double loss = space.network.loss_and_gradient(whole(parameters, space.whole),
+                                                      space.batch.view(), noise, into);
+  if (weight_decay_ > 0)
+    for (std::size_t i = 0; i < into.size(); ++i) into[i] += weight_decay_ * parameters[i];
+  return loss;
 }
 
 double Cohort::gradient(std::size_t agent, RoundId step, std::span<const float> parameters,

@@ -14,18 +14,20 @@
 #include "core/job/job.hpp"
 #include "core/model/network.hpp"
 #include "simulation/baselines/ordered_vectors.hpp"
+#include "simulation/boards.hpp"
 #include "simulation/pool.hpp"
 
 namespace signet {
 
-/// The agents of a baseline, without a protocol: their data, the order of their samples (as in
-/// Learner), and their full-precision gradients, computed in parallel.
+/// The agents of a baseline, without a protocol: their data, the order of their samples, their
+/// loss and weight decay (all as in Learner), and their full-precision gradients, computed in
+/// parallel. Local layers are trained and shared like all others.
 class Cohort {
  public:
   /// `batches`: samples per batch of each agent; empty: training.batch. `start`: x_0; empty: from
-  /// the job's seed. Fails with Mismatch like Learner::create(), naming the agent, or if the sizes
-  /// of `batches` and `shards` differ.
-  static Result<Cohort> create(const Job& job, std::vector<Dataset> shards,
+  /// the job's seed. Fails like Network::create(), and with Mismatch if `batches` has another size
+  /// than the fleet.
+  static Result<Cohort> create(const Job& job, const ReadyFleet& fleet,
                                std::vector<std::size_t> batches, std::size_t threads,
                                std::vector<float> start = {});
 
@@ -39,7 +41,6 @@ class Cohort {
   std::size_t batch_samples() const;
   /// The agent's share of all samples; the sum is 1.
   float weight(std::size_t agent) const { return agents_[agent].weight; }
-  const Normalisation& normalisation() const { return normalisation_; }
   /// The trained parameters of x_0.
   std::vector<float> initial_parameters() const;
   /// All parameters of the model, including `trained`: `trained` itself if nothing is frozen, else
@@ -76,6 +77,8 @@ class Cohort {
     Sampler sampler;
     std::size_t batch;
     float weight;
+    Normalisation normalisation;
+    std::vector<float> class_offsets;  // empty without training.balance_classes
   };
   struct Workspace {
     Network network;
@@ -91,7 +94,7 @@ class Cohort {
   std::vector<float> start_;  // x_0
   std::vector<Agent> agents_;
   std::vector<Workspace> workspaces_;  // one per thread
-  Normalisation normalisation_;
+  float weight_decay_ = 0;
   std::unique_ptr<Pool> pool_;
   std::unique_ptr<OrderedVectors> vectors_;
   std::vector<double> losses_;

@@ -2,10 +2,9 @@
 #include <cmath>
 #include <utility>
 
-#include "coordinator/model/evaluator.hpp"
 #include "core/base/digest.hpp"
-#include "core/model/accuracy.hpp"
 #include "simulation/baselines/methods.hpp"
+#include "simulation/scores.hpp"
 
 namespace signet {
 
@@ -24,15 +23,19 @@ bool all_finite(const std::vector<float>& x) {
 /// The loop over all rounds.
 class Training {
  public:
-  Training(const Job& job, const BaselineSpec& spec, Cohort& cohort,
-           std::optional<Evaluator> evaluator)
+  Training(const Job& job, const BaselineSpec& spec, const ReadyFleet& fleet, Cohort& cohort,
+           std::optional<Dataset> test)
       : job_(job),
         spec_(spec),
+        fleet_(fleet),
         cohort_(cohort),
-        evaluator_(std::move(evaluator)),
+        test_(std::move(test)),
+        scorer_(job),
         presence_(spec.presence, cohort.size(), job.seed),
         method_(make_method(spec, job, cohort)),
-        x_(cohort.initial_parameters()) {}
+        x_(cohort.initial_parameters()) {
+    trace_.model.normalisation = fleet.normalisation;
+  }
 
   Trace run(const std::function<void(const TraceRow&)>& progress) {
     for (std::uint64_t k = 0; k < job_.stop.rounds && !trace_.diverged; ++k) {
@@ -44,7 +47,8 @@ class Training {
       trace_.test_accuracy = trace_.rows.back().test_accuracy;
       trace_.test_loss = trace_.rows.back().test_loss;
     }
-    trace_.digest = digest(cohort_.whole(x_, whole_));
+    trace_.digest = digest(std::span<const float>(model().parameters));
+    trace_.batches_per_round = spec_.local_steps;
     count();
     return std::move(trace_);
   }
@@ -58,16 +62,22 @@ class Training {
     row.rate = done.rate;
     row.train_loss = done.loss;
     row.margin = done.margin;
-    trace_.diverged = !std::isfinite(done.loss) || !all_finite(x_);
+    trace_.diverged = trace_.model.diverged = !std::isfinite(done.loss) || !all_finite(x_);
     const bool is_last = k + 1 == job_.stop.rounds || trace_.diverged;
     const bool due = job_.evaluate.every > 0 && (k + 1) % job_.evaluate.every == 0;
-    if (evaluator_ && (due || is_last)) {
-      const Judgement judgement =
-          evaluator_->judge(cohort_.whole(x_, whole_), cohort_.normalisation());
-      if (has_accuracy(job_.model.loss)) row.test_accuracy = judgement.accuracy();
-      row.test_loss = judgement.loss();
+    if (due || is_last) {
+      const SampleScore score =
+          test_ ? scorer_.score_test(model(), *test_) : scorer_.score_held_out(model(), fleet_);
+      row.test_accuracy = score.accuracy();
+      row.test_loss = score.loss();
     }
     return row;
+  }
+
+  const FinalModel& model() {
+    const auto all = cohort_.whole(x_, whole_);
+    trace_.model.parameters.assign(all.begin(), all.end());
+    return trace_.model;
   }
 
   void count() {
@@ -85,8 +95,10 @@ class Training {
 
   const Job& job_;
   const BaselineSpec& spec_;
+  const ReadyFleet& fleet_;
   Cohort& cohort_;
-  std::optional<Evaluator> evaluator_;  // none without test data
+  std::optional<Dataset> test_;
+  Scorer scorer_;
   Presence presence_;
   std::unique_ptr<BaselineMethod> method_;
   std::vector<float> x_;      // the trained parameters
@@ -112,26 +124,22 @@ std::unique_ptr<BaselineMethod> make_method(const BaselineSpec& spec, const Job&
   return nullptr;
 }
 
-Result<Trace> train_baseline(const Job& job, std::vector<Dataset> shards,
-                             std::optional<Dataset> test, const BaselineSpec& spec,
-                             std::size_t threads,
+Result<Trace> train_baseline(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
+                             const BaselineSpec& spec, std::size_t threads,
                              const std::function<void(const TraceRow&)>& progress) {
   if (const auto status = check(spec); !status) return status.error();
   if (spec.method == Method::Centralised && std::holds_alternative<BySecant>(job.rate.smoothness))
     return Error{ErrorKind::Mismatch,
                  "method centralised: rate.smoothness is secant, which only agents measure; use "
                  "dimension or a number"};
-  const Presence presence(spec.presence, shards.size(), job.seed);
+  const Presence presence(spec.presence, fleet.boards.size(), job.seed);
   if (const auto enough = presence.check(1, job.stop.rounds); !enough) return enough.error();
-  auto cohort = Cohort::create(job, std::move(shards), spec.batches, threads, spec.start);
+  auto cohort = Cohort::create(job, fleet, spec.batches, threads, spec.start);
   if (!cohort) return cohort.error();
-  std::optional<Evaluator> evaluator;
-  if (test) {
-    auto made = Evaluator::create(job.model, std::move(*test));
-    if (!made) return made.error();
-    evaluator.emplace(std::move(*made));
-  }
-  return Training(job, spec, *cohort, std::move(evaluator)).run(progress);
+  if (test)
+    if (const auto aligned = test->align(fleet.normalisation); !aligned)
+      return Error{aligned.error().kind, "test data: " + aligned.error().message};
+  return Training(job, spec, fleet, *cohort, std::move(test)).run(progress);
 }
 
 }  // namespace signet

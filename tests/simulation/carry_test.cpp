@@ -2,6 +2,7 @@
 #include <string>
 
 #include "simulation/simulate.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"
 

@@ -9,6 +9,7 @@
 
 #include "core/signs/vote_limit.hpp"
 #include "simulation/liars.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 

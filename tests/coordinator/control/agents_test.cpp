@@ -188,8 +188,7 @@ TEST_CASE("an agent whose data do not fit the job receives the reason", "[coordi
   CHECK_FALSE(agent_of(fixture, "ada").failed);
 }
 
-TEST_CASE("the remark on other columns names them",
-          "[coordinator][control]") {
+TEST_CASE("the remark on other columns names them", "[coordinator][control]") {
   RoundFixture fixture;
   for (const std::string name : {"ada", "bob"}) {
     Hello hello = RoundFixture::hello_of(name, true);

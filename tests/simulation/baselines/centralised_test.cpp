@@ -3,6 +3,7 @@
 #include "simulation/baselines/baseline.hpp"
 #include "simulation/simulation.hpp"
 #include "tests/simulation/baselines/slow_agents.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -34,7 +35,7 @@ std::vector<float> first_step(const Job& job, std::vector<float> features,
   std::vector<Dataset> shards;
   shards.emplace_back(std::vector<std::size_t>{1}, std::move(features), std::vector<std::int32_t>{},
                       std::move(targets));
-  auto cohort = Cohort::create(job, std::move(shards), {batch}, 1);
+  auto cohort = Cohort::create(job, fleet_of(job, std::move(shards)), {batch}, 1);
   REQUIRE(cohort);
   const auto method = make_centralised(job, *cohort);
   std::vector<float> x = cohort->initial_parameters();
@@ -76,7 +77,7 @@ TEST_CASE("a tie of Algorithm 2 can take the previous sign", "[fleet][baselines]
   std::vector<Dataset> shards;
   shards.emplace_back(std::vector<std::size_t>{1}, std::vector<float>{1, 1},
                       std::vector<std::int32_t>{}, std::vector<float>{100, y + 0.25F});
-  auto cohort = Cohort::create(job, std::move(shards), {2}, 1);
+  auto cohort = Cohort::create(job, fleet_of(job, std::move(shards)), {2}, 1);
   REQUIRE(cohort);
   const auto method = make_centralised(job, *cohort);
   std::vector<float> x = start;
@@ -187,7 +188,7 @@ TEST_CASE("Algorithm 2 is Algorithm 1 with agents of one sample each, bit for bi
   const FleetResult voted = vote(job, shards);
   BaselineSpec spec = usual_spec(Method::Centralised);
   spec.batches.assign(11, 1);
-  const auto trace = train_baseline(job, shards, std::nullopt, spec, 2, {});
+  const auto trace = train_baseline(job, fleet_of(job, shards), std::nullopt, spec, 2, {});
   REQUIRE(trace);
   CHECK(trace->digest == voted.digest);
   REQUIRE(trace->rows.size() == voted.reports.size());
@@ -202,7 +203,7 @@ TEST_CASE("the vote of a single agent is signSGD, bit for bit", "[fleet][baselin
   const auto shards = test::small_shards(job);
   BaselineSpec spec = usual_spec(Method::SignSgd);
   spec.rate = 0.01;
-  const auto trace = train_baseline(job, shards, std::nullopt, spec, 1, {});
+  const auto trace = train_baseline(job, fleet_of(job, shards), std::nullopt, spec, 1, {});
   REQUIRE(trace);
   CHECK(trace->digest == vote(job, shards).digest);
 }

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "tests/simulation/baselines/slow_agents.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -37,13 +38,12 @@ TEST_CASE("a cohort normalises as the coordinator does, in the order of names",
     numbered.push_back(rounded(shard.summarise(test::kSmallFeatures)));
   const Normalisation expected = normalisation_from(*pool(named));
   REQUIRE_FALSE(normalisation_from(*pool(numbered)) == expected);  // so that the order is seen
-  const auto cohort = Cohort::create(job, shards, {}, 1);
-  REQUIRE(cohort);
-  CHECK(cohort->normalisation() == expected);
+  CHECK(fleet_of(job, shards).normalisation == expected);
 }
 
 TEST_CASE("a cohort weighs its agents by their samples", "[fleet][baselines]") {
-  const auto cohort = Cohort::create(test::small_job(), test::unequal_shards(), {3, 8, 20}, 1);
+  const auto cohort = Cohort::create(
+      test::small_job(), fleet_of(test::small_job(), test::unequal_shards()), {3, 8, 20}, 1);
   REQUIRE(cohort);
   CHECK(cohort->weight(0) == Approx(7.0 / 127));
   CHECK(cohort->weight(1) == Approx(30.0 / 127));

@@ -13,6 +13,7 @@
 #include "core/model/network.hpp"
 #include "simulation/baselines/cohort.hpp"
 #include "simulation/baselines/methods.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -108,7 +109,8 @@ class QuickMethod {
  public:
   QuickMethod(const Job& job, BaselineSpec spec, std::size_t threads = 2)
       : spec_(std::move(spec)),
-        cohort_(std::move(*Cohort::create(job, unequal_shards(), unequal_batches(), threads))),
+        cohort_(std::move(
+            *Cohort::create(job, fleet_of(job, unequal_shards()), unequal_batches(), threads))),
         method_(make_method(spec_, job, cohort_)),
         x_(cohort_.initial_parameters()) {}
 

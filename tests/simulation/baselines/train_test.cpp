@@ -2,6 +2,7 @@
 
 #include "core/model/network.hpp"
 #include "simulation/baselines/baseline.hpp"
+#include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -27,13 +28,15 @@ Dataset test_data() {
 }
 
 Trace train(const Job& job, const BaselineSpec& spec, std::size_t threads = 2) {
-  auto trace = train_baseline(job, test::small_shards(job), test_data(), spec, threads, {});
+  auto trace =
+      train_baseline(job, fleet_of(job, test::small_shards(job)), test_data(), spec, threads, {});
   REQUIRE(trace);
   return *trace;
 }
 
 std::string train_error(const Job& job, const BaselineSpec& spec) {
-  const auto trace = train_baseline(job, test::small_shards(job), std::nullopt, spec, 1, {});
+  const auto trace =
+      train_baseline(job, fleet_of(job, test::small_shards(job)), std::nullopt, spec, 1, {});
   REQUIRE_FALSE(trace);
   CHECK(trace.error().kind == ErrorKind::Mismatch);
   return trace.error().message;
@@ -86,7 +89,7 @@ TEST_CASE("a baseline is evaluated as often as the job requires, and at its end"
   Job job = short_job(4, 10);
   job.evaluate.every = 4;
   std::vector<std::uint64_t> heard;
-  const auto trace = train_baseline(job, test::small_shards(job), test_data(), {}, 1,
+  const auto trace = train_baseline(job, fleet_of(job, test::small_shards(job)), test_data(), {}, 1,
                                     [&](const TraceRow& row) { heard.push_back(row.round); });
   REQUIRE(trace);
   CHECK(heard == std::vector<std::uint64_t>{0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
@@ -96,7 +99,8 @@ TEST_CASE("a baseline is evaluated as often as the job requires, and at its end"
     CHECK(row.test_loss.has_value() == due);
   }
   CHECK(trace->test_accuracy == trace->rows.back().test_accuracy);
-  const auto blind = train_baseline(job, test::small_shards(job), std::nullopt, {}, 1, {});
+  const auto blind =
+      train_baseline(job, fleet_of(job, test::small_shards(job)), std::nullopt, {}, 1, {});
   CHECK_FALSE(blind->test_accuracy.has_value());
   CHECK(blind->digest == trace->digest);
 }
@@ -230,16 +234,16 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
                  "one sample at least"));
 }
 
-TEST_CASE("a baseline names the agent whose data do not fit the model", "[fleet][baselines]") {
+TEST_CASE("a simulation names the agent whose data do not fit the model", "[fleet][baselines]") {
   const Job job = short_job(4, 10);
   auto shards = test::small_shards(job);
   shards[2] = test::make_blobs(20, test::kSmallFeatures + 1, test::kSmallClasses, 1);
-  const auto trace = train_baseline(job, shards, std::nullopt, {}, 1, {});
+  const auto trace = run_normalisation(job, numbered_boards(shards), nullptr, {});
   REQUIRE_FALSE(trace);
   CHECK(trace.error().kind == ErrorKind::Mismatch);
   CHECK(contains(trace.error().message, "agent-2: the data have 7 features"));
   shards[2] = shards[1].pick({});
-  const auto empty = train_baseline(job, shards, std::nullopt, {}, 1, {});
+  const auto empty = run_normalisation(job, numbered_boards(shards), nullptr, {});
   REQUIRE_FALSE(empty);
   CHECK(contains(empty.error().message, "agent-2: no samples"));
 }

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/job/job.hpp"
+#include "simulation/boards.hpp"
+#include "simulation/trace.hpp"
+
+namespace signet {
+
+/// Fails if export_models() could not write to `path`, or the job's model not as ONNX.
+Status check_export(const std::string& path, const Job& job);
+
+/// Writes the final model of a simulation as a coordinator does, and returns the paths. `path` is
+/// NAME.safetensors, or NAME.onnx for both files. Ranges of inputs and the errors of normal samples
+/// are those of all boards' data.
+///
+/// With data.normalise = "board" or local layers, NAME.safetensors has only what the boards share,
+/// and each board's complete model is NAME.BOARD.safetensors.
+///
+/// `fleet` has no boards if the model is external. Fails like ModelFiles::write().
+Result<std::vector<std::string>> export_models(const std::string& path, const Job& job,
+                                               const ReadyFleet& fleet, const Trace& trace);
+
+}  // namespace signet
