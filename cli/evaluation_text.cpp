@@ -39,12 +39,26 @@ std::string laid_out_right(const std::vector<Row>& rows) {
   return text + "\n";
 }
 
+/// "-" for a share of nothing.
+std::string share_text(double share, std::uint64_t all) {
+  return all == 0 ? "-" : fmt::format("{:.1f} %", 100 * share);
+}
+
+std::string worst_row(const std::optional<WorstPart>& worst) {
+  if (!worst) return "";
+  const std::string result = worst->accuracy ? fmt::format("{:.2f} %", 100 * *worst->accuracy)
+                                             : fmt::format("loss {:.4g}", worst->loss);
+  return table_row(worst->path.ends_with('/') ? "worst folder" : "worst file",
+                   fmt::format("{}  ({}, {} sample{})", result, config::printable(worst->path),
+                               worst->samples, worst->samples == 1 ? "" : "s"));
+}
+
 std::string classes_table(const ModelCard& card, const Evaluation& e) {
   std::vector<Row> rows{{"CLASS", "SAMPLES", "PRECISION", "RECALL"}};
   for (std::size_t i = 0; i < e.classes.size(); ++i)
     rows.push_back({class_name(card, i), std::to_string(e.classes[i].samples),
-                    fmt::format("{:.1f} %", 100 * e.classes[i].precision()),
-                    fmt::format("{:.1f} %", 100 * e.classes[i].recall())});
+                    share_text(e.classes[i].precision(), e.classes[i].predicted),
+                    share_text(e.classes[i].recall(), e.classes[i].samples)});
   return laid_out_right(rows);
 }
 
@@ -138,7 +152,8 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   if (!e.classes.empty())
     text += table_row("accuracy", fmt::format("{:.2f} %", 100 * e.accuracy()));
   text += table_row("loss", fmt::format("{:.4g}", e.loss));
-  text += trivial_row(e.quality) + warning_rows(e.quality);
+  text +=
+      trivial_row(e.quality) + evaluation_text_detail::worst_row(e.worst) + warning_rows(e.quality);
   if (!e.classes.empty()) {
     text += classes_table(card, e);
     text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
@@ -166,6 +181,11 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
   json["trivial"] = e.quality.trivial;
   json["trivial_accuracy"] = or_null(e.quality.trivial_accuracy);
   json["trivial_loss"] = or_null(e.quality.trivial_loss);
+  if (e.worst)
+    json["worst"] = {{"path", e.worst->path},
+                     {"samples", e.worst->samples},
+                     {"accuracy", or_null(e.worst->accuracy)},
+                     {"loss", e.worst->loss}};
   json["warnings"] = e.quality.warnings;
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
   if (!e.errors.empty())

@@ -12,6 +12,7 @@
 #include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/evaluation.hpp"
+#include "core/predict/worst_part.hpp"
 
 namespace signet {
 namespace model_commands_detail {
@@ -34,11 +35,13 @@ ExitCode run(const EvaluateCommand& command) {
       load_dataset(input_settings(model->card), command.data, Part::Any, machine_files());
   if (!data) return fail(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
-  const ModelCard card = model->card;
-  const auto evaluation = evaluate(std::move(*model), *data);
+  Predictor predictor(std::move(*model));
+  const ModelCard& card = predictor.card();
+  auto evaluation = evaluate(predictor, *data);
   if (!evaluation)
     return fail(ExitCode::Data,
                 {evaluation.error().kind, command.data + ": " + evaluation.error().message});
+  evaluation->worst = find_worst_part(predictor, command.data, machine_files());
   const std::string text =
       command.json ? evaluation_json(card, *evaluation) : evaluation_table(card, *evaluation);
   return print_out(text) ? ExitCode::Done : ExitCode::Other;

@@ -4,7 +4,8 @@ add_library(signet::quality ALIAS signet_quality)
 target_link_libraries(signet_quality PUBLIC signet::data PRIVATE signet::config signet::warnings)
 
 add_library(signet_predict STATIC
-  data_figures.cpp evaluation.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp)
+  data_figures.cpp evaluation.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
+  threshold.cpp worst_part.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::core_input signet::job signet::model_file signet::quality

@@ -33,7 +33,7 @@ struct TargetSums {
 
 class Judge {
  public:
-  Judge(TrainedModel model, const Dataset& data) : data_(data), predictor_(std::move(model)) {}
+  Judge(Predictor& predictor, const Dataset& data) : data_(data), predictor_(predictor) {}
 
   Evaluation judge() {
     const ModelCard& card = predictor_.card();
@@ -67,6 +67,30 @@ class Judge {
       if (!result_.targets.empty()) add_targets(found, first, i);
     }
     result_.errors.insert(result_.errors.end(), found.errors.begin(), found.errors.end());
+    if (!found.errors.empty()) add_inputs(first, count);
+  }
+
+  /// Welford's running mean and squared deviations of each normalised input.
+  void add_inputs(std::size_t first, std::size_t count) {
+    const std::size_t width = predictor_.outputs_count();
+    input_means_.resize(width);
+    for (std::size_t i = 0; i < count; ++i)
+      for (std::size_t k = 0; k < width; ++k) {
+        const double value = predictor_.inputs()[i * width + k], before = value - input_means_[k];
+        input_means_[k] += before / static_cast<double>(first + i + 1);
+        input_squares_ += before * (value - input_means_[k]);
+      }
+  }
+
+  void compare_with_mean_input() {
+    Quality& quality = result_.quality;
+    const double loss = input_squares_ / static_cast<double>(data_.size() * input_means_.size());
+    quality.trivial = "the mean of each input";
+    quality.trivial_loss = loss;
+    if (loss > 0 && !(result_.loss < loss))
+      quality.warnings.push_back(
+          "The model is no better than the trivial answer (" + quality.trivial +
+          "). If these data are normal, train for more rounds, or with a wider narrowest layer.");
   }
 
   void count_class(const Predictions& found, std::size_t i) {
@@ -115,6 +139,7 @@ class Judge {
     const ModelCard& card = predictor_.card();
     if (!result_.classes.empty()) quality.accuracy = result_.accuracy();
     quality.loss = result_.loss;
+    if (!input_means_.empty()) return compare_with_mean_input();
     add_classes(
         result_.classes, [&](std::size_t label) { return name_or_number(card.class_names, label); },
         quality);
@@ -123,10 +148,11 @@ class Judge {
   }
 
   const Dataset& data_;
-  Predictor predictor_;
+  Predictor& predictor_;
   Batch batch_;
   std::vector<TargetSums> sums_;
-  std::vector<double> origins_;
+  std::vector<double> origins_, input_means_;
+  double input_squares_ = 0;
   Evaluation result_;
 };
 
@@ -139,8 +165,14 @@ double Evaluation::accuracy() const {
 }
 
 Result<Evaluation> evaluate(TrainedModel model, const Dataset& data) {
-  if (const auto fits = evaluation_detail::check_data(model.card, data); !fits) return fits.error();
-  return evaluation_detail::Judge(std::move(model), data).judge();
+  Predictor predictor(std::move(model));
+  return evaluate(predictor, data);
+}
+
+Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data) {
+  if (const auto fits = evaluation_detail::check_data(predictor.card(), data); !fits)
+    return fits.error();
+  return evaluation_detail::Judge(predictor, data).judge();
 }
 
 }  // namespace signet

@@ -3,12 +3,15 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
+#include "core/predict/predictor.hpp"
 #include "core/predict/quality.hpp"
 
 namespace signet {
@@ -22,6 +25,14 @@ struct TargetErrors {
   double explained = 0;          ///< R^2: 1 is perfect, 0 no better than the mean of the targets
 };
 
+/// The file or folder with the lowest accuracy, or without classes the highest loss.
+struct WorstPart {
+  std::string path;
+  std::size_t samples = 0;
+  std::optional<double> accuracy;
+  double loss = 0;
+};
+
 struct Evaluation {
   std::size_t samples = 0;
   double loss = 0;  ///< mean, as computed in training
@@ -31,6 +42,7 @@ struct Evaluation {
   /// Errors of a reconstruction per sample, in ascending order.
   std::vector<double> errors;
   Quality quality;
+  std::optional<WorstPart> worst;  ///< see find_worst_part(); evaluate() does not set it
 
   double accuracy() const;
 };
@@ -38,5 +50,6 @@ struct Evaluation {
 /// Evaluates a model on data with labels or targets. Fails with Mismatch if the data have none that
 /// the loss needs, or other features than the model.
 Result<Evaluation> evaluate(TrainedModel model, const Dataset& data);
+Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data);
 
 }  // namespace signet

@@ -4,13 +4,11 @@
 #include <span>
 #include <utility>
 
-#include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/input/load.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
-#include "core/predict/normal_errors.hpp"
 #include "core/predict/prediction_text.hpp"
+#include "core/predict/threshold.hpp"
 
 namespace signet {
 namespace predict_detail {
@@ -28,7 +26,9 @@ class Run final : public SampleSink {
   }
 
   ExitCode go() {
-    if (const auto set = set_threshold(); !set) return fail(ExitCode::Data, set.error());
+    const auto threshold = find_threshold(options_, io_, predictor_);
+    if (!threshold) return fail(ExitCode::Data, threshold.error());
+    format_.threshold = *threshold;
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
     const auto sources = find_unlabelled(spec_.format, named, io_.files.list);
@@ -71,35 +71,6 @@ class Run final : public SampleSink {
   ExitCode fail(ExitCode code, const Error& error) {
     io_.fail(error.message);
     return code;
-  }
-
-  Status set_threshold() {
-    if (card().model.loss != LossKind::Reconstruction) return {};
-    std::vector<ErrorQuantile> quantiles = card().normal_errors;
-    if (options_.normal) {
-      // They are loaded like test data, with the same limit of unreadable lines.
-      auto sources = find_unlabelled(spec_.format, {*options_.normal}, io_.files.list);
-      Reading reading{.spec = spec_, .files = io_.files, .answers = false};
-      const auto data =
-          sources ? load_dataset(reading, *std::move(sources), Part::Any, {}) : sources.error();
-      if (!data) return data.error();
-      for (const std::string& line : reservations(data->notes())) io_.warn(line);
-      quantiles = quantiles_of(errors_on(predictor_, *data));
-    }
-    if (quantiles.empty() && options_.false_alarms)
-      return Error{ErrorKind::Missing,
-                   options_.model +
-                       ": does not say how large its errors are on normal data, from which a "
-                       "threshold for --false-alarms would follow; name a file of normal data: "
-                       "--normal FILE"};
-    if (quantiles.empty()) return {};
-    const double share = options_.false_alarms.value_or(0.01);
-    format_.threshold = threshold_for(quantiles, share);
-    if (share < quantiles.back().share_above)
-      io_.warn("the normal data are too few for so rare false alarms: about " +
-               std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +
-               " samples; the largest of their errors is the threshold");
-    return {};
   }
 
   /// Writes the header before the first line, when the data are known to suit the model. Fails if

@@ -36,6 +36,9 @@ class Predictor {
   /// the model in its order. The returned reference is valid until the next call.
   const Predictions& predict(const Dataset& data, std::size_t first, std::size_t count);
 
+  /// The normalised inputs of the last predicted samples.
+  const std::vector<float>& inputs() const { return features_; }
+
   /// The loss of the last predicted samples; `answers` has their labels or targets.
   Judgement judge(BatchView answers);
 

@@ -116,6 +116,7 @@ TEST_CASE("the threshold can follow from normal data", "[core][predict]") {
   Machine plain = machine_with(detector_model(), {"a,b\n0,1\n"});
   CHECK(plain.run(options_of()) == ExitCode::Done);
   CHECK(plain.out == "score,most_different\n0.5,b\n");
+  CHECK(has(plain.warnings, "has no threshold"));
 }
 
 TEST_CASE("a line that cannot be read keeps its place in the output", "[core][predict]") {
