@@ -66,6 +66,7 @@ endfunction()
 signet_service_package(agent signet-agent agent signet-trainer.service)
 signet_service_package(coordinator signet-coordinator coordinator)
 signet_package(cli signet cli)
+install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service DESTINATION lib/systemd/system COMPONENT agent)
 # For trainers of the user's own.
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-trainer.service DESTINATION lib/systemd/system COMPONENT agent)
 install(FILES ${PROJECT_SOURCE_DIR}/python/signet.py DESTINATION lib/python3/dist-packages COMPONENT agent)

@@ -252,5 +252,9 @@ int main(int argc, char** argv) {
     return static_cast<int>(signet::run_bench(*bench));
   if (const auto* predict = std::get_if<signet::PredictOptions>(&parsed))
     return static_cast<int>(signet::run_predict(*predict));
+  if (const auto* follow = std::get_if<signet::FollowOptions>(&parsed)) {
+    if (follow->mqtt) signet::hide_arguments({argv + 1, argv + argc}, *follow->mqtt);
+    return static_cast<int>(signet::run_follow(*follow));
+  }
   return static_cast<int>(signet::run_agent(std::get<signet::AgentOptions>(parsed)));
 }

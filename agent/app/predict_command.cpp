@@ -1,17 +1,76 @@
 #include "agent/app/predict_command.hpp"
 
+#include <cstdlib>
+#include <optional>
 #include <string>
+#include <utility>
 
+#include "agent/config/config_paths.hpp"
+#include "agent/follow/follow.hpp"
 #include "core/platform/files/data_files.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/keys.hpp"
 
 namespace signet {
+namespace {
+
+PredictIo machine_io() {
+  return {machine_files(), write_to_reader,
+          [](const std::string& text) { log_warning("{}", text); },
+          [](const std::string& text) { log_error_lines(text); }};
+}
+
+Result<AgentConfig> config_of(const FollowOptions& options) {
+  if (!options.config_file) return AgentConfig();
+  const auto text = read_file(*options.config_file);
+  if (!text) return text.error();
+  auto parsed = parse_agent_config(to_text(*text), *options.config_file);
+  if (!parsed) return parsed.error();
+  return with_paths_of(std::move(*parsed), *options.config_file, exists);
+}
+
+Result<std::optional<BrokerAddress>> broker_of(const FollowOptions& options) {
+  const char* variable = std::getenv("SIGNET_MQTT");
+  const std::string text = options.mqtt.value_or(variable == nullptr ? "" : variable);
+  auto broker = parse_broker_address(text);
+  if (broker || text.empty()) return broker;
+  // The text may contain a password.
+  return Error{ErrorKind::Malformed, "SIGNET_MQTT: " + std::string(kBrokerAddressRule)};
+}
+
+Result<FollowSetup> setup_of(const FollowOptions& options) {
+  const auto config = config_of(options);
+  if (!config) return config.error();
+  const auto broker = broker_of(options);
+  if (!broker) return broker.error();
+  if (auto set = set_log_level(config->log_level); !set) return set.error();
+  FollowSetup setup{options.predict, machine_io(), *broker, options.name.value_or(config->name)};
+  if (setup.board.empty()) setup.board = name_from_host(host_name());
+  setup.options.data = options.path.value_or(config->data_path);
+  if (setup.options.data.empty())
+    return Error{ErrorKind::Missing,
+                 "data.path: is not set; give --follow PATH, or set path in [data] of " +
+                     options.config_file.value_or("the configuration")};
+  return setup;
+}
+
+}  // namespace
 
 ExitCode run_predict(const PredictOptions& options) {
-  return predict(options, {machine_files(), write_to_reader,
-                           [](const std::string& text) { log_warning("{}", text); },
-                           [](const std::string& text) { log_error_lines(text); }});
+  return predict(options, machine_io());
+}
+
+ExitCode run_follow(const FollowOptions& options) {
+  auto setup = setup_of(options);
+  if (!setup) {
+    log_error_lines(setup.error().message);
+    return ExitCode::Configuration;
+  }
+  std::optional<NoCoreDumps> no_core_dumps;
+  if (setup->broker && !setup->broker->password.empty()) no_core_dumps.emplace();
+  return follow(std::move(*setup));
 }
 
 }  // namespace signet

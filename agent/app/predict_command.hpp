@@ -1,10 +1,13 @@
 #pragma once
 
+#include "agent/config/options.hpp"
 #include "core/predict/predict.hpp"
 
 namespace signet {
 
-/// `signet-agent predict`, with the files and pipes of this machine.
+/// `signet-agent predict`, with files and the standard streams.
 ExitCode run_predict(const PredictOptions& options);
+/// The same with --follow or --config.
+ExitCode run_follow(const FollowOptions& options);
 
 }  // namespace signet

@@ -4,4 +4,4 @@ add_library(signet_agent_config STATIC config.cpp config_guest.cpp config_keep.c
 add_library(signet::agent_config ALIAS signet_agent_config)
 target_link_libraries(signet_agent_config
   PUBLIC signet::config signet::guest signet::predict
-  PRIVATE signet::identity signet::warnings CLI11::CLI11)
+  PRIVATE signet::broker_address signet::identity signet::warnings CLI11::CLI11)

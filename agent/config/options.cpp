@@ -10,6 +10,7 @@
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/daemon_keys.hpp"
+#include "core/mqtt/broker_address.hpp"
 #include "core/predict/predict_options.hpp"
 
 namespace signet {
@@ -119,6 +120,50 @@ CLI::App* add_bench(CLI::App& app, BenchOptions& options) {
   return bench;
 }
 
+void add_follow(CLI::App& predict, FollowOptions& options) {
+  predict
+      .add_option("--follow", options.path,
+                  "Keep running, and predict each new sample of this log, folder or pattern; - is "
+                  "the standard input")
+      ->type_name("PATH");
+  predict
+      .add_option("--config", options.config_file,
+                  "Follow the data of this agent configuration, unless --follow names others")
+      ->type_name("FILE");
+  predict
+      .add_option("--mqtt", options.mqtt,
+                  "Publish the predictions at this broker, as sensors for Home Assistant: "
+                  "mqtt://USER:PASSWORD@HOST:PORT; default: the variable SIGNET_MQTT")
+      ->type_name("URL");
+  predict
+      .add_option("--name", options.name,
+                  "Name of this board in MQTT topics; default: the host's name")
+      ->type_name("NAME");
+}
+
+AgentCommand predict_command(const PredictArguments& arguments, FollowOptions follow) {
+  const auto wrong = [](const std::string& text) { return usage_error("signet-agent", text); };
+  auto options = checked(arguments);
+  if (!options) return wrong(options.error().message);
+  if (!follow.path && !follow.config_file) {
+    if (follow.mqtt || follow.name)
+      return wrong("--mqtt and --name need --follow PATH, or --follow - for the standard input");
+    return std::move(*options);
+  }
+  if (!arguments.data.empty())
+    return wrong(
+        "DATA: is not allowed with --follow or --config; give one path to --follow, and "
+        "put a pattern in quotes");
+  if (follow.mqtt && !parse_broker_address(*follow.mqtt))
+    return wrong("--mqtt: " + std::string(kBrokerAddressRule));
+  AgentConfig scratch;
+  if (auto valid = config::set_over(agent_keys(), {{"--name", "name", follow.name}}, scratch);
+      !valid)
+    return wrong(valid.error().message);
+  follow.predict = std::move(*options);
+  return follow;
+}
+
 /// All invalid values, one per line.
 std::string objections(const JoinOptions& options) {
   AgentOptions as_run;
@@ -149,7 +194,9 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   const auto* doctor = agent_options_detail::add_doctor(app, doctor_options);
   const auto* bench = agent_options_detail::add_bench(app, bench_options);
   PredictArguments predict_arguments;
-  const auto* predict = add_predict(app, predict_arguments);
+  FollowOptions follow_options;
+  auto* predict = add_predict(app, predict_arguments);
+  agent_options_detail::add_follow(*predict, follow_options);
   const auto* sample =
       app.add_subcommand("sample-config", "Print a configuration file with every key.");
   try {
@@ -162,11 +209,8 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   if (sample->parsed()) return ExitNow{ExitCode::Done, sample_agent_config()};
   if (doctor->parsed()) return doctor_options;
   if (bench->parsed()) return bench_options;
-  if (predict->parsed()) {
-    auto predict_options = checked(predict_arguments);
-    if (!predict_options) return usage_error("signet-agent", predict_options.error().message);
-    return std::move(*predict_options);
-  }
+  if (predict->parsed())
+    return agent_options_detail::predict_command(predict_arguments, std::move(follow_options));
   if (join->parsed()) {
     join_options.start = !do_not_start;
     const auto wrong = agent_options_detail::objections(join_options);

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -52,9 +53,21 @@ struct BenchOptions {
   bool operator==(const BenchOptions&) const = default;
 };
 
+/// Command line of `signet-agent predict` with --follow or --config.
+struct FollowOptions {
+  PredictOptions predict;  ///< without data
+  std::optional<std::string> path = {}, config_file = {}, mqtt = {}, name = {};
+};
+
+/// The error of a broker's address, which does not repeat a password.
+inline constexpr std::string_view kBrokerAddressRule =
+    "is not the address of a broker; write mqtt://HOST, mqtt://USER:PASSWORD@HOST:PORT, or "
+    "mqtts:// "
+    "for TLS";
+
 /// The parsed command line of an agent.
-using AgentCommand =
-    std::variant<AgentOptions, JoinOptions, DoctorOptions, BenchOptions, PredictOptions, ExitNow>;
+using AgentCommand = std::variant<AgentOptions, JoinOptions, DoctorOptions, BenchOptions,
+                                  PredictOptions, FollowOptions, ExitNow>;
 
 /// Parses the arguments, without the program's name. Help, version and sample-config end with code
 /// Done. Unknown words, missing values and invalid values end with Usage.

@@ -16,6 +16,7 @@ struct PredictionFormat {
   bool all_probabilities = false;   ///< of all classes, not only of the most likely one
   std::optional<double> threshold;  ///< of a reconstruction: larger errors are anomalies
   std::optional<std::string> file;  ///< begins each line, if the data are several files
+  bool times = false;  ///< lines have the time of their row, as those of a forecast always do
 };
 
 /// A field of a CSV file, quoted if necessary. If a spreadsheet would evaluate the text as a
@@ -29,7 +30,8 @@ std::string name_or_number(const std::vector<std::string>& names, std::size_t in
 std::string prediction_header(const ModelCard& card, const PredictionFormat& format);
 
 /// One line per sample. Classes and features without names are numbered from 0. For a model with
-/// windows, each line begins with the end of the sample from `ends`.
+/// windows, each line begins with the end of the sample from `ends`; a forecast adds its time and
+/// the time that it is for.
 std::string prediction_lines(const ModelCard& card, const PredictionFormat& format,
                              const Predictions& predictions,
                              std::span<const SamplePlace> ends = {});

@@ -46,6 +46,13 @@ bench_table() { # ARGUMENT...
   /usr/bin/python3 "$root/tests/bench/table.py" --build "$root/build/$bench_preset" "$@"
 }
 
+# Measures the service for predictions, from a row to its MQTT message.
+bench_predict() { # ARGUMENT...
+  need_packages rounds broker
+  build_preset "$bench_preset" signet-agent
+  /usr/bin/python3 "$root/tests/bench/predict.py" --build "$root/build/$bench_preset" "$@"
+}
+
 # Gradients, and the memory of an agent that computes them; --peer beside PyTorch.
 bench_gradients() { # ARGUMENT...
   local groups=(rounds)
@@ -69,7 +76,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | page | table | gradients)
+    rounds | page | table | gradients | predict)
       "bench_$name" "${arguments[@]}"
       return
       ;;

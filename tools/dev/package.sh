@@ -88,7 +88,7 @@ package_file() { # ARCH NAME -> path
 check_unit() { # UNIT FOLDER
   local name copy said
   name=$(basename "$1")
-  copy=$2/$name
+  copy=$2/${name/@./@job.}
   sed -e "s#^ExecStart=[^ ]*#ExecStart=$(type -P true)#" -e '/^Documentation=/d' "$1" >"$copy"
   said=$(systemd-analyze verify --man=no "$copy" 2>&1) || said+=" (exit code $?)"
   [[ -z $said ]] || fail "$name: systemd-analyze verify says: $said"
@@ -122,7 +122,7 @@ check_contents() { # NAME UNPACKED
       "usr/share/$1/${1#signet-}.toml") ;;
   esac
   if [[ $1 == signet-agent ]]; then
-    wanted+=(usr/lib/systemd/system/signet-trainer.service usr/lib/python3/dist-packages/signet.py)
+    wanted+=(usr/lib/systemd/system/signet-{trainer,predict@}.service usr/lib/python3/dist-packages/signet.py)
   fi
   for file in "${wanted[@]}"; do
     [[ -e $2/$file ]] || fail "the package $1 has no $file"
@@ -168,6 +168,7 @@ check_packages() { # ARCH
   for name in signet-agent signet-coordinator; do
     check_unit "$folder/$name/usr/lib/systemd/system/$name.service" "$folder"
   done
+  check_unit "$folder/signet-agent/usr/lib/systemd/system/signet-predict@.service" "$folder"
   quietly "lintian on $1" "$root/build/$1.lintian.log" \
     lintian --fail-on error --allow-root "$root/build/packages/$1"/*.deb
   say "packages are in build/packages/$1/"

@@ -31,7 +31,7 @@ build libprotozero-dev         ONNX files
 build libsystemd-dev           a service tells its manager how it does
 build libcivetweb-dev          the page that shows a run in a browser
 build libqrencode-dev          its link for a phone
-build libmosquitto-dev         reports runs to Home Assistant
+build libmosquitto-dev         reports runs and predictions to Home Assistant
 test  catch2                   tests
 test  mosquitto                MQTT broker for tests
 test  openssl                  makes its certificates
@@ -46,6 +46,8 @@ demo  dataset-fashion-mnist    what the demo trains on: 70,000 images
 bench libbenchmark-dev         benchmarks
 rounds python3                 starts the processes of the benchmark of rounds
 tables python3-pandas          reads the table of a benchmark for comparison
+broker mosquitto               the benchmark of predictions publishes there
+broker mosquitto-clients       receives its messages
 peer  python3-zmq              the vote that the benchmark of rounds is compared with
 peer  python3-numpy            the same
 torch python3-torch            tests of PyTorch models, and gradients to compare ours with

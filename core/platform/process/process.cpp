@@ -65,8 +65,11 @@ void return_freed_memory() {
 }
 
 void hide_arguments(std::span<char* const> arguments, std::string_view secret) {
-  for (char* const argument : arguments)
-    if (secret == argument) std::memset(argument, '*', secret.size());
+  for (char* const argument : arguments) {
+    const std::string_view text = argument;  // may be "--option=secret"
+    if (text == secret || text.ends_with("=" + std::string(secret)))
+      std::memset(argument + text.size() - secret.size(), '*', secret.size());
+  }
 }
 
 int process_id() {

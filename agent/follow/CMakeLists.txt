@@ -1,0 +1,8 @@
+# Predictions as a service.
+add_library(signet_agent_follow STATIC
+  file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
+  log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
+add_library(signet::agent_follow ALIAS signet_agent_follow)
+target_link_libraries(signet_agent_follow
+  PUBLIC signet::mqtt_link signet::platform signet::predict
+  PRIVATE signet::agent_board signet::warnings nlohmann_json::nlohmann_json)

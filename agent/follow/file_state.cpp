@@ -1,0 +1,65 @@
+#include "agent/follow/file_state.hpp"
+
+#include <cerrno>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/platform/system_error.hpp"
+
+namespace signet {
+namespace {
+
+std::int64_t nanoseconds_of(const statx_timestamp& time) {
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(time.tv_sec) * 1'000'000'000 +
+                                   time.tv_nsec);
+}
+
+std::optional<FileState> state_at(int fd, const char* path, int flags) {
+  struct statx about = {};
+  if (::statx(fd, path, flags, STATX_BASIC_STATS | STATX_BTIME, &about) != 0 ||
+      !S_ISREG(about.stx_mode))
+    return std::nullopt;
+  const FileId id{std::uint64_t{about.stx_dev_major} << 32 | about.stx_dev_minor, about.stx_ino,
+                  (about.stx_mask & STATX_BTIME) != 0 ? nanoseconds_of(about.stx_btime) : 0};
+  return FileState{id, about.stx_size, nanoseconds_of(about.stx_mtime),
+                   nanoseconds_of(about.stx_ctime), about.stx_nlink == 0};
+}
+
+}  // namespace
+
+std::optional<FileState> file_state(const std::string& path) {
+  return state_at(AT_FDCWD, path.c_str(), 0);
+}
+
+Result<HeldFile> HeldFile::open(const std::string& path) {
+  const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_LARGEFILE);
+  if (fd < 0) return system_error(errno, path, "cannot be opened for reading");
+  return HeldFile(fd);
+}
+
+HeldFile::HeldFile(HeldFile&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
+
+HeldFile& HeldFile::operator=(HeldFile&& other) noexcept {
+  std::swap(fd_, other.fd_);
+  return *this;
+}
+
+HeldFile::~HeldFile() {
+  if (fd_ >= 0) ::close(fd_);
+}
+
+std::optional<FileState> HeldFile::state() const {
+  return state_at(fd_, "", AT_EMPTY_PATH);
+}
+
+std::string HeldFile::read(std::uint64_t offset, std::size_t count) const {
+  std::string bytes(count, '\0');
+  const ssize_t got = ::pread64(fd_, bytes.data(), count, static_cast<off64_t>(offset));
+  bytes.resize(got < 0 ? 0 : static_cast<std::size_t>(got));
+  return bytes;
+}
+
+}  // namespace signet

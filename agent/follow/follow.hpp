@@ -1,0 +1,23 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/mqtt/broker_address.hpp"
+#include "core/predict/predict.hpp"
+
+namespace signet {
+
+struct FollowSetup {
+  PredictOptions options;  ///< its `data` is followed
+  PredictIo io;
+  std::optional<BrokerAddress> broker;
+  std::string board;  ///< name in MQTT topics
+};
+
+/// Predicts each new sample until a signal stops it, or its output or a pipe of data ends. It waits
+/// for a model and data that do not exist yet; a first model that cannot be used gives the exit
+/// code Configuration. docs/predictions.md has the rules.
+ExitCode follow(FollowSetup setup);
+
+}  // namespace signet

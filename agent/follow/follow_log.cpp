@@ -1,0 +1,153 @@
+// Feeds a followed log to the input path as if it were a pipe.
+#include <charconv>
+#include <deque>
+#include <utility>
+
+#include "agent/follow/log_reader.hpp"
+#include "agent/follow/prediction_service.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace {
+
+/// One table of a log: its old and new lines in all files that continue it.
+class FollowedTable final : public SampleSink {
+ public:
+  FollowedTable(PredictionService& service, LogReader& reader, LogPiece first)
+      : service_(service), reader_(reader), name_(first.file), next_(std::move(first)) {}
+
+  /// Returns the first piece of the next table, if that has ended this one.
+  std::optional<LogPiece> read() {
+    const FollowedPath followed = service_.followed();
+    DataFiles files = followed.files;
+    files.open = [&](const std::string& path) -> Result<OpenedFile> {
+      if (path != name_ || lines_ > 0) return followed.files.open(path);
+      return OpenedFile{0, [this] { return Result(next_bytes()); }, [] { return true; }};
+    };
+    const Status done = stream_samples(followed.spec, {{{name_}}}, files, *this);
+    if (!done && !has_other_model_ && service_.runs()) {
+      service_.warn(located(done.error().message).text +
+                    "; no row is predicted until the next header or file");
+      if (!next_) reader_.skip_table();
+    }
+    return lines_ > 0 ? std::move(next_) : std::nullopt;
+  }
+
+  Status add(const std::string& /*file*/, std::vector<float> features,
+             std::span<const SamplePlace> places) override {
+    if (has_other_model_) return {};
+    const std::size_t width = features.size() / places.size();
+    for (std::size_t first = 0, end = 0; first < places.size(); first = end) {
+      const Section& section = section_of(places[first].line);
+      std::vector<SamplePlace> own;
+      for (; end < places.size() && &section_of(places[end].line) == &section; ++end)
+        if (places[end].line > old_lines_)
+          own.emplace_back(places[end]).line = section.line_in_file(places[end].line);
+      const auto values =
+          std::span(features).subspan((end - own.size()) * width, own.size() * width);
+      service_.answer(section.file, {values.begin(), values.end()}, std::move(own));
+    }
+    return {};
+  }
+
+  Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
+    if (const Located message = located(problem.message); !message.is_old)
+      service_.warn(message.text);
+    return {};
+  }
+  void remark(const std::string& text) override { log_info("{}", located(text).text); }
+  bool wants_times() const override { return true; }
+
+ private:
+  /// Consecutive lines of one file.
+  struct Section {
+    std::string file;
+    std::uint64_t first_in_table, first_in_file;
+
+    std::uint64_t line_in_file(std::uint64_t line) const {
+      return line < first_in_table ? first_in_file : line - first_in_table + first_in_file;
+    }
+  };
+  struct Located {
+    std::string text;
+    bool is_old = false;
+  };
+
+  const Section& section_of(std::uint64_t line) const {
+    auto section = sections_.rbegin();
+    while (section + 1 != sections_.rend() && section->first_in_table > line) ++section;
+    return *section;
+  }
+
+  /// Gives a message that begins with "FILE:LINE" the file and line of the log.
+  Located located(const std::string& message) const {
+    if (!message.starts_with(name_ + ":") || sections_.empty()) return {message};
+    std::uint64_t line = 0;
+    const char* const end = message.data() + message.size();
+    const auto number = std::from_chars(message.data() + name_.size() + 1, end, line);
+    if (number.ec != std::errc()) return {sections_.back().file + message.substr(name_.size())};
+    const Section& section = section_of(line);
+    return {section.file + ":" + std::to_string(section.line_in_file(line)) +
+                std::string(number.ptr, end),
+            line <= old_lines_};
+  }
+
+  /// Waits for lines; none at the end of the table.
+  Bytes next_bytes() {
+    while (!next_) {
+      if (!service_.runs()) return {};
+      has_other_model_ = reader_.is_between_reads() && service_.renew_model(true);
+      if (has_other_model_) {
+        reader_.rewind(service_.spec());
+        return {};
+      }
+      next_ = reader_.next(steady_now());
+      if (!next_) service_.wait(reader_.due());
+    }
+    if (next_->begins_table && lines_ > 0) return {};
+    const LogPiece piece = *std::exchange(next_, std::nullopt);
+    count_lines(piece);
+    const ByteView bytes = view_bytes(piece.text);
+    return {bytes.begin(), bytes.end()};
+  }
+
+  void count_lines(const LogPiece& piece) {
+    constexpr std::size_t sections_max = 64;
+    if (sections_.empty() || sections_.back().file != piece.file ||
+        sections_.back().line_in_file(lines_ + 1) != piece.first_line)
+      sections_.push_back({piece.file, lines_ + 1, piece.first_line});
+    if (sections_.size() > sections_max) sections_.pop_front();
+    lines_ += piece.lines;
+    if (piece.is_old) old_lines_ = lines_;
+  }
+
+  PredictionService& service_;
+  LogReader& reader_;
+  std::string name_;  // by which the input path knows the table
+  std::optional<LogPiece> next_;
+  std::deque<Section> sections_;
+  std::uint64_t lines_ = 0, old_lines_ = 0;
+  bool has_other_model_ = false;  // which needs other samples
+};
+
+}  // namespace
+
+void follow_log(PredictionService& service) {
+  const FollowedPath followed = service.followed();
+  LogReader reader(followed);
+  service.begin(followed.files.list(followed.path) ||
+                followed.path.find_first_of("*?[") != std::string::npos);
+  std::optional<LogPiece> first;
+  while (service.runs()) {
+    if (first) {
+      first = FollowedTable(service, reader, *std::move(first)).read();
+      continue;
+    }
+    if (reader.is_between_reads() && service.renew_model(true)) reader.rewind(service.spec());
+    first = reader.next(steady_now());
+    if (!first) service.wait(reader.due());
+  }
+}
+
+}  // namespace signet

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "agent/follow/file_state.hpp"
+#include "core/base/data_files.hpp"
+#include "core/data/spec.hpp"
+
+namespace signet {
+
+/// The data that a service follows.
+struct FollowedPath {
+  std::string path;  ///< a file, a folder or a pattern; it need not exist yet
+  DataSpec spec;
+  DataFiles files;
+  std::function<void(const std::string& text)> warn;
+  std::int64_t started_ns = 0;  ///< start of the service, since 1970
+
+  /// For files that appear after there were none: true if they are older than the service, as on a
+  /// disk that is mounted late.
+  bool was_there(const FileState& file) const {
+    constexpr std::int64_t coarse_clock_ns = 2'000'000'000;
+    return file.changed_ns < started_ns - coarse_clock_ns;
+  }
+};
+
+}  // namespace signet

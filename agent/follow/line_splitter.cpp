@@ -1,0 +1,44 @@
+#include "agent/follow/line_splitter.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/input/table/header.hpp"
+
+namespace signet {
+
+std::string LineSplitter::add(std::string_view bytes) {
+  std::string text, lines;
+  decoder_.append(view_bytes(bytes), text);
+  for (const char c : text) {
+    if (c == '\0' || (std::exchange(after_return_, c == '\r') && c == '\n')) continue;
+    if (c == '\n' || c == '\r') {
+      lines.append(too_long_ ? std::string_view() : line_).push_back('\n');
+      line_.clear();
+      too_long_ = false;
+    } else if (line_.size() < kLineBytesMax) {
+      line_ += c;
+    } else if (!std::exchange(too_long_, true)) {
+      ++dropped_;
+    }
+  }
+  return lines;
+}
+
+bool is_heading(std::string_view line) {
+  if (line.ends_with('\n')) line.remove_suffix(1);
+  if (line.empty() || line[0] == '{' || (line[0] >= '0' && line[0] <= '9')) return false;
+  const std::string_view separators =
+      line.find_first_of(",;\t") == std::string_view::npos ? " " : ",;\t";
+  for (std::size_t at = 0; at < line.size();) {
+    const std::size_t end = std::min(line.find_first_of(separators, at), line.size());
+    std::string_view cell = trimmed(line.substr(at, end - at));
+    if (cell.size() > 1 && cell.starts_with('"') && cell.ends_with('"'))
+      cell = cell.substr(1, cell.size() - 2);
+    if (!cell.empty() && is_value(cell)) return false;
+    at = end + 1;
+  }
+  return true;
+}
+
+}  // namespace signet

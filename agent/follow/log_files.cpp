@@ -1,0 +1,100 @@
+#include "agent/follow/log_files.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/input/bytes/file_names.hpp"
+#include "core/input/sources.hpp"
+
+namespace signet {
+namespace {
+
+constexpr std::size_t kEarlierFilesMax = 256;
+
+std::string without_numbers(const std::string& path) {
+  std::string name = folder_part(path) + unrotated(name_part(path));
+  std::erase_if(name, [](char c) { return (c >= '0' && c <= '9') || c == '-' || c == '_'; });
+  return name;
+}
+
+std::vector<LogFile> files_at(const FollowedPath& followed, bool rotated) {
+  std::vector<LogFile> files;
+  const auto sources =
+      find_sources(followed.spec, {followed.path}, Part::Train, followed.files.list, rotated);
+  if (!sources) return files;
+  for (const Source& source : sources->files)
+    if (const auto state = file_state(source.path)) files.push_back({source.path, *state});
+  std::ranges::stable_sort(files, {}, [](const LogFile& file) { return file.state.written_ns; });
+  return files;
+}
+
+}  // namespace
+
+bool is_same_log(const std::string& a, const std::string& b) {
+  return without_numbers(a) == without_numbers(b);
+}
+
+std::vector<LogFile> LogFiles::list() const {
+  std::vector<LogFile> files = files_at(followed_, false);
+  std::set<std::string> originals{followed_.path};
+  for (const LogFile& file : files) originals.insert(file.path);
+  const bool is_pattern = followed_.path.find_first_of("*?[") != std::string::npos;
+  std::erase_if(files, [&](const LogFile& file) {
+    if (without_gz(file.path) != file.path) return true;
+    const std::string original = folder_part(file.path) + unrotated(name_part(file.path));
+    if (original == file.path || file.path == followed_.path) return false;
+    // A pattern such as log-* may stand for daily files whose names end with their dates.
+    return !is_pattern || originals.contains(original);
+  });
+  return files;
+}
+
+void LogFiles::carry_over(std::vector<LogFile>& found,
+                          const std::optional<LogFile>& current) const {
+  std::map<FileId, std::uint64_t> by_id;
+  std::map<std::string, std::uint64_t> by_path;
+  for (const LogFile& file : files_) {
+    by_id[file.state.id] = file.seen;
+    if (!current || file.path != current->path) by_path[file.path] = file.seen;
+  }
+  if (current) by_id[current->state.id] = current->seen;
+  for (LogFile& file : found) {
+    const auto same = by_id.find(file.state.id);
+    file.seen = same != by_id.end() ? same->second : by_path[file.path];
+    // A file that has lost most of its length was begun again; otherwise it was edited.
+    if (file.state.size < file.seen)
+      file.seen = 2 * file.state.size < file.seen ? 0 : file.state.size;
+  }
+}
+
+const std::vector<LogFile>& LogFiles::scan(const std::optional<LogFile>& current) {
+  const bool first = !std::exchange(scanned_, true);
+  std::vector<LogFile> found = list();
+  if (found.empty()) return none_;  // The files may come back, as on a network drive.
+  if (files_.empty()) {
+    for (LogFile& file : found)
+      if (first || followed_.was_there(file.state)) file.seen = file.state.size;
+  } else {
+    carry_over(found, current);
+  }
+  return files_ = std::move(found);
+}
+
+std::vector<std::string> LogFiles::earlier_than(const LogFile& file, std::uint64_t bytes) const {
+  std::vector<std::string> paths;
+  std::uint64_t sum = file.state.size;
+  std::vector<LogFile> all = files_at(followed_, true);
+  const auto own =
+      std::ranges::find(all, file.state.id, [](const LogFile& f) { return f.state.id; });
+  for (auto each = own; each != all.begin() && sum < bytes && paths.size() < kEarlierFilesMax;) {
+    if (!is_same_log((--each)->path, file.path)) continue;
+    paths.push_back(each->path);
+    sum += each->state.size;
+  }
+  std::ranges::reverse(paths);
+  return paths;
+}
+
+}  // namespace signet

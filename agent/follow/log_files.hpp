@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "agent/follow/followed_path.hpp"
+
+namespace signet {
+
+struct LogFile {
+  std::string path;
+  FileState state;
+  std::uint64_t seen = 0;  ///< bytes that were there at the start, or have been read
+};
+
+/// The files of a log that may grow, and how much of each is known. Rotated and compressed versions
+/// are not among them.
+class LogFiles {
+ public:
+  /// `followed` must outlive the object.
+  explicit LogFiles(const FollowedPath& followed) : followed_(followed) {}
+
+  /// Lists the files again; the last written one is the last. `current` is the file that is being
+  /// read. The result is valid until the next call.
+  const std::vector<LogFile>& scan(const std::optional<LogFile>& current);
+
+  /// The files that precede `file` in its log, oldest first: enough of them to have `bytes` with
+  /// it.
+  std::vector<std::string> earlier_than(const LogFile& file, std::uint64_t bytes) const;
+
+ private:
+  std::vector<LogFile> list() const;
+  void carry_over(std::vector<LogFile>& found, const std::optional<LogFile>& current) const;
+
+  const FollowedPath& followed_;
+  std::vector<LogFile> files_, none_;
+  bool scanned_ = false;
+};
+
+/// True if two paths differ only in their numbers, as daily and rotated files do.
+bool is_same_log(const std::string& a, const std::string& b);
+
+}  // namespace signet

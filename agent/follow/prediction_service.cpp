@@ -1,0 +1,201 @@
+#include "agent/follow/prediction_service.hpp"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <utility>
+
+#include <poll.h>
+#include <unistd.h>
+
+#include "agent/board/wall_clock.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace {
+
+constexpr Duration kWaitMax = std::chrono::seconds(1), kWarningEvery = std::chrono::minutes(1);
+constexpr int kWarningsAtOnce = 20;
+
+WrittenTime local_time(std::optional<std::int64_t> utc_ms) {
+  const WallClock clock = wall_clock();
+  const WrittenTime epoch{
+      .offset_ms = clock.offset_ms, .has_date = true, .has_clock = true, .has_offset = true};
+  return time_after(epoch, utc_ms.value_or(clock.utc_ms) + clock.offset_ms);
+}
+
+}  // namespace
+
+PredictionService::PredictionService(FollowSetup setup)
+    : setup_(std::move(setup)),
+      models_(setup_.options, setup_.io),
+      started_ms_(wall_clock().utc_ms) {
+  format_.json = setup_.options.json;
+  format_.all_probabilities = setup_.options.all_probabilities;
+  format_.times = true;
+}
+
+bool PredictionService::wait_for_model() {
+  const std::string& path = setup_.options.model;
+  const auto is_missing = [&] {
+    const auto start = read_file_start(path, 1);
+    return !start && start.error().kind == ErrorKind::Missing;
+  };
+  if (is_missing()) {
+    log_warning("there is no model {} yet; waiting for it", path);
+    manager_.ready();
+  }
+  watch_.add(folder_of(link_target(path)));
+  while (runs() && (is_missing() || watch_.is_being_written(path))) {
+    manager_.say(steady_now(), "waiting for the model " + path);
+    wait(kNever);
+  }
+  if (!runs()) return false;
+  auto model = models_.load();
+  if (!model) {
+    setup_.io.fail(model.error().message);
+    code_ = ExitCode::Configuration;
+    return false;
+  }
+  const std::string& job = model->predictor.card().job;
+  if (setup_.broker)
+    publisher_.emplace(*setup_.broker,
+                       PredictionSensors(setup_.board, job.empty() ? "model" : job));
+  started_ms_ = wall_clock().utc_ms;
+  use(std::move(*model));
+  return true;
+}
+
+void PredictionService::use(ServedModel model) {
+  model_ = std::move(model);
+  spec_ = input_settings(card());
+  format_.threshold = model_->threshold;
+  if (publisher_) publisher_->set_model(card(), format_);
+  log_info("using the model {}: job '{}', round {}", setup_.options.model, card().job,
+           card().round);
+}
+
+bool PredictionService::renew_model(bool may_restart) {
+  const std::string& path = setup_.options.model;
+  if (!models_.has_changed()) return false;
+  auto next = models_.load();
+  if (!next) {
+    // Another attempt follows when it has grown.
+    if (!watch_.is_being_written(path))
+      warn(next.error().message + "; the previous model stays in use");
+    return false;
+  }
+  const bool restarts = !reads_alike(next->predictor.card(), card());
+  std::string objection = objection_to_model(next->predictor.card(), card());
+  if (objection.empty() && restarts && !may_restart)
+    objection = "it reads its data in another way, and a pipe cannot be read again";
+  if (!objection.empty()) {
+    log_warning(
+        "{}: the new model is refused, because {}; the previous one stays in use until this "
+        "service is restarted",
+        path, objection);
+    return false;
+  }
+  use(std::move(*next));
+  return restarts;
+}
+
+FollowedPath PredictionService::followed() {
+  DataFiles files = setup_.io.files;
+  files.list = [this](const std::string& folder) {
+    watch_.add(folder);
+    return setup_.io.files.list(folder);
+  };
+  return {setup_.options.data, spec_, std::move(files),
+          [this](const std::string& text) { warn(text); }, started_ms_ * 1'000'000};
+}
+
+void PredictionService::begin(bool names_files) {
+  if (names_files) format_.file = "";
+  watch_.add(folder_of(link_target(setup_.options.data)));
+  log_info("waiting for new samples in {}", setup_.options.data);
+  manager_.ready();
+}
+
+bool PredictionService::runs() {
+  manager_.alive(steady_now());
+  return signals_.received() == 0 && !code_;
+}
+
+void PredictionService::wait(Instant due, int input) {
+  const Instant now = steady_now();
+  if (model_ && manager_.listens(now))
+    manager_.say(now, fmt::format("{} predictions for {}; model of round {}", answers_,
+                                  setup_.options.data, card().round));
+  const Duration time = std::max(now, std::min({due, manager_.due(), now + kWaitMax})) - now;
+  std::array<pollfd, 4> sources{{{watch_.descriptor(), POLLIN, 0},
+                                 {STDOUT_FILENO, 0, 0},
+                                 {waker_.descriptor(), POLLIN, 0},
+                                 {input, POLLIN, 0}}};
+  ::poll(sources.data(), sources.size(),
+         static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(time).count()));
+  if (sources[0].revents != 0) watch_.read_events();
+  if (sources[1].revents != 0 && !code_) code_ = ExitCode::Done;  // its reader has closed it
+}
+
+void PredictionService::answer(const std::string& file, std::vector<float> features,
+                               std::vector<SamplePlace> places,
+                               std::optional<std::int64_t> time_ms) {
+  if (places.empty() || code_) return;
+  const WrittenTime otherwise = local_time(time_ms);
+  for (SamplePlace& place : places)
+    if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
+  if (format_.file) format_.file = file;
+  const Dataset data({card().inputs_count()}, std::move(features), {}, {});
+  const Predictions& predictions = model_->predictor.predict(data, 0, data.size());
+  answers_ += places.size();
+  if (publisher_) publish(predictions, places);
+  // The journal would keep each of them on the memory card.
+  if (!publisher_ || !manager_.present())
+    print(prediction_lines(card(), format_, predictions, places));
+  note_outside(model_->predictor.outside());
+}
+
+void PredictionService::publish(const Predictions& predictions,
+                                const std::vector<SamplePlace>& places) {
+  PredictionFormat format = format_;
+  format.json = true;
+  const std::string lines = prediction_lines(card(), format, predictions, places);
+  std::size_t at = 0;
+  for (const SamplePlace& place : places) {
+    const std::size_t end = lines.find('\n', at);
+    publisher_->publish(place.group, lines.substr(at, end - at));
+    at = end + 1;
+  }
+}
+
+/// A new header precedes lines whose columns have changed with the model.
+void PredictionService::print(const std::string& text) {
+  const std::string header = prediction_header(card(), format_);
+  const auto written =
+      setup_.io.write(std::exchange(header_, header) == header ? text : header + text);
+  if (!written) setup_.io.fail(written.error().message);
+  if (!written || !*written) code_ = written ? ExitCode::Done : ExitCode::Other;
+}
+
+void PredictionService::note_outside(std::uint64_t count) {
+  const std::uint64_t before = std::exchange(outside_, outside_ + count);
+  if (std::bit_width(outside_) > std::bit_width(before))
+    warn("values outside the range that the model knows make predictions unreliable (" +
+         std::to_string(outside_) + " so far); check the sensors and their units, or train again");
+}
+
+void PredictionService::warn(const std::string& text) {
+  const Instant now = steady_now();
+  if (warnings_until_ > now + (kWarningsAtOnce - 1) * kWarningEvery) {
+    ++omitted_;
+    return;
+  }
+  warnings_until_ = std::max(warnings_until_, now) + kWarningEvery;
+  const std::uint64_t omitted = std::exchange(omitted_, 0);
+  setup_.io.warn(omitted == 0 ? text : fmt::format("{} (and {} more warnings)", text, omitted));
+}
+
+}  // namespace signet

@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "agent/follow/folder_watch.hpp"
+#include "agent/follow/follow.hpp"
+#include "agent/follow/followed_path.hpp"
+#include "agent/follow/model_watch.hpp"
+#include "agent/follow/publisher.hpp"
+#include "core/platform/process/service.hpp"
+#include "core/platform/process/signals.hpp"
+
+namespace signet {
+
+/// What following a log, a folder and a pipe have in common: the model, the outputs, and waiting.
+class PredictionService {
+ public:
+  explicit PredictionService(FollowSetup setup);
+
+  /// Returns false if the service has ended without a model. Most other methods need one.
+  bool wait_for_model();
+  /// Takes up a changed model file. Returns true if the data have to be read anew for it, which
+  /// only happens if `may_restart`.
+  bool renew_model(bool may_restart);
+  const DataSpec& spec() const { return spec_; }
+  FollowedPath followed();
+  FolderWatch& watch() { return watch_; }
+
+  /// Tells the service manager that the old data are known, and later samples are new.
+  void begin(bool names_files);
+  /// Waits for a change of a watched folder, for `input` or until `due`, but for a second at most.
+  void wait(Instant due, int input = -1);
+  /// False after a signal, or if the output has ended. Also reports to the watchdog.
+  bool runs();
+  /// Set if the service has ended by itself.
+  std::optional<ExitCode> code() const { return code_; }
+
+  /// Predicts samples, and prints and publishes the results. Those without a time get `time_ms`,
+  /// since 1970, or else the present time.
+  void answer(const std::string& file, std::vector<float> features, std::vector<SamplePlace> places,
+              std::optional<std::int64_t> time_ms = {});
+  /// Logs a warning; of a flood, one a minute.
+  void warn(const std::string& text);
+
+ private:
+  const ModelCard& card() const { return model_->predictor.card(); }
+  void use(ServedModel model);
+  void print(const std::string& text);
+  void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
+  void note_outside(std::uint64_t count);
+
+  FollowSetup setup_;
+  Waker waker_;
+  StopSignals signals_{waker_};
+  ServiceManager manager_;
+  FolderWatch watch_;
+  ModelWatch models_;
+  std::optional<ServedModel> model_;
+  DataSpec spec_;
+  PredictionFormat format_;
+  std::string header_;  // the last one that was printed
+  std::int64_t started_ms_;
+  std::uint64_t answers_ = 0, outside_ = 0, omitted_ = 0;
+  Instant warnings_until_ = Instant::min();  // each warning adds a minute
+  std::optional<ExitCode> code_;
+  std::optional<Publisher> publisher_;
+};
+
+/// Each of these follows its kind of data until the service ends.
+void follow_log(PredictionService& service);
+void follow_files(PredictionService& service);
+
+}  // namespace signet

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <condition_variable>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "agent/follow/backlog.hpp"
+#include "agent/follow/prediction_sensors.hpp"
+#include "core/mqtt/mqtt_link.hpp"
+
+namespace signet {
+
+/// Publishes predictions at an MQTT broker, and keeps the newest ones while it is away.
+class Publisher {
+ public:
+  Publisher(const BrokerAddress& broker, PredictionSensors sensors);
+
+  void set_model(const ModelCard& card, const PredictionFormat& format);
+  /// In a burst it waits for the broker, but only once for one that takes no messages.
+  void publish(const std::string& group, std::string json);
+
+ private:
+  std::vector<MqttMessage> take_messages(bool all);
+
+  std::mutex mutex_;
+  std::condition_variable taken_;
+  PredictionSensors sensors_;  // this and the next two: under the mutex
+  Backlog backlog_;
+  bool stalled_ = false;
+  MqttLink link_;  // last, because its thread uses the members above
+};
+
+}  // namespace signet

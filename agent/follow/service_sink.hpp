@@ -1,0 +1,36 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "agent/follow/prediction_service.hpp"
+
+namespace signet {
+
+/// Passes all samples of a file or pipe to the service.
+class ServiceSink final : public SampleSink {
+ public:
+  /// `time_ms`: see PredictionService::answer().
+  explicit ServiceSink(PredictionService& service, std::optional<std::int64_t> time_ms = {})
+      : service_(service), time_ms_(time_ms) {}
+
+  Status add(const std::string& file, std::vector<float> features,
+             std::span<const SamplePlace> places) override {
+    service_.answer(file, std::move(features), {places.begin(), places.end()}, time_ms_);
+    return service_.runs() ? Status() : Error{ErrorKind::Unavailable, "the service has ended"};
+  }
+  Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
+    service_.warn(problem.message);
+    return {};
+  }
+  void remark(const std::string& text) override { service_.warn(text); }
+  bool wants_times() const override { return true; }
+
+ private:
+  PredictionService& service_;
+  std::optional<std::int64_t> time_ms_;
+};
+
+}  // namespace signet
