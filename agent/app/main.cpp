@@ -162,8 +162,9 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   auto transport =
       AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys)});
   if (!transport) return fail(ExitCode::Network, transport.error());
-  const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
-                                                parse_memory(config.data_memory).value_or(0));
+  const auto data =
+      std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
+                                  parse_memory(config.data_memory).value_or(0), config.renamed);
   AgentDaemon daemon(config, **transport, waker, signals,
                      trainer_factory(config, options.trainer_command, data, waker));
   daemon.renew_data_by([data] { return data->renew(); },

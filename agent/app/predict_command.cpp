@@ -47,8 +47,9 @@ Result<FollowSetup> setup_of(const FollowOptions& options) {
   if (!broker) return broker.error();
   if (auto set = set_log_level(config->log_level); !set) return set.error();
   FollowSetup setup{options.predict, machine_io(), *broker, options.name.value_or(config->name)};
+  setup.io.files.renamed = config->renamed;
   if (setup.board.empty()) setup.board = name_from_host(host_name());
-  setup.options.data = options.path.value_or(config->data_path);
+  if (!options.once) setup.options.data = options.path.value_or(config->data_path);
   if (setup.options.data.empty())
     return Error{ErrorKind::Missing,
                  "data.path: is not set; give --follow PATH, or set path in [data] of " +
@@ -68,6 +69,7 @@ ExitCode run_follow(const FollowOptions& options) {
     log_error_lines(setup.error().message);
     return ExitCode::Configuration;
   }
+  if (options.once) return predict(setup->options, setup->io);
   std::optional<NoCoreDumps> no_core_dumps;
   if (setup->broker && !setup->broker->password.empty()) no_core_dumps.emplace();
   return follow(std::move(*setup));

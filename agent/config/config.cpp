@@ -92,6 +92,7 @@ Keys make_keys() {
       shard_rule(), [](auto& c) -> auto& { return c.shard; });
   add_memory_key(keys);
   add_keep_keys(keys);
+  add_rename_key(keys);
   keys.integer(
       {"training.batch",
        "Samples per vote, to let a slow board keep up; 0 is the number of the job."},

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -58,6 +59,8 @@ struct AgentConfig {
   KeepRules keep = {};
   std::string trainer_socket = {};  ///< Unix socket for trainers; "": in the service's folder
   std::string board_root = {};  ///< folder with /sys and /proc of the board; not a key of the file
+  /// Columns of this board's tables, with the names that the job has for them.
+  std::map<std::string, std::string> renamed = {};
 
   bool operator==(const AgentConfig&) const = default;
 };

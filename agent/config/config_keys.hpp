@@ -14,5 +14,6 @@ void add_memory_key(config::KeyTable<AgentConfig>& keys);
 void add_guest_keys(config::KeyTable<AgentConfig>& keys);
 void add_model_keys(config::KeyTable<AgentConfig>& keys);
 void add_keep_keys(config::KeyTable<AgentConfig>& keys);
+void add_rename_key(config::KeyTable<AgentConfig>& keys);
 
 }  // namespace signet

@@ -128,7 +128,8 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
       ->type_name("PATH");
   predict
       .add_option("--config", options.config_file,
-                  "Follow the data of this agent configuration, unless --follow names others")
+                  "Read tables with the column names of this agent configuration; without DATA or "
+                  "--follow, follow its data")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,
@@ -150,10 +151,11 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
       return wrong("--mqtt and --name need --follow PATH, or --follow - for the standard input");
     return std::move(*options);
   }
-  if (!arguments.data.empty())
+  follow.once = !arguments.data.empty();
+  if (follow.once && (follow.path || follow.mqtt || follow.name))
     return wrong(
-        "DATA: is not allowed with --follow or --config; give one path to --follow, and "
-        "put a pattern in quotes");
+        "DATA: is not allowed with --follow, --mqtt or --name; give one path to --follow, and put "
+        "a pattern in quotes");
   if (follow.mqtt && !parse_broker_address(*follow.mqtt))
     return wrong("--mqtt: " + std::string(kBrokerAddressRule));
   AgentConfig scratch;

@@ -55,8 +55,10 @@ struct BenchOptions {
 
 /// Command line of `signet-agent predict` with --follow or --config.
 struct FollowOptions {
-  PredictOptions predict;  ///< without data
+  PredictOptions predict;
   std::optional<std::string> path = {}, config_file = {}, mqtt = {}, name = {};
+  bool once =
+      false;  ///< predict.data are predicted with the configuration, and nothing is followed
 };
 
 /// The error of a broker's address, which does not repeat a password.

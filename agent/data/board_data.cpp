@@ -21,8 +21,10 @@ namespace {
 
 /// Identifies the settings and files of a saved data set. A model file has all settings.
 std::string cache_key(const DataSpec& spec, const std::string& shard,
-                      const std::vector<Source>& files) {
+                      const std::vector<Source>& files, const DataFiles& machine) {
   std::uint64_t hash = spec.gathers_classes ? 1 : 0;
+  for (const auto& [own, other] : machine.renamed)
+    hash = mix(mix(hash, hash_text(own)), hash_text(other));
   for (const Source& file : files) {
     const FileStamp stamp = stamp_of(file.path);
     hash =
@@ -62,8 +64,10 @@ void give_back_freed() {
 
 }  // namespace
 
-BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::uint64_t memory)
-    : path_(std::move(path)), shard_(std::move(shard)), keep_(keep) {
+BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::uint64_t memory,
+                     std::map<std::string, std::string> renamed)
+    : path_(std::move(path)), shard_(std::move(shard)), keep_(keep), machine_(machine_files()) {
+  machine_.renamed = std::move(renamed);
   if (const auto own = parse_shard(shard_); own) {
     storage_.shard = own->index;
     storage_.shards = own->count;
@@ -85,7 +89,7 @@ bool BoardData::ages() const {
 
 bool BoardData::unchanged() const {
   if (!format_->file_is_sample) {
-    const auto now = find_sources(spec_.format, {path_}, Part::Train, list_folder, keep_.any());
+    const auto now = find_sources(spec_, {path_}, Part::Train, list_folder, keep_.any());
     if (now ? now->files != files_ : !files_.empty()) return false;
   }
   return !ages() &&
@@ -101,7 +105,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   format_ = *format;
   spec_ = spec;
   retention_.reset();
-  if (keep_.any() && format_->has_columns()) retention_.emplace(keep_, spec);
+  if (keep_.any() && format_->has_columns()) retention_.emplace(keep_, spec, machine_);
   first_stamps_.clear();
   auto data = read();
   if (!data) return data.error();
@@ -119,7 +123,7 @@ Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
     return Error{ErrorKind::Missing,
                  "data.path: is not set, but this job trains on the board's data; set path in "
                  "[data] of the configuration file, or give --data"};
-  return measure_data(spec, path_, machine_files(), Part::Train, keep_.any());
+  return measure_data(spec, path_, machine_, Part::Train, keep_.any());
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::renew() {
@@ -164,7 +168,7 @@ Result<Dataset> BoardData::read() {
   files_.clear();
   stamps_.clear();
   const DataFiles files = stamped_files();
-  auto sources = find_sources(spec_.format, {path_}, Part::Train, files.list, keep_.any());
+  auto sources = find_sources(spec_, {path_}, Part::Train, files.list, keep_.any());
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
   for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
@@ -172,7 +176,7 @@ Result<Dataset> BoardData::read() {
   may_delete_ = data && retention_ && keep_.deletes;
   if (data || data_ != nullptr || !format_->has_columns() || keep_.any()) return data;
   // A board must be able to start just after its log was rotated.
-  auto all = find_sources(spec_.format, {path_}, Part::Train, files.list, true);
+  auto all = find_sources(spec_, {path_}, Part::Train, files.list, true);
   if (!all || all->files == files_) return data;
   all->remarks.push_back(
       "rotated files are read as well, because the current ones are not enough: " +
@@ -183,7 +187,7 @@ Result<Dataset> BoardData::read() {
 
 /// Functions that record the stamp of each file, or of each folder if each file is a sample.
 DataFiles BoardData::stamped_files() {
-  DataFiles files = machine_files();
+  DataFiles files = machine_;
   const auto stamp = [this](auto& access) {
     access = [this, access](const std::string& path) {
       stamps_.push_back(stamp_of(path_in_any_case(path)));
@@ -202,7 +206,7 @@ DataFiles BoardData::stamped_files() {
 Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
   Reading reading{spec_, files};
   reading.selection.is_growing = [this](const std::string& path) { return is_written(path); };
-  const std::string key = retention_ ? "" : cache_key(spec_, shard_, sources.files);
+  const std::string key = retention_ ? "" : cache_key(spec_, shard_, sources.files, machine_);
   if (retention_) {
     if (auto selected = retention_->select(sources.files, reading.selection); !selected)
       return selected.error();

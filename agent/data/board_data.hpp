@@ -26,8 +26,10 @@ namespace signet {
 /// changed.
 class BoardData {
  public:
-  /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's.
-  BoardData(std::string path, std::string shard, KeepRules keep = {}, std::uint64_t memory = 0);
+  /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's. `renamed` is
+  /// that of DataFiles.
+  BoardData(std::string path, std::string shard, KeepRules keep = {}, std::uint64_t memory = 0,
+            std::map<std::string, std::string> renamed = {});
   BoardData(const BoardData&) = delete;
   BoardData& operator=(const BoardData&) = delete;
 
@@ -61,6 +63,7 @@ class BoardData {
 
   std::string path_, shard_;
   KeepRules keep_;
+  DataFiles machine_;
   DataStorage storage_;
   std::shared_ptr<DataFile> file_;  // for the data that are being read
   DataSpec spec_;

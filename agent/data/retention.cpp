@@ -8,7 +8,6 @@
 #include "agent/board/wall_clock.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
-#include "core/platform/files/data_files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
@@ -20,13 +19,6 @@ Duration time_since(const FileStamp& stamp, std::filesystem::file_time_type now 
   using std::chrono::duration_cast;
   return duration_cast<Duration>(now.time_since_epoch()) -
          duration_cast<Duration>(stamp.changed.time_since_epoch());
-}
-
-/// Equal for the files of one logger, which differ in a date or count.
-std::string series_of_name(const std::string& path) {
-  std::string name = unrotated(path);
-  std::erase_if(name, [](char c) { return c >= '0' && c <= '9'; });
-  return name;
 }
 
 /// Returns why the file stays, or "".
@@ -46,11 +38,10 @@ const Result<FileSurvey>& Retention::survey_of(const File& file) {
   const std::string& path = file.stamp.path;
   auto known = surveys_.find(path);
   if (known == surveys_.end() || known->second.stamp != file.stamp)
-    known =
-        surveys_
-            .insert_or_assign(
-                path, Surveyed{file.stamp, survey_file(spec_, {path}, machine_files(), offset_ms_)})
-            .first;
+    known = surveys_
+                .insert_or_assign(
+                    path, Surveyed{file.stamp, survey_file(spec_, {path}, machine_, offset_ms_)})
+                .first;
   return known->second.survey;
 }
 

@@ -16,7 +16,8 @@ namespace signet {
 /// Applies data.keep and data.delete_old to the tables of a board, for one job.
 class Retention {
  public:
-  Retention(KeepRules rules, DataSpec spec) : rules_(rules), spec_(std::move(spec)) {}
+  Retention(KeepRules rules, DataSpec spec, DataFiles machine)
+      : rules_(rules), spec_(std::move(spec)), machine_(std::move(machine)) {}
 
   /// Removes the files without rows that data.keep selects, orders the others by age, and sets the
   /// limits of `selection`. Fails with Missing if no file is left.
@@ -48,6 +49,7 @@ class Retention {
 
   KeepRules rules_;
   DataSpec spec_;
+  DataFiles machine_;
   std::vector<File> files_;  // oldest first
   std::int64_t since_ms_ = 0;
   std::int32_t offset_ms_ = 0;

@@ -114,10 +114,10 @@ Finding look_at_own_data(const CheckContext& context) {
       return got;
     };
   };
-  const DataFiles files = machine_files();
-  Finding finding = look_at_data(context.config.data_path,
-                                 {watched(files.read), watched(files.list), watched(files.open)},
-                                 context.config.keep.any());
+  const DataFiles machine = machine_files();
+  DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
+  files.renamed = context.config.renamed;
+  Finding finding = look_at_data(context.config.data_path, files, context.config.keep.any());
   if (!denied || !context.limited) return finding;
   return {"data", Level::Unseen, context.config.data_path + " may not be read by this user"};
 }

@@ -120,7 +120,9 @@ struct Content {
   void add(std::string_view text) {
     constexpr std::size_t words_max = 1000;  // limit, because texts such as remarks may all differ
     ++lines;
-    if (const auto number = parse_number(text); number && *number == *number) {
+    const auto quantity = split_unit(text);
+    if (const auto number = parse_number(quantity ? quantity->number : text);
+        number && *number == *number) {
       range.low = numbers == 0 ? *number : std::min(range.low, *number);
       range.high = numbers == 0 ? *number : std::max(range.high, *number);
       ++numbers;

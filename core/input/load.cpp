@@ -12,6 +12,7 @@
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/outliers.hpp"
 #include "core/input/row_collector.hpp"
@@ -45,13 +46,14 @@ class DatasetBuilder final : public RowSink {
   Status add(InputRow& row) override {
     ++notes_.lines;
     if (row.problem) leave_out(row);
-    const bool usable = !row.problem && reading_.is_answered(row);
+    const bool usable = !row.problem && (forecasts_ || reading_.is_answered(row));
     unanswered_ += !row.problem && !usable ? 1 : 0;
     const bool windows = spec_.series.windows();
     if (windows ? !row.has_features() : !usable) return {};
     if (!bytes_ && !floats_) prepare(row);
     if (sharded_ && seen_++ % storage_.shards != storage_.shard) return {};
     if (windows) places_.push_back({row.series, usable && row.ends_sample});
+    if (forecasts_) forecast_.add(row);
     if (reading_.selection.newest > 0) note_time(row);
     if (reading_.has_labels()) labels_.push_back(row.label);
     const std::size_t before = targets_.size();
@@ -79,6 +81,8 @@ class DatasetBuilder final : public RowSink {
     if (unanswered_ > 0) notes_.remarks.push_back(unanswered_text() + ", and give no sample");
     if (training && format_.supports("outliers"))
       if (auto done = treat_outliers(); !done) return done.error();
+    if (forecasts_)
+      if (auto done = take_targets_ahead(); !done) return done.error();
     auto rows = bytes_ ? std::move(*bytes_).finish() : std::move(*floats_).finish();
     if (!rows) return rows.error();
     notes_.label = spec_.label_column;
@@ -160,9 +164,21 @@ class DatasetBuilder final : public RowSink {
     return indices;
   }
 
+  Status take_targets_ahead() {
+    auto periods = forecast_.shift(file_, targets_);
+    if (!periods) return periods.error();
+    periods_ = *std::move(periods);
+    for (std::size_t row = 0; row < places_.size(); ++row)
+      places_[row].ends_sample = !std::isnan(targets_[row * targets_count_]);
+    return {};
+  }
+
   Status treat_outliers() {
+    // The targets of a forecast are features, too, and are reported with them.
+    std::vector<std::string> repeated;
     if (targets_count_ > 0 && targets_count_ == spec_.target_columns.size())
-      replace_outliers(spec_.outliers, targets_, spec_.target_columns, notes_.remarks);
+      replace_outliers(spec_.outliers, targets_, spec_.target_columns,
+                       forecasts_ ? repeated : notes_.remarks);
     if (!floats_ || shape_.size() != 1) return {};
     std::vector<std::string> names = notes_.columns;
     while (names.size() < shape_[0]) names.push_back("feature " + std::to_string(names.size()));
@@ -182,15 +198,17 @@ class DatasetBuilder final : public RowSink {
     const std::size_t length = spec_.series.rows;
     const std::vector<std::int64_t> of_rows = std::exchange(times_ms_, {});
     std::vector<std::uint32_t> first_rows;
+    std::vector<SamplePeriod> periods;
     for (std::size_t i = 0; i < order.size(); ++i) {
       if (!places_[order[i]].ends_sample) continue;
       first_rows.push_back(static_cast<std::uint32_t>(i + 1 - length));
+      if (forecasts_) periods.push_back(periods_[order[i]]);
       if (!of_rows.empty()) times_ms_.push_back(of_rows[order[i]]);
     }
     auto shape = spec_.input.empty() ? std::vector<std::size_t>{rows.features_count(), 1, length}
                                      : spec_.input;
     return Dataset::windows(std::move(rows), length, std::move(first_rows), std::move(shape),
-                            notes_.series);
+                            notes_.series, std::move(periods));
   }
 
   std::string unanswered_text() const {
@@ -219,6 +237,9 @@ class DatasetBuilder final : public RowSink {
   std::vector<std::int32_t> labels_;
   std::vector<float> targets_;
   std::vector<Place> places_;
+  bool forecasts_ = spec_.series.forecasts() && reading_.answers;
+  ForecastTargets forecast_{reading_};
+  std::vector<SamplePeriod> periods_;  // of each row
   std::vector<std::int64_t> times_ms_;
   std::optional<std::int64_t> time_ms_;
   std::optional<Error> first_problem_;

@@ -90,9 +90,9 @@ struct AllFeatures final : SampleSink {
 
 }  // namespace
 
-Result<Sources> find_unlabelled(const std::string& format, const std::vector<std::string>& paths,
+Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,
                                 const ListFolder& list) {
-  auto sources = find_sources(format, paths, Part::Unlabelled, list);
+  auto sources = find_sources(spec, paths, Part::Unlabelled, list);
   if (sources || sources.error().kind != ErrorKind::Missing) return sources;
   for (const Format& other : formats())
     if (auto found = find_sources(std::string(other.name), paths, Part::Unlabelled, list))
@@ -111,7 +111,7 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
 
 Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
                                          const DataFiles& files) {
-  const auto sources = find_unlabelled(spec.format, {path}, files.list);
+  const auto sources = find_unlabelled(spec, {path}, files.list);
   if (!sources) return sources.error();
   AllFeatures all;
   if (auto read = stream_samples(spec, *sources, files, all); !read) return read.error();

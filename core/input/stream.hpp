@@ -37,8 +37,8 @@ class SampleSink {
   virtual bool wants_times() const { return false; }
 };
 
-/// Finds data for predictions. Folders may have files of another format than `format`.
-Result<Sources> find_unlabelled(const std::string& format, const std::vector<std::string>& paths,
+/// Finds data for predictions. Folders may have files of another format than that of `spec`.
+Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,
                                 const ListFolder& list);
 
 /// Passes the samples on while the files are read, in batches of about 1 MiB, and whenever a pipe

@@ -8,6 +8,7 @@
 
 #include "core/input/formats/format.hpp"
 #include "core/job/series_keys.hpp"
+#include "core/job/table_keys.hpp"
 
 namespace signet {
 
@@ -263,6 +264,7 @@ void add_data_keys(config::KeyTable<Job>& keys) {
   keys.custom(detail::channels_key());
   keys.custom(detail::outliers_key());
   add_series_keys(keys);
+  add_table_keys(keys);
 }
 
 }  // namespace signet

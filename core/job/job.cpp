@@ -56,7 +56,8 @@ void derive_classes(Job& job, bool given) {
   const std::size_t units = last_units(job.model);
   const bool open =
       units == 0 && std::ranges::count(job.model.layers, LayerKind::Dense, &LayerSpec::kind) > 0;
-  if (!given && classifies && (format.file_is_sample || open)) {
+  const bool in_paths = format.file_is_sample || job.data.table.label_from != LabelSource::Column;
+  if (!given && classifies && (in_paths || open)) {
     job.data.gathers_classes = format.supports("gather");
     job.data.classes = kClassesMax;
   }

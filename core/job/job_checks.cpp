@@ -70,7 +70,15 @@ void check_labels(const Job& job, Rules& rules) {
              "is " + classes +
                  ", but only model.loss = \"softmax_cross_entropy\" has classes: "
                  "leave data.classes out");
-  rules.need(!table || !softmax || !job.data.label_column.empty(), {"data.label", "data.format"},
+  const bool in_paths = job.data.table.label_from != LabelSource::Column;
+  rules.need(
+      !in_paths || (softmax && job.data.label_column.empty()),
+      {"data.label_from", "data.label", "model.loss"},
+      softmax
+          ? "is given, but data.label names a column for the label: leave one of them out"
+          : "is given, but only model.loss = \"softmax_cross_entropy\" has labels: leave it out");
+  rules.need(!table || !softmax || in_paths || !job.data.label_column.empty(),
+             {"data.label", "data.format"},
              "is missing, but data.format = \"" + job.data.format +
                  "\" with classes needs the label's column");
   rules.need(job.data.label_column.empty() || (table && softmax),
@@ -125,6 +133,11 @@ void check_formats(const Job& job, Rules& rules) {
   only(data.series.gap_s > 0, "gap_s", "such columns");
   only(!data.series.time_features.empty(), "time", "such columns");
   only(!data.series.time_columns.empty(), "time_column", "such columns");
+  only(data.series.forecasts(), "ahead", "forecasts");
+  only(!data.table.categories.empty(), "categories", "columns of words");
+  only(!data.table.header.empty(), "header", "columns with names");
+  only(data.table.label_from != LabelSource::Column, "label_from", "a choice of labels");
+  only(data.table.interval_ms > 0, "interval", "times");
   const std::string input(format.input_needed == nullptr ? ""
                                                          : format.input_needed(job.model.input));
   rules.need(input.empty(), {"model.input", "data.format"},
@@ -133,16 +146,44 @@ void check_formats(const Job& job, Rules& rules) {
              "is last, but model.input has no channels: give it as [channels, height, width]");
   for (const auto& column : data.feature_columns) {
     const auto names = [&](const auto& list) { return std::ranges::count(list, column) > 0; };
-    rules.need(
-        column != data.label_column && !names(data.target_columns) && !names(data.ignored_columns),
-        {"data.features", "data.label", "data.targets", "data.ignore"},
-        "names " + config::quoted(column) + ", which has another role");
+    rules.need(column != data.label_column &&
+                   (data.series.forecasts() || !names(data.target_columns)) &&
+                   !names(data.ignored_columns),
+               {"data.features", "data.label", "data.targets", "data.ignore"},
+               "names " + config::quoted(column) + ", which has another role");
   }
+}
+
+void check_tables(const DataSpec& data, Rules& rules) {
+  const TableSpec& table = data.table;
+  for (const Category& category : table.categories) {
+    const auto names = [&](const auto& list) {
+      return std::ranges::count(list, category.column) > 0;
+    };
+    rules.need(category.column != data.label_column && !names(data.target_columns) &&
+                   !names(data.ignored_columns),
+               {"data.categories", "data.label", "data.targets", "data.ignore"},
+               "names " + config::quoted(category.column) + ", which has another role");
+  }
+  rules.need(
+      table.interval_ms > 0 || (table.sensor_columns.empty() && table.value_column.empty()),
+      {table.sensor_columns.empty() ? "data.value_column" : "data.sensor_column", "data.interval"},
+      "is given, but a long table needs data.interval, such as \"5min\"");
+  if (!data.series.forecasts()) return;
+  rules.need(
+      !data.target_columns.empty(), {"data.ahead", "data.targets"},
+      "is given, but a forecast needs data.targets, and model.loss = \"mean_squared_error\"");
+  rules.need(data.series.windows(), {"data.ahead", "data.window"},
+             "is given, but a forecast needs data.window for the rows that it sees, such as { rows "
+             "= 24 }");
+  rules.need(table.interval_ms == 0 || data.series.ahead_ms % table.interval_ms == 0,
+             {"data.ahead", "data.interval"}, "must be a multiple of data.interval");
 }
 
 void check_series(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
-  rules.need(series.windows() || (series.group_column.empty() && series.gap_s == 0),
+  rules.need(series.windows() || job.data.table.interval_ms > 0 ||
+                 (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
              "is given, but without data.window each row is a sample of its own: leave it out");
   if (!series.windows() || job.model.input.empty()) return;
@@ -257,6 +298,7 @@ void check_job(const Job& job, const config::Given& given, config::Problems& pro
   job_checks_detail::check_labels(job, rules);
   job_checks_detail::check_columns(job, rules);
   job_checks_detail::check_formats(job, rules);
+  job_checks_detail::check_tables(job.data, rules);
   job_checks_detail::check_series(job, rules);
   job_checks_detail::check_model(job, rules);
   job_checks_detail::check_training(job, rules);

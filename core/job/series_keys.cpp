@@ -49,6 +49,36 @@ Key<Job> window_key() {
           }};
 }
 
+void read_ahead(Job& job, const Value& value, const Place& place) {
+  constexpr std::int64_t rows_max = 1'000'000;
+  SeriesSpec& series = job.data.series;
+  const auto* text = std::get_if<std::string>(&value.data);
+  if (text == nullptr) {
+    if (const auto rows = config::read_integer(value, {1, rows_max, "rows"}, place))
+      series.ahead_rows = static_cast<std::size_t>(*rows);
+  } else if (const auto ms = parse_time_span(*text)) {
+    series.ahead_ms = *ms;
+  } else {
+    place.refuse("is " + config::quoted(*text) +
+                 R"(; allowed: a time such as "90s", "15min", "24h" or "7d", or a number of rows)");
+  }
+}
+
+Key<Job> ahead_key() {
+  KeyInfo info{
+      "data.ahead",
+      "Makes the job a forecast: the targets are those of this time, or this number of rows, "
+      "after a window's last row. Their past is an input (csv).",
+      "\"24h\""};
+  info.type = "text or integer";
+  info.allowed = "a time in ms, s, min, h, d or w, or 1 to 1000000 rows";
+  return {info, read_ahead, [](const Job& job) {
+            const SeriesSpec& series = job.data.series;
+            if (series.ahead_ms > 0) return config::toml_text(time_span_text(series.ahead_ms));
+            return series.ahead_rows > 0 ? std::to_string(series.ahead_rows) : std::string();
+          }};
+}
+
 Key<Job> group_key() {
   static const config::TextRule rule{
       "a column's name of 1 to 256 bytes",
@@ -72,9 +102,11 @@ Key<Job> group_key() {
 
 Key<Job> gap_key() {
   static const config::NumberRange range{0, 1e9, "s", true};
-  KeyInfo info{"data.gap_s",
-               "Maximum time between two rows of a window; a longer gap begins a new series (csv).",
-               "5"};
+  KeyInfo info{
+      "data.gap_s",
+      "Maximum time between two rows of a window; a longer gap begins a new series. With "
+      "data.interval, also the longest time without readings that is filled with rows (csv).",
+      "5"};
   info.type = "number";
   info.allowed = config::allowed_text(range);
   info.unit = "s";
@@ -167,6 +199,7 @@ Key<Job> dates_key() {
 void add_series_keys(config::KeyTable<Job>& keys) {
   namespace detail = series_keys_detail;
   keys.custom(detail::window_key());
+  keys.custom(detail::ahead_key());
   keys.custom(detail::group_key());
   keys.custom(detail::gap_key());
   keys.custom(detail::time_key());

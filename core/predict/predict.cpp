@@ -31,7 +31,7 @@ class Run final : public SampleSink {
     format_.threshold = *threshold;
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
-    const auto sources = find_unlabelled(spec_.format, named, io_.files.list);
+    const auto sources = find_unlabelled(spec_, named, io_.files.list);
     if (!sources) return fail(ExitCode::Data, sources.error());
     const Format* first = format_of(sources->files[0].path, "");
     if (sources->files.size() > 1 || (first != nullptr && first->file_is_sample)) format_.file = "";

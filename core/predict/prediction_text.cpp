@@ -117,15 +117,27 @@ std::string csv_value(const Field& field) {
   return field.is_text ? csv_field(field.value) : field.value;
 }
 
-/// Fields that precede a prediction: its file, and the end of its window.
+Field time_field(std::string name, const std::optional<WrittenTime>& time) {
+  const bool known = time && !time->is_ambiguous();
+  return {std::move(name), known ? iso_text(*time) : "", known};
+}
+
+/// Fields that precede a prediction: its file, the end of its window, and its times.
 std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& format,
                                 const SamplePlace* end) {
   std::vector<Field> fields;
   if (format.file) fields.push_back({"file", *format.file, true});
-  if (end == nullptr || !card.data.series.windows()) return fields;
-  fields.push_back({"line", std::to_string(end->line), false});
-  if (!card.data.series.group_column.empty())
-    fields.push_back({card.data.series.group_column, end->group, true});
+  const SeriesSpec& series = card.data.series;
+  if (end != nullptr && series.windows())
+    fields.push_back({"line", std::to_string(end->line), false});
+  // Rows of intervals are not those of the file.
+  const bool combined = card.data.table.interval_ms > 0;
+  if (end != nullptr && !series.group_column.empty())
+    fields.push_back({series.group_column, end->group, true});
+  if (format.times || series.forecasts() || combined)
+    fields.push_back(time_field("time", end != nullptr ? end->time : std::nullopt));
+  if (end != nullptr && series.forecasts())
+    fields.push_back(time_field("forecast_time", end->forecast_time));
   return fields;
 }
 
@@ -176,9 +188,11 @@ std::string prediction_lines(const ModelCard& card, const PredictionFormat& form
 std::string unreadable_line(const ModelCard& card, const PredictionFormat& format,
                             const std::string& problem) {
   using namespace prediction_text_detail;
-  const auto place = place_fields(card, format, nullptr);
-  if (format.json) return json_line(joined(place, {{"error", problem, true}}));
-  return csv_line(joined(place, blank_fields(card, format)), csv_value);
+  if (format.json)
+    return json_line(joined(place_fields(card, format, nullptr), {{"error", problem, true}}));
+  const SamplePlace unknown;
+  return csv_line(joined(place_fields(card, format, &unknown), blank_fields(card, format)),
+                  csv_value);
 }
 
 }  // namespace signet

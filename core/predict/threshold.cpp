@@ -16,7 +16,7 @@ namespace {
 Result<std::vector<ErrorQuantile>> quantiles_on(const std::string& path, const PredictIo& io,
                                                 Predictor& predictor) {
   const DataSpec spec = input_settings(predictor.card());
-  auto sources = find_unlabelled(spec.format, {path}, io.files.list);
+  auto sources = find_unlabelled(spec, {path}, io.files.list);
   if (!sources) return sources.error();
   Reading reading{.spec = spec, .files = io.files, .answers = false};
   const auto data = load_dataset(reading, *std::move(sources), Part::Any, {});

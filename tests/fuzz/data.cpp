@@ -11,6 +11,7 @@
 #include "core/input/bytes/gunzip.hpp"
 #include "core/input/bytes/zip.hpp"
 #include "core/input/description.hpp"
+#include "core/input/table/interval_table.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
@@ -109,7 +110,22 @@ void fuzz_csv(ByteView input) {
   gathered.feature_columns = {"x"};
   gathered.unreadable_max = 1;
   static_cast<void>(bool{describe_tables({{{"t"}}}, files_of({{"t", to_bytes(input)}}))});
-  for (const DataSpec& spec : {classes, targets, words, gathered}) {
+  DataSpec forecast = targets;
+  forecast.series.rows = 2;
+  forecast.series.ahead_ms = 60'000;
+  DataSpec categories = targets;
+  categories.table.categories = {{"class", {"on", "off"}}, {"g"}};
+  categories.table.header = {"g", "x", "class", "y"};
+  categories.series.rows = categories.series.ahead_rows = 1;
+  DataSpec readings = forecast;
+  readings.table.interval_ms = 60'000;
+  readings.series.gap_s = 600;
+  readings.unreadable_max = 1;
+  DataSpec groups = readings;
+  groups.series.group_column = "g";
+  static_cast<void>(bool{interval_of_long_table({"t"}, files_of({{"t", to_bytes(input)}}))});
+  for (const DataSpec& spec :
+       {classes, targets, words, gathered, forecast, categories, readings, groups}) {
     const auto data = parse_csv(spec, input, "fuzz.csv");
     if (data) static_cast<void>(data->size());
   }
@@ -119,6 +135,15 @@ std::vector<Bytes> csv_seeds() {
   return {bytes_of("x,class,y\n1.5,2,-3e2\n+4, 0 ,.5\n"),
           bytes_of("\xef\xbb\xbf"
                    "a;\"b;\"\"c\";class\r\n1;2;0\r\n;NaN;1\r\n"),
+          bytes_of("a 1.5V on 2\na 2V \"off\" 3\n"),
+          bytes_of("time g x class y\n2025-05-01 10:00 a 1 on 2\n2025-05-01 10:01 a 2 on "
+                   "3\n2025-05-01 10:02 b 3 off 4\n"),
+          bytes_of("{\"ts\": 1700000000, \"x\": [1, {\"a\": NaN}], \"class\": 1, \"y\": \"2 "
+                   "W\"}\n{\"ts\": 1700000060, \"y\": 3e0}\n{\"ts\": 1700000120, \"y\": 4}"),
+          bytes_of("entity_id,state,last_changed\ny,1,2025-05-01T10:00:00Z\ny,2,2025-05-01T10:03:"
+                   "00+00:00\nx,unknown,1746093600\n"),
+          bytes_of("#a\n,_time,_value,_field,g\n,1700000000,1,y,a\n\n,_field,_time,_value,g,h\n,y,"
+                   "1700000180,2,a,b\n"),
           bytes_of("a\tclass\ty\n1\t0\tinf\n"),
           bytes_of("May;;;\n;x;class;\n1;1.234,5;on;\n2;#N/A;off;\n3;-200;\"on\";\n")};
 }
@@ -134,6 +159,7 @@ void fuzz_stream(ByteView input) {
   if ((choice & 2U) != 0) spec.series.rows = 3;
   if ((choice & 6U) == 6) spec.series.group_column = "g";
   if ((choice & 8U) != 0) spec.series.time_features = {TimeFeature::Weekday};
+  if ((choice & 5U) == 5 && (choice & 128U) != 0) spec.table.interval_ms = 60'000;
   spec.input = {(2 + 2 * spec.series.time_features.size()) *
                 std::max<std::size_t>(1, spec.series.rows)};
   const Disk disk{{"-", to_bytes(input.subspan(1))}};
@@ -155,7 +181,10 @@ std::vector<Bytes> stream_seeds() {
       "10:01;\"a\";2;3\r\n\"torn\r\n1.5.2025 10:02;a;;4\r\ny;x;g;time\r\n5;6;a;1.5.2025 10:03";
   std::vector<Bytes> seeds{bytes_of("\x23ts,x,y\n1700000030,1,2\n1700000020,3,4\n1700000010,5,6\n"),
                            bytes_of("\x12" + to_text(npy_of("<f4", "(4, 2)", 32)))};
-  for (const char choice : {'\x00', '\x11', '\x23', '\x3f', '\x4a'})
+  seeds.push_back(bytes_of(
+      "\x85ts,sensor,value\n1700000000,x,1\n1700000001,y,2 V\n1700000130,y,3 V\n1700000050,x,4\n"));
+  seeds.push_back(bytes_of("\x11{\"x\": 1}\n{\"y\": 2, \"z\": [3]}\n{\"x\": 4"));
+  for (const char choice : {'\x00', '\x11', '\x23', '\x3f', '\x4a', '\x97'})
     seeds.push_back(bytes_of(choice + table));
   return seeds;
 }

@@ -72,6 +72,12 @@ std::string unrotated(const std::string& name) {
   return plain;
 }
 
+std::string series_of_name(const std::string& path) {
+  std::string name = without_gz(unrotated(path));
+  std::erase_if(name, [](char c) { return c >= '0' && c <= '9'; });
+  return name;
+}
+
 void sort_oldest_first(std::vector<std::string>& names) {
   std::multimap<decltype(age_key("")), std::string> sorted;
   for (const std::string& name : names) sorted.emplace(age_key(name), name);

@@ -21,6 +21,9 @@ bool is_system_file(const std::string& name);
 /// The name before logrotate appended ".1", "-20240531" or ".2.gz".
 std::string unrotated(const std::string& name);
 
+/// Equal for the files of one logger, whose paths differ in a date or count.
+std::string series_of_name(const std::string& path);
+
 /// Sorts names with their numbers by value, and rotated versions before their successors.
 void sort_oldest_first(std::vector<std::string>& names);
 

@@ -1,6 +1,5 @@
-// Numbers the labels that are texts: cells of a table, or names of folders.
+// Numbers the labels that are texts: cells of a table, or names of files or folders.
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <memory>
 #include <optional>
@@ -8,6 +7,7 @@
 #include "core/data/names.hpp"
 #include "core/input/arrays/feature_array.hpp"
 #include "core/input/bytes/composed_text.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -18,16 +18,21 @@ namespace {
 constexpr std::string_view kClassesExample = R"(["off", "on"])";
 constexpr std::size_t kSpellingsMax = std::size_t{1} << 17;
 
-/// The shortest form of a whole number: "1" for "1.0", "1,0" and "+1".
-std::optional<std::int64_t> whole_number(std::string_view text) {
-  const auto number = parse_number(text);
-  if (!number || !(std::abs(*number) < 1e15) || std::trunc(*number) != *number) return std::nullopt;
-  return static_cast<std::int64_t>(*number);
-}
-
-std::string plain_label(const std::string& text) {
-  const auto number = whole_number(text);
-  return number ? std::to_string(*number) : text;
+/// "walk" for walk.csv, walk.3f2a.csv, walk_01.csv and "walk 2024-05-31.csv". A class of the job
+/// keeps its number, as in fan_1.csv.
+std::string label_of_file(const std::string& path, const std::vector<std::string>& classes) {
+  const auto is_class = [&](const std::string& text) {
+    return std::ranges::count(classes, lower_case(composed(text)), lower_case) > 0;
+  };
+  std::string name = name_part(path);
+  for (std::size_t end = 0; !is_class(name) && (end = name.rfind('.')) != std::string::npos;)
+    name.resize(end);
+  while (!is_class(name)) {
+    const std::size_t end = name.find_last_not_of("0123456789");
+    if (end == std::string::npos || end == 0 || name.find_first_of("_- ", end) != end) break;
+    name.resize(end);
+  }
+  return name;
 }
 
 class LabelStep final : public RowFilter {
@@ -39,14 +44,25 @@ class LabelStep final : public RowFilter {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     column_ = layout.label_column;
+    if (source_ == LabelSource::File) of_path_ = label_of_file(file_, spec().class_names);
+    if (source_ == LabelSource::Folder) {
+      const std::string folder = folder_part(file_);
+      of_path_ = name_part(folder.substr(0, folder.find_last_not_of('/') + 1));
+    }
+    if (source_ != LabelSource::Column && of_path_.find_first_not_of('.') == std::string::npos)
+      return Error{ErrorKind::Mismatch,
+                   file_ +
+                       ": the path gives no label for data.label_from; put the file into the "
+                       "folder of its class, or name it after the class, and give the whole path"};
     return RowFilter::begin(layout);
   }
 
   Status add(InputRow& row) override {
+    if (source_ != LabelSource::Column) row.label_text = of_path_;
     if (!row.label_text || row.problem) return RowFilter::add(row);
     auto known = spellings_.find(*row.label_text);
     if (known == spellings_.end()) {
-      if (row.unfinished && is_cut(*row.label_text)) {
+      if (row.unfinished && !column_.empty() && is_cut(*row.label_text)) {
         row.problem = {ErrorKind::Malformed, place(row) + "the file ends inside the label"};
         return RowFilter::add(row);
       }
@@ -92,7 +108,7 @@ class LabelStep final : public RowFilter {
     const auto number = static_cast<std::int32_t>(classes().size());
     classes().push_back(name);
     numbers_[composed(name)] = number;
-    numbers_.emplace(plain_label(name), number);
+    numbers_.emplace(plain_word(name), number);
     similar_.emplace(lower_case(composed(name)), number);
     return number;
   }
@@ -114,7 +130,7 @@ class LabelStep final : public RowFilter {
 
   std::optional<std::int32_t> number_of(std::string_view text) {
     const bool is_cell = !column_.empty();
-    const std::string name = is_cell ? plain_label(name_of_label(text)) : name_of_label(text);
+    const std::string name = is_cell ? plain_word(name_of_label(text)) : name_of_label(text);
     if (missing_.has(text)) return -1;
     if (const auto found = numbers_.find(name); found != numbers_.end()) return found->second;
     const auto number = whole_number(name);
@@ -148,8 +164,10 @@ class LabelStep final : public RowFilter {
   }
 
   Error unknown(const InputRow& row) const {
-    const std::string start = place(row) + (column_.empty() ? "the folder " : "the label ") +
-                              quoted_text(*row.label_text);
+    const std::string start =
+        place(row) +
+        (column_.empty() && source_ != LabelSource::File ? "the folder " : "the label ") +
+        quoted_text(*row.label_text);
     if (!classes().empty())
       return {ErrorKind::Mismatch, start + " is none of the job's classes " +
                                        names_text(classes()) +
@@ -185,7 +203,8 @@ class LabelStep final : public RowFilter {
   }
 
   MissingCodes missing_{spec().missing_codes};
-  std::string file_, column_;
+  LabelSource source_ = spec().table.label_from;
+  std::string file_, column_, of_path_;
   std::map<std::string, Spelling, std::less<>> spellings_;
   std::map<std::string, std::int32_t> numbers_;
   std::multimap<std::string, std::int32_t> similar_;  // by their names in lower case

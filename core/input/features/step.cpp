@@ -9,17 +9,19 @@ namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
-    make_row_order, make_windows;
+    make_row_order, make_windows, make_categories, make_forecast;
 
 std::span<const FeatureStep> feature_steps() {
   static constexpr FeatureStep kTable[] = {
       {"recent", make_recent},
       {"labels", make_labels},
       {"missing", make_missing},
+      {"categories", make_categories},
       {"time_features", make_time_features},
       {"column_order", make_column_order},
       {"row_order", make_row_order},
       {"windows", make_windows},
+      {"forecast", make_forecast},
   };
   return kTable;
 }

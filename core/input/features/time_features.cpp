@@ -8,6 +8,7 @@
 
 #include "core/data/array.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/table/time_columns.hpp"
 
 namespace signet {
 namespace {
@@ -46,11 +47,9 @@ class TimeFeatureStep final : public RowFilter {
       return row.time->has_clock ? std::optional(row.time->clock_ms / day_ms) : std::nullopt;
     if (!row.time->has_date) return std::nullopt;
     if (!row.time->is_ambiguous()) return row.time->weekday() / week;
-    row.problem = {ErrorKind::Malformed,
-                   layout_.file + ":" + std::to_string(row.line) + ": " +
-                       quoted_text(row.time_text) +
-                       ": the day may be the first or the second number of the date; say which in "
-                       "the job: data.dates = \"day_first\" or \"month_first\""};
+    row.problem = {ErrorKind::Malformed, layout_.file + ":" + std::to_string(row.line) + ": " +
+                                             quoted_text(row.time_text) +
+                                             std::string(kWhichIsTheDay)};
     return std::nullopt;
   }
 

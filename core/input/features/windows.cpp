@@ -1,5 +1,5 @@
 // Marks the rows that end a sample of data.window: consecutive rows of one file and one group,
-// without a gap in time.
+// without a gap in time. Those of a forecast continue in the next file of the same logger.
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/data/array.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
 
 namespace signet {
@@ -25,9 +26,18 @@ class WindowStep final : public RowFilter {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     blank_.assign(layout.shape.empty() ? 0 : element_count(layout.shape).value_or(0), NAN);
+    unreadable_ = 0;
+    const std::string logger = series_.forecasts() && layout.has_times ? series_of_name(file_) : "";
+    if (series_.forecasts() && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
+      for (auto& [name, group] : groups_) group.in_new_file = true;
+      holds_ = estimates_;
+      return RowFilter::begin(layout);
+    }
+    logger_ = logger;
+    end_groups();
     intervals_.clear();
-    seen_ = unreadable_ = 0;
-    holds_ = estimates_ = layout.has_times && series_.gap_s == 0;
+    seen_ = 0;
+    holds_ = estimates_ = layout.has_times && (series_.gap_s == 0 || series_.forecasts());
     if (!layout.shape.empty())
       gap_s_ = series_.gap_s > 0 ? static_cast<float>(series_.gap_s) : kNoGap;
     return RowFilter::begin(layout);
@@ -39,7 +49,7 @@ class WindowStep final : public RowFilter {
     const bool after_break = unreadable_ >= series_.rows;
     unreadable_ = row.has_features() ? 0 : unreadable_ + 1;
     if (unreadable_ > 0 && unreadable_ < series_.rows && series_.group_column.empty() &&
-        !groups_.empty())
+        !groups_.empty() && !blank_.empty())
       row.features = std::span<const float>(blank_);
     Group* group = row.has_features() ? &group_of(row.group) : nullptr;
     float passed_s = group == nullptr ? 0 : time_passed(*group, row);
@@ -57,12 +67,11 @@ class WindowStep final : public RowFilter {
 
   Status end() override {
     if (auto released = release(); !released) return released;
-    for (auto& [name, group] : groups_) end_series(group, 0);
-    groups_.clear();
     return RowFilter::end();
   }
 
   Status finish() override {
+    end_groups();
     if (auto finished = RowFilter::finish(); !finished || rows_ == 0) return finished;
     const std::string length = std::to_string(series_.rows);
     const std::string gap =
@@ -98,12 +107,18 @@ class WindowStep final : public RowFilter {
     std::size_t rows = 0;  ///< of its current series
     std::optional<WrittenTime> last = {};
     std::vector<float> passed_s = {};  ///< before each of these rows, while the gap is estimated
+    bool in_new_file = false;
   };
   struct Held {
     HeldRow row;
     Group* group;
     float passed_s;
   };
+
+  void end_groups() {
+    for (auto& [name, group] : groups_) end_series(group, 0);
+    groups_.clear();
+  }
 
   Group& group_of(std::string_view name) {
     const auto found = groups_.find(name);
@@ -113,18 +128,23 @@ class WindowStep final : public RowFilter {
 
   /// Seconds since the previous row of the group: infinite if the time goes back, 0 if unknown.
   float time_passed(Group& group, const InputRow& row) {
-    if (!row.time) return 0;
+    // Only a date shows that a file continues the previous one.
+    const bool joins = std::exchange(group.in_new_file, false);
+    if (joins && !(row.time && row.time->has_date)) group.last.reset();
+    if (!row.time) return joins ? INFINITY : 0;
     const auto before = std::exchange(group.last, row.time);
     if (!before) return INFINITY;  // Earlier rows were written before the clock was set.
     const auto passed_ms = time_between(*before, *row.time);
-    backwards_ += passed_ms ? 0 : 1;
+    backwards_ += passed_ms || joins ? 0 : 1;
     return passed_ms ? static_cast<float>(*passed_ms) / 1000 : INFINITY;
   }
 
   void estimate_gap(float passed_s) {
     if (passed_s > 0 && std::isfinite(passed_s)) {
       intervals_.insert(std::ranges::upper_bound(intervals_, passed_s), passed_s);
-      gap_s_ = 3 * intervals_[(intervals_.size() - 1) / 2];
+      const float usual_s = intervals_[(intervals_.size() - 1) / 2];
+      if (series_.gap_s == 0) gap_s_ = 3 * usual_s;
+      reading().usual_interval_ms = std::llround(double{usual_s} * 1000);
     }
     estimates_ = ++seen_ < kRowsAhead && intervals_.size() < kIntervals;
   }
@@ -150,6 +170,7 @@ class WindowStep final : public RowFilter {
         if (group->passed_s[group->passed_s.size() - back] > gap_s_) end_series(*group, back);
     }
     row.series = group->number;
+    row.series_rows = group->rows;
     row.ends_sample =
         group->rows >= series_.rows && (group->rows - series_.rows) % series_.step == 0;
     return RowFilter::add(row);
@@ -165,8 +186,8 @@ class WindowStep final : public RowFilter {
   }
 
   const SeriesSpec& series_ = spec().series;
-  // Of the current file:
-  std::string file_;
+  // Of the current file, or for a forecast of its logger:
+  std::string file_, logger_;
   std::map<std::string, Group, std::less<>> groups_;
   std::vector<Held> held_;
   std::vector<float> blank_, intervals_;  // the intervals are sorted

@@ -1,23 +1,23 @@
-// Tables as text, with a header line.
+// Tables as text: CSV and JSON lines.
 #include <utility>
 
 #include "core/input/formats/format.hpp"
-#include "core/input/table/csv_table.hpp"
 #include "core/input/table/row_parser.hpp"
+#include "core/input/table/table.hpp"
 
 namespace signet {
 namespace {
 
 Status read_csv(Reading& reading, const Source& /*source*/, ByteStream& bytes, RowSink& sink) {
-  CsvTable table(reading, bytes);
-  const auto start = table.read_start();
+  const auto table = open_table(reading, bytes);
+  const auto start = table->read_start();
   if (!start) return start.error();
   if (start->header.empty()) return sink.begin({bytes.name()});
   auto columns = find_columns(reading, *start);
   if (!columns) return columns.error();
   RowParser parser(reading, *start, *std::move(columns), sink);
   if (auto begun = parser.begin(); !begun) return begun;
-  const Status read = table.read_records(
+  const Status read = table->read_records(
       [&](const CsvRecord& record) { return parser.add(record); }, [&] { return parser.idle(); });
   return read ? parser.end() : read;
 }
@@ -26,9 +26,10 @@ Status read_csv(Reading& reading, const Source& /*source*/, ByteStream& bytes, R
 
 Format csv_format() {
   static constexpr std::string_view kKeys[] = {
-      "label",    "gather", "targets", "features", "ignore", "missing",    "bad_lines",
-      "outliers", "window", "group",   "gap_s",    "time",   "time_column"};
-  static constexpr std::string_view kEndings[] = {".csv", ".tsv"};
+      "label",       "gather",   "targets",    "features", "ignore",     "missing",
+      "bad_lines",   "outliers", "window",     "group",    "gap_s",      "time",
+      "time_column", "ahead",    "categories", "header",   "label_from", "interval"};
+  static constexpr std::string_view kEndings[] = {".csv", ".tsv", ".jsonl", ".ndjson"};
   return {.name = "csv",
           .keys = kKeys,
           .endings = kEndings,

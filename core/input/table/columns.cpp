@@ -10,6 +10,7 @@
 #include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/table/csv_number.hpp"
+#include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
@@ -50,9 +51,12 @@ class ColumnFinder {
     look_at_cells();
     if (spec_.feature_columns.empty()) choose_features();
     if (auto done = choose_times(); !done) return done.error();
-    if (columns_.features.empty() && spec_.series.time_features.empty())
+    if (auto done = take_units(); !done) return done.error();
+    if (columns_.features.empty() && derived_.empty())
       return mismatch("no column is left for the features",
-                      "check the separator and the ignored columns");
+                      spec_.table.categories.empty()
+                          ? "check the separator and the ignored columns"
+                          : "list the words of at least one column in data.categories");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
@@ -128,6 +132,9 @@ class ColumnFinder {
       columns_.all[place] = {name, role, slot};
       return place;
     }
+    if (taken_ && count == 0 && spec_.table.interval_ms == 0 && names_long_table(names_, spec_))
+      taken_ = mismatch("the table has a line for each reading, not a column for each sensor",
+                        "set data.interval, such as \"5min\", to combine the readings");
     if (taken_)
       taken_ = mismatch(
           "the " + what + " column " + quoted_text(name) + " is " +
@@ -143,12 +150,17 @@ class ColumnFinder {
       columns_.times.push_back(take(name, "time", ColumnRole::Unused));
     if (!spec_.series.group_column.empty())
       columns_.group = take(spec_.series.group_column, "group", ColumnRole::Unused);
-    if (reading_.has_labels()) take(spec_.label_column, "label", ColumnRole::Label);
-    for (std::size_t slot = 0; reading_.answers && slot < spec_.target_columns.size(); ++slot)
-      take(spec_.target_columns[slot], "target", ColumnRole::Target, slot);
-    const Cells derived = time_feature_names(spec_.series);
-    for (const std::string& name : spec_.feature_columns) {
-      if (std::ranges::count(derived, name) > 0) continue;
+    if (reading_.has_labels() && spec_.table.label_from == LabelSource::Column)
+      take(spec_.label_column, "label", ColumnRole::Label);
+    // A forecast takes its targets from the features of later rows.
+    const bool forecasts = spec_.series.forecasts();
+    for (std::size_t slot = 0;
+         (reading_.answers || forecasts) && slot < spec_.target_columns.size(); ++slot)
+      take(spec_.target_columns[slot], "target",
+           forecasts ? ColumnRole::Feature : ColumnRole::Target, slot);
+    for (std::size_t slot = 0; slot < spec_.table.categories.size(); ++slot)
+      take(spec_.table.categories[slot].column, "category", ColumnRole::Category, slot);
+    for (const std::string& name : numeric_features(spec_)) {
       take(name, "feature", ColumnRole::Feature, columns_.features.size());
       columns_.features.push_back(name);
     }
@@ -165,7 +177,40 @@ class ColumnFinder {
         if (line.cells.size() >= std::max(width, i + 1) && !missing.has(line.cells[i]))
           cells.emplace_back(line.cells[i]);
       contents_.push_back(column_content(names_[i], cells, spec_.series.dates));
+      const ColumnContent& content = contents_.back();
+      if (content.kind != CellKind::Empty) columns_.all[i].unit = content.unit;
+      if (is_target(i)) contents_.back().kind = CellKind::Numbers;
     }
+  }
+
+  bool is_target(std::size_t column) const {
+    return std::ranges::count(spec_.target_columns, names_[column]) > 0;
+  }
+
+  /// A column must have one unit in all files.
+  Status take_units() {
+    for (const TableColumn& column : columns_.all) {
+      if (column.unit.value_or("").empty() ||
+          (column.role != ColumnRole::Feature && column.role != ColumnRole::Target))
+        continue;
+      const std::string written = column.unit.value_or("");
+      const std::string unit = to_utf8(written, find_code_page({written}, {}));
+      const std::string& first = reading_.units.try_emplace(column.name, unit).first->second;
+      if (first != unit)
+        return Error{ErrorKind::Mismatch, start_.place() + "column " + quoted_text(column.name) +
+                                              " has the unit " + quoted_text(unit) + ", but " +
+                                              quoted_text(first) +
+                                              " in the files before; convert them to one unit"};
+      reading_.remark("column " + quoted_text(column.name) + " is read as numbers of " +
+                      quoted_text(unit) + "; units are not converted");
+    }
+    return {};
+  }
+
+  /// Takes the columns with units as words, or again as numbers.
+  void set_kind_of_quantities(CellKind kind) {
+    for (std::size_t i = 0; i < names_.size(); ++i)
+      if (!contents_[i].unit.empty() && !is_target(i)) contents_[i].kind = kind;
   }
 
   bool is_series() const { return spec_.series.windows() || !spec_.series.time_features.empty(); }
@@ -192,13 +237,19 @@ class ColumnFinder {
   }
 
   void choose_features() {
-    const Cells derived = time_feature_names(spec_.series);
     leave_out(CellKind::Times, "");
     const std::size_t inputs =
         spec_.input.empty() ? 0 : element_count(row_shape(spec_)).value_or(0);
     const auto fits = [&](std::initializer_list<CellKind> kinds) {
-      return inputs > 0 && derived.size() + features_of(kinds) == inputs;
+      return inputs > 0 && derived_.size() + features_of(kinds) == inputs;
     };
+    const auto any_fits = [&] {
+      return fits({CellKind::Numbers}) || fits({CellKind::Numbers, CellKind::Empty}) ||
+             fits({CellKind::Numbers, CellKind::Empty, CellKind::UnixTimes});
+    };
+    // A model may have no inputs for the columns with units.
+    if (!any_fits()) set_kind_of_quantities(CellKind::Words);
+    if (!any_fits()) set_kind_of_quantities(CellKind::Numbers);
     // Others are left out only if the model has no input for them: they may be broken numbers.
     const bool all_numbers = fits({CellKind::Numbers, CellKind::Empty, CellKind::UnixTimes});
     const bool no_times = fits({CellKind::Numbers, CellKind::Empty}),
@@ -207,7 +258,7 @@ class ColumnFinder {
       leave_out(CellKind::UnixTimes, is_series() ? "" : "times as numbers");
     if (all_numbers || no_times || only_numbers) leave_out(CellKind::Words, "words");
     if (only_numbers) leave_out(CellKind::Empty, "no values at its beginning");
-    std::set<std::string> taken(derived.begin(), derived.end());
+    std::set<std::string> taken(derived_.begin(), derived_.end());
     std::map<std::string, std::size_t> repetitions;
     for (TableColumn& column : columns_.all) {
       if (column.role != ColumnRole::Feature) continue;
@@ -221,13 +272,12 @@ class ColumnFinder {
   }
 
   Status choose_times() {
-    if (!columns_.times.empty() ||
-        (!is_series() && !reading_.selection.any() && !reading_.wants_times))
-      return {};
+    columns_.needs_times = !columns_.times.empty() || is_series() || reading_.selection.any() ||
+                           spec_.table.interval_ms > 0;
+    if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times)) return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) ||
-                          std::ranges::count(spec_.target_columns, names_[i]) > 0;
+      const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) || is_target(i);
       if (!answer && i != columns_.group)
         candidates.push_back({i, contents_[i], ignored_.contains(names_[i])});
     }
@@ -243,6 +293,9 @@ class ColumnFinder {
                       " has no times that can be read, so rows are taken in the order of the file "
                       "and without gaps; data.time_column names the column of times");
     }
+    if (columns_.times.empty() && spec_.series.ahead_ms > 0)
+      return mismatch("data.ahead is a time, but no column holds times",
+                      "name it in data.time_column, or give data.ahead as a number of rows");
     if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
     return mismatch("data.time makes features of the time, but no column holds times",
                     "name it in data.time_column");
@@ -260,7 +313,7 @@ class ColumnFinder {
   Reading& reading_;
   const DataSpec& spec_;
   const TableStart& start_;
-  Cells names_;
+  Cells names_, derived_ = derived_features(spec_);
   std::multimap<std::string, std::size_t> places_;
   std::set<std::string> ignored_;
   std::vector<ColumnContent> contents_;

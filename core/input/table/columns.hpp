@@ -13,6 +13,7 @@ enum class ColumnRole {
   Feature,
   Label,
   Target,
+  Category,
   Unused,    ///< ignored by the job, row names, groups or times
   Nameless,  ///< remains of a spreadsheet beside the table; must be empty
 };
@@ -20,7 +21,9 @@ enum class ColumnRole {
 struct TableColumn {
   std::string name;
   ColumnRole role = ColumnRole::Feature;
-  std::size_t slot = 0;  ///< index among the features or targets
+  std::size_t slot = 0;  ///< index among the features, targets or categories
+  /// The unit that cells may have; none if it is not known yet.
+  std::optional<std::string> unit = {};
 };
 
 /// The meaning of the columns of a table.
@@ -29,6 +32,7 @@ struct TableColumns {
   Cells features;                ///< unique names, by slot
   bool has_rows = false;         ///< false: no row is complete, so that the features cannot be told
   std::vector<std::size_t> times;  ///< date and time of day, or one column with both, if needed
+  bool needs_times = true;         ///< false: they are only passed on
   std::optional<std::size_t> group;
   const CodePage* page = nullptr;  ///< encoding of the texts
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cmath>
 #include <cstdint>
 #include <cstdlib>
 
@@ -131,6 +132,36 @@ DigitGroups groups_of(std::string_view text) {
 std::optional<double> parse_number(std::string_view text) {
   if (const auto plain = parse_plain(text)) return plain;
   return parse_written(trimmed(text));
+}
+
+std::optional<std::int64_t> whole_number(std::string_view text) {
+  const auto number = parse_number(text);
+  if (!number || !(std::abs(*number) < 1e15) || std::trunc(*number) != *number) return std::nullopt;
+  return static_cast<std::int64_t>(*number);
+}
+
+std::string plain_word(const std::string& text) {
+  const auto number = whole_number(text);
+  return number ? std::to_string(*number) : text;
+}
+
+std::optional<Quantity> split_unit(std::string_view text) {
+  constexpr std::size_t unit_bytes_max = 12;
+  // Only the end of a unit may be a digit, as in m3.
+  const std::size_t letter = text.find_last_not_of("23");
+  if (letter == std::string_view::npos || text.starts_with("0x")) return std::nullopt;
+  const std::size_t end = text.find_last_of(kDigits, letter) + 1;
+  const Quantity quantity{text.substr(0, end), trimmed(text.substr(end))};
+  const std::string_view unit = quantity.unit;
+  if (end == 0 || unit.empty() || unit.size() > unit_bytes_max) return std::nullopt;
+  const char first = lower(unit[0]);
+  const bool begins =
+      (first >= 'a' && first <= 'z') || first == '%' || static_cast<unsigned char>(first) > 127;
+  const bool is_exponent = equals_any_case(unit, "e") || (first == 'e' && parse_plain(text));
+  if (!begins || is_exponent || unit.find(' ') != std::string_view::npos ||
+      !parse_number(quantity.number))
+    return std::nullopt;
+  return quantity;
 }
 
 bool is_missing(std::string_view text) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +14,20 @@ namespace signet {
 /// True and false are 1 and 0. Infinity and NaN are numbers here, and too large numbers are
 /// infinite. None for any other text.
 std::optional<double> parse_number(std::string_view text);
+
+/// The value of "1", "1.0", "1,0" or "+1"; none for other numbers and texts.
+std::optional<std::int64_t> whole_number(std::string_view text);
+
+/// A label or word with whole numbers in their shortest form.
+std::string plain_word(const std::string& text);
+
+/// A number and its unit, as views of a cell.
+struct Quantity {
+  std::string_view number, unit;
+};
+
+/// Splits a text such as "21.5 °C", "45%" or "3,2 m/s2"; none for other texts.
+std::optional<Quantity> split_unit(std::string_view text);
 
 /// True for texts that mean a missing value: empty, NA, NaN, null, None, n/a, #N/A, ?, - and others
 /// that pandas, R, databases and spreadsheets write, in any case.

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/data/array.hpp"
+#include "core/input/table/csv_number.hpp"
 
 namespace signet {
 namespace {
@@ -105,6 +106,7 @@ Result<bool> CsvReader::next(CsvRecord& record) {
 }
 
 CsvReader::Split CsvReader::split(CsvRecord& record, std::size_t& at, std::size_t& breaks) {
+  if (separator_ == ' ') return split_at_spaces(record, at, breaks);
   const char* const text = text_.data();
   for (;; ++at) {
     while (is_space(text[at])) ++at;
@@ -120,6 +122,35 @@ CsvReader::Split CsvReader::split(CsvRecord& record, std::size_t& at, std::size_
     }
     if (is_line_end(text[at]) || record.fields.size() > kColumnsMax) return Split::Done;
   }
+}
+
+CsvReader::Split CsvReader::split_at_spaces(CsvRecord& record, std::size_t& at,
+                                            std::size_t& breaks) {
+  const std::string_view text = text_;
+  std::size_t joined = std::string::npos;  // start of a field that the next one may continue
+  while (true) {
+    at = text.find_first_not_of(" \t", at);
+    if (is_line_end(text[at]) || record.fields.size() > kColumnsMax) break;
+    const std::size_t before = std::exchange(joined, std::string::npos);
+    if (text[at] == '"') {
+      if (const Split result = split_quoted(record, at, breaks); result != Split::Done)
+        return result;
+      continue;
+    }
+    const std::size_t first = std::exchange(at, text.find_first_of(" \t\r\n", at));
+    const std::string_view field = text.substr(first, at - first);
+    const bool is_time = joins_times_ && looks_like_time(field);
+    const bool has_clock = is_time && field.find(':') != std::string_view::npos;
+    if (before != std::string::npos && (has_clock || text[before] == '#')) {
+      record.fields.back() = text.substr(before, at - before);
+      continue;
+    }
+    // NumPy writes "# " before the header.
+    if ((is_time && !has_clock) || (field == "#" && record.fields.empty())) joined = first;
+    record.fields.push_back(field);
+  }
+  if (record.fields.empty()) record.fields.emplace_back();
+  return Split::Done;
 }
 
 CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std::size_t& breaks) {

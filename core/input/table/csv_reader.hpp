@@ -31,27 +31,39 @@ struct CsvRecord {
 /// equally often in most lines, outside quotes.
 char find_separator(std::string_view text);
 
-/// Splits text that arrives in pieces into records (RFC 4180). Also accepts \n or \r as line
+/// Splits text that arrives in pieces into records.
+class RecordSplitter {
+ public:
+  virtual ~RecordSplitter() = default;
+  virtual void feed(std::string_view text) = 0;
+  /// Ends the text, so that a last line without a line break is a record.
+  virtual void finish() = 0;
+  /// Reads the next record; false if none is complete yet.
+  virtual Result<bool> next(CsvRecord& record) = 0;
+  /// Bytes of all records so far.
+  virtual std::uint64_t position() const = 0;
+};
+
+/// Splits CSV (RFC 4180). Also accepts \n or \r as line
 /// breaks, blank lines, spaces around fields, and quotes inside unquoted fields. A quote that is
 /// not closed costs one line.
-class CsvReader {
+class CsvReader final : public RecordSplitter {
  public:
-  /// `file` is only used in errors.
-  CsvReader(char separator, std::string file) : file_(std::move(file)), separator_(separator) {}
+  /// `file` is only used in errors. The separator ' ' stands for any number of spaces and tabs;
+  /// with `joins_times`, those between a date and a time of day are no separator.
+  CsvReader(char separator, std::string file, bool joins_times = false)
+      : file_(std::move(file)), separator_(separator), joins_times_(joins_times) {}
 
-  void feed(std::string_view text);
-  /// Ends the text, so that a last line without a line break is a record.
-  void finish();
-
-  /// Reads the next record; false if none is complete yet. Fails with Malformed past the limits of
-  /// bytes or columns.
-  Result<bool> next(CsvRecord& record);
-  /// Bytes of all records so far.
-  std::uint64_t position() const { return dropped_ + at_; }
+  void feed(std::string_view text) override;
+  void finish() override;
+  /// Fails with Malformed past the limits of bytes or columns.
+  Result<bool> next(CsvRecord& record) override;
+  std::uint64_t position() const override { return dropped_ + at_; }
 
  private:
   enum class Split { Done, Incomplete, Broken };
   Split split(CsvRecord& record, std::size_t& at, std::size_t& breaks);
+  Split split_at_spaces(CsvRecord& record, std::size_t& at, std::size_t& breaks);
   Split split_quoted(CsvRecord& record, std::size_t& at, std::size_t& breaks);
   bool begins_line_break(std::size_t at) const;
   bool is_space(char c) const { return (c == ' ' || c == '\t') && c != separator_; }
@@ -59,6 +71,7 @@ class CsvReader {
 
   std::string file_, text_;
   char separator_;
+  bool joins_times_;
   std::size_t at_ = 0, line_ = 1;
   std::size_t complete_ = 0;  // end of the last complete line; a line break precedes it
   std::size_t width_ = 0;     // fields of the previous record

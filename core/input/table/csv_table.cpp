@@ -7,6 +7,9 @@
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/table/csv_number.hpp"
+#include "core/input/table/interval_table.hpp"
+#include "core/input/table/reading_columns.hpp"
 
 namespace signet {
 namespace {
@@ -29,7 +32,7 @@ std::string_view other_kind_of_file(std::string_view text) {
   if (brace == std::string_view::npos || text[brace] != '{') return "";
   const std::size_t quote = text.find_first_not_of(" \t\r\n", brace + 1);
   return quote != std::string_view::npos && text[quote] == '"'
-             ? "JSON; convert it to CSV with a header line"
+             ? "JSON, but not one object a line; convert it, as with jq -c '.[]'"
              : "";
 }
 
@@ -41,15 +44,19 @@ bool has_spaces_as_separators(std::span<const TableLine> lines) {
     if (line.cells.size() > 1 || space == std::string_view::npos || is_value(cell)) return false;
     return is_value(cell.substr(last + 1)) || (space != last && is_value(cell.substr(0, space)));
   });
-  return usual_width(lines) == 1 && 2 * static_cast<std::size_t>(count) > lines.size();
+  // A pipe may have sent just the header and one row.
+  return count > 0 && 2 * static_cast<std::size_t>(count) >= lines.size();
 }
 
 }  // namespace
 
 CsvTable::CsvTable(Reading& reading, ByteStream& bytes)
+    : CsvTable(reading, bytes, wanted_columns(reading)) {}
+
+CsvTable::CsvTable(Reading& reading, ByteStream& bytes, Cells wanted)
     : reading_(reading),
       bytes_(bytes),
-      wanted_(wanted_columns(reading)),
+      wanted_(std::move(wanted)),
       growing_(reading.selection.is_growing && !bytes.is_compressed() &&
                reading.selection.is_growing(bytes.name())) {}
 
@@ -62,27 +69,73 @@ Status CsvTable::read_piece() {
 }
 
 /// Returns true if there are enough lines.
-Result<bool> CsvTable::split_first_lines() {
+Result<bool> CsvTable::split_first_lines(RecordSplitter& splitter) {
   constexpr std::size_t lines_min = 4;
-  separator_ = find_separator(text_);
-  CsvReader reader(separator_, bytes_.name());
-  reader.feed(text_);
-  if (ended_ && !growing_) reader.finish();
+  splitter.feed(text_);
+  if (ended_ && !growing_) splitter.finish();
   lines_.clear();
+  first_problem_.clear();
   CsvRecord record;
   for (std::size_t count = 0;
-       count < kFirstLines && (count < lines_min || reader.position() < kFirstBytes); ++count) {
-    auto more = reader.next(record);
+       count < kFirstLines && (count < lines_min || splitter.position() < kFirstBytes); ++count) {
+    auto more = splitter.next(record);
     if (!more || !*more) return more;
+    if (first_problem_.empty() && !record.problem.empty() && !record.unfinished)
+      first_problem_ = std::to_string(record.line) + ": " + record.problem;
     if (record.fields.empty() || (count == 0 && text_.starts_with("sep="))) continue;
     lines_.push_back({record.line, {record.fields.begin(), record.fields.end()}, record.quoted});
+    // Any of these lines may be the header.
+    if (!is_json_) rename_columns(reading_.files, lines_.back().cells);
   }
   return true;
 }
 
+Result<bool> CsvTable::split_first_csv_lines(char separator, bool joins_times) {
+  separator_ = separator;
+  joins_times_ = joins_times;
+  CsvReader reader(separator, bytes_.name(), joins_times);
+  return split_first_lines(reader);
+}
+
+bool CsvTable::has_names_for(std::size_t width) const {
+  return width == reading_.spec.table.header.size() ||
+         std::ranges::any_of(lines_, [&](const TableLine& line) {
+           return line.cells.size() == width && std::ranges::none_of(line.cells, is_value);
+         });
+}
+
+/// Splits a table of one column at spaces if its cells, or the job's names, show that it has more.
+Result<bool> CsvTable::try_spaces(bool enough) {
+  const bool certain =
+      has_spaces_as_separators(lines_) || (reading_.spec.table.header.size() > 1 && lacks_header());
+  if (!certain && (wanted_.empty() || line_with(wanted_, lines_))) return enough;
+  const char separator = separator_;
+  auto split = split_first_csv_lines(' ', false);
+  if (!split) return split;
+  if (!certain && !line_with(wanted_, lines_)) return split_first_csv_lines(separator, false);
+  if (has_names_for(usual_width(lines_))) return split;
+  split = split_first_csv_lines(' ', true);
+  return !split || has_names_for(usual_width(lines_)) ? split : split_first_csv_lines(' ', false);
+}
+
+Result<bool> CsvTable::split_first_lines() {
+  if (is_json_) {
+    JsonLines json(bytes_.name(), {});
+    auto enough = split_first_lines(json);
+    json_columns_ = json.columns();
+    return enough;
+  }
+  const auto enough = split_first_csv_lines(find_separator(text_), false);
+  return enough && usual_width(lines_) == 1 ? try_spaces(*enough) : enough;
+}
+
 std::size_t CsvTable::header_index() const {
   const auto named = line_with(wanted_, lines_);
-  return named ? *named : likely_header(lines_);
+  const std::size_t likely = likely_header(lines_);
+  // The rows of a long table have the names of the job.
+  return !named || (likely < *named && names_long_table(lines_[likely].cells, reading_.spec))
+             ? likely
+             : *named;
 }
 
 bool CsvTable::lacks_header() const {
@@ -91,18 +144,39 @@ bool CsvTable::lacks_header() const {
          line_with(wanted_, lines_).value_or(lines_.size()) > likely;
 }
 
+/// The columns of the job that the first JSON lines lack; none for a long table.
+Cells CsvTable::absent_keys() const {
+  const TableSpec& table = reading_.spec.table;
+  Cells names = json_columns_, absent = wanted_columns(reading_);
+  rename_columns(reading_.files, names);
+  names = column_names(names, absent);
+  if (!table.sensor_columns.empty() || !table.value_column.empty() ||
+      names_long_table(names, reading_.spec))
+    return {};
+  std::erase_if(absent,
+                [&](const std::string& name) { return std::ranges::count(names, name) > 0; });
+  return absent;
+}
+
 /// A pipe gets an answer to its first row, unless more lines are needed to tell the structure.
 bool CsvTable::has_header_and_row() const {
   if (lines_.empty()) return false;
+  if (is_json_)
+    return lines_.size() > 8 ||
+           absent_keys().size() < std::max<std::size_t>(1, wanted_columns(reading_).size());
+  if (!reading_.spec.table.header.empty() && lacks_header()) return true;
   const std::size_t header = header_index();
   const auto below = std::span(lines_).subspan(header + 1);
-  const auto rows = std::ranges::count_if(
-      below, [](const TableLine& line) { return std::ranges::any_of(line.cells, is_value); });
+  const auto rows = std::ranges::count_if(below, [](const TableLine& line) {
+    return std::ranges::any_of(
+        line.cells, [](const std::string& cell) { return is_value(cell) || split_unit(cell); });
+  });
   const bool certain = wanted_.empty() || line_with(wanted_, lines_);
   if (!certain) return rows > 8;
   if (rows > 1) return true;
   // The columns of times are found by their values.
   const bool needs_values = wanted_.empty() || reading_.spec.series.windows() ||
+                            reading_.wants_times || reading_.spec.table.interval_ms > 0 ||
                             !reading_.spec.series.time_features.empty();
   return !below.empty() && (rows == 1 || !needs_values) &&
          below.back().cells.size() == lines_[header].cells.size();
@@ -116,7 +190,8 @@ Status CsvTable::read_first_lines() {
     if (!ended_ && !grown && !(idle && text_.find_first_of("\r\n", tried) != std::string::npos))
       continue;
     tried = text_.size();
-    if (const std::string_view kind = other_kind_of_file(text_); !kind.empty())
+    is_json_ = begins_json_line(text_);
+    if (const std::string_view kind = other_kind_of_file(text_); !kind.empty() && !is_json_)
       return Error{ErrorKind::Malformed, bytes_.name() + ": is " + std::string(kind)};
     const auto enough = split_first_lines();
     if (!enough) return enough.error();
@@ -144,15 +219,17 @@ bool CsvTable::borrow_header(TableStart& start) {
     if (reading_.header_files.contains(path)) path = reading_.header_files[path];
     auto bytes = ByteStream::open(path, reading_.files);
     if (!bytes) continue;
-    CsvTable older(reading_, *bytes);
-    if (!older.read_first_lines() || older.lines_.empty() || older.lacks_header()) continue;
+    CsvTable older(reading_, *bytes, wanted_);
+    if (!older.read_first_lines() || older.lines_.empty() || older.is_json_ || older.lacks_header())
+      continue;
     start.header = older.lines_[older.header_index()].cells;
     // The logger may have changed its columns further down.
     const auto later = [&](const CsvRecord& record) {
       if (record.fields.size() < start.header.size() ||
           std::ranges::any_of(record.fields, is_value))
         return Status();
-      const TableLine line{record.line, {record.fields.begin(), record.fields.end()}};
+      TableLine line{record.line, {record.fields.begin(), record.fields.end()}};
+      rename_columns(reading_.files, line.cells);
       if (line_with(start.header, {&line, 1})) start.header = line.cells;
       return Status();
     };
@@ -169,12 +246,62 @@ bool CsvTable::borrow_header(TableStart& start) {
   return false;
 }
 
+Status CsvTable::take_given_header(TableStart& start) {
+  const DataSpec& spec = reading_.spec;
+  const std::size_t width = usual_width(lines_);
+  start.header = spec.table.header;
+  // Data for predictions need not have the answers.
+  if (!reading_.answers && !spec.series.forecasts() && width < start.header.size())
+    std::erase_if(start.header, [&](const std::string& name) {
+      return name == spec.label_column || std::ranges::count(spec.target_columns, name) > 0;
+    });
+  const bool fits = std::ranges::any_of(lines_, [&](const TableLine& line) {
+    return line.cells.size() == start.header.size() ||
+           (line.cells.size() == start.header.size() + 1 && line.cells.back().empty());
+  });
+  // A pipe may begin inside a line.
+  if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several)))
+    return Error{ErrorKind::Mismatch, start.place() + "the rows have " + std::to_string(width) +
+                                          " columns, but data.header names " +
+                                          std::to_string(spec.table.header.size()) +
+                                          "; correct the job, or add a header to the file"};
+  start.below = std::move(lines_);
+  return {};
+}
+
+Status CsvTable::take_json_header(TableStart& start) {
+  if (lines_.empty()) return Error{ErrorKind::Malformed, start.file + ":" + first_problem_};
+  start.header = json_columns_;
+  rename_columns(reading_.files, start.header);
+  // Keys of the job may come later, as in a log with the lines of several devices.
+  const Cells later = absent_keys();
+  if (!is_whole_ && !later.empty() && later.size() < wanted_columns(reading_).size()) {
+    reading_.remark("the keys " + names_text(later) + " are not in the first lines of " +
+                    start.file + ", and are missing values until they appear; check their names");
+    for (const std::string& name : later) {
+      start.header.push_back(name);
+      json_columns_.push_back(name);
+      for (const auto& [own, other] : reading_.files.renamed)
+        if (other == name) json_columns_.back() = own;
+    }
+  }
+  for (TableLine& line : lines_) line.cells.resize(start.header.size());
+  start.below = std::move(lines_);
+  return {};
+}
+
 Result<TableStart> CsvTable::read_start() {
   if (auto read = read_first_lines(); !read) return read.error();
   TableStart start{.file = bytes_.name(),
                    .separator = separator_,
                    .rows_expected = rows_expected_,
                    .is_whole = is_whole_};
+  const bool json = is_json_ && (!lines_.empty() || !first_problem_.empty());
+  if (json || (!lines_.empty() && !reading_.spec.table.header.empty() && lacks_header())) {
+    const Status taken = json ? take_json_header(start) : take_given_header(start);
+    if (!taken) return taken.error();
+    return start;
+  }
   if (lines_.empty() && reading_.several) return start;
   if (lines_.empty())
     return Error{ErrorKind::Malformed, start.file +
@@ -185,17 +312,13 @@ Result<TableStart> CsvTable::read_start() {
     return start;
   }
   if (ended_ && reading_.several && lines_.size() == 1 && !lacks_header()) return start;
-  if (has_spaces_as_separators(lines_))
-    return Error{
-        ErrorKind::Malformed,
-        start.file +
-            ": spaces separate its columns; use commas, semicolons or tabs as the separator"};
   const auto header = lines_.begin() + static_cast<std::ptrdiff_t>(header_index());
   start.header_line = header_line_ = header->number;
   if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
-    return Error{ErrorKind::Malformed,
-                 start.place() + "the line holds values (" + names_text(header->cells) +
-                     "); a header line with the names of the columns is required above it"};
+    return Error{ErrorKind::Malformed, start.place() + "the line holds values (" +
+                                           names_text(header->cells) +
+                                           "); a header line with the names of the columns is "
+                                           "required above it, or these names in data.header"};
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
   lines_.erase(lines_.begin(), header + 1);
@@ -206,24 +329,43 @@ Result<TableStart> CsvTable::read_start() {
   return start;
 }
 
-Status CsvTable::read_records(const std::function<Status(const CsvRecord&)>& visit,
-                              const std::function<Status()>& idle) {
-  CsvReader reader(separator_, bytes_.name());
+Result<bool> CsvTable::read_some(const VisitRecord& visit) {
+  if (csv_ || json_) {
+    if (auto read = read_piece(); !read) return read.error();
+  } else if (is_json_) {
+    json_ = std::make_unique<JsonLines>(bytes_.name(), json_columns_);
+  } else {
+    csv_ = std::make_unique<CsvReader>(separator_, bytes_.name(), joins_times_);
+  }
+  RecordSplitter& splitter = json_ ? static_cast<RecordSplitter&>(*json_) : *csv_;
+  splitter.feed(text_);
+  text_.clear();
+  if (ended_) splitter.finish();
   CsvRecord record;
+  auto more = splitter.next(record);
+  for (; more && *more; more = splitter.next(record))
+    if (record.line > header_line_ && !(growing_ && record.unfinished))
+      if (auto visited = visit(record); !visited) return visited.error();
+  if (!more) return more;
+  if (json_ && !json_->other_key().empty() && reading_.spec.feature_columns.empty())
+    reading_.remark("keys that are not in the first lines of a file are ignored, such as " +
+                    quoted_text(json_->other_key()) + "; data.features can name them");
+  return !ended_;
+}
+
+Status CsvTable::read_records(const VisitRecord& visit, const std::function<Status()>& idle) {
   while (true) {
-    reader.feed(text_);
-    text_.clear();
-    if (ended_) reader.finish();
-    auto more = reader.next(record);
-    for (; more && *more; more = reader.next(record))
-      if (record.line > header_line_ && !(growing_ && record.unfinished))
-        if (auto visited = visit(record); !visited) return visited;
+    const auto more = read_some(visit);
     if (!more) return more.error();
-    if (ended_) return {};
+    if (!*more) return {};
     if (bytes_.idle())
       if (auto told = idle(); !told) return told;
-    if (auto read = read_piece(); !read) return read;
   }
+}
+
+std::unique_ptr<Table> open_table(Reading& reading, ByteStream& bytes) {
+  if (reading.spec.table.interval_ms > 0) return open_interval_table(reading, bytes);
+  return std::make_unique<CsvTable>(reading, bytes);
 }
 
 }  // namespace signet

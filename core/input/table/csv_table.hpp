@@ -3,38 +3,45 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
-#include "core/input/bytes/byte_stream.hpp"
-#include "core/input/table/csv_reader.hpp"
-#include "core/input/table/header.hpp"
+#include "core/input/table/json_lines.hpp"
+#include "core/input/table/table.hpp"
 
 namespace signet {
 
-/// The header and the records of a CSV file or pipe, in any encoding. It keeps one piece in memory.
-class CsvTable {
+/// A file or pipe of CSV or JSON lines as it is written, in any encoding. It keeps one piece in
+/// memory.
+class CsvTable final : public Table {
  public:
   CsvTable(Reading& reading, ByteStream& bytes);
+  /// `wanted` are the names by which the header is found, in place of the job's.
+  CsvTable(Reading& reading, ByteStream& bytes, Cells wanted);
 
-  /// Reads the first lines, or those that a pipe has sent, and finds the header. A file without one
-  /// takes that of its predecessor, which logrotate has renamed. Fails with Malformed (no table, no
-  /// header), or like the file.
-  Result<TableStart> read_start();
-
-  /// Visits the records below the header, after read_start(). Calls `idle` before it waits for a
-  /// pipe. Fails like the file, CsvReader and the two functions.
-  Status read_records(const std::function<Status(const CsvRecord&)>& visit,
-                      const std::function<Status()>& idle);
+  /// A file without a header takes data.header, or that of its predecessor, which logrotate has
+  /// renamed.
+  Result<TableStart> read_start() override;
+  Status read_records(const VisitRecord& visit, const std::function<Status()>& idle) override;
+  /// Visits the records of one more piece. Returns false at the end of the file.
+  Result<bool> read_some(const VisitRecord& visit);
 
  private:
   Status read_piece();
   Status read_first_lines();
   Result<bool> split_first_lines();
+  Result<bool> split_first_lines(RecordSplitter& splitter);
+  Result<bool> split_first_csv_lines(char separator, bool joins_times);
+  Result<bool> try_spaces(bool enough);
+  bool has_names_for(std::size_t width) const;
+  Cells absent_keys() const;
   bool has_header_and_row() const;
   std::size_t header_index() const;
   bool lacks_header() const;
   bool borrow_header(TableStart& start);
+  Status take_given_header(TableStart& start);
+  Status take_json_header(TableStart& start);
 
   Reading& reading_;
   ByteStream& bytes_;
@@ -42,10 +49,14 @@ class CsvTable {
   TextDecoder decoder_;
   std::string text_;  // not split yet
   std::vector<TableLine> lines_;
+  std::unique_ptr<CsvReader> csv_;  // one of these two splits the records
+  std::unique_ptr<JsonLines> json_;
+  Cells json_columns_;
+  std::string first_problem_;  // of the first lines
   char separator_ = ',';
   std::size_t header_line_ = 0;
   std::uint64_t rows_expected_ = 0;
-  bool ended_ = false, is_whole_ = false, growing_;
+  bool ended_ = false, is_whole_ = false, is_json_ = false, joins_times_ = false, growing_;
 };
 
 }  // namespace signet

@@ -46,14 +46,26 @@ bool is_value(std::string_view cell) {
 Cells wanted_columns(const Reading& reading) {
   const DataSpec& spec = reading.spec;
   Cells wanted = spec.series.time_columns;
-  if (reading.answers)
+  if (reading.answers || spec.series.forecasts())
     wanted.insert(wanted.end(), spec.target_columns.begin(), spec.target_columns.end());
-  if (reading.has_labels()) wanted.push_back(spec.label_column);
+  if (reading.has_labels() && spec.table.label_from == LabelSource::Column)
+    wanted.push_back(spec.label_column);
   if (!spec.series.group_column.empty()) wanted.push_back(spec.series.group_column);
-  const Cells derived = time_feature_names(spec.series);
-  for (const std::string& name : spec.feature_columns)
-    if (std::ranges::count(derived, name) == 0) wanted.push_back(name);
+  for (const Category& category : spec.table.categories) wanted.push_back(category.column);
+  for (std::string& name : numeric_features(spec)) wanted.push_back(std::move(name));
+  std::set<std::string> seen;
+  std::erase_if(wanted, [&](const std::string& name) { return !seen.insert(name).second; });
   return wanted;
+}
+
+void rename_columns(const DataFiles& files, Cells& header) {
+  if (files.renamed.empty()) return;
+  Cells own;
+  for (const auto& [name, other] : files.renamed) own.push_back(name);
+  const Cells names = column_names(header, own);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (const auto found = files.renamed.find(names[i]); found != files.renamed.end())
+      header[i] = found->second;
 }
 
 Cells column_names(const Cells& header, const Cells& wanted) {

@@ -38,6 +38,9 @@ struct TableStart {
 /// The columns that a table must have.
 Cells wanted_columns(const Reading& reading);
 
+/// Replaces the names that files.renamed has, in any letter case and encoding.
+void rename_columns(const DataFiles& files, Cells& header);
+
 /// The cells of a header in UTF-8, with the spelling of `wanted`.
 Cells column_names(const Cells& header, const Cells& wanted);
 

@@ -23,7 +23,11 @@ RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns col
       missing_(reading.spec.missing_codes),
       forms_(start.separator),
       features_(columns_.features.size()),
-      targets_(reading.answers ? reading.spec.target_columns.size() : 0) {}
+      targets_(reading.answers && !reading.spec.series.forecasts()
+                   ? reading.spec.target_columns.size()
+                   : 0),
+      words_(reading.spec.table.categories.size()),
+      converted_words_(words_.size()) {}
 
 std::string RowParser::place(const CsvRecord& record) const {
   return start_.file + ":" + std::to_string(record.line) + ": ";
@@ -40,6 +44,7 @@ Status RowParser::begin() {
   for (std::size_t i = 0; i < columns_.all.size(); ++i)
     if (columns_.all[i].role == ColumnRole::Label) layout.label_column = column_text(i);
   layout.has_times = !columns_.times.empty();
+  layout.has_words = !words_.empty();
   return sink_.begin(layout);
 }
 
@@ -88,14 +93,18 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
   };
   Status answer;  // A row with an unreadable target still has its features in a window.
   for (std::size_t i = 0; i < std::min(count, columns_.all.size()); ++i) {
-    const TableColumn& column = columns_.all[i];
+    TableColumn& column = columns_.all[i];
     const std::string_view cell = record.fields[i];
     if (column.role == ColumnRole::Feature) {
-      if (!parse_value(cell, record.line, features_[column.slot])) return not_a_number(record, i);
+      if (!parse_value(cell, record.line, column, features_[column.slot]))
+        return not_a_number(record, i);
     } else if (column.role == ColumnRole::Target) {
-      if (!parse_value(cell, record.line, targets_[column.slot])) answer = not_a_number(record, i);
+      if (!parse_value(cell, record.line, column, targets_[column.slot]))
+        answer = not_a_number(record, i);
     } else if (column.role == ColumnRole::Label) {
       row.label_text = text_of(cell, label_);
+    } else if (column.role == ColumnRole::Category) {
+      words_[column.slot] = text_of(cell, converted_words_[column.slot]);
     } else if (column.role == ColumnRole::Nameless && !cell.empty() && ++strays_ == 1) {
       first_stray_ = i;
     }
@@ -105,13 +114,25 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
   if (columns_.group) row.group = text_of(record.fields[*columns_.group], group_);
   row.features = std::span<const float>(features_);
   row.targets = targets_;
+  row.words = words_;
   return answer;
 }
 
-bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {
+std::optional<double> RowParser::parse_quantity(std::string_view text, std::size_t line,
+                                                TableColumn& column) {
+  const auto quantity = split_unit(text);
+  if (quantity && !column.unit) column.unit = quantity->unit;
+  return quantity && column.unit == quantity->unit ? forms_.parse(quantity->number, line)
+                                                   : std::nullopt;
+}
+
+bool RowParser::parse_value(std::string_view text, std::size_t line, TableColumn& column,
+                            float& value) {
   value = NAN;
-  const auto number = forms_.parse(text, line);
-  if (!number) return is_missing(trimmed(text)) || missing_.has(text);
+  auto number = forms_.parse(text, line);
+  if (!number && (is_missing(trimmed(text)) || missing_.has(text))) return true;
+  if (!number) number = parse_quantity(text, line, column);
+  if (!number) return false;
   if (std::abs(*number) > double{std::numeric_limits<float>::max()}) return missing_.has(*number);
   if (!std::isnan(*number)) value = static_cast<float>(*number);
   return true;
@@ -120,13 +141,16 @@ bool RowParser::parse_value(std::string_view text, std::size_t line, float& valu
 Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   const auto time = time_in(record.fields, columns_.times, reading_.spec.series.dates);
   timeless_ += time ? 0 : 1;
-  if (!time) return {};
+  if (!time || (time->against_order && !columns_.needs_times)) return {};
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order)
     return Error{ErrorKind::Malformed,
                  place(record) + quoted_text(row.time_text) +
                      " has day and month in another order than expected; correct data.dates in the "
                      "job, or write dates as 2024-05-31"};
+  if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
+    return Error{ErrorKind::Malformed,
+                 place(record) + quoted_text(row.time_text) + std::string(kWhichIsTheDay)};
   row.time = time;
   return {};
 }
@@ -137,12 +161,13 @@ Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const
   if (parse_number(text))
     return {ErrorKind::Malformed,
             start + " is not finite as a 32-bit float; correct it, or add it to data.missing"};
-  const std::size_t digits = text.find_last_of("0123456789") + 1;
-  const bool has_unit = digits > 0 && parse_number(text.substr(0, digits));
-  return {ErrorKind::Malformed,
-          start + " is not a number; " +
-              (has_unit ? "write it without a unit" : "correct it, add it to data.missing") +
-              ", or " + std::string(kIgnoreIt)};
+  return {
+      ErrorKind::Malformed,
+      start + " is not a number; " +
+          (split_unit(text)
+               ? "write all numbers of the column with the same unit"
+               : "correct it, add it to data.missing, name a column of words in data.categories") +
+          ", or " + std::string(kIgnoreIt)};
 }
 
 /// True for a line of a spreadsheet with a word such as "Total" in place of a time or row number.
@@ -191,7 +216,8 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
   if (2 * record.fields.size() < header_.size() || record.fields.empty() || record.unfinished ||
       std::ranges::any_of(record.fields, is_value))
     return false;
-  const Cells cells(record.fields.begin(), record.fields.end());
+  Cells cells(record.fields.begin(), record.fields.end());
+  rename_columns(reading_.files, cells);
   Cells known;
   for (const TableColumn& column : columns_.all) known.push_back(column.name);
   const Cells names = column_names(cells, known);

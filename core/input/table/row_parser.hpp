@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,7 +32,9 @@ class RowParser {
  private:
   bool fits(const CsvRecord& record) const;
   Status parse(const CsvRecord& record, InputRow& row);
-  bool parse_value(std::string_view text, std::size_t line, float& value);
+  bool parse_value(std::string_view text, std::size_t line, TableColumn& column, float& value);
+  std::optional<double> parse_quantity(std::string_view text, std::size_t line,
+                                       TableColumn& column);
   Status parse_time_of(const CsvRecord& record, InputRow& row);
   Error not_a_number(const CsvRecord& record, std::size_t column) const;
   bool is_total(const CsvRecord& record);
@@ -49,6 +52,8 @@ class RowParser {
   MissingCodes missing_;
   NumberForms forms_;
   std::vector<float> features_, targets_;
+  std::vector<std::string_view> words_;
+  Cells converted_words_;
   std::string label_, group_;  // converted from a code page
   std::uint64_t rows_ = 0, strays_ = 0, timeless_ = 0;
   std::size_t first_stray_ = 0;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <tuple>
 
 #include "core/data/names.hpp"
@@ -14,6 +15,19 @@ std::optional<WrittenTime> read_field_time(std::string_view text, DateOrder date
   if (const auto time = parse_time(text, dates)) return time;
   const auto number = parse_number(text);
   return number ? unix_time(*number) : std::nullopt;
+}
+
+/// The unit that more than half of the values have; "" if there is none.
+std::string usual_unit(const std::vector<std::string_view>& cells) {
+  std::map<std::string_view, std::size_t> counts;
+  std::size_t values = 0;
+  for (const std::string_view cell : cells) {
+    values += is_missing(cell) ? 0 : 1;
+    if (const auto quantity = split_unit(cell)) ++counts[quantity->unit];
+  }
+  for (const auto& [unit, count] : counts)
+    if (2 * count > values) return std::string(unit);
+  return "";
 }
 
 /// The best candidate with these parts; null if there is none.
@@ -74,6 +88,8 @@ ColumnContent column_content(const std::string& name, const std::vector<std::str
                    : numbers > 0       ? CellKind::Numbers
                                        : CellKind::Empty;
     content.has_date = content.has_clock = false;
+    if (words > numbers) content.unit = usual_unit(cells);
+    if (!content.unit.empty()) content.kind = CellKind::Numbers;
   }
   return content;
 }

@@ -18,7 +18,13 @@ struct ColumnContent {
   bool has_date = false, has_clock = false;
   bool varies = false;
   bool named_time = false;  ///< its name suggests times
+  std::string unit = {};    ///< that most of its numbers have in their cells; "": none
 };
+
+/// End of the error about a date such as 05/06/2024.
+inline constexpr std::string_view kWhichIsTheDay =
+    ": the day may be the first or the second number of the date; say which in the job: data.dates "
+    "= \"day_first\" or \"month_first\"";
 
 bool names_time(const std::string& name);
 

@@ -100,6 +100,33 @@ void add_reading(Metadata& metadata, const DataSpec& data) {
     metadata.emplace_back("outliers", data.outliers == OutlierRule::Keep ? "keep" : "replace");
 }
 
+/// Earlier versions ignore keys that they do not know, and would give such a model wrong inputs or
+/// take its forecasts for present values. They refuse this name in place of "csv".
+constexpr const char* kTableWithSteps = "table";
+
+std::string format_name(const DataSpec& data) {
+  const bool has_steps =
+      data.series.forecasts() || !data.table.categories.empty() || data.table.interval_ms > 0;
+  return has_steps ? kTableWithSteps : data.format;
+}
+
+void add_table(Metadata& metadata, const DataSpec& data) {
+  const TableSpec& table = data.table;
+  if (data.series.ahead_ms > 0)
+    metadata.emplace_back("ahead", time_span_text(data.series.ahead_ms));
+  if (data.series.ahead_rows > 0)
+    metadata.emplace_back("ahead_rows", std::to_string(data.series.ahead_rows));
+  Json categories = Json::object();
+  for (const auto& [column, words] : table.categories) categories[column] = words;
+  if (!categories.empty()) metadata.emplace_back("categories", text_of(categories));
+  add_names(metadata, "header", table.header);
+  if (table.label_from != LabelSource::Column)
+    metadata.emplace_back("label_from", table.label_from == LabelSource::File ? "file" : "folder");
+  if (table.interval_ms > 0) metadata.emplace_back("interval", time_span_text(table.interval_ms));
+  add_names(metadata, "sensor_column", table.sensor_columns);
+  if (!table.value_column.empty()) metadata.emplace_back("value_column", table.value_column);
+}
+
 std::string quantiles_json(const std::vector<ErrorQuantile>& quantiles) {
   Json list = Json::array();
   for (const auto& [share, error] : quantiles) list.push_back({share, error});
@@ -308,6 +335,48 @@ void read_reading(CardReader& reader, DataSpec& data) {
   }
 }
 
+std::int64_t read_time_span(CardReader& reader, const char* key) {
+  const std::string* text = reader.find(key);
+  const auto ms = text == nullptr ? 0 : parse_time_span(*text);
+  if (!ms) reader.refuse(malformed(key, "is no time such as 24h"));
+  return ms.value_or(0);
+}
+
+void read_categories(CardReader& reader, std::vector<Category>& categories) {
+  const std::string* text = reader.find("categories");
+  if (text == nullptr) return;
+  // Unlike Json, this type sorts its keys.
+  const auto all = nlohmann::json::parse(*text, nullptr, false);
+  if (!all.is_object()) return reader.refuse(malformed("categories", "is no JSON object"));
+  for (const auto& [column, words] : all.items()) {
+    if (!words.is_array() || words.empty() || words.size() > kCategoryWordsMax ||
+        !std::all_of(words.begin(), words.end(), [](const auto& word) { return word.is_string(); }))
+      return reader.refuse(
+          malformed("categories", "has no list of words for " + quoted_text(column)));
+    categories.push_back({column, words.get<std::vector<std::string>>()});
+  }
+}
+
+void read_table(CardReader& reader, DataSpec& data) {
+  if (data.format == kTableWithSteps) data.format = "csv";
+  SeriesSpec& series = data.series;
+  series.ahead_ms = read_time_span(reader, "ahead");
+  series.ahead_rows =
+      static_cast<std::size_t>(std::min<std::uint64_t>(reader.count("ahead_rows"), kValuesMax));
+  if (series.forecasts() &&
+      (!series.windows() || data.target_columns.empty() || data.format != "csv" ||
+       (series.ahead_ms > 0 && series.ahead_rows > 0)))
+    reader.refuse(malformed("ahead", "does not fit the window, the targets or the format"));
+  TableSpec& table = data.table;
+  read_categories(reader, table.categories);
+  table.header = reader.names("header");
+  if (reader.text("label_from") == "file") table.label_from = LabelSource::File;
+  if (reader.text("label_from") == "folder") table.label_from = LabelSource::Folder;
+  table.interval_ms = read_time_span(reader, "interval");
+  table.sensor_columns = reader.names("sensor_column");
+  table.value_column = reader.text("value_column");
+}
+
 void read_data(CardReader& reader, ModelCard& card) {
   card.data.format = reader.text("data_format");
   card.data.input = card.model.input;
@@ -320,6 +389,7 @@ void read_data(CardReader& reader, ModelCard& card) {
   card.class_names = reader.names("classes");
   read_series(reader, card.inputs_count(), card.data.series);
   read_reading(reader, card.data);
+  read_table(reader, card.data);
 }
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
@@ -394,7 +464,7 @@ std::vector<float> ModelCard::missing_values() const {
 }
 
 std::vector<std::vector<float>> ModelCard::missing_codes() const {
-  const std::vector<std::string> derived = time_feature_names(data.series);
+  const std::vector<std::string> derived = derived_features(data);
   std::vector<std::vector<float>> codes;
   for (const float code : missing_numbers(data)) {
     std::vector<float> columns(columns_count(), code);
@@ -424,7 +494,7 @@ Metadata to_metadata(const ModelCard& card) {
   metadata.emplace_back("layers", layers_json(card.model.layers));
   metadata.emplace_back("loss", loss_kind_name(card.model.loss));
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
-  metadata.emplace_back("data_format", card.data.format);
+  metadata.emplace_back("data_format", format_name(card.data));
   add_names(metadata, "features", card.feature_names);
   add_names(metadata, "classes", card.class_names);
   if (!card.data.label_column.empty()) metadata.emplace_back("label", card.data.label_column);
@@ -432,6 +502,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_names(metadata, "ignore", card.data.ignored_columns);
   add_series(metadata, card.data.series);
   add_reading(metadata, card.data);
+  add_table(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
   add_numbers(metadata, "target_deviation", card.target_normalisation.deviation);
   add_numbers(metadata, "missing", card.missing_values());

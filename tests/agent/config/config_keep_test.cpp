@@ -1,4 +1,5 @@
 #include "agent/config/config.hpp"
+#include "agent/config/options.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -27,6 +28,33 @@ TEST_CASE("data.keep is an age or a number of samples", "[agent][config]") {
     REQUIRE_FALSE(config);
     CHECK(config.error().message.find("agent.toml:1: data.keep: is ") == 0);
   }
+}
+
+TEST_CASE("data.rename gives columns the names of the job", "[agent][config]") {
+  const auto config =
+      parse_agent_config(R"(data.rename = { CO2_ppm = "co2", "sensor.a" = "a" })", "a.toml");
+  REQUIRE(config);
+  CHECK(config->renamed ==
+        std::map<std::string, std::string>{{"CO2_ppm", "co2"}, {"sensor.a", "a"}});
+  const auto again = parse_agent_config(agent_config_text(*config), "again");
+  CHECK((again && *again == *config));
+  for (const auto& [wrong, remedy] : {std::pair{R"({ sensor.a = "a" })", "in quotes"},
+                                      {R"(["a"])", "a table such as"},
+                                      {R"({ a = "" })", "1 to 256 bytes"}}) {
+    const auto refused = parse_agent_config("data.rename = " + std::string(wrong), "a.toml");
+    REQUIRE_FALSE(refused);
+    CHECK(refused.error().message.find(remedy) != std::string::npos);
+  }
+}
+
+TEST_CASE("predict takes a board's configuration for data that it reads once", "[agent][config]") {
+  const AgentCommand command =
+      parse_agent_options({"predict", "m", "log.csv", "--config", "a.toml"});
+  const auto& options = std::get<FollowOptions>(command);
+  CHECK(options.once);
+  CHECK(options.predict.data == "log.csv");
+  CHECK_FALSE(
+      std::get<FollowOptions>(parse_agent_options({"predict", "m", "--config", "a.toml"})).once);
 }
 
 }  // namespace config_keep_test

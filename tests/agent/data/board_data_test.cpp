@@ -1,6 +1,7 @@
 #include "agent/data/board_data.hpp"
 
 #include <cstdlib>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -44,6 +45,33 @@ TEST_CASE("a board's data are read again only when they changed, or another job 
   const auto grown = data.load(other);
   REQUIRE(grown);
   CHECK((*grown)->size() == 3);
+}
+
+TEST_CASE("a board reads its own names of columns as those of the job", "[agent]") {
+  const test::TemporaryFolder folder;
+  write(folder / "train.csv", "CO2_ppm,state\n2,0\n3,1\n");
+  for (const KeepRules keep : {KeepRules{}, KeepRules{.samples = 2}}) {
+    BoardData data(folder / "train.csv", "", keep, 0, {{"CO2_ppm", "co2"}, {"state", "y"}});
+    const auto loaded = data.load(two_columns());
+    if (!loaded) FAIL(loaded.error().message);
+    CHECK((*loaded)->size() == 2);
+    CHECK((*loaded)->notes().columns == std::vector<std::string>{"co2"});
+  }
+}
+
+TEST_CASE("a board finds the tables in the folders of its classes", "[agent]") {
+  const test::TemporaryFolder folder;
+  DataSpec spec = two_columns();
+  spec.label_column.clear();
+  spec.table.label_from = LabelSource::Folder;
+  BoardData data(folder.path(), "");
+  for (const std::string label : {"0", "1"}) {
+    std::filesystem::create_directory(folder / label);
+    write(folder / (label + "/a.csv"), "x\n1\n");
+    const auto loaded = data.load(spec);
+    if (!loaded) FAIL(loaded.error().message);
+    CHECK((*loaded)->labels().back() == std::stoi(label));
+  }
 }
 
 TEST_CASE("a board's old data are gone before others are read", "[agent]") {

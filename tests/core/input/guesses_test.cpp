@@ -149,9 +149,8 @@ TEST_CASE("comments, units, totals and spaces before quotes change no sample", "
 
 TEST_CASE("a refusal names the form of the file", "[input]") {
   const TextDisk remedies{{"08:00:01,1.5,on\n08:00:02,1.7,on\n", "header line"},
-                          {"{\"x\": 1}\n", "JSON"},
-                          {"x y\n1.5 2\n1.5 3\n", "spaces separate"},
-                          {"x,y\n3 bar,1\n", "without a unit"},
+                          {"[{\"x\": 1}]\n", "JSON"},
+                          {"x,y\n3 bar,1\n3 psi,1\n", "the same unit"},
                           {"x,y\n1,2\noffline,1\n", "data.missing"},
                           {"PK\x03\x04[Content_Types]", "spreadsheet"}};
   for (const auto& [text, remedy] : remedies)

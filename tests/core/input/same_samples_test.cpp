@@ -5,6 +5,7 @@
 #include <map>
 #include <numbers>
 #include <span>
+#include <utility>
 
 #include "core/base/random.hpp"
 #include "core/input/features/step.hpp"
@@ -153,6 +154,105 @@ TEST_CASE("every format gives training and predictions the samples that were wri
     }
 }
 
+/// A log with the time, a number p, a number q and a word in each hour.
+struct Log {
+  std::vector<std::array<std::string, 4>> rows;
+  DataSpec spec;
+  std::map<std::string, std::string> renamed;
+};
+enum class Style { Csv, Spaces, NoHeader, Json, Long };
+
+Log draw_log(Style style, Rng& rng) {
+  Log log;
+  const std::size_t rows = 12 + rng.below(rng.below(8) == 0 ? 1500 : 30);
+  for (std::size_t row = 0; row < rows; ++row)
+    log.rows.push_back({std::to_string(1'728'000'000 + 3600 * row), std::to_string(rng.below(20)),
+                        std::to_string(rng.below(20)), std::string(1, "abc"[rng.below(3)])});
+  DataSpec& spec = log.spec;
+  spec.format = "csv";
+  spec.feature_columns = {"p", "q"};
+  spec.target_columns = {"q"};
+  spec.table.categories = {{"word", {"b", "a"}}};
+  spec.series.rows = 1 + rng.below(4);
+  spec.series.step = 1 + rng.below(3);
+  spec.series.ahead_rows = 1 + rng.below(5);
+  if (coin(rng))
+    spec.series.ahead_ms =
+        3'600'000 * static_cast<std::int64_t>(std::exchange(spec.series.ahead_rows, 0));
+  if (style == Style::Long || coin(rng)) spec.table.interval_ms = 3'600'000;
+  if (style == Style::NoHeader) spec.table.header = {"time", "p", "q", "word"};
+  if (style != Style::NoHeader && coin(rng)) log.renamed = {{"own", "p"}};
+  return log;
+}
+
+std::string write_log(const Log& log, std::span<const std::array<std::string, 4>> rows, Style style,
+                      Rng& rng) {
+  const std::array<std::string, 4> names{"time", log.renamed.empty() ? "p" : "own", "q", "word"};
+  const std::string unit = coin(rng) ? "kW" : "", separator = style == Style::Spaces ? "  " : ",";
+  const auto cell = [&](const auto& row, std::size_t i) { return row[i] + (i == 2 ? unit : ""); };
+  std::string text;
+  if (style == Style::Long) {
+    text = "entity_id,state,last_changed\n";
+    // A sensor that does not change has no reading.
+    for (std::size_t i = 1; i < names.size(); ++i)
+      for (std::size_t row = 0; row < rows.size(); ++row)
+        if (i == 1 || row == 0 || rows[row][i] != rows[row - 1][i])
+          text += names[i] + "," + cell(rows[row], i) + "," + rows[row][0] + "\n";
+    return text;
+  }
+  for (std::size_t i = 0; i < names.size() && style < Style::NoHeader; ++i)
+    text += names[i] + (i == 3 ? "\n" : separator);
+  for (const auto& row : rows)
+    for (std::size_t i = 0; i < names.size(); ++i)
+      text += style == Style::Json ? (i == 0 ? "{\"" : "\"") + names[i] + "\": \"" + cell(row, i) +
+                                         (i == 3 ? "\"}\n" : "\", ")
+                                   : cell(row, i) + (i == 3 ? "\n" : separator);
+  return text;
+}
+
+void check_forecast(const Log& log, const TextDisk& disk, Rng& rng) {
+  const SeriesSpec& series = log.spec.series;
+  const std::size_t ahead =
+      series.ahead_rows + static_cast<std::size_t>(series.ahead_ms / 3'600'000);
+  std::vector<float> windows, targets;
+  for (std::size_t first = 0; first + series.rows <= log.rows.size(); first += series.step) {
+    const auto window = std::span(log.rows).subspan(first, series.rows);
+    for (const std::size_t column : {1U, 2U})
+      for (const auto& row : window) windows.push_back(std::stof(row[column]));
+    for (const char* word : {"b", "a"})
+      for (const auto& row : window) windows.push_back(row[3] == word ? 1 : 0);
+    if (const std::size_t later = first + series.rows - 1 + ahead; later < log.rows.size())
+      targets.push_back(std::stof(log.rows[later][2]));
+  }
+  DataFiles files = text_files(disk, 1 + rng.below(300), coin(rng));
+  files.renamed = log.renamed;
+  const Streamed streamed(log.spec, "d", files);
+  CHECK(streamed.error == "");
+  CHECK(same_values(streamed.values, windows));
+  const auto data = load_dataset(log.spec, "d", Part::Train, files);
+  if (!data) FAIL(data.error().message);
+  windows.resize(targets.size() * 4 * series.rows);
+  CHECK(same_values(raw_features(*data), windows));
+  CHECK(std::ranges::equal(data->targets(), targets));
+}
+
+TEST_CASE("a log gives the same forecast in every style and in any number of files", "[input]") {
+  for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    INFO("seed " << seed);
+    Rng rng(seed);
+    const auto style = static_cast<Style>(seed % 5);
+    const Log log = draw_log(style, rng);
+    TextDisk disk;
+    for (auto rest = std::span(log.rows); !rest.empty();) {
+      const std::size_t count = std::min<std::size_t>(rest.size(), 1 + rng.below(log.rows.size()));
+      disk["d/log-" + std::to_string(disk.size()) + ".csv"] =
+          write_log(log, rest.first(count), style, rng);
+      rest = rest.subspan(count);
+    }
+    check_forecast(log, disk, rng);
+  }
+}
+
 TEST_CASE("every format names a file that is empty or of another kind", "[input]") {
   for (const Format& format : formats())
     for (const char* text : {"", "\x01\x02 nothing of use"}) {
@@ -180,6 +280,8 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
   spec.classes = 2;
   spec.missing_codes = {"-1"};
   spec.series.rows = 2;
+  spec.series.ahead_rows = 1;
+  spec.table.categories = {{"wind", {"N"}}};
   spec.series.time_features = {TimeFeature::Hour};
   const DataFiles files;
   const std::vector<float> values{1};

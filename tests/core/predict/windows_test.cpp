@@ -64,6 +64,34 @@ TEST_CASE("a window is answered as soon as its last row has arrived", "[core][pr
   CHECK(prediction_header(sum_model().card, format) == "line,sum\n");
 }
 
+TEST_CASE("a forecast says which time it is for", "[core][predict][windows]") {
+  using Texts = std::vector<std::string>;
+  TrainedModel trained = sum_model();
+  trained.card.data.target_columns = {"a"};
+  trained.card.data.series.ahead_ms = 86'400'000;
+  const Texts log{"time,a\n2024-05-31 21:00+02:00,1\n", "2024-05-31 22:00+02:00,2\n",
+                  "2024-05-31 23:00+02:00,3\n"};
+  CHECK(prediction_header(trained.card, {}) == "line,time,forecast_time,a\n");
+  CHECK(answers(trained, log).back() ==
+        "4,2024-05-31T23:00:00+02:00,2024-06-01T23:00:00+02:00,6\n");
+  trained.card.data.series.ahead_ms = 0;
+  trained.card.data.series.ahead_rows = 2;
+  CHECK(answers(trained, log).back() ==
+        "4,2024-05-31T23:00:00+02:00,2024-06-01T01:00:00+02:00,6\n");
+  CHECK(answers(trained, {"a\n1\n2\n3\n"}) == Texts{"4,,,6\n"});
+}
+
+TEST_CASE("a model's categories are inputs by their names, and have no missing codes",
+          "[core][predict][windows]") {
+  TrainedModel trained = sum_model();
+  trained.card.data.table.categories = {{"door", {"open"}}};
+  trained.card.feature_names = {"door=open"};
+  trained.card.data.missing_codes = {"1"};
+  CHECK(answers(trained, {"a,door\n5,open\n5,shut\n5,Open\n"}) ==
+        std::vector<std::string>{"4,2\n"});
+  CHECK(same_values(trained.card.missing_codes().at(0), {NAN, NAN, NAN}));
+}
+
 TEST_CASE("a gap in time and another group begin a new window", "[core][predict][windows]") {
   using Texts = std::vector<std::string>;
   CHECK(answers(sum_model(), {"time,a\n", "12:00:00,1\n", "12:00:01,2\n", "12:00:02,3\n",

@@ -1,0 +1,109 @@
+#include "core/input/forecast_targets.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <utility>
+
+namespace signet {
+
+void ForecastTargets::add(const InputRow& row) {
+  Series& series = series_[row.series];
+  std::int64_t ms = series.rows.empty() ? 0 : rows_[series.rows.back()].ms;
+  if (row.time) {
+    const bool dated = row.time->has_date && !row.time->is_ambiguous();
+    if (dated) ms = row.time->latest_utc_ms(0);
+    if (!dated && series.last) ms += time_between(*series.last, *row.time).value_or(0);
+    series.last = row.time;
+    ++timed_;
+    dated_ += dated ? 1 : 0;
+  }
+  series.rows.push_back(static_cast<std::uint32_t>(rows_.size()));
+  rows_.push_back({ms, static_cast<std::uint32_t>(row.series_rows), row.time.has_value(),
+                   row.ends_sample && !row.problem});
+}
+
+std::optional<std::uint32_t> ForecastTargets::row_ahead(Stretch stretch, std::size_t at) const {
+  const Row& last = rows_[stretch[at]];
+  const Stretch later = stretch.subspan(at + 1);
+  if (spec_.ahead_rows > 0) {
+    const std::uint32_t row = later[spec_.ahead_rows - 1];
+    return rows_[row].series_rows == last.series_rows + spec_.ahead_rows ? std::optional(row)
+                                                                         : std::nullopt;
+  }
+  const auto first_from = [&](std::int64_t ms) {
+    return std::ranges::lower_bound(later, ms, {},
+                                    [&](std::uint32_t row) { return rows_[row].ms; });
+  };
+  const std::int64_t due_ms = last.ms + spec_.ahead_ms;
+  const auto distance = [&](auto row) { return std::abs(rows_[*row].ms - due_ms); };
+  auto nearest = first_from(due_ms);
+  if (nearest != later.begin() &&
+      (nearest == later.end() || distance(nearest - 1) < distance(nearest)))
+    nearest = first_from(rows_[*(nearest - 1)].ms);
+  const bool near = 2 * distance(nearest) < std::min(reading_.usual_interval_ms, spec_.ahead_ms);
+  return near && last.timed && rows_[*nearest].timed ? std::optional(*nearest) : std::nullopt;
+}
+
+/// The rows of a stretch are of one series, and their times do not go back.
+void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
+                                    std::span<float> ahead) {
+  const std::size_t width = own.size() / rows_.size();
+  const auto moment = [&](std::uint32_t row) {
+    return dated_ > 0 && dated_ == timed_ ? rows_[row].ms : std::int64_t{row};
+  };
+  const auto is_missing_value = [](float value) { return std::isnan(value); };
+  for (std::size_t at = spec_.rows - 1;
+       at + std::max<std::size_t>(1, spec_.ahead_rows) < stretch.size(); ++at) {
+    const std::uint32_t last = stretch[at];
+    if (!rows_[last].ends_sample) continue;
+    const auto row = row_ahead(stretch, at);
+    if (!row || std::ranges::any_of(own.subspan(*row * width, width), is_missing_value)) {
+      // The future of the newest rows is not known yet.
+      lacking_ += rows_[last].ms + spec_.ahead_ms <= rows_[stretch.back()].ms ? 1 : 0;
+      continue;
+    }
+    std::ranges::copy(own.subspan(*row * width, width), ahead.subspan(last * width).begin());
+    periods_[last] = {moment(stretch[at + 1 - spec_.rows]), moment(*row)};
+    ++samples_;
+  }
+}
+
+std::string ForecastTargets::ahead_text() const {
+  if (spec_.ahead_rows == 0) return time_span_text(spec_.ahead_ms);
+  return std::to_string(spec_.ahead_rows) + (spec_.ahead_rows == 1 ? " row" : " rows");
+}
+
+Result<std::vector<SamplePeriod>> ForecastTargets::shift(const std::string& file,
+                                                         std::vector<float>& targets) {
+  const std::vector<float> own = std::exchange(targets, std::vector<float>(targets.size(), NAN));
+  periods_.resize(rows_.size());
+  const auto goes_back = [&](std::uint32_t a, std::uint32_t b) {
+    return rows_[b].ms < rows_[a].ms;
+  };
+  for (const auto& [number, series] : series_)
+    for (auto first = series.rows.begin(); first != series.rows.end();) {
+      auto end = std::adjacent_find(first, series.rows.end(), goes_back);
+      if (end != series.rows.end()) ++end;
+      shift_stretch({first, end}, own, targets);
+      first = end;
+    }
+  const std::int64_t usual_ms = reading_.usual_interval_ms;
+  if (samples_ == 0)
+    return Error{ErrorKind::Mismatch,
+                 file + ": 0 samples, because no window has a target " + ahead_text() + " later; " +
+                     (spec_.ahead_ms > 0 && timed_ == 0
+                          ? "no row has a valid time: correct data.time_column, or give data.ahead "
+                            "as a number of rows"
+                      : usual_ms > 0 && spec_.ahead_ms % usual_ms != 0
+                          ? "the rows are " + time_span_text(usual_ms) +
+                                " apart: make data.ahead a multiple of this, or give more data"
+                          : "give more data, or lower data.ahead")};
+  if (lacking_ > 0)
+    reading_.remark(std::to_string(lacking_) + " of " + std::to_string(lacking_ + samples_) +
+                    " windows have no target " + ahead_text() + " later, and give no sample");
+  reading_.notes.series += "; the targets are " + ahead_text() + " ahead";
+  return std::move(periods_);
+}
+
+}  // namespace signet

@@ -1,0 +1,81 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/input/table/table.hpp"
+
+namespace signet {
+
+/// A sensor of a table with data.interval.
+struct SensorColumn {
+  std::string name;
+  bool is_used = false;                  ///< by the job; others have no readings
+  bool is_word = false;                  ///< a label or category: its numbers have no mean
+  std::optional<std::string> unit = {};  ///< of its first number
+};
+
+/// A reading, or several of one sensor within one interval.
+struct SensorReading {
+  std::int64_t ms = 0;  ///< of the last one, since 1970; in UTC if the time has an offset
+  double sum = 0, last = 0;
+  std::uint32_t numbers = 0;  ///< in the sum
+  std::uint32_t sensor = 0, line = 0;
+  std::int32_t offset_ms = 0;
+  bool has_offset = false;
+  const std::string* word = nullptr;  ///< the last one as text; null if it is a number
+};
+
+/// The end of the rows so far, from which those of later readings continue.
+struct IntervalEnd {
+  std::optional<std::int64_t> interval = {};     ///< number of the last row's interval since 1970
+  std::map<std::string, std::string> held = {};  ///< last reading of each sensor
+};
+
+/// What a file leaves to the next one of the same logger.
+struct IntervalState {
+  std::string series;  ///< see series_of_name()
+  std::map<std::string, IntervalEnd> groups = {};
+};
+
+/// Combines the readings of one group to rows.
+class IntervalRows {
+ public:
+  explicit IntervalRows(const DataSpec& spec);
+
+  /// Readings may come in any order.
+  void add(const SensorReading& reading);
+  std::size_t size() const { return readings_.size(); }
+  bool has(std::uint32_t sensor) const { return newest_.contains(sensor); }
+
+  /// Selects the readings for write(): all, or in a pipe those before the interval of the last one,
+  /// if its sensor goes forwards in time. Returns true if there are any.
+  bool select(bool all);
+  /// Visits a record for each interval of the selection: its time for each time column, `group` if
+  /// there is one, and a cell for each sensor. Fails like `visit`.
+  Status write(const std::vector<SensorColumn>& sensors, const std::string& group, IntervalEnd& end,
+               const VisitRecord& visit) const;
+  /// Forgets the selection.
+  void drop();
+
+ private:
+  struct Newest {
+    std::int64_t ms = 0;
+    std::size_t place = 0;  ///< in readings_, unless they have been sorted since
+  };
+  std::int64_t interval_of(const SensorReading& reading) const;
+
+  const DataSpec& spec_;
+  std::int64_t silence_ms_;
+  std::vector<SensorReading> readings_;
+  std::map<std::uint32_t, Newest> newest_;  // the last reading that was added, by sensor
+  std::optional<std::int64_t> open_;        // the first interval that may get more readings
+  std::size_t selected_ = 0;
+  bool begun_ = false;
+};
+
+}  // namespace signet

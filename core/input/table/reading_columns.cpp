@@ -1,0 +1,143 @@
+#include "core/input/table/reading_columns.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include "core/data/array.hpp"
+#include "core/data/names.hpp"
+#include "core/input/table/time_columns.hpp"
+
+namespace signet {
+namespace {
+
+using UsualNames = std::initializer_list<std::string_view>;
+
+/// The place of the first of `usual` that is among the names, in any letter case.
+std::optional<std::size_t> place_of_any(const Cells& names, UsualNames usual) {
+  for (const std::string_view wanted : usual)
+    for (std::size_t i = 0; i < names.size(); ++i)
+      if (lower_case(names[i]) == wanted) return i;
+  return std::nullopt;
+}
+
+std::optional<std::size_t> usual_value_column(const Cells& names) {
+  return place_of_any(names, {"_value", "value", "state", "reading"});
+}
+
+std::vector<std::size_t> usual_sensor_columns(const Cells& names) {
+  std::vector<std::size_t> parts;
+  if (const auto device = place_of_any(names, {"entity_id", "_measurement"}))
+    parts.push_back(*device);
+  if (const auto field = place_of_any(names, {"_field"})) parts.push_back(*field);
+  const auto plain =
+      place_of_any(names, {"sensor", "sensor_id", "entity", "metric", "topic", "name"});
+  if (parts.empty() && plain) parts.push_back(*plain);
+  return parts;
+}
+
+std::vector<std::size_t> times_by_contents(const Cells& names, const TableStart& start,
+                                           DateOrder dates) {
+  if (const auto usual = place_of_any(names, {"_time", "last_changed", "last_updated"}))
+    return {*usual};
+  std::vector<TimeCandidate> candidates;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    std::vector<std::string_view> cells;
+    for (const TableLine& line : start.below)
+      if (line.cells.size() >= names.size()) cells.emplace_back(line.cells[i]);
+    candidates.push_back({i, column_content(names[i], cells, dates)});
+  }
+  return choose_time_columns(candidates).columns;
+}
+
+void find_tags(ReadingColumns& columns) {
+  if (!place_of_any(columns.names, {"_field"})) return;
+  for (std::size_t i = 0; i < columns.names.size(); ++i)
+    if (i != columns.value && std::ranges::count(columns.times, i) == 0 &&
+        !place_of_any({columns.names[i]}, {"", "result", "table", "_start", "_stop"}))
+      columns.tags.push_back(i);
+}
+
+}  // namespace
+
+std::string ReadingColumns::sensor_of(const std::vector<std::string_view>& fields) const {
+  std::string name;
+  for (const std::size_t part : sensor)
+    if (!fields[part].empty() && (name.empty() || fields[part] != "value"))
+      name.append(name.empty() ? "" : ".").append(fields[part]);
+  return name;
+}
+
+Cells reading_columns_wanted(const DataSpec& spec) {
+  Cells wanted = spec.series.time_columns;
+  wanted.insert(wanted.end(), spec.table.sensor_columns.begin(), spec.table.sensor_columns.end());
+  for (const std::string& name : {spec.series.group_column, spec.table.value_column})
+    if (!name.empty()) wanted.push_back(name);
+  return wanted;
+}
+
+Cells sensors_named(const DataSpec& spec) {
+  Cells named = numeric_features(spec);
+  named.insert(named.end(), spec.target_columns.begin(), spec.target_columns.end());
+  if (!spec.label_column.empty()) named.push_back(spec.label_column);
+  for (const Category& category : spec.table.categories)
+    if (category.column != spec.series.group_column) named.push_back(category.column);
+  return named;
+}
+
+bool names_long_table(const Cells& names, const DataSpec& spec) {
+  const auto value = usual_value_column(names);
+  const std::vector<std::size_t> sensor = usual_sensor_columns(names);
+  if (!value || sensor.empty() || names[sensor[0]] == spec.series.group_column) return false;
+  for (const std::string& name : sensors_named(spec))
+    if (std::ranges::count(names, name) > 0) return false;
+  if (place_of_any(names, {"entity_id", "_field"})) return true;
+  const Cells wanted = reading_columns_wanted(spec);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (i != *value && i != sensor[0] && std::ranges::count(wanted, names[i]) == 0 &&
+        !names_time(names[i]) && !place_of_any({names[i]}, {"", "id", "unit"}))
+      return false;
+  return true;
+}
+
+Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataSpec& spec,
+                                            const Cells& times) {
+  Cells known = reading_columns_wanted(spec);
+  for (std::string& name : sensors_named(spec)) known.push_back(std::move(name));
+  ReadingColumns columns{column_names(start.header, known)};
+  const Cells& names = columns.names;
+  Status found;
+  const auto lack = [&](const std::string& what, const std::string& remedy) {
+    if (found)
+      found = Error{ErrorKind::Mismatch, start.place() + what + "; the columns are " +
+                                             names_text(names) + ": " + remedy};
+  };
+  const auto place_of = [&](const std::string& name) {
+    const auto at = std::ranges::find(names, name);
+    if (at == names.end())
+      lack("the column " + quoted_text(name) + " is not in the header",
+           "correct the job or the header");
+    return static_cast<std::size_t>(at - names.begin());
+  };
+  for (const std::string& name : times) columns.times.push_back(place_of(name));
+  if (times.empty()) columns.times = times_by_contents(names, start, spec.series.dates);
+  if (columns.times.empty())
+    lack("data.interval needs times, but no column holds them", "name it in data.time_column");
+  if (!spec.series.group_column.empty()) columns.group = place_of(spec.series.group_column);
+  const TableSpec& table = spec.table;
+  if (!table.sensor_columns.empty() || !table.value_column.empty() ||
+      names_long_table(names, spec)) {
+    for (const std::string& name : table.sensor_columns) columns.sensor.push_back(place_of(name));
+    if (columns.sensor.empty()) columns.sensor = usual_sensor_columns(names);
+    if (columns.sensor.empty())
+      lack("no column names the sensors", "name it in data.sensor_column");
+    const auto value = table.value_column.empty() ? usual_value_column(names)
+                                                  : std::optional(place_of(table.value_column));
+    if (!value) lack("no column has the values", "name it in data.value_column");
+    columns.value = value.value_or(0);
+    find_tags(columns);
+  }
+  if (!found) return found.error();
+  return columns;
+}
+
+}  // namespace signet

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/input/table/header.hpp"
+
+namespace signet {
+
+/// The columns of a table whose readings data.interval combines. A line of a long table has one
+/// reading and names its sensor; in other tables, each column is a sensor.
+struct ReadingColumns {
+  Cells names;
+  std::vector<std::size_t> times = {};
+  std::optional<std::size_t> group = {};
+  std::vector<std::size_t> sensor = {};  ///< the parts of a sensor's name; empty if it is not long
+  std::size_t value = 0;
+  std::vector<std::size_t> tags = {};  ///< InfluxDB: other columns that tell series apart
+
+  bool is_long() const { return !sensor.empty(); }
+  /// The parts with points between them. InfluxDB's default field "value" is left out.
+  std::string sensor_of(const std::vector<std::string_view>& fields) const;
+};
+
+/// The columns that a table must have before its readings are combined.
+Cells reading_columns_wanted(const DataSpec& spec);
+
+/// The names that the job has for sensors: label, targets, features and categories.
+Cells sensors_named(const DataSpec& spec);
+
+/// True if these names are those of a long table of Home Assistant, of InfluxDB, or of just times,
+/// sensors and values.
+bool names_long_table(const Cells& names, const DataSpec& spec);
+
+/// `times` are the names of the columns of times; if it is empty, they are found by start.below.
+/// Fails with Mismatch if a column is missing.
+Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataSpec& spec,
+                                            const Cells& times);
+
+}  // namespace signet
