@@ -52,13 +52,15 @@ ExitCode run(const ExportCommand& command) {
   if (!model) return fail(ExitCode::Configuration, model.error());
   Status written;
   if (command.to.ends_with(".onnx")) {
+    if (const auto usable = check_for_onnx(model->card); !usable)
+      return fail(ExitCode::Configuration,
+                  {usable.error().kind, command.model + ": " + usable.error().message});
     written = write_file_atomically(command.to, view_bytes(to_onnx(*model, command.missing)));
   } else {
     Metadata metadata = to_metadata(model->card);
     // Required by transformers: weights have the layout of PyTorch.
     metadata.front().second = "pt";
-    written = write_file_atomically(
-        command.to, to_safetensors(model->network.blocks(), model->parameters, metadata));
+    written = write_file_atomically(command.to, to_model_file(*model, metadata));
   }
   return written ? ExitCode::Done : fail(ExitCode::Other, written.error());
 }

@@ -29,6 +29,16 @@ add_library(signet::png ALIAS signet_png)
 target_include_directories(signet_png SYSTEM INTERFACE ${PNG_INCLUDE})
 target_link_libraries(signet_png INTERFACE ${PNG_STATIC_LIBRARY} ZLIB::ZLIB m)
 
+# signet::sndfile and signet::soxr.
+foreach(name sndfile soxr)
+  find_path(${name}_INCLUDE ${name}.h REQUIRED)
+  find_library(${name}_LIBRARY ${name} REQUIRED)
+  add_library(signet_${name} INTERFACE)
+  add_library(signet::${name} ALIAS signet_${name})
+  target_include_directories(signet_${name} SYSTEM INTERFACE ${${name}_INCLUDE})
+  target_link_libraries(signet_${name} INTERFACE ${${name}_LIBRARY})
+endforeach()
+
 # FlatBuffers: headers of the target, compiler of the host (its CMake config fails in a sysroot).
 find_path(FLATBUFFERS_INCLUDE flatbuffers/flatbuffers.h REQUIRED)
 find_program(FLATC flatc REQUIRED)

@@ -12,7 +12,7 @@ inline namespace v1 {
 
 std::vector<float> read_samples(const Model& model, const std::string& path) {
   auto features =
-      read_features(input_settings(model.state_->predictor.card()), path, machine_files());
+      read_features(input_settings(model.state_->predictor.card()), path, plain_files());
   if (!features) throw SignetError(features.error().message);
   return *std::move(features);
 }

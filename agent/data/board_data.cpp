@@ -246,12 +246,14 @@ Result<Dataset> BoardData::restore(const std::string& key) const {
   return data;
 }
 
-/// Saves pictures and large tables for the next start, because decoding and parsing take long.
+/// Saves pictures and large data for the next start, because decoding and parsing take long. The
+/// features of a backbone have their own cache, and those of sounds are computed fast.
 void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const std::string path = kept_data_file();
   const std::shared_ptr<DataFile> own = std::exchange(file_, nullptr);
-  if (path.empty() || !(format_->file_is_sample || (format_->has_columns() && data.in_file())))
-    return;
+  const bool pixels = format_->supports("backbone") && !spec_.media.has_backbone();
+  const bool large = (format_->file_is_sample || format_->has_columns()) && data.in_file();
+  if (path.empty() || !(pixels || large)) return;
   if (data.window_rows() != nullptr || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();
   Status kept = file ? Status() : Status(file.error());

@@ -18,7 +18,7 @@ namespace {
 Finding look_at_folders(const std::string& path, const Format& format, DataSpec spec,
                         const std::vector<Source>& all, const DataFiles& files) {
   constexpr std::size_t tried_max = 100;
-  spec.input = {1, 8, 8};
+  if (format.input_needed != nullptr) spec.input = {1, 8, 8};
   std::map<std::string, std::size_t> classes;
   for (const Source& file : all)
     ++classes[file.label.empty() ? "(not in a folder)" : composed(file.label)];

@@ -29,8 +29,18 @@ bool can_keep_scales(const Job& job, const ModelCard& card) {
          !card.scales_on_boards;
 }
 
+bool has_same_features(MediaSpec own, const MediaSpec& of_file) {
+  own.backbone_path = of_file.backbone_path;
+  own.sound.step_s = of_file.sound.step_s;
+  return own == of_file;
+}
+
 void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
                   std::vector<std::string>& warnings) {
+  if (!has_same_features(job.data.media, card.data.media))
+    warnings.emplace_back(
+        "the starting model was trained with another data.sound or model.backbone: give the job "
+        "its settings, or its layers have to learn anew");
   const std::size_t columns = card.columns_count();
   const bool same_count = columns == columns_count(job);
   if (!same_count && card.normalisation.mean.size() > 1) return;

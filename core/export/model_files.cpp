@@ -5,7 +5,6 @@
 
 #include "core/export/divergence.hpp"
 #include "core/export/kept_file.hpp"
-#include "core/model/file/external_file.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
@@ -28,7 +27,7 @@ Bytes content_of(const TrainedModel& model, const ModelFiles::About& about) {
   Metadata metadata = to_metadata(model.card);
   add_score(about.score, metadata);
   metadata.insert(metadata.end(), about.more.begin(), about.more.end());
-  return to_safetensors(model.network.blocks(), model.parameters, metadata, model.card.tensors);
+  return to_model_file(model, metadata);
 }
 
 bool has_finite_parameters(const TrainedModel& model) {

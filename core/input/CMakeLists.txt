@@ -7,6 +7,8 @@ add_library(signet_input STATIC
   formats/images.cpp formats/npy.cpp table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp
   table/header.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp
   forecast_targets.cpp features/categories.cpp features/forecast.cpp table/interval_rows.cpp
-  table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp)
+  table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp
+  features/backbone.cpp formats/audio.cpp media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp)
 add_library(signet::core_input ALIAS signet_input)
-target_link_libraries(signet_input PUBLIC signet::data PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)
+target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound
+  PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)

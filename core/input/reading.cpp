@@ -8,6 +8,7 @@
 
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/media/aided_pass.hpp"
 
 namespace signet {
 namespace {
@@ -61,9 +62,12 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   for (std::size_t i = feature_steps().size(); i-- > 0;)
     if (auto step = feature_steps()[i].make(reading, *first))
       first = steps.emplace_back(std::move(step)).get();
+  AidedPass pass(reading, **format, sources);
   for (const Source& source : sources.files) {
     try {
-      if (auto read = read_source(reading, **format, source, *first); !read) return read;
+      const auto cached = pass.begin(source, *first);
+      if (auto read = cached ? *cached : read_source(reading, **format, source, *first); !read)
+        return read;
       if (auto ended = first->end(); !ended) return ended;
     } catch (const std::bad_alloc&) {
       return out_of_memory(source.path);

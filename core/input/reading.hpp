@@ -17,6 +17,8 @@
 
 namespace signet {
 
+class FeatureCache;
+
 /// Selects among the rows of tables that grow.
 struct RowSelection {
   std::optional<std::int64_t> since_ms = {};  ///< rows with an earlier time (UTC) are ignored
@@ -48,6 +50,7 @@ struct Reading {
   std::int64_t usual_interval_ms = 0;  ///< between the rows of a forecast's series; 0: unknown
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
+  FeatureCache* cache = nullptr;                  ///< for the features of a backbone; may be null
 
   bool has_labels() const { return answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.

@@ -24,6 +24,8 @@ struct RowLayout {
   std::string label_column =
       {};  ///< for errors: "column 2 ('state')"; "": a folder gives the label
   bool has_times = false;
+  /// The one row has the bytes of the file, for the step of the backbone to decode.
+  bool is_photo_file = false;
   bool has_words = false;  ///< rows have a cell for each category
 };
 

@@ -9,6 +9,7 @@
 #include "core/job/external_model.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/job/job_keys.hpp"
+#include "core/job/media_keys.hpp"
 #include "core/job/open_sizes.hpp"
 
 namespace signet {
@@ -200,6 +201,7 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   job_detail::derive_classes(job, given.has("data.classes"));
   derive_last_units(job);
   check_job(job, given, problems);
+  check_media(job, given, problems);
   if (!problems.none()) return problems.to_error();
   job_detail::derive(job);
   return job;
@@ -244,8 +246,9 @@ Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
                      const ReadFile& read_file) {
   const auto text = read_file(file);
   if (!text) return text.error();
-  const auto job = parse_job(to_text(*text), file);
+  auto job = parse_job(to_text(*text), file);
   if (!job) return job.error();
+  if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();
   // Not a rule of every job: agents are told no file of the coordinator's.
   if (external_parameters(job->model) > 0 && job->start.empty())
     return Error{ErrorKind::Missing,

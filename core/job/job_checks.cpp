@@ -138,8 +138,9 @@ void check_formats(const Job& job, Rules& rules) {
   only(!data.table.header.empty(), "header", "columns with names");
   only(data.table.label_from != LabelSource::Column, "label_from", "a choice of labels");
   only(data.table.interval_ms > 0, "interval", "times");
-  const std::string input(format.input_needed == nullptr ? ""
-                                                         : format.input_needed(job.model.input));
+  const std::string input(format.input_needed == nullptr || data.media.has_backbone()
+                              ? ""
+                              : format.input_needed(job.model.input));
   rules.need(input.empty(), {"model.input", "data.format"},
              "must be " + input + " with data.format = \"" + data.format + "\"");
   rules.need(!data.channels_last || job.model.input.size() != 1, {"data.channels", "model.input"},

@@ -6,6 +6,7 @@
 #include "core/config/rules.hpp"
 #include "core/job/data_keys.hpp"
 #include "core/job/layers.hpp"
+#include "core/job/media_keys.hpp"
 #include "core/optim/sign_statistics.hpp"
 
 namespace signet {
@@ -111,6 +112,7 @@ void add_model(Keys& keys) {
       [](auto& job) -> auto& { return job.model.loss; });
   keys.custom(layers_key());
   keys.custom(start_key());
+  add_backbone_keys(keys);
 }
 
 KeyInfo by_distribution(const char* path, const char* description, const char* equal,
@@ -399,6 +401,7 @@ Keys make_keys() {
        {"evaluate", "When the model is judged, and on what."}});
   add_top(keys);
   add_data_keys(keys);
+  add_sound_key(keys);
   add_model(keys);
   add_training(keys);
   add_rate(keys);

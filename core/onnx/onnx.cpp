@@ -9,90 +9,13 @@
 #include <utility>
 #include <vector>
 
-#include <protozero/pbf_writer.hpp>
-
 #include "core/base/version.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/model/layers/layer_type.hpp"
+#include "core/onnx/graph_writer.hpp"
+#include "core/onnx/media_graph.hpp"
 
 namespace signet {
 namespace onnx_detail {
-
-using protozero::pbf_writer;
-
-// Field numbers of onnx.proto.
-// NOLINTBEGIN(readability-identifier-naming): unscoped, so that they are named as constants.
-enum ModelField {
-  kIrVersion = 1,
-  kProducer = 2,
-  kProducerVersion = 3,
-  kGraph = 7,
-  kOpset = 8,
-  kMetadata = 14
-};
-enum GraphField { kNode = 1, kGraphName = 2, kInitializer = 5, kInput = 11, kOutput = 12 };
-enum NodeField { kNodeInput = 1, kNodeOutput = 2, kNodeName = 3, kOperator = 4, kAttribute = 5 };
-enum AttributeField { kAttributeName = 1, kInteger = 3, kIntegers = 8, kAttributeType = 20 };
-enum TensorField { kDimension = 1, kDataType = 2, kTensorName = 8, kRawData = 9 };
-// NOLINTEND(readability-identifier-naming)
-
-constexpr std::int32_t kFloat = 1;                           // TensorProto.DataType
-constexpr std::int32_t kIntegerType = 2, kIntegersType = 7;  // AttributeProto.AttributeType
-
-std::int64_t to_int(std::size_t size) {
-  return static_cast<std::int64_t>(size);
-}
-
-/// Writes a sequence of operators, each applied to the output of the previous one.
-class GraphWriter {
- public:
-  GraphWriter(pbf_writer& graph, std::string input) : graph_(graph), current_(std::move(input)) {}
-
-  const std::string& current() const { return current_; }
-  void go_on_from(std::string name) { current_ = std::move(name); }
-
-  /// With `output` "", a name is generated. Constants and other inputs follow the current value.
-  void add(std::string_view op, const std::vector<std::string>& more = {},
-           const std::vector<OnnxAttribute>& attributes = {}, std::string output = "") {
-    std::vector<std::string> inputs{current_};
-    inputs.insert(inputs.end(), more.begin(), more.end());
-    add_node(op, inputs, attributes, std::move(output));
-  }
-
-  void add_node(std::string_view op, const std::vector<std::string>& inputs,
-                const std::vector<OnnxAttribute>& attributes = {}, std::string output = "") {
-    if (output.empty()) output = "value" + std::to_string(count_);
-    pbf_writer node(graph_, kNode);
-    for (const std::string& input : inputs) node.add_string(kNodeInput, input);
-    node.add_string(kNodeOutput, output);
-    node.add_string(kNodeName, "node" + std::to_string(count_++));
-    node.add_string(kOperator, op.data(), op.size());
-    for (const OnnxAttribute& attribute : attributes) {
-      pbf_writer entry(node, kAttribute);
-      entry.add_string(kAttributeName, attribute.name.data(), attribute.name.size());
-      for (const std::int64_t value : attribute.values)
-        entry.add_int64(attribute.is_list ? kIntegers : kInteger, value);
-      entry.add_int32(kAttributeType, attribute.is_list ? kIntegersType : kIntegerType);
-    }
-    current_ = std::move(output);
-  }
-
-  /// Adds a constant and returns its name, for add().
-  std::string constant(std::string name, const std::vector<std::size_t>& shape,
-                       std::span<const float> values) {
-    pbf_writer tensor(graph_, kInitializer);
-    for (const std::size_t size : shape) tensor.add_int64(kDimension, to_int(size));
-    tensor.add_int32(kDataType, kFloat);
-    tensor.add_string(kTensorName, name);
-    tensor.add_bytes(kRawData, reinterpret_cast<const char*>(values.data()), values.size_bytes());
-    return name;
-  }
-
- private:
-  pbf_writer& graph_;
-  std::string current_;
-  std::size_t count_ = 0;
-};
 
 /// Describes a value with any number of samples.
 void add_value_info(pbf_writer& graph, GraphField field, const std::string& name,
@@ -213,12 +136,13 @@ void add_graph(pbf_writer& file, const TrainedModel& model, bool missing) {
   const std::size_t outputs = model.network.outputs_count();
   pbf_writer graph(file, kGraph);
   GraphWriter nodes(graph, "input");
+  const std::vector<std::size_t> sample = add_media_features(nodes, card);
   add_inputs(nodes, card, missing);
   const std::string inputs = nodes.current();
   add_layers(nodes, model);
   add_outputs(nodes, card, inputs);
   graph.add_string(kGraphName, card.job.empty() ? "signet" : card.job);
-  add_value_info(graph, kInput, "input", card.model.input);
+  add_value_info(graph, kInput, "input", sample);
   switch (card.model.loss) {
     case LossKind::SoftmaxCrossEntropy:
       return add_value_info(graph, kOutput, "probabilities", {outputs});

@@ -11,6 +11,8 @@ namespace signet {
 ///
 /// Input: "input", [samples, inputs] or [samples, channels, height, width]. A job's input
 /// [features, rows] becomes [samples, features, 1, rows].
+/// With a backbone, it is photos of its size with values from 0 to 255. For sounds, it is clips
+/// [samples, 1, 1, length] at the job's rate with values from -1 to 1.
 /// Outputs: "probabilities" [samples, classes]; or "targets" [samples, targets]; or
 /// "reconstruction" [samples, inputs] and "score" [samples, 1], which is larger for unusual
 /// samples. All except the score are in the units of the data.
@@ -18,7 +20,11 @@ namespace signet {
 /// With `missing`, NaN inputs are replaced as in training. Some readers do not support the
 /// necessary operators (Equal and Where); without them, all values must exist. Data of bytes have
 /// no missing values and never need them. The metadata contain the card, with the keys of the model
-/// file.
+/// file. A card that was read from a file must have passed check_for_onnx().
 std::string to_onnx(const TrainedModel& model, bool missing);
+
+/// Fails with Malformed or Mismatch if the backbone or the settings of sounds do not lead to the
+/// model's input.
+Status check_for_onnx(const ModelCard& card);
 
 }  // namespace signet

@@ -7,6 +7,8 @@
 #include <span>
 #include <vector>
 
+#include "core/data/media_words.hpp"
+
 namespace signet {
 namespace prediction_text_detail {
 
@@ -127,6 +129,8 @@ std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& f
                                 const SamplePlace* end) {
   std::vector<Field> fields;
   if (format.file) fields.push_back({"file", *format.file, true});
+  if (card.data.format == kAudioFormat)
+    fields.push_back({"start_s", end != nullptr ? end->time_text : "", false});
   const SeriesSpec& series = card.data.series;
   if (end != nullptr && series.windows())
     fields.push_back({"line", std::to_string(end->line), false});

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/data/media_words.hpp"
 #include "core/model/losses.hpp"
 
 namespace signet {
@@ -87,11 +88,13 @@ void Predictor::normalise(const T* raw, std::size_t count) {
   const std::vector<float>& mean = card().normalisation.mean;
   features_.resize(count * width);
   missing_ = outside_ = 0;
+  // The features of sounds and photos are never missing, and extreme ones are usual.
+  const bool computed = card().data.format == kAudioFormat || card().data.media.has_backbone();
   for (std::size_t i = 0; i < features_.size(); ++i) {
     const std::size_t input = i % width;
     auto value = static_cast<float>(raw[i]);
     if constexpr (std::is_floating_point_v<T>) {  // bytes are never missing or unusual
-      count_odd(value, input);
+      if (!computed) count_odd(value, input);
       if (std::isnan(value)) value = entry_of(filler_, input);
     }
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);

@@ -11,6 +11,8 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"agent-config", fuzz_agent_config, agent_config_seeds, 8192},
       {"coordinator-config", fuzz_coordinator_config, coordinator_config_seeds, 8192},
       {"picture", fuzz_picture, picture_seeds},
+      {"sound", fuzz_sound, sound_seeds, 8192},
+      {"backbone", fuzz_backbone, backbone_seeds, 16'384},
       {"saved-data", fuzz_saved_data, saved_data_seeds},
       {"idx", fuzz_idx, idx_seeds},
       {"csv", fuzz_csv, csv_seeds},

@@ -22,6 +22,7 @@ constexpr Library kLibraries[] = {
     {R"re(zmq\w*\.(h|hpp))re", R"re((tests/)?core/platform/.*)re", "core/platform"},
     {R"re(spdlog/.*)re", R"re((tests/)?core/platform/.*)re", "core/platform"},
     {R"re((jpeglib|jerror|png)\.h)re", R"re((tests/)?core/pictures/.*)re", "core/pictures"},
+    {R"re((sndfile|soxr)\.h)re", R"re((tests/)?core/sound/.*)re", "core/sound"},
     {R"re(sodium\.h)re", R"re((tests/)?core/identity/.*)re", "core/identity"},
     {R"re(systemd/.*)re", R"re((tests/)?core/platform/.*)re", "core/platform"},
     {R"re(civetweb\.h)re", R"re((tests/)?coordinator/page/.*)re", "coordinator/page"},
@@ -33,7 +34,9 @@ constexpr Library kLibraries[] = {
      R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/.*)\.cpp)re",
      "the options.cpp of each program"},
     {R"re(Eigen/.*)re", R"re((tests/)?core/(model|data)/.*)re", "core/model and core/data"},
-    {R"re(protozero/.*)re", R"re((tests/)?core/onnx/.*)re", "core/onnx"},
+    {R"re(protozero/.*)re", R"re((tests/)?core/(onnx|backbone)/.*)re",
+     "core/onnx and core/backbone"},
+    {R"re(unsupported/Eigen/.*)re", R"re((tests/)?core/sound/.*)re", "core/sound"},
     {R"re(flatbuffers/.*|.*_generated\.h)re", R"re((tests/)?core/wire/.*)re", "core/wire"},
 };
 

@@ -17,7 +17,9 @@ libgcc-s1    12.2.0
 libjpeg62-turbo 1:2.1.5
 libmosquitto1 2.0.11
 libqrencode4 4.1.1
+libsndfile1  1.2.0
 libsodium23  1.0.18
+libsoxr0     0.1.3
 libsqlite3-0 3.40.1
 libstdc++6   12.2.0
 libsystemd0  252

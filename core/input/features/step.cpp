@@ -8,11 +8,13 @@
 namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
+MakeStep make_backbone;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast;
 
 std::span<const FeatureStep> feature_steps() {
   static constexpr FeatureStep kTable[] = {
+      {"backbone", make_backbone},
       {"recent", make_recent},
       {"labels", make_labels},
       {"missing", make_missing},

@@ -13,9 +13,11 @@ Format idx_format();
 Format csv_format();
 Format npy_format();
 Format images_format();
+Format audio_format();
 
 std::span<const Format> formats() {
-  static const std::array table{idx_format(), csv_format(), npy_format(), images_format()};
+  static const std::array table{idx_format(), csv_format(), npy_format(), images_format(),
+                                audio_format()};
   return table;
 }
 

@@ -13,7 +13,22 @@ std::string_view picture_input(std::span<const std::size_t> input) {
   return "[1, height, width] for grey pictures or [3, height, width] for colour";
 }
 
+/// The step of the backbone decodes the file.
+Status pass_photo(const Source& source, ByteStream& bytes, RowSink& sink) {
+  const auto file = bytes.rest();
+  InputRow row{.line = 1, .label_text = source.label};
+  if (file) {
+    row.features = std::span(reinterpret_cast<const std::uint8_t*>(file->data()), file->size());
+  } else {
+    row.problem = file.error();
+  }
+  if (auto begun = sink.begin({.file = bytes.name(), .is_photo_file = bool{file}}); !begun)
+    return begun;
+  return sink.add(row);
+}
+
 Status read_image(Reading& reading, const Source& source, ByteStream& bytes, RowSink& sink) {
+  if (reading.spec.media.has_backbone()) return pass_photo(source, bytes, sink);
   const std::vector<std::size_t>& input = reading.spec.input;
   if (const std::string needed(picture_input(input)); !needed.empty())
     return Error{ErrorKind::Mismatch, bytes.name() + ": pictures need model.input = " + needed +
@@ -34,7 +49,7 @@ Status read_image(Reading& reading, const Source& source, ByteStream& bytes, Row
 }  // namespace
 
 Format images_format() {
-  static constexpr std::string_view kKeys[] = {"gather", "bad_lines"};
+  static constexpr std::string_view kKeys[] = {"gather", "bad_lines", "backbone"};
   // Includes formats that cannot be read, so that they are reported.
   static constexpr std::string_view kEndings[] = {".png",  ".jpg",  ".jpeg", ".jpe",  ".jfif",
                                                   ".heic", ".heif", ".avif", ".webp", ".gif",

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/data/array.hpp"
+#include "core/model/file/media_card.hpp"
 #include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
 
@@ -503,6 +504,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_series(metadata, card.data.series);
   add_reading(metadata, card.data);
   add_table(metadata, card.data);
+  add_media(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
   add_numbers(metadata, "target_deviation", card.target_normalisation.deviation);
   add_numbers(metadata, "missing", card.missing_values());
@@ -525,6 +527,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   if (describes_model(metadata)) {
     read_model(reader, card.model);
     read_data(reader, card);
+    if (auto read = read_media(metadata, card.data); !read) reader.refuse(read.error());
   } else if (known != nullptr) {
     card = *known;
   } else {

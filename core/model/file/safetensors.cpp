@@ -178,12 +178,13 @@ Status check_coverage(std::vector<Extent> extents, std::size_t data_size) {
                                               std::to_string(data_size));
 }
 
-Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks) {
+Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks,
+                   bool has_backbone) {
   for (const auto& entry : header.items()) {
     const auto& name = entry.key();
     const bool known = std::any_of(blocks.begin(), blocks.end(),
                                    [&](const ParameterBlock& block) { return block.name == name; });
-    if (!known && name != "__metadata__") {
+    if (!known && name != "__metadata__" && !(has_backbone && name == kBackboneTensor)) {
       return tensor_error(ErrorKind::Mismatch, name,
                           "is not part of the model; use the file of this model");
     }
@@ -194,7 +195,7 @@ Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks
 }  // namespace
 
 Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
-                     const Metadata& metadata) {
+                     const Metadata& metadata, ByteView backbone) {
   Json header = Json::object();
   for (const auto& [key, value] : metadata) header["__metadata__"][key] = value;
   std::size_t end = 0;
@@ -206,16 +207,23 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
                           {"data_offsets", {block.offset * sizeof(float), end * sizeof(float)}}};
   }
   SIGNET_CHECK(end == parameters.size(), "one value for each parameter of the blocks");
+  if (!backbone.empty())
+    header[std::string(kBackboneTensor)] = {
+        {"dtype", "U8"},
+        {"shape", Shape{backbone.size()}},
+        {"data_offsets", {end * sizeof(float), end * sizeof(float) + backbone.size()}}};
   std::string text = header.dump(-1, ' ', false, Json::error_handler_t::replace);
   text.append((8 - text.size() % 8) % 8, ' ');
 
   const auto header_size = static_cast<std::uint64_t>(text.size());
   const auto data = view_bytes(parameters);
-  Bytes file(sizeof(header_size) + text.size() + data.size());
+  Bytes file(sizeof(header_size) + text.size() + data.size() + backbone.size());
   std::memcpy(file.data(), &header_size, sizeof(header_size));
   std::memcpy(file.data() + sizeof(header_size), text.data(), text.size());
-  std::copy(data.begin(), data.end(),
-            file.begin() + static_cast<std::ptrdiff_t>(sizeof(header_size) + text.size()));
+  const auto after =
+      std::copy(data.begin(), data.end(),
+                file.begin() + static_cast<std::ptrdiff_t>(sizeof(header_size) + text.size()));
+  std::copy(backbone.begin(), backbone.end(), after);
   return file;
 }
 
@@ -252,10 +260,11 @@ Result<std::vector<TensorView>> tensors_in_safetensors(ByteView file) {
 }
 
 Result<std::vector<float>> parameters_from_safetensors(ByteView file,
-                                                       const std::vector<ParameterBlock>& blocks) {
+                                                       const std::vector<ParameterBlock>& blocks,
+                                                       ByteView* backbone) {
   const auto split = split_file(file);
   if (!split) return split.error();
-  const auto names = check_names(split->header, blocks);
+  const auto names = check_names(split->header, blocks, backbone != nullptr);
   if (!names) return names.error();
 
   std::vector<float> parameters;
@@ -274,6 +283,17 @@ Result<std::vector<float>> parameters_from_safetensors(ByteView file,
     std::memcpy(parameters.data() + block.offset,
                 split->data.data() + static_cast<std::size_t>(extent->begin),
                 block.size * sizeof(float));
+  }
+  if (backbone != nullptr) {
+    const std::string name(kBackboneTensor);
+    const auto entry = split->header.find(name);
+    if (entry == split->header.end())
+      return tensor_error(ErrorKind::Mismatch, name, "is missing; use the file that Signet wrote");
+    const auto tensor = read_tensor(name, *entry, split->data);
+    if (!tensor) return tensor.error();
+    *backbone = tensor->data;
+    const auto begin = static_cast<std::uint64_t>(backbone->data() - split->data.data());
+    extents.push_back({begin, begin + backbone->size()});
   }
   const auto coverage = check_coverage(std::move(extents), split->data.size());
   if (!coverage) return coverage.error();

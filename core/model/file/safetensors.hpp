@@ -2,6 +2,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -15,15 +16,19 @@ namespace signet {
 /// The texts in "__metadata__" of a safetensors file.
 using Metadata = std::vector<std::pair<std::string, std::string>>;
 
+/// Name of the tensor of bytes that holds a backbone's ONNX file. Versions without backbones refuse
+/// a model that has it.
+inline constexpr std::string_view kBackboneTensor = "backbone.onnx";
+
 /// Writes parameters as a safetensors file (huggingface.co/docs/safetensors): the length of the
 /// header as little-endian u64, a JSON header with dtype F32, shape and data_offsets of each block
 /// and the "__metadata__", padded with spaces to a multiple of 8 bytes, then the little-endian
 /// floats in the order of `blocks`.
 ///
 /// The number of `parameters` must agree with the blocks. Bytes of the metadata that are not UTF-8
-/// are replaced by U+FFFD.
+/// are replaced by U+FFFD. A `backbone` follows the parameters.
 Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
-                     const Metadata& metadata);
+                     const Metadata& metadata, ByteView backbone = {});
 
 /// The texts in "__metadata__" of a file in their order; empty if it has none. Fails with Malformed
 /// if the file is not a safetensors file; the message names the actual format if it is known.
@@ -47,8 +52,10 @@ Result<std::vector<float>> floats_of(const TensorView& tensor);
 ///
 /// Fails with Malformed (not a safetensors file: too short, a header longer than the file, invalid
 /// JSON, offsets outside the data, overlaps or gaps) or Mismatch (a missing or unknown tensor, or
-/// another dtype or shape); names the tensor and both shapes.
+/// another dtype or shape); names the tensor and both shapes. With `backbone`, the file must
+/// have that tensor, too, and `backbone` becomes a view of it.
 Result<std::vector<float>> parameters_from_safetensors(ByteView file,
-                                                       const std::vector<ParameterBlock>& blocks);
+                                                       const std::vector<ParameterBlock>& blocks,
+                                                       ByteView* backbone = nullptr);
 
 }  // namespace signet

@@ -165,7 +165,7 @@ Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock
     const bool used = std::ranges::any_of(sources, [&, n = name, r = role](const Source& source) {
       return source.taken && source.name == n && (r == "weight" || r == "bias");
     });
-    if (!used) start.not_needed.push_back(tensor.name);
+    if (!used && tensor.name != kBackboneTensor) start.not_needed.push_back(tensor.name);
   }
   return start;
 }

@@ -8,9 +8,26 @@
 
 namespace signet {
 
+namespace {
+
+Bytes model_file_with(const Metadata& metadata, const ModelCard& card,
+                      const std::vector<ParameterBlock>& blocks,
+                      std::span<const float> parameters) {
+  const MediaSpec& media = card.data.media;
+  if (!media.has_backbone()) return to_safetensors(blocks, parameters, metadata, card.tensors);
+  SIGNET_CHECK(media.backbone_file != nullptr, "the card of a model has its backbone's file");
+  return to_safetensors(blocks, parameters, metadata, *media.backbone_file);
+}
+
+}  // namespace
+
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters) {
-  return to_safetensors(blocks, parameters, to_metadata(card), card.tensors);
+  return model_file_with(to_metadata(card), card, blocks, parameters);
+}
+
+Bytes to_model_file(const TrainedModel& model, const Metadata& metadata) {
+  return model_file_with(metadata, model.card, model.network.blocks(), model.parameters);
 }
 
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
@@ -34,8 +51,18 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
     if (!external) return external.error();
     return TrainedModel{std::move(*card), std::move(*network), std::move(external->parameters)};
   }
-  auto parameters = parameters_from_safetensors(file, network->blocks());
+  MediaSpec& media = card->data.media;
+  ByteView backbone;
+  auto parameters = parameters_from_safetensors(file, network->blocks(),
+                                                media.has_backbone() ? &backbone : nullptr);
   if (!parameters) return parameters.error();
+  if (media.has_backbone()) {
+    if (digest_of_backbone(backbone) != media.backbone_digest)
+      return Error{
+          ErrorKind::Malformed,
+          "its backbone does not have the stated digest; the file is damaged, copy it again"};
+    media.backbone_file = std::make_shared<const Bytes>(to_bytes(backbone));
+  }
   const auto odd = std::find_if_not(parameters->begin(), parameters->end(),
                                     [](float value) { return std::isfinite(value); });
   if (odd != parameters->end())

@@ -17,10 +17,12 @@ struct TrainedModel {
   std::vector<float> parameters;  ///< network.dimension() finite values
 };
 
-/// Writes a model file: safetensors with the card as metadata. `blocks` must be those of the card's
-/// network.
+/// Writes a model file: safetensors with the card as metadata, and its backbone. `blocks` must be
+/// those of the card's network.
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters);
+/// The same with `metadata` in place of those of its card, from which they must come.
+Bytes to_model_file(const TrainedModel& model, const Metadata& metadata);
 
 /// Reads a model file; for `known` see card_from_metadata(). Fails with Malformed, Mismatch or
 /// Missing like metadata_from_safetensors(), card_from_metadata(), Network::create() and

@@ -82,7 +82,7 @@ Result<OpenedFile> open_data_file(const std::string& path) {
 
 }  // namespace
 
-DataFiles machine_files() {
+DataFiles plain_files() {
   return {read_data_file, list_folder, open_data_file};
 }
 

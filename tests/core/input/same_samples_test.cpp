@@ -10,9 +10,11 @@
 #include "core/base/random.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/sound/log_mel.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/core/pictures/made_pictures.hpp"
+#include "tests/core/sound/made_sounds.hpp"
 #include "tests/support/synthetic.hpp"
 
 namespace signet::test {
@@ -85,6 +87,23 @@ Disk write_images(const Truth& truth, Rng& /*rng*/) {
   return disk;
 }
 
+/// Its spectrogram has one band and three frames.
+std::vector<float> clip_of(const Truth& truth, std::size_t row) {
+  std::vector<float> clip(72);
+  for (std::size_t i = 0; i < clip.size(); ++i)
+    clip[i] = static_cast<float>(truth.values[row * kWidth + i % kWidth]) / 32;
+  return clip;
+}
+
+Disk write_audio(const Truth& truth, Rng& rng) {
+  Disk disk;
+  for (std::size_t row = 0; row < truth.labels.size(); ++row)
+    disk["d/" + std::to_string(truth.labels[row]) + "/" + std::to_string(1000 + row) + ".wav"] =
+        wav_of(clip_of(truth, row),
+               {.rate = 1000, .bits = std::size_t{8} << rng.below(3), .extensible = coin(rng)});
+  return disk;
+}
+
 Truth draw(const Format& format, Rng& rng) {
   Truth truth;
   const std::size_t rows = 10 + rng.below(format.has_columns() && rng.below(8) == 0 ? 1500 : 20);
@@ -99,6 +118,7 @@ Truth draw(const Format& format, Rng& rng) {
   if (format.supports("features")) spec.feature_columns = {"p", "q", "r"};
   if (format.supports("missing") && coin(rng)) spec.missing_codes = {std::to_string(kCode), "-1"};
   if (format.supports("time") && coin(rng)) spec.series.time_features = {TimeFeature::Hour};
+  if (format.supports("sound")) spec.media.sound = {0.072, 0, 1000, 1, true};
   spec.gathers_classes = format.supports("gather") && coin(rng);
   const std::size_t columns = kWidth + 2 * spec.series.time_features.size();
   spec.input = {1, 1, columns};
@@ -110,6 +130,8 @@ Truth draw(const Format& format, Rng& rng) {
 }
 
 float value_at(const Truth& truth, std::size_t row, std::size_t column) {
+  if (truth.spec.format == "audio")
+    return LogMel(truth.spec.media.sound).compute(clip_of(truth, row))[column];
   const double angle = 2 * std::numbers::pi * (static_cast<double>(row % 24) / 24);
   if (column >= kWidth)
     return static_cast<float>(column == kWidth ? std::sin(angle) : std::cos(angle));
@@ -138,8 +160,11 @@ void check_samples(const Truth& truth, const Disk& disk, Rng& rng) {
 }
 
 TEST_CASE("every format gives training and predictions the samples that were written", "[input]") {
-  const std::map<std::string_view, Disk (*)(const Truth&, Rng&)> writers{
-      {"csv", write_csv}, {"npy", write_npy}, {"idx", write_idx}, {"images", write_images}};
+  const std::map<std::string_view, Disk (*)(const Truth&, Rng&)> writers{{"csv", write_csv},
+                                                                         {"npy", write_npy},
+                                                                         {"idx", write_idx},
+                                                                         {"images", write_images},
+                                                                         {"audio", write_audio}};
   for (const Format& format : formats())
     for (std::uint64_t seed = 0; seed < 10 + 20 * format.keys.size(); ++seed) {
       INFO(format.name << ", seed " << seed);
@@ -277,6 +302,7 @@ struct LineSink final : RowSink {
 TEST_CASE("every feature step passes on unreadable rows, and holds none back from a pipe",
           "[input]") {
   DataSpec spec;
+  spec.media.backbone_path = "unused.onnx";
   spec.classes = 2;
   spec.missing_codes = {"-1"};
   spec.series.rows = 2;

@@ -1,3 +1,7 @@
 signet_add_tests(predict
   SOURCES evaluation_test.cpp normal_errors_test.cpp pictures_test.cpp predict_test.cpp quality_test.cpp windows_test.cpp
   LINK signet::predict signet_made_pictures)
+
+# Sounds and photos from the job to the exported model.
+signet_add_tests(media SOURCES photos_test.cpp sounds_test.cpp
+  LINK signet::onnx signet::platform signet::predict signet_made_networks signet_made_pictures)

@@ -1,0 +1,8 @@
+#include "core/backbone/loops.inc"
+
+namespace signet {
+
+extern const BackboneLoops kLoopsBaseline;
+const BackboneLoops kLoopsBaseline = {activate, depthwise, max_pool, combine};
+
+}  // namespace signet

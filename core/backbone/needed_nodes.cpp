@@ -1,0 +1,50 @@
+#include "core/backbone/needed_nodes.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace signet {
+namespace {
+
+struct Ancestry {
+  std::vector<const onnx_file::Node*> nodes;  // the last one first
+  std::set<std::string_view> values;
+};
+
+/// Follows `value` backwards, but not into the inputs of nodes for which `stops` is true.
+template <typename Stops>
+Ancestry ancestry_of(const onnx_file::Model& model, std::string_view value, const Stops& stops) {
+  Ancestry found{{}, {value}};
+  for (auto node = model.nodes.rbegin(); node != model.nodes.rend(); ++node) {
+    const auto is_needed = [&](auto name) { return !name.empty() && found.values.contains(name); };
+    if (std::ranges::none_of(node->outputs, is_needed)) continue;
+    found.nodes.push_back(&*node);
+    if (!stops(*node)) found.values.insert(node->inputs.begin(), node->inputs.end());
+  }
+  return found;
+}
+
+}  // namespace
+
+NeededNodes needed_nodes(const onnx_file::Model& model, std::string_view input) {
+  using onnx_file::Node;
+  const auto never = [](const Node& /*node*/) { return false; };
+  std::string_view result = model.outputs[0].name;
+  Ancestry all = ancestry_of(model, result, never);
+  const auto mean = std::ranges::find_if(all.nodes, [](const Node* node) {
+    return node->op == "GlobalAveragePool" || node->op == "ReduceMean";
+  });
+  if (mean != all.nodes.end()) {
+    // A classifier may ask the input for the number of pictures.
+    const auto stops = [&](const Node& node) { return &node == *mean || node.op == "Shape"; };
+    if (!ancestry_of(model, result, stops).values.contains(input)) {
+      result = (*mean)->outputs[0];
+      all = ancestry_of(model, result, never);
+    }
+  }
+  std::ranges::reverse(all.nodes);
+  return {std::move(all.nodes), result};
+}
+
+}  // namespace signet

@@ -1,0 +1,189 @@
+#include "core/backbone/backbone.hpp"
+
+#include "core/backbone/external_weights.hpp"
+#include "tests/core/backbone/made_network.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet::test {
+namespace backbone_test {
+
+using Sizes = MadeNetwork::Sizes;
+
+/// Compares the features of a file with the means of the value `name` of `net`.
+void check_features(const MadeNetwork& net, const std::string& name, const Bytes& file,
+                    std::int64_t height = 13, std::int64_t width = 17) {
+  const auto graph = read_backbone_graph(file);
+  if (!graph) FAIL(graph.error().message);
+  const auto backbone = Backbone::create(*graph, static_cast<std::size_t>(height),
+                                         static_cast<std::size_t>(width), PixelScale::Symmetric);
+  if (!backbone) FAIL(backbone.error().message);
+  AlignedFloats memory;
+  // The second picture finds the values of the first one in the memory.
+  for (const std::uint64_t seed : {1U, 2U}) {
+    Rng rng(seed);
+    std::vector<std::uint8_t> picture;
+    MadeNetwork::Map input{{3, height, width}, {}};
+    for (std::int64_t i = 0; i < 3 * height * width; ++i) {
+      picture.push_back(static_cast<std::uint8_t>(rng.below(256)));
+      input.values.push_back(picture.back() / 127.5 - 1);
+    }
+    const auto found = backbone->compute(picture, memory);
+    const auto expected = net.means(name, input);
+    REQUIRE(found.size() == expected.size());
+    for (std::size_t i = 0; i < found.size(); ++i)
+      CHECK(found[i] == Approx(expected[i]).margin(1e-5).epsilon(1e-5));
+  }
+}
+
+void check_features(const MadeNetwork& net, const std::string& name) {
+  check_features(net, name, net.file());
+}
+
+/// Makes the means depend on the places of the values.
+std::string mixed(MadeNetwork& net, const std::string& x, std::int64_t channels) {
+  return net.node("Relu", {net.conv(x, {5, channels, 2, 2})});
+}
+
+TEST_CASE("convolutions of a backbone follow their definition", "[core][backbone]") {
+  // Inputs, outputs and groups: plain, grouped, depthwise, and with two outputs for each input.
+  const Sizes channels = GENERATE(Sizes{8, 16, 1}, Sizes{5, 43, 1}, Sizes{12, 18, 3},
+                                  Sizes{75, 75, 75}, Sizes{4, 8, 4}, Sizes{1, 1, 1});
+  // Kernel, strides and pads.
+  const Sizes window = GENERATE(Sizes{1, 1, 1, 1, 0, 0, 0, 0}, Sizes{1, 1, 2, 2, 0, 0, 0, 0},
+                                Sizes{3, 3, 2, 2, 0, 0, 1, 1}, Sizes{5, 2, 1, 3, 2, 3, 1, 0});
+  CAPTURE(channels, window);
+  MadeNetwork net;
+  const std::string x = net.conv(net.conv("picture", {channels[0], 3, 1, 1}),
+                                 {channels[1], channels[0] / channels[2], window[0], window[1]},
+                                 {{"group", channels[2]},
+                                  {"strides", Sizes(window.begin() + 2, window.begin() + 4)},
+                                  {"pads", Sizes(window.begin() + 4, window.end())}});
+  check_features(net, mixed(net, x, channels[1]));
+}
+
+TEST_CASE("a convolution with more weights than a cache holds is right", "[core][backbone]") {
+  MadeNetwork net;
+  const std::string x = net.conv(net.conv("picture", {130, 3, 1, 1}), {70, 130, 3, 3});
+  check_features(net, x, net.file(), 9, 8);
+}
+
+TEST_CASE("activations are right alone and as part of a convolution", "[core][backbone]") {
+  const std::string op = GENERATE("Relu", "Sigmoid", "HardSigmoid", "HardSwish");
+  const std::int64_t groups = GENERATE(0, 1, 19);
+  const bool gates = GENERATE(false, true);
+  CAPTURE(op, groups, gates);
+  MadeNetwork net;
+  std::string x = net.node("Mul", {net.conv("picture", {19, 3, 1, 1}), net.constant({}, {4})});
+  if (groups > 0) x = net.conv(x, {19, 19 / groups, 3, 3}, {{"group", groups}});
+  const std::string y = net.node(op, {x});
+  check_features(net, gates ? net.node("Mul", {x, y}) : y);
+}
+
+TEST_CASE("a sigmoid is right for extreme values", "[core][backbone]") {
+  MadeNetwork net;
+  const std::string extremes = net.constant({3, 1, 1}, {-1e30, 1e30, 90});
+  check_features(net, net.node("Sigmoid", {net.node("Add", {"picture", extremes})}));
+}
+
+TEST_CASE("a convolution whose result is used twice keeps it", "[core][backbone]") {
+  MadeNetwork net;
+  const std::string x = net.conv("picture", {8, 3, 1, 1}), gate = net.node("Sigmoid", {x});
+  const std::string y = net.node("Add", {net.node("Mul", {x, gate}), gate});
+  check_features(net, net.node("Add", {y, net.node("Relu", {x})}));
+}
+
+TEST_CASE("maxima of a backbone follow their definition", "[core][backbone]") {
+  const std::int64_t pad = GENERATE(0, 1), rounds_up = GENERATE(0, 1);
+  MadeNetwork net;
+  const std::string x = net.node("MaxPool", {net.conv("picture", {11, 3, 2, 1})},
+                                 {{"kernel_shape", Sizes{3, 3}},
+                                  {"strides", Sizes{2, 2}},
+                                  {"pads", Sizes(4, pad)},
+                                  {"ceil_mode", rounds_up}});
+  check_features(net, mixed(net, x, 11));
+}
+
+TEST_CASE("constants and batch normalisation scale the channels", "[core][backbone]") {
+  MadeNetwork net;
+  std::string x = net.node("Sub", {"picture", net.random({1, 3, 1, 1}, -1, 1)});
+  x = net.node("Div", {x, net.node("Identity", {net.random({3, 1, 1}, 1, 2)})});
+  x = net.node("Add", {net.constant({1}, {0.5}), net.node("Identity", {x})});
+  x = net.node("BatchNormalization", {x, net.random({3}, 1, 2), net.random({3}, -1, 1),
+                                      net.random({3}, -1, 1), net.random({3}, 1, 2)});
+  check_features(net, mixed(net, x, 3));
+}
+
+TEST_CASE("a network is cut after its last global mean", "[core][backbone]") {
+  std::string features;
+  const MadeNetwork net = small_backbone(1, &features);
+  check_features(net, features, net.file(), 32, 24);
+}
+
+TEST_CASE("the mean and the classifier of PyTorch's newer exporter are known", "[core][backbone]") {
+  MadeNetwork net;
+  const std::string x = net.conv("picture", {8, 3, 3, 3});
+  const std::string mean = GENERATE(false, true)
+                               ? net.node("ReduceMean", {x, net.integers({-1, -2})})
+                               : net.node("ReduceMean", {x}, {{"axes", Sizes{2, 3}}});
+  net.node("Reshape", {mean, net.node("Shape", {"picture"})});
+  check_features(net, mean);
+}
+
+TEST_CASE("a mean inside a network is not taken for its end", "[core][backbone]") {
+  MadeNetwork net;
+  const std::string x = net.conv("picture", {8, 3, 3, 3});
+  const std::string y = net.node("Mul", {x, net.node("GlobalAveragePool", {x})});
+  check_features(net, mixed(net, y, 8));
+}
+
+TEST_CASE("weights in a second file are merged into the first", "[core][backbone]") {
+  std::string features;
+  const MadeNetwork net = small_backbone(1, &features);
+  Bytes weights;
+  const Bytes file = net.file(&weights);
+  const ReadFile beside = [&](const std::string& name) -> Result<Bytes> {
+    if (name == "weights.data" && !weights.empty()) return weights;
+    return Error{ErrorKind::Missing, "no such file"};
+  };
+  check_features(net, features, *with_external_weights(file, beside));
+  CHECK(*with_external_weights(net.file(), {}) == net.file());
+
+  std::string elsewhere = to_text(file);
+  elsewhere.replace(elsewhere.find("weights.data"), 3, "../");
+  CHECK(with_external_weights(to_bytes(view_bytes(elsewhere)), beside).error().message ==
+        "keeps its weights in '../ghts.data', which is no file beside it; export it with "
+        "external_data=False");
+  weights.pop_back();
+  CHECK(with_external_weights(file, beside).error().message.ends_with("copy both files again"));
+  weights.clear();
+  CHECK(with_external_weights(file, beside).error().message ==
+        "keeps its weights in 'weights.data': no such file");
+}
+
+TEST_CASE("the size of pictures and the likely pixels come from the file", "[core][backbone]") {
+  MadeNetwork torch({1, 1, 96, 64}), flow({0, 20, 30, 3}), padded;
+  torch.conv("picture", {4, 1, 3, 3}, {{"pads", Sizes{1, 1, 1, 1}}});
+  flow.conv(flow.node("Transpose", {"picture"}, {{"perm", Sizes{0, 3, 1, 2}}}), {4, 3, 1, 1});
+  padded.conv("picture", {4, 3, 3, 3}, {{"pads", Sizes{0, 0, 1, 1}}});
+  const auto facts = [](const MadeNetwork& net) {
+    const Bytes file = net.file();
+    const BackboneGraph graph = *read_backbone_graph(file);
+    return std::tuple(std::vector{graph.channels, graph.height, graph.width}, graph.likely_pixels);
+  };
+  using Shape = std::vector<std::size_t>;
+  CHECK((facts(torch) == std::tuple(Shape{1, 96, 64}, PixelScale::Imagenet)));
+  CHECK((facts(flow) == std::tuple(Shape{3, 20, 30}, PixelScale::Symmetric)));
+  CHECK((facts(padded) == std::tuple(Shape{3, 0, 0}, PixelScale::Symmetric)));
+}
+
+TEST_CASE("pixels get the values that their scale names", "[core][backbone]") {
+  const auto white = [](PixelScale scale) {
+    return 255 * pixel_map(scale, 2, 3).factor + pixel_map(scale, 2, 3).offset;
+  };
+  CHECK(white(PixelScale::Imagenet) == Approx((1 - 0.406) / 0.225));
+  CHECK(white(PixelScale::Unit) == Approx(1));
+  CHECK(white(PixelScale::Raw) == 255);
+}
+
+}  // namespace backbone_test
+}  // namespace signet::test
