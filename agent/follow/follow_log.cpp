@@ -37,6 +37,7 @@ class FollowedTable final : public SampleSink {
   Status add(const std::string& /*file*/, std::vector<float> features,
              std::span<const SamplePlace> places) override {
     if (has_other_model_) return {};
+    has_samples_ = true;
     const std::size_t width = features.size() / places.size();
     for (std::size_t first = 0, end = 0; first < places.size(); first = end) {
       const Section& section = section_of(places[first].line);
@@ -119,7 +120,11 @@ class FollowedTable final : public SampleSink {
       sections_.push_back({piece.file, lines_ + 1, piece.first_line});
     if (sections_.size() > sections_max) sections_.pop_front();
     lines_ += piece.lines;
-    if (piece.is_old) old_lines_ = lines_;
+    if (piece.is_old) {
+      old_lines_ = lines_;
+    } else if (has_samples_ && service_.spec().table.interval_ms > 0) {
+      old_lines_ = 0;  // An interval with old readings is new if a new reading completes it.
+    }
   }
 
   PredictionService& service_;
@@ -128,6 +133,7 @@ class FollowedTable final : public SampleSink {
   std::optional<LogPiece> next_;
   std::deque<Section> sections_;
   std::uint64_t lines_ = 0, old_lines_ = 0;
+  bool has_samples_ = false;
   bool has_other_model_ = false;  // which needs other samples
 };
 
