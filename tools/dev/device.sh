@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # ./dev device-test: from packages to voting on a board, in a container that really boots systemd.
-# This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh and device_earlier.sh.
+# This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh, device_earlier.sh and
+# device_daily.sh.
 # Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}"
 
@@ -10,6 +11,7 @@ device_arch=    # Debian's name
 device_release= # of Debian: bookworm, trixie
 device_installed= # the release of Debian that it begins with
 device_from=    # revision whose packages are installed first; "" for the present ones alone
+device_daily=   # "yes": only the test of daily use
 device_rootfs=  # the system that is booted, never changed
 device_nspawn=  # process that holds the container, as long as it runs
 device_leader=  # the container's first process
@@ -143,18 +145,19 @@ eventually() { # SECONDS COMMAND...
   done
 }
 
-read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION]
+read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
   device_arch=amd64
   device_release=bookworm
   while (($# > 0)); do
     case $1 in
       amd64 | arm64 | armhf) device_arch=$1 ;;
+      --daily) device_daily=yes ;;
       --release | --from)
         [[ -n ${2:-} ]] || fail_usage "$1 wants a value"
         if [[ $1 == --from ]]; then device_from=$2; else device_release=$2; fi
         shift
         ;;
-      *) fail_usage "./dev device-test takes amd64, arm64 or armhf, --release and --from, not '$1'" ;;
+      *) fail_usage "./dev device-test takes amd64, arm64 or armhf, --release, --from and --daily, not '$1'" ;;
     esac
     shift
   done
@@ -182,6 +185,16 @@ run_device_test() { # see read_device_options()
   make_rootfs
   : >"$root/build/device-$device_arch.console.log"
   mount_device
-  if [[ -n $device_from ]]; then test_upgrade_from; else test_device; fi
+  if [[ -n $device_from ]]; then
+    test_upgrade_from
+  else
+    if [[ -z $device_daily ]]; then
+      test_device
+      stop_serving
+      unmount_device
+      mount_device
+    fi
+    test_daily_use
+  fi
   end_device
 }

@@ -1,0 +1,120 @@
+# shellcheck shell=bash disable=SC2016  # the shell in the container expands these
+# The part of ./dev device-test that follows a fleet in daily use, in a new container: a coordinator that stays, two jobs, and
+# predictions at a broker. Sourced by ./dev, which sets root.
+: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}"
+
+readonly daily_log=/srv/room/log.csv daily_topic=signet/board/room/prediction
+
+# A row each minute; the room is occupied if its CO2 is high.
+room_rows() { # FIRST COUNT
+  awk -v first="$1" -v count="$2" 'BEGIN { srand(first)
+    for (i = first; i < first + count; i++) {
+      occupied = int(i / 20) % 2
+      printf "%d,%.2f,%.0f,%s\n", 1750000000 + 60 * i, 19 + 2 * occupied + 2 * rand(), 450 + 400 * occupied + 200 * rand(),
+        occupied ? "occupied" : "empty"
+    } }'
+}
+
+in_home() { # TEXT COMMANDS
+  inside bash -euo pipefail -c "cd ~; $2" >"$device_work/guide.log" 2>&1 </dev/null || {
+    cat "$device_work/guide.log" >&2
+    device_fail "$1"
+  }
+}
+
+run_is() { inside signet status --json 2>/dev/null | tr -d ' \n' | grep -E "\"job\":\"$1\".*\"state\":\"$2\"" >/dev/null; } # JOB STATE
+
+broker_has() { # TOPIC PATTERN
+  inside mosquitto_sub -u signet -P password -t "$1" -C 1 -W 2 2>/dev/null | grep -E "$2" >/dev/null
+}
+
+expect_prediction() { # ROW CLASS
+  local time
+  time=$(date -u -d "@$((1750000000 + 60 * $1))" +%Y-%m-%dT%H:%M:%S)
+  expect_soon "the service for predictions does not follow its log" 30 status_says signet-predict@room '^[0-9]+ predictions'
+  room_rows "$1" 1 >>"$device_disk$daily_log"
+  expect_soon "row $1 is not at the broker as '$2'" 90 broker_has $daily_topic "\"time\": \"$time.*\"class\": \"$2\""
+}
+
+step_serve() {
+  begin_step "a coordinator without a job; a board joins"
+  install_from_debian mosquitto mosquitto-clients
+  run_guide source
+  printf '127.0.0.1 homeassistant.local\n' >>"$device_disk/etc/hosts"
+  mkdir -p "$device_disk${daily_log%/*}"
+  { say time,temperature,co2,state && room_rows 0 2000; } >"$device_disk$daily_log"
+  in_home "the broker does not start" 'mosquitto_passwd -c -b /etc/mosquitto/users signet password
+    chown mosquitto: /etc/mosquitto/users
+    printf "listener 1883 127.0.0.1\npassword_file /etc/mosquitto/users\n" >/etc/mosquitto/conf.d/test.conf
+    systemctl enable mosquitto
+    systemctl restart mosquitto'
+  in_home "the coordinator does not start" 'apt-get install -y signet-coordinator signet signet-agent
+    echo "listen = \"tcp://0.0.0.0:7300\"" >/etc/signet/coordinator.toml
+    systemctl enable --now signet-serve'
+  in_home "the board cannot join" "signet token --address tcp://laptop.local:7300 | signet-agent join - --data $daily_log"
+  expect_soon "the board is not connected" 30 inside sh -c 'signet agents | grep -qE "^board +idle"'
+  end_step
+}
+
+step_first_job() {
+  begin_step "init, start, and a prediction at the broker"
+  run_guide predict "$root" docs/predictions.md
+  expect_soon "the service does not wait for its model" 20 status_says signet-predict@room 'waiting for the model'
+  in_home "the first job does not start" "signet init $daily_log --label state | sed 's/^name = .*/name = \"room\"/' >room.toml
+    signet start room.toml --agents 1 --rounds 200"
+  expect_soon "the first job does not end" 120 run_is room 'done'
+  expect_prediction 2000 empty
+  expect "Home Assistant gets no sensor" broker_has 'homeassistant/sensor/+/class/config' "\"state_topic\":\"$daily_topic\""
+  expect "the service can read the board's key" \
+    [ -z "$(inside nsenter -t "$(property signet-predict@room MainPID)" -m cat /etc/signet/agent.key 2>/dev/null)" ]
+  say "   memory, most so far (with the emulator's, where there is one): predictions $(memory_peak signet-predict@room)"
+  end_step
+}
+
+step_second_job() {
+  begin_step "a second job leaves the first model in use"
+  in_home "the second job does not start" "signet init $daily_log --anomalies --ignore state |
+      sed 's/^name = .*/name = \"odd\"/' >odd.toml
+    signet start odd.toml --agents 1 --rounds 200
+    systemctl enable --now signet-predict@odd"
+  expect_soon "the second job does not end" 120 run_is odd 'done'
+  expect_soon "the second model is not used" 30 status_says signet-predict@odd '^[0-9]+ predictions'
+  expect_prediction 2020 occupied
+  expect_soon "the second model tells no anomalies" 30 broker_has signet/board/odd/prediction '"anomaly": [01]'
+  end_step
+}
+
+step_daily_reboot() {
+  begin_step "reboot: the runs are kept, and the first model answers"
+  stop_serving
+  leave_device reboot
+  boot_device
+  expect_soon "the coordinator does not know its last run" 30 run_is odd 'done'
+  expect "the first run is lost" inside sh -c 'signet runs | grep -qw room'
+  expect_prediction 2040 empty
+  inside mv $daily_log $daily_log.1
+  expect_prediction 2060 occupied
+  end_step
+}
+
+step_daily_purge() {
+  begin_step "purge ends the predictions"
+  run_guide purge
+  expect "a service for predictions still runs" [ -z "$(inside pgrep -x signet-agent || true)" ]
+  expect "purge left a service enabled" [ -z "$(find "$device_disk/etc/systemd/system" -name 'signet*.service')" ]
+  expect "the sensors are still available" broker_has signet/board/room/availability offline
+  end_step
+}
+
+test_daily_use() {
+  local started
+  started=$(now_ms)
+  begin_device
+  step_serve
+  step_first_job
+  step_second_job
+  step_daily_reboot
+  step_daily_purge
+  leave_device poweroff
+  say "device test of daily use on $device_arch: passed in $(seconds_since "$started")"
+}
