@@ -93,7 +93,7 @@ Finding look_at_kernels() {
       wrong += " " + std::string(table.name);
       continue;
     }
-    const std::string text = std::string(table.name) + ", which answer their known questions";
+    const std::string text = std::string(table.name) + "; self-test passed";
     if (wrong.empty()) return {"kernels", Level::Ok, text};
     return {"kernels", Level::Warning, text + "; wrong answers from" + wrong,
             "the processor or its memory may be failing: test it before trusting this board"};

@@ -77,7 +77,7 @@ Finding judge_memory(const Result<std::uint64_t>& available) {
   if (!available) return {"memory", Level::Warning, available.error().message};
   const std::string millions =
       std::to_string(*available / kBytesPerParameter / 1'000'000) + " million parameters";
-  const std::string text = bytes_text(*available) + " to be had: a model of " + millions + ", at " +
+  const std::string text = bytes_text(*available) + " available: a model of " + millions + ", at " +
                            std::to_string(kBytesPerParameter) +
                            " bytes each, less what the data take";
   if (*available >= judgements_detail::kLittleMemory) return {"memory", Level::Ok, text};

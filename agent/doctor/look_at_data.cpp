@@ -4,6 +4,7 @@
 
 #include "agent/doctor/judgements.hpp"
 #include "core/data/array.hpp"
+#include "core/data/names.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
@@ -44,10 +45,14 @@ Finding look_at_folders(const std::string& path, const Format& format, DataSpec 
   return finding;
 }
 
+std::string amount_text(std::size_t count, const std::string& thing) {
+  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
+}
+
 Finding finding_of_data(const std::string& path, const Dataset& data) {
-  std::string text =
-      path + ": " + std::to_string(data.size()) + " samples of " + shape_text(data.sample_shape());
-  if (!data.notes().columns.empty()) text += " columns";
+  std::string text = path + ": " + amount_text(data.size(), "sample") + " of " +
+                     (data.notes().columns.empty() ? shape_text(data.sample_shape())
+                                                   : amount_text(data.features_count(), "column"));
   const std::set<std::int32_t> classes(data.labels().begin(), data.labels().end());
   if (!classes.empty())
     text += ", " + std::to_string(classes.size()) + " classes from " +
@@ -68,15 +73,23 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   constexpr std::size_t any_label = std::size_t{1} << 30;
   auto data = load(format.has_columns() ? 0 : any_label);
   if (!data && data.error().kind == ErrorKind::Missing) data = load(0);
+  std::vector<std::string> words;
+  const auto columns =
+      format.has_columns() ? describe_tables(sources, files, &words) : std::vector<std::string>();
   // The job is unknown here, and may ignore a column of words or use it as the label.
+  if (!data && !words.empty()) {
+    spec.ignored_columns = words;
+    if (auto numbers = load(0)) data = std::move(numbers);
+  }
   if (!data && !data.error().message.ends_with(kIgnoreIt))
     return problem_of("data", data.error(), ExitCode::Data);
   Finding finding =
-      data ? finding_of_data(path, *data)
-           : Finding{"data", Finding::Level::Warning, data.error().message,
-                     "nothing, where the job has that column in data.label or data.ignore"};
-  if (format.has_columns())
-    if (auto columns = describe_tables(sources, files)) finding.details = *std::move(columns);
+      data
+          ? finding_of_data(path, *data)
+          : Finding{"data", Finding::Level::Warning, data.error().message,
+                    "this does not matter if the job has that column in data.label or data.ignore"};
+  if (data && !words.empty()) finding.text += ", and words in " + names_text(words);
+  if (columns && !columns->empty()) finding.details = *columns;
   if (data)
     for (std::string& line : reservations(data->notes()))
       finding.details.push_back(std::move(line));

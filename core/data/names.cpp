@@ -24,11 +24,13 @@ std::vector<std::string> missing_from(const std::vector<std::string>& others,
 
 Error names_differ(const std::vector<std::string>& wanted, const std::vector<std::string>& there,
                    const char* what) {
-  std::string text = std::string("the ") + what + " here are " + names_text(there) +
-                     ", the others' are " + names_text(wanted);
+  // The difference comes first, because remarks on agents are shortened.
+  std::string text;
   const auto only_there = missing_from(there, wanted), only_here = missing_from(wanted, there);
-  if (!only_there.empty()) text += "; missing here: " + names_text(only_there);
-  if (!only_here.empty()) text += "; only here: " + names_text(only_here);
+  if (!only_there.empty()) text += "missing here: " + names_text(only_there) + "; ";
+  if (!only_here.empty()) text += "only here: " + names_text(only_here) + "; ";
+  text += std::string("the ") + what + " here are " + names_text(there) + ", the others' are " +
+          names_text(wanted);
   return {ErrorKind::Mismatch, text + "; give them the same names everywhere"};
 }
 

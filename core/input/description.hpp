@@ -19,6 +19,8 @@ std::vector<std::string> reservations(const DataNotes& notes);
 
 /// Summary of tables without a job: the range of each column, or its words with their number of
 /// lines. Fails like CsvTable.
-Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files);
+/// The names of columns that have only words are added to `word_columns`.
+Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files,
+                                                 std::vector<std::string>* word_columns = nullptr);
 
 }  // namespace signet

@@ -50,8 +50,11 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
                                           " hold no features; at least one is needed"};
   if (input.empty()) return sample;
 
-  const std::string both = file + ": samples have the shape " + shape_text(sample) +
-                           ", the job's model has the input " + shape_text(input) + "; ";
+  const std::string found = sample.size() > 1
+                                ? "the shape " + shape_text(sample)
+                                : shape_text(sample) + (*count == 1 ? " feature" : " features");
+  const std::string both = file + ": samples have " + found + ", the job's model has the input " +
+                           shape_text(input) + "; ";
   if (count != element_count(input))
     return Error{ErrorKind::Mismatch, both + "use data of that shape, or correct the job"};
   const auto a = without_ones(sample), b = without_ones(input);

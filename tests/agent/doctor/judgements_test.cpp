@@ -53,7 +53,10 @@ TEST_CASE("doctor reads all tables of a pattern, and some pictures of each folde
 TEST_CASE("doctor shows words with their counts, and missing values", "[agent][doctor]") {
   const auto csv = look_at_data(
       "d", files({{"d/train.csv", "at,x,pump\n12:30,1,on\n12:31,NA,off\n12:32,3,on\n"}}));
-  CHECK(csv.level == Level::Warning);
+  CHECK(csv.level == Level::Ok);
+  CHECK(csv.text == "d: 3 samples of 1 column, and words in 'pump'");
+  CHECK(look_at_data("d", files({{"d/train.csv", "x,y\n1,1\n2,1\nERR,1\n"}})).level ==
+        Level::Warning);
   CHECK(csv.details == std::vector<std::string>{"at    times    left out",
                                                 "x     numbers  1 to 3       1 missing",
                                                 "pump  words    off 1, on 2"});
