@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "agent/trainer/learner.hpp"
+#include "agent/trainer/local_steps.hpp"
 #include "core/base/random.hpp"
 #include "core/optim/replica.hpp"
 #include "core/platform/threads/team.hpp"
