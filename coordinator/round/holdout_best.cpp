@@ -23,8 +23,7 @@ struct SavedBoard {
 
 template <typename T>
 void append(const T& figures, Bytes& bytes) {
-  const ByteView view = std::as_bytes(std::span(&figures, 1));
-  bytes.insert(bytes.end(), view.begin(), view.end());
+  for (const std::byte byte : std::as_bytes(std::span(&figures, 1))) bytes.push_back(byte);
 }
 
 template <typename T>

@@ -45,5 +45,65 @@ TEST_CASE("an agent answers an open job with its sizes, and then joins the compl
   CHECK(f.training == RoundId{0});
 }
 
+/// A session that has found its backbone of three chunks missing.
+struct Download : SessionFixture {
+  Bytes file = Bytes(2 * kChunkBytes + 7, std::byte{0x5a});
+  std::string digest = digest_of_backbone(file);
+
+  Download() {
+    job_text =
+        "name = \"photos\"\ndata.format = \"images\"\n[model]\nbackbone = \"net.onnx\"\n"
+        "layers = [{ type = \"dense\" }]\nbackbone_digest = \"" +
+        digest + "\"\n";
+    step(TimePassed{});
+    welcome(0, false);
+    INFO((exit ? exit->text : ""));
+    REQUIRE(loads == 1);
+    step(BackboneMissing{});
+  }
+  void chunk(std::uint32_t number) {
+    const ByteView rest = ByteView(file).subspan(number * kChunkBytes);
+    hear(FileChunk{digest, number, 3, rest.first(std::min(rest.size(), kChunkBytes))});
+  }
+};
+
+TEST_CASE("an agent fetches a missing backbone, also if chunks are lost or repeated",
+          "[agent][session]") {
+  Download f;
+  CHECK(f.last_sent<FileRequest>()->digest == f.digest);
+  f.chunk(0);
+  CHECK(f.last_sent<FileRequest>()->chunk == 1);
+  CHECK(f.session().status_line() == "fetching the backbone, 0.0655 of 0.197 MB");
+  f.chunk(0);
+  CHECK(f.sent.empty());
+  f.pass(std::chrono::seconds(4));
+  REQUIRE(f.count_sent<FileRequest>() == 1);
+  CHECK(f.last_sent<FileRequest>()->chunk == 1);
+  f.chunk(1);
+  f.chunk(2);
+  const auto& loaded = std::get<LoadData>(f.actions.at(0)).job.data.media.backbone_file;
+  REQUIRE(loaded != nullptr);
+  CHECK((*loaded == f.file));
+}
+
+TEST_CASE("an agent refuses a backbone with another digest", "[agent][session]") {
+  Download f;
+  f.file[100] = std::byte{0};
+  for (const std::uint32_t number : {0U, 1U, 2U}) f.chunk(number);
+  REQUIRE(f.exit);
+  CHECK(f.exit->text == "the coordinator's backbone has another digest than its job");
+}
+
+TEST_CASE("an agent gives up a backbone when the job changes", "[agent][session]") {
+  Download f;
+  f.chunk(0);
+  f.job_text = canonical_text(f.job);
+  f.refuse(RefusalReason::WrongRun);
+  f.welcome(0, false);
+  CHECK(f.loads == 2);
+  f.pass(std::chrono::seconds(5));
+  CHECK(f.count_sent<FileRequest>() == 0);
+}
+
 }  // namespace session_preparation_test
 }  // namespace signet

@@ -93,15 +93,34 @@ TEST_CASE("a shape gets the form that the first layer needs", "[core][job]") {
   CHECK(input(R"(type = "dense", units = 3)", {3, 1, 24}) == Sizes{72});
 }
 
+TEST_CASE("the words of all boards become inputs", "[core][job]") {
+  const Job job = sized(table_job("data.categories = [\"site\"]"),
+                        {{{2}, {"a"}, 0, {{"site", {"south"}}}},
+                         {{2}, {"b"}, 0, {{"site", {"north", "south"}}, {"other", {"x"}}}}});
+  CHECK(job.data.table.categories.at(0).words == Names{"north", "south"});
+  CHECK(job.model.input == Sizes{4});
+}
+
 TEST_CASE("sizes that give no model are refused with the key to set", "[core][job]") {
   CHECK(refuses(table_job(), {{3}, {"on"}}, "data.classes: the boards have only 'on'"));
   CHECK(refuses(table_job(), {{70'000}, {"a", "b"}}, "model.input: the samples have the shape"));
   CHECK(refuses(table_job(), {{}, {"a", "b"}}, "model.input: the data do not determine it"));
+  CHECK(refuses(table_job("data.categories = [\"site\"]"), {{3}, {"a", "b"}},
+                "the column 'site' has no word on any board"));
   const Job wide = job_of("data.classes = 2", R"([{ type = "conv1d", channels = 2, kernel = 9 },
                                                   { type = "flatten" }, { type = "dense" }])");
   CHECK(refuses(wide, {{4}}, "the samples have the shape 1x1x4: "));
   CHECK_FALSE(check_sizes({{3}, {}, 0, {{"site", Names(kCategoryWordsMax + 1, "x")}}}));
   CHECK(check_sizes({{3}, {"a"}, 0, {{"site", {"x"}}}}));
+}
+
+TEST_CASE("an open job continues its saved run with the sizes of that run", "[core][job]") {
+  const Job open = table_job("data.categories = [\"site\"]");
+  const Job saved = sized(open, {{{2}, {"a", "b", "c"}, 0, {{"site", {"north", "south"}}}}});
+  const Job again = continued(open, saved);
+  CHECK_FALSE(has_open_sizes(again));
+  CHECK(changed_keys(saved, again) == Names{});
+  CHECK(has_open_sizes(continued(table_job("data.categories = [\"room\"]"), saved)));
 }
 
 }  // namespace open_sizes_test
