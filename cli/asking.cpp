@@ -1,10 +1,12 @@
 #include "cli/asking.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 #include <CLI/CLI.hpp>
 
 #include "coordinator/config/config.hpp"
+#include "coordinator/store/run_folders.hpp"
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/text.hpp"
@@ -46,6 +48,18 @@ Result<std::string> socket_of(const Asked& asked) {
   return only_socket({});
 }
 
+/// The state file that `serve` has written last; "" if there is none.
+std::string last_served(const std::string& folder) {
+  const RunFolders folders(folder);
+  const auto numbers = folders.numbers();
+  std::string last;
+  for (const std::uint64_t number : numbers ? *numbers : std::vector<std::uint64_t>())
+    if (std::string state = folders.state_file(number);
+        !state.empty() && last_change(state) >= last_change(last))
+      last = std::move(state);
+  return last;
+}
+
 }  // namespace
 
 void add_asking_options(CLI::App& command, Asked& into, std::optional<std::string>& timeout) {
@@ -81,7 +95,8 @@ Result<std::string> only_socket(const std::vector<std::string>& found) {
         "no coordinator runs that has its control socket (*.signet.control) in this folder "
         "or in " +
             std::string(kServiceFolder) +
-            "; go to the folder of the run, or name its state file with --state FILE"};
+            "; start one (signet-coordinator serve), go to the folder of the run, or name its "
+            "state file with --state FILE"};
   return Error{ErrorKind::Malformed,
                "several coordinators have their control sockets in one folder; choose one with "
                "--control: " +
@@ -100,6 +115,11 @@ Result<std::string> state_file_of(const Asked& asked) {
     auto found = paths_in(folder, std::string(kStateSuffix));
     if (!found) return found.error();
     std::erase_if(*found, [](const std::string& path) { return is_dated_name(path); });
+    const std::string served = last_served(folder);
+    const auto is_older = [&](const std::string& path) {
+      return last_change(path) <= last_change(served);
+    };
+    if (!served.empty() && std::ranges::all_of(*found, is_older)) return served;
     if (found->size() == 1) return found->front();
     if (!found->empty())
       return Error{ErrorKind::Malformed,
@@ -108,6 +128,15 @@ Result<std::string> state_file_of(const Asked& asked) {
                        config::join(*found)};
   }
   return std::string();
+}
+
+std::string folder_of_runs(const Asked& asked) {
+  if (asked.state_file) return folder_of(*asked.state_file);
+  if (asked.control_path) return folder_of(*asked.control_path);
+  const auto files = names_in(".", kStateSuffix);
+  const auto numbers = RunFolders(".").numbers();
+  const bool here = (files && !files->empty()) || (numbers && !numbers->empty());
+  return here || !exists(kServiceFolder) ? "." : kServiceFolder;
 }
 
 Result<std::unique_ptr<ControlClient>> connect_to(const Asked& asked) {

@@ -38,8 +38,13 @@ Result<std::string> only_socket(const std::vector<std::string>& found);
 
 /// The requested state file: the given one, that of the given control socket, or the only *.signet
 /// in the working folder, or else in the service's. Ignores earlier runs, whose names have a date.
-/// "" if there is none. Fails with Malformed if there are several.
+/// The last run of `serve` counts if it is newer than these files. "" if there is none. Fails with
+/// Malformed if there are several.
 Result<std::string> state_file_of(const Asked& asked);
+
+/// The folder of the given state file or control socket, else the working folder if it has runs,
+/// else the service's.
+std::string folder_of_runs(const Asked& asked);
 
 /// Fails with Missing if no coordinator runs, Malformed if the selection is ambiguous, or like
 /// ControlClient::open().

@@ -2,6 +2,7 @@
 #include "cli/model_commands.hpp"
 #include "cli/options.hpp"
 #include "cli/run_commands.hpp"
+#include "cli/serve_commands.hpp"
 #include "cli/simulate.hpp"
 #include "cli/watch.hpp"
 #include "core/platform/log.hpp"
@@ -22,5 +23,7 @@ int main(int argc, char** argv) {
     return static_cast<int>(signet::run_page(*page));
   if (const auto* rounds = std::get_if<signet::RoundsCommand>(&parsed))
     return static_cast<int>(signet::run_rounds(*rounds));
+  if (const auto* serve = std::get_if<signet::ServeCommand>(&parsed))
+    return static_cast<int>(signet::run_serve_command(*serve));
   return static_cast<int>(signet::run_simulate(std::get<signet::SimulateCommand>(parsed)));
 }

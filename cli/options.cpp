@@ -277,26 +277,27 @@ std::string check(Raw& raw) {
 }  // namespace signet_options_detail
 
 std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand, RoundsCommand, ModelCommand,
-             ExitNow>
+             ServeCommand, ExitNow>
 parse_signet_options(const std::vector<std::string>& arguments) {
   using Parsed = std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand,
-                              RoundsCommand, ModelCommand, ExitNow>;
+                              RoundsCommand, ModelCommand, ServeCommand, ExitNow>;
   const auto widened = [](auto&& way) -> Parsed { return std::forward<decltype(way)>(way); };
   signet_options_detail::Raw raw;
   CLI::App app("Signet for operators and researchers.", "signet");
   app.set_version_flag("--version", std::string("signet ") + kVersion);
   app.require_subcommand(1);
-  if (auto refused =
-          refuse_unknown_command("signet",
-                                 {"simulate", "status", "agents", "page", "rounds", "token",
-                                  "revoke", "rename", "predict", "evaluate", "export"},
-                                 arguments))
+  if (auto refused = refuse_unknown_command(
+          "signet",
+          {"simulate", "status", "agents", "page", "rounds", "token", "revoke", "rename", "predict",
+           "evaluate", "export", "start", "stop", "resume", "runs"},
+          arguments))
     return std::move(*refused);
   signet_options_detail::add_simulate(app, raw);
   WatchOptions watch(app);
   RunOptions run(app);
   FleetCommandOptions fleet(app);
   ModelOptions model(app);
+  ServeOptions serve(app);
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Error& error) {
@@ -307,6 +308,7 @@ parse_signet_options(const std::vector<std::string>& arguments) {
   if (watch.asked()) return std::visit(widened, watch.command());
   if (run.asked()) return std::visit(widened, run.command());
   if (fleet.asked()) return std::visit(widened, fleet.command());
+  if (serve.asked()) return std::visit(widened, serve.command());
   if (model.asked()) return std::visit(widened, model.command());
   if (const auto message = signet_options_detail::check(raw); !message.empty())
     return usage_error("signet", message);

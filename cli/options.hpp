@@ -8,6 +8,7 @@
 #include "cli/fleet_options.hpp"
 #include "cli/model_options.hpp"
 #include "cli/run_options.hpp"
+#include "cli/serve_options.hpp"
 #include "cli/watch_options.hpp"
 #include "coordinator/config/options.hpp"
 #include "core/config/exit_code.hpp"
@@ -37,7 +38,7 @@ struct SimulateCommand {
 /// Parses the arguments of `signet`, without the program's name. Help and version end with code
 /// Done; unknown words, missing values and invalid values end with Usage.
 std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand, RoundsCommand, ModelCommand,
-             ExitNow>
+             ServeCommand, ExitNow>
 parse_signet_options(const std::vector<std::string>& arguments);
 
 }  // namespace signet

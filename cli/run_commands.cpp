@@ -10,10 +10,10 @@
 #include <fmt/format.h>
 
 #include "cli/qr_code.hpp"
-#include "cli/saved_run.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/round_rows.hpp"
 #include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/store/saved_runs.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/terminal.hpp"
@@ -50,12 +50,9 @@ Result<RoundSource> from_state_file(const std::string& path) {
   const auto opened = open_saved_run(path);
   if (!opened) return opened.error();
   const std::shared_ptr<Store>& store = *opened;
-  std::uint64_t done = 0;
-  const auto counted = store->figures_from(RoundId{0}, [&done](const StoredRound& round) -> Status {
-    done = round.round.next().value;
-    return {};
-  });
-  if (!counted) return counted.error();
+  const auto last = store->last_round();
+  if (!last) return last.error();
+  const std::uint64_t done = *last ? (*last)->next().value : 0;
   const auto rounds = [store](std::uint64_t from) {
     return saved_rounds(*store, RoundId{from}, kRoundsPerAnswer);
   };
@@ -68,8 +65,11 @@ Result<RoundSource> source_of(const Asked& asked) {
   auto running = from_coordinator(asked);
   const bool nobody = !running && (running.error().kind == ErrorKind::Missing ||
                                    running.error().kind == ErrorKind::Unavailable);
-  if (!nobody || !asked.state_file || !exists(*asked.state_file)) return running;
-  auto saved = from_state_file(*asked.state_file);
+  if (!nobody) return running;
+  const auto state_file = state_file_of(asked);
+  if (!state_file) return state_file.error();
+  if (state_file->empty()) return running;
+  auto saved = from_state_file(*state_file);
   // A coordinator uses the file, but does not answer.
   if (!saved && saved.error().kind == ErrorKind::Unavailable) return running;
   return saved;

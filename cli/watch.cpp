@@ -5,9 +5,9 @@
 #include <memory>
 #include <utility>
 
-#include "cli/saved_run.hpp"
 #include "cli/watch_tables.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/store/saved_runs.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
@@ -33,7 +33,11 @@ Result<std::string> ask_agents(ControlClient& client, const WatchCommand& comman
     std::move(read->agents.begin(), read->agents.end(), std::back_inserter(agents));
     more = read->more;
   }
-  return command.json ? agents_json(agents) : agents_table(agents);
+  if (command.json) return agents_json(agents);
+  const auto answer = ask(client, status_question(), command.timeout);
+  const auto status = answer ? read_status(*answer) : answer.error();
+  if (!status) return status.error();
+  return is_open_state(status->state) ? agents_table(agents) : saved_agents_table(agents);
 }
 
 /// True if no coordinator may be running, so that the state file is up to date.
@@ -44,6 +48,12 @@ bool nobody_runs(const Error& error) {
 ExitCode fail_with(const Error& error) {
   log_error_lines(error.message);
   return error.kind == ErrorKind::Unavailable ? ExitCode::Network : ExitCode::Other;
+}
+
+ExitCode exit_code_of(const StatusAnswer& saved) {
+  if (saved.state == "done") return ExitCode::RunDone;
+  if (saved.state == "failed") return ExitCode::TrainingFailed;
+  return saved.state == "stopped" ? ExitCode::RunStopped : ExitCode::RunKilled;
 }
 
 ExitCode show_saved(const WatchCommand& command, const std::string& state_file) {

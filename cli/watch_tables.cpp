@@ -11,6 +11,9 @@
 
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/words.hpp"
+#include "core/base/short_number.hpp"
 #include "core/vote/data_likeness.hpp"
 
 namespace signet {
@@ -34,19 +37,17 @@ std::string shown_ratio(const std::optional<double>& ratio) {
                      *ratio < DataLikeness::kUnequal ? "alike" : "to differ in kind");
 }
 
-/// True if a coordinator answered, false for a state file.
-bool is_of_coordinator(const StatusAnswer& s) {
-  for (const char* left : {"done", "failed", "stopped", "killed"})
-    if (s.state == left) return false;
-  return true;
-}
-
 std::string shown_state(const StatusAnswer& s) {
-  if (!is_of_coordinator(s))
+  if (!is_open_state(s.state))
     return s.state + (s.ended.empty() || s.ended == s.state ? "" : ": " + s.ended) +
-           " (no coordinator runs)";
+           (s.serving ? " (the coordinator is idle)" : " (no coordinator runs)");
   if (!s.ended.empty()) return s.state + ": " + s.ended;
   return s.state == "waiting" ? "waiting for agents" : s.state;
+}
+
+std::string shown_run(const StatusAnswer& s) {
+  if (!s.serving && !s.run.empty()) return s.run;
+  return s.run.empty() ? s.id : s.id + "  (" + s.run + ")";
 }
 
 std::string shown_refusals(const std::map<std::string, std::uint64_t>& refused) {
@@ -80,37 +81,66 @@ std::string comparison_rows(const StatusAnswer& s) {
 
 constexpr std::size_t kClassesShown = 20;
 
-std::string holdout_rows(const StatusAnswer& s) {
-  if (s.holdout_boards == 0) return "";
-  const std::string boards =
-      fmt::format("{} board{}", s.holdout_boards, s.holdout_boards == 1 ? "" : "s");
-  std::string text =
-      table_row("on held-out samples",
-                (s.holdout_accuracy ? shown("{:.2f} %", s.holdout_accuracy, 100)
-                                    : "loss " + human_loss(s.holdout_loss.value_or(0))) +
-                    " of " + boards);
-  if (s.holdout_boards > 1 && !s.holdout_worst.empty())
-    text +=
-        table_row("  worst board", (s.holdout_worst_accuracy
-                                        ? shown("{:.2f} %", s.holdout_worst_accuracy, 100)
-                                        : "loss " + human_loss(s.holdout_worst_loss.value_or(0))) +
-                                       " of " + s.holdout_worst);
-  std::vector<ClassAnswer> classes = s.holdout_classes;
+std::string class_rows(std::vector<ClassAnswer> classes) {
+  std::string text;
   if (classes.size() > kClassesShown) {
+    text = table_row("", fmt::format("the worst {} of {} classes:", kClassesShown, classes.size()));
     std::ranges::stable_sort(classes, {},
                              [](const ClassAnswer& one) { return one.accuracy.value_or(1); });
     classes.resize(kClassesShown);
-    text += table_row(
-        "", fmt::format("the worst {} of {} classes:", kClassesShown, s.holdout_classes.size()));
   }
   for (const ClassAnswer& one : classes)
-    text += table_row("  " + one.name,
-                      shown("{:.2f} %", one.accuracy, 100) + fmt::format(" of {}", one.samples) +
-                          (one.taken_for.empty() ? "" : ", else mostly " + one.taken_for));
+    text += table_row(
+        "  " + one.name,
+        shown("{:.2f} %", one.accuracy, 100) + "  (" + counted(one.samples, "sample") + ")" +
+            (one.taken_for.empty() ? "" : "; most often confused with: " + one.taken_for));
   return text;
 }
 
-using Row = std::vector<std::string>;
+std::string holdout_rows(const StatusAnswer& s) {
+  if (s.holdout_boards == 0) return "";
+  const auto result = [](const std::optional<double>& accuracy, const std::optional<double>& loss) {
+    return accuracy ? shown("{:.2f} %", accuracy, 100) : "loss " + human_loss(loss.value_or(0));
+  };
+  std::string text =
+      table_row("on held-out samples", result(s.holdout_accuracy, s.holdout_loss) + "  (" +
+                                           counted(s.holdout_boards, "board") + ")");
+  if (s.holdout_boards > 1 && !s.holdout_worst.empty())
+    text += table_row("  worst board", s.holdout_worst + ": " +
+                                           result(s.holdout_worst_accuracy, s.holdout_worst_loss));
+  return text + class_rows(s.holdout_classes);
+}
+
+std::string test_class_rows(const StatusAnswer& s) {
+  if (s.test_classes.empty()) return "";
+  return table_row("on the test data", shown("{:.2f} %", s.test_accuracy, 100)) +
+         class_rows(s.test_classes);
+}
+
+std::string difference_rows(const StatusAnswer& s) {
+  constexpr std::size_t kShown = 5;
+  std::string text;
+  for (const ColumnDifference& one :
+       std::span(s.differences).first(std::min(kShown, s.differences.size())))
+    text += table_row(text.empty() ? "data that differ" : "",
+                      fmt::format("{}: '{}' is around {}, elsewhere {}", one.board, one.column,
+                                  short_number(one.mean), short_number(one.usual_mean)));
+  return text;
+}
+
+std::string optional_row(const char* label, const std::string& text) {
+  return text.empty() ? "" : table_row(label, text);
+}
+
+std::string idle_table(const StatusAnswer& s) {
+  return table_row("state", s.state == "idle" ? "idle: begin a run with `signet start JOB`"
+                                              : "opening run " + s.id) +
+         optional_row("PROBLEM", s.problem) +
+         table_row("agents", fmt::format("{} connected", s.agents_live)) +
+         table_row("coordinator up for", human_time(s.uptime_s));
+}
+
+using Row = TableRow;
 
 /// Results of the model on held-out samples.
 std::string shown_holdout(const AgentAnswer& a) {
@@ -129,6 +159,8 @@ Row row_of(const AgentAnswer& a) {
           shown_holdout(a), a.remark};
 }
 
+}  // namespace
+
 std::string laid_out(const std::vector<Row>& rows) {
   std::vector<std::size_t> widths(rows.front().size(), 0);
   for (const Row& row : rows)
@@ -143,25 +175,28 @@ std::string laid_out(const std::vector<Row>& rows) {
   return text;
 }
 
-}  // namespace
-
 std::string status_table(const StatusAnswer& s) {
-  std::string text = table_row("job", s.job) + table_row("run", s.run) +
+  if (s.state == "idle" || s.state == "starting") return idle_table(s);
+  std::string text = table_row("job", s.job) + table_row("run", shown_run(s)) +
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
   if (!s.waiting.empty()) text += table_row("why it waits", s.waiting);
-  const bool runs = is_of_coordinator(s);
+  text += optional_row("PROBLEM", s.problem);
+  const bool runs = is_open_state(s.state);
   text += table_row("agents",
                     runs ? fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live,
                                        s.agents_ready, s.agents_known, s.agents_wanted)
-                         : fmt::format("{} known", s.agents_known));
+                    : s.serving
+                        ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
+                        : fmt::format("{} known", s.agents_known));
   if (s.state == "collecting") text += table_row("open round", shown_votes(s));
-  return text + table_row("rate", shown("{:.2e}", s.rate)) +
+  return text + optional_row("voting rule", s.rule) + table_row("rate", shown("{:.2e}", s.rate)) +
          table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
-         comparison_rows(s) + holdout_rows(s) + (runs ? live_rows(s) : "") +
-         (s.model.empty() ? "" : table_row("trained model", s.model)) +
+         comparison_rows(s) + test_class_rows(s) + holdout_rows(s) + difference_rows(s) +
+         (runs ? live_rows(s) : "") + optional_row("trained model", s.model) +
+         optional_row("best model", s.best_model) +
          table_row("training time", human_time(s.training_s)) +
-         (runs ? table_row("coordinator up for", human_time(s.uptime_s)) : "");
+         (runs || s.serving ? table_row("coordinator up for", human_time(s.uptime_s)) : "");
 }
 
 std::string agents_table(std::span<const AgentAnswer> agents) {
@@ -178,9 +213,17 @@ std::string agents_table(std::span<const AgentAnswer> agents) {
 }
 
 std::string saved_agents_table(std::span<const AgentAnswer> agents) {
-  std::vector<Row> rows{{"AGENT", "SAMPLES"}};
-  for (const AgentAnswer& agent : agents)
-    rows.push_back({agent.name, std::to_string(agent.samples)});
+  std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "REMARK"}};
+  for (const AgentAnswer& a : agents)
+    rows.push_back({a.name, a.key == "revoked" ? a.key : a.state, std::to_string(a.samples),
+                    shown_holdout(a), a.remark});
+  const auto keep_column = [&](std::ptrdiff_t column, const auto& has_value) {
+    if (std::ranges::any_of(agents, has_value)) return;
+    for (Row& row : rows) row.erase(row.begin() + column);
+  };
+  keep_column(4, [](const AgentAnswer& a) { return !a.remark.empty(); });
+  keep_column(3, [](const AgentAnswer& a) { return a.holdout_samples > 0; });
+  keep_column(1, [](const AgentAnswer& a) { return a.state == "idle" || a.state == "absent"; });
   return laid_out(rows);
 }
 

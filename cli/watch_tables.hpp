@@ -2,16 +2,21 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "coordinator/control/answers.hpp"
 
 namespace signet {
 
+using TableRow = std::vector<std::string>;
+/// Aligns the cells of rows of equal length. There must be at least one row.
+std::string laid_out(const std::vector<TableRow>& rows);
+
 /// A line for each figure; "-" for unknown values.
 std::string status_table(const StatusAnswer& status);
 /// A header, and a line for each agent.
 std::string agents_table(std::span<const AgentAnswer> agents);
-/// The same for agents of a state file, which does not contain their votes.
+/// The same for agents of a state file, which contains their results, but not their votes.
 std::string saved_agents_table(std::span<const AgentAnswer> agents);
 
 }  // namespace signet

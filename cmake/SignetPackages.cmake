@@ -64,7 +64,9 @@ function(signet_service_package component PACKAGE folder)
 endfunction()
 
 signet_service_package(agent signet-agent agent signet-trainer.service)
-signet_service_package(coordinator signet-coordinator coordinator)
+signet_service_package(coordinator signet-coordinator coordinator signet-serve.service)
+install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service DESTINATION lib/systemd/system
+        COMPONENT coordinator)
 signet_package(cli signet cli)
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service DESTINATION lib/systemd/system COMPONENT agent)
 # For trainers of the user's own.

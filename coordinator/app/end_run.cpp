@@ -18,7 +18,7 @@ namespace signet {
 
 namespace {
 
-FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon) {
+FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic) {
   FinalReport report;
   report.summary = *daemon.summary();
   report.run = to_hex(run.machine->status(Instant{}).run.value);
@@ -31,7 +31,6 @@ FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon) {
   report.boards_evaluate = run.job.evaluate.holdout.has_value();
   report.has_accuracy = has_accuracy(run.job.model.loss);
   if (const auto agents = daemon.mean_agents()) {
-    const Traffic traffic = run.transport->traffic();
     report.bytes_up_per_agent = static_cast<double>(traffic.received) / *agents;
     report.bytes_down_per_agent = static_cast<double>(traffic.sent) / *agents;
   }
@@ -67,8 +66,8 @@ Status write_report(const std::string& given, const FinalReport& report, bool ha
 
 }  // namespace
 
-ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code) {
-  FinalReport report = figures_of(run, daemon);
+ExitCode report_end(Run& run, CoordinatorDaemon& daemon, const Traffic& traffic, ExitCode code) {
+  FinalReport report = figures_of(run, daemon, traffic);
   const auto judged = daemon.judge_final();
   if (judged) {
     report.test_accuracy = judged->accuracy;
@@ -87,6 +86,7 @@ ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code) {
   if (const auto best = daemon.best_model();
       best && (report.model_path.empty() || best->path != daemon.model_path()))
     report.best = {best->path, best->round(), best->score().accuracy, best->score().loss};
+  daemon.save_results();
   save_ending(run, report);
   if (const auto memory = resident_memory()) report.memory_peak_bytes = memory->peak;
   std::fputs(report_table(report).c_str(), stdout);
@@ -95,7 +95,7 @@ ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code) {
     if (auto written =
             write_report(*run.options.json_file, report, judged || !daemon.repeats_end());
         !written)
-      return fail(ExitCode::Other, written.error());
+      return fail({ExitCode::Other, written.error()});
   return report.summary.different > 0 ? ExitCode::Other : code;
 }
 

@@ -5,10 +5,10 @@
 #include <system_error>
 #include <utility>
 
+#include "coordinator/daemon/calendar.hpp"
 #include "coordinator/mqtt/home_assistant.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
-#include "core/model/accuracy.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -19,14 +19,9 @@ namespace {
 
 constexpr Duration kSnapshotWait = std::chrono::seconds(1);
 
-std::int64_t unix_time() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::seconds>(now).count();
-}
-
 /// Stays the same after restarts, and differs between the coordinators of a machine.
-std::string id_of(const Run& run) {
-  const auto state = std::filesystem::absolute(state_path(run.config, run.job));
+std::string id_of(const CoordinatorConfig& config) {
+  const auto state = std::filesystem::absolute(config.state);
   return to_hex(mix(hash_text(host_name()), hash_text(state.string())));
 }
 
@@ -40,18 +35,20 @@ void warn_if_readable(const std::string& file) {
 
 }  // namespace
 
-std::unique_ptr<MqttLink> open_mqtt(Run& run, PageFeed* feed) {
-  const auto broker = parse_broker_address(run.config.mqtt);
-  if (!broker || feed == nullptr) return nullptr;
+std::unique_ptr<MqttLink> open_mqtt(const CoordinatorOptions& options,
+                                    const CoordinatorConfig& config, MqttResults results,
+                                    PageFeed& feed, std::optional<NoCoreDumps>& no_core_dumps) {
+  const auto broker = parse_broker_address(config.mqtt);
+  if (!broker) return nullptr;
   if (!broker->password.empty()) {
-    if (!run.no_core_dumps) run.no_core_dumps.emplace();
-    if (run.options.config_file) warn_if_readable(*run.options.config_file);
+    if (!no_core_dumps) no_core_dumps.emplace();
+    if (options.config_file) warn_if_readable(*options.config_file);
   }
-  const auto assistant = std::make_shared<HomeAssistant>(HomeAssistant::Setup{
-      id_of(run), has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
-  const auto messages = [assistant, feed](bool all) {
+  const auto assistant = std::make_shared<HomeAssistant>(
+      HomeAssistant::Setup{id_of(config), results.has_accuracy, results.evaluated});
+  const auto messages = [assistant, &feed](bool all) {
     if (all) assistant->forget_sent();
-    const SharedPageSnapshot snapshot = feed->read(steady_now(), kSnapshotWait);
+    const SharedPageSnapshot snapshot = feed.read(steady_now(), kSnapshotWait);
     return snapshot == nullptr ? std::vector<MqttMessage>()
                                : assistant->new_messages(steady_now(), unix_time(), *snapshot);
   };

@@ -1,15 +1,26 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
-#include "coordinator/app/run.hpp"
+#include "coordinator/config/options.hpp"
 #include "coordinator/page/page_feed.hpp"
 #include "core/mqtt/mqtt_link.hpp"
+#include "core/platform/net/keys.hpp"
 
 namespace signet {
 
+/// The results that a run has, which decide on its entities.
+struct MqttResults {
+  bool has_accuracy = true, evaluated = true;
+
+  bool operator==(const MqttResults&) const = default;
+};
+
 /// Reports the run to Home Assistant. Null if the configuration has no broker. `feed` must outlive
-/// the result.
-std::unique_ptr<MqttLink> open_mqtt(Run& run, PageFeed* feed);
+/// the result. `config.state` identifies the coordinator. Sets `no_core_dumps` for a password.
+std::unique_ptr<MqttLink> open_mqtt(const CoordinatorOptions& options,
+                                    const CoordinatorConfig& config, MqttResults results,
+                                    PageFeed& feed, std::optional<NoCoreDumps>& no_core_dumps);
 
 }  // namespace signet

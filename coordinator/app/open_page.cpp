@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t kKeyBytes = 16, kKeyFileMax = 256;
 // So that several coordinators on a machine have pages without configuration.
-constexpr int kPortsTried = 10;
+constexpr int kFurtherPorts = 10;
 
 bool is_page_key(const std::string& text) {
   return text.size() == 2 * kKeyBytes &&
@@ -73,7 +73,7 @@ Status remember_rounds(Store& store, PageFeed& feed) {
 Result<std::unique_ptr<PageServer>> open_server(PageServer::Setup setup, PageFeed& feed) {
   const std::uint16_t wanted = setup.address.port;
   auto server = PageServer::open(setup, feed);
-  for (int tried = 1; tried < kPortsTried && wanted != 0; ++tried) {
+  for (int tried = 1; tried <= kFurtherPorts && wanted != 0; ++tried) {
     if (server || server.error().kind != ErrorKind::Unavailable ||
         wanted + tried > std::numeric_limits<std::uint16_t>::max())
       break;
@@ -122,6 +122,13 @@ Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_
 
 }  // namespace
 
+void OpenedPage::show_rounds(Store& store) const {
+  const auto header = store.header();
+  feed->begin_run(header && *header ? (*header)->dimension : 0, steady_now());
+  if (const Status read = remember_rounds(store, *feed); !read)
+    log_warning("the page lacks earlier rounds: {}", read.error().message);
+}
+
 void OpenedPage::wait_for_viewers() const {
   constexpr Duration kBetweenLooks = std::chrono::milliseconds(2500);
   if (feed->requested_within(steady_now(), 2 * kBetweenLooks))
@@ -129,13 +136,11 @@ void OpenedPage::wait_for_viewers() const {
 }
 
 std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
-                                      const std::string& fleet_file, Store& store,
-                                      std::uint64_t dimension, Waker& waker) {
+                                      const std::string& fleet_file, Waker& waker) {
   if (config.page.empty() && config.mqtt.empty()) return nullptr;
   auto page = std::make_unique<OpenedPage>();
-  page->feed = std::make_unique<PageFeed>(dimension, steady_now(), [&waker] { waker.wake(); });
-  auto opened = remember_rounds(store, *page->feed);
-  if (opened && !config.page.empty()) opened = serve_browsers(config, fleet_file, *page);
+  page->feed = std::make_unique<PageFeed>(0, steady_now(), [&waker] { waker.wake(); });
+  const Status opened = config.page.empty() ? Status() : serve_browsers(config, fleet_file, *page);
   if (!opened)
     log_warning(
         "no browser can show this run: {}; choose another address with page = "

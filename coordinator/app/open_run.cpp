@@ -1,20 +1,23 @@
-// Prepares a run from the command line.
+// Prepares and opens a run.
+#include <algorithm>
 #include <random>
 #include <utility>
 
 #include "coordinator/app/run.hpp"
 #include "coordinator/round/agents_job.hpp"
 #include "coordinator/store/persistence.hpp"
+#include "coordinator/store/saved_runs.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "core/base/digest.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
+#include "core/input/sizes.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/disk_use.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/wire/codec.hpp"
 
 namespace signet {
 
@@ -67,9 +70,10 @@ Error about_file(const std::string& path, Error error) {
 /// Disk space for the state file and the model, including temporary files while they are replaced.
 std::uint64_t room_needed(const Run& run) {
   constexpr std::uint64_t kParameterCopies = 6, kAnyRun = 10'000'000;
+  constexpr std::uint64_t kBytesPerRound = 100, kRoundsKept = 300'000;  // see Thinning
   const std::uint64_t d = run.network->dimension();
-  return kAnyRun + kParameterCopies * sizeof(float) * d +
-         2 * run.job.state.snapshot_every * (d / 8 + 512);
+  return kAnyRun + kBytesPerRound * std::min(run.job.stop.rounds, kRoundsKept) +
+         kParameterCopies * sizeof(float) * d + 2 * run.job.state.snapshot_every * (d / 8 + 512);
 }
 
 void warn_of_little_room(const Run& run) {
@@ -82,32 +86,15 @@ void warn_of_little_room(const Run& run) {
 }
 
 /// Checks all paths for results before the training, not after hours.
-std::optional<ExitCode> check_places(const Run& run) {
+std::optional<Failure> check_places(const Run& run) {
   if (auto done = check_writable(state_path(run.config, run.job)); !done)
-    return fail(ExitCode::State, done.error());
+    return Failure{ExitCode::State, done.error()};
   if (auto done = check_writable(export_path(run.config, run.job)); !done)
-    return fail(ExitCode::Configuration, done.error());
-  warn_of_little_room(run);
+    return Failure{ExitCode::Configuration, done.error()};
+  if (run.network) warn_of_little_room(run);
   if (!run.options.json_file) return std::nullopt;
   if (auto done = check_writable(*run.options.json_file); !done)
-    return fail(ExitCode::Configuration, done.error());
-  return std::nullopt;
-}
-
-std::optional<ExitCode> open_ports(Run& run) {
-  std::optional<CoordinatorTransport::Encryption> encryption;
-  if (encrypts(run.config)) {
-    run.no_core_dumps.emplace();
-    auto fleet = open_fleet(fleet_path(run.config, run.job), run.config.listen_enrolment);
-    if (!fleet) return fail(ExitCode::State, fleet.error());
-    run.fleet.emplace(std::move(*fleet));
-    encryption = std::move(run.fleet->encryption);
-  }
-  auto transport =
-      CoordinatorTransport::open({run.config.listen, run.config.listen_updates,
-                                  frame_max(run.network->dimension()), 64, std::move(encryption)});
-  if (!transport) return fail(ExitCode::Network, transport.error());
-  run.transport = std::move(*transport);
+    return Failure{ExitCode::Configuration, done.error()};
   return std::nullopt;
 }
 
@@ -121,7 +108,7 @@ Status begin_anew(const std::string& state) {
 /// Reads the initial model of a new run, once.
 Status read_given(Run& run) {
   if (run.job.start.empty() || run.given) return {};
-  auto model = load_given_model(run.job, run.options.job_file, *run.network, read_file);
+  auto model = load_given_model(run.job, run.options.job_file, *run.network, run.read_file);
   if (!model) return model.error();
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
@@ -130,12 +117,52 @@ Status read_given(Run& run) {
 }
 
 /// A saved run contains its initial model.
-std::optional<ExitCode> check_given(Run& run) {
+std::optional<Failure> check_given(Run& run) {
   if (exists(state_path(run.config, run.job)) && !run.options.fresh) return std::nullopt;
   if (auto read = read_given(run); !read)
-    return fail(ExitCode::Configuration,
-                {read.error().kind, run.options.job_file + ": " + read.error().message});
+    return Failure{ExitCode::Configuration,
+                   {read.error().kind, run.options.job_file + ": " + read.error().message}};
   return std::nullopt;
+}
+
+/// True if the run has begun, or its file cannot tell. Another job may replace any other run.
+bool has_begun(Store& store) {
+  const auto header = store.header();
+  return !header || (header->has_value() && !(*header)->normalisation.empty());
+}
+
+/// The job in the state file. None if there is no run that has begun, or a coordinator has it.
+Result<std::optional<Job>> saved_job(const Run& run) {
+  const std::string state = state_path(run.config, run.job);
+  if (run.options.fresh || !exists(state)) return std::optional<Job>();
+  const auto store = open_saved_run(state);
+  if (!store && store.error().kind == ErrorKind::Unavailable && run.options.check)
+    return std::optional<Job>();
+  if (!store) return store.error();
+  const auto header = (*store)->header();
+  if (!header) return header.error();
+  if (!has_begun(**store)) return std::optional<Job>();
+  auto job = parse_job((*header)->job_text, "saved job");
+  if (!job) return about_file(state, job.error());
+  return std::optional(std::move(*job));
+}
+
+/// Finds the errors that need no network, before any board is asked for its sizes.
+std::optional<Failure> prepare_sizing(Run& run) {
+  const std::string& test = run.config.data_path;
+  if (!test.empty()) {
+    auto sizes = measure_data(run.job.data, test, machine_files(), Part::Evaluation);
+    if (!sizes) return Failure{ExitCode::Data, sizes.error()};
+    run.test_sizes = std::move(*sizes);
+  }
+  if (const auto enough = check_test_data(run.job, !test.empty()); !enough)
+    return Failure{ExitCode::Configuration,
+                   {enough.error().kind, run.options.job_file + ": " + enough.error().message}};
+  if (!run.job.start.empty())
+    if (const auto file = run.read_file(start_path(run.job, run.options.job_file)); !file)
+      return Failure{ExitCode::Configuration,
+                     {file.error().kind, "model.start: " + file.error().message}};
+  return check_places(run);
 }
 
 RunPlan plan_of(Run& run, const Job& job) {
@@ -173,8 +200,11 @@ Result<RunState> open_state(Run& run) {
   auto recovered = recover_from(run, state);
   const bool other_job =
       !recovered && run.store != nullptr && recovered.error().kind == ErrorKind::Mismatch;
-  if (!other_job || run.config.changed_job == ChangedJob::Refuse) return recovered;
-  log_info("{}", recovered.error().message);
+  if (!other_job) return recovered;
+  const bool trained = has_begun(*run.store);
+  if (trained && run.config.changed_job == ChangedJob::Refuse) return recovered;
+  log_info("{}", trained ? recovered.error().message
+                         : "the job was changed before the first round; a new run begins");
   // Reads the model first: an invalid one must not replace the saved run.
   if (auto read = read_given(run); !read) return read.error();
   run.store.reset();
@@ -212,9 +242,9 @@ Job job_of_machine(const Job& job, const std::optional<Evaluator>& evaluator) {
 
 }  // namespace
 
-ExitCode fail(ExitCode code, const Error& error) {
-  log_error_lines(error.message);
-  return code;
+ExitCode fail(const Failure& failure) {
+  log_error_lines(failure.error.message);
+  return failure.code;
 }
 
 Result<CoordinatorConfig> read_config(const CoordinatorOptions& options) {
@@ -229,49 +259,69 @@ Result<CoordinatorConfig> read_config(const CoordinatorOptions& options) {
   return merge_coordinator_config(from_file, options);
 }
 
-std::optional<ExitCode> read_run(Run& run) {
-  auto config = read_config(run.options);
-  if (!config) return fail(ExitCode::Configuration, config.error());
-  run.config = std::move(*config);
-  if (auto set = set_log_level(run.config.log_level); !set)
-    return fail(ExitCode::Configuration, set.error());
-  auto job = load_job(run.options.job_file, run.options.overrides, read_file);
-  if (!job) return fail(ExitCode::Configuration, job.error());
+void Run::move_to(const std::string& new_folder) {
+  folder = new_folder;
+  config.state = folder + "/" + job.name + ".signet";
+}
+
+std::optional<Failure> read_run(Run& run) {
+  auto job = load_job(run.options.job_file, run.options.overrides, run.read_file);
+  if (!job) return Failure{ExitCode::Configuration, job.error()};
   run.job = std::move(*job);
+  if (!run.folder.empty()) run.move_to(run.folder);
   if (external_parameters(run.job.model) > 0 && exports_onnx(run.config))
-    return fail(ExitCode::Configuration,
-                {ErrorKind::Mismatch,
-                 "export: ends in .onnx, but the structure of an external model is unknown; use "
-                 ".safetensors"});
-  auto network = Network::create(run.job.model);
-  if (!network)
-    return fail(ExitCode::Configuration,
-                {ErrorKind::Mismatch, run.options.job_file + ": " + network.error().message});
-  run.network.emplace(std::move(*network));
+    return Failure{ExitCode::Configuration,
+                   {ErrorKind::Mismatch,
+                    "export: ends in .onnx, but the structure of an external model is unknown; use "
+                    ".safetensors"}};
+  if (!has_open_sizes(run.job)) return std::nullopt;
+  const auto saved = saved_job(run);
+  if (!saved) return Failure{ExitCode::State, saved.error()};
+  if (!*saved) return std::nullopt;
+  Job complete = continued(run.job, **saved);
+  if (check_same_job(**saved, complete)) run.job = std::move(complete);
+  return has_open_sizes(run.job) ? check_saved_run(run) : std::nullopt;
+}
+
+std::optional<Failure> check_saved_run(const Run& run) {
+  if (run.config.changed_job == ChangedJob::BeginAnew) return std::nullopt;
+  const auto saved = saved_job(run);
+  if (!saved) return Failure{ExitCode::State, saved.error()};
+  if (!*saved) return std::nullopt;
+  if (const Status same = check_same_job(**saved, continued(run.job, **saved)); !same)
+    return Failure{ExitCode::Configuration,
+                   about_file(state_path(run.config, run.job), same.error())};
   return std::nullopt;
 }
 
-std::optional<ExitCode> prepare_run(Run& run) {
+std::optional<Failure> prepare_run(Run& run) {
+  if (has_open_sizes(run.job)) return prepare_sizing(run);
+  auto network = Network::create(run.job.model);
+  if (!network)
+    return Failure{ExitCode::Configuration,
+                   {ErrorKind::Mismatch, run.options.job_file + ": " + network.error().message}};
+  run.network.emplace(std::move(*network));
   auto evaluator = load_evaluator(run.job, run.config.data_path);
-  if (!evaluator) return fail(ExitCode::Data, evaluator.error());
+  if (!evaluator) return Failure{ExitCode::Data, evaluator.error()};
   run.evaluator = std::move(*evaluator);
   if (const auto enough = check_test_data(run.job, run.evaluator.has_value()); !enough)
-    return fail(ExitCode::Configuration,
-                {enough.error().kind, run.options.job_file + ": " + enough.error().message});
+    return Failure{ExitCode::Configuration,
+                   {enough.error().kind, run.options.job_file + ": " + enough.error().message}};
   if (has_local_layers(run.job.model)) {
     if (exports_onnx(run.config))
-      return fail(ExitCode::Configuration,
-                  {ErrorKind::Mismatch,
-                   "each board has layers of its own (trainable = \"local\"), so that there is no "
-                   "complete model here to write as .onnx; model.onnx in an agent's configuration "
-                   "writes that of a board"});
+      return Failure{
+          ExitCode::Configuration,
+          {ErrorKind::Mismatch,
+           "each board has layers of its own (trainable = \"local\"), so that there is no "
+           "complete model here to write as .onnx; model.onnx in an agent's configuration "
+           "writes that of a board"}};
     log_info(
         "each board has layers of its own, and stores its complete model; the coordinator's file "
         "has the shared layers, for another training to begin with");
   }
   if (run.job.normalise == Normalise::Board)
     if (const auto possible = explain_board_scales(run); !possible)
-      return fail(ExitCode::Configuration, possible.error());
+      return Failure{ExitCode::Configuration, possible.error()};
   if (!run.evaluator && !run.job.evaluate.holdout)
     log_info(
         "there are no test data, and nothing will tell how good the model is: {}have each board "
@@ -281,18 +331,17 @@ std::optional<ExitCode> prepare_run(Run& run) {
   return check_places(run);
 }
 
-// The ports first: if they are in use, --fresh must not rename the existing run.
-std::optional<ExitCode> open_run(Run& run) {
-  if (const auto failed = open_ports(run)) return failed;
+std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
   auto state = open_state(run);
   if (!state)
-    return fail(code_of(run, state.error()),
-                about_file(state_path(run.config, run.job), state.error()));
+    return Failure{code_of(run, state.error()),
+                   about_file(state_path(run.config, run.job), state.error())};
   if (state->next_round > RoundId{0})
     log_info("going on with run {} at round {}", to_hex(state->run.value), state->next_round.value);
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
-      return fail(ExitCode::Data, {aligned.error().kind, "test data: " + aligned.error().message});
+      return Failure{ExitCode::Data,
+                     {aligned.error().kind, "test data: " + aligned.error().message}};
   state->start = take_start_terms(run, *state);
   run.given.reset();
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;
@@ -300,8 +349,8 @@ std::optional<ExitCode> open_run(Run& run) {
     state->unequal_job_text = text_for_agents(decided(run.job, Distribution::Unequal));
   auto machine =
       RoundMachine::create(job_of_machine(run.job, run.evaluator), text_for_agents(run.job),
-                           std::move(*state), run.transport->update_port(), steady_now());
-  if (!machine) return fail(ExitCode::State, machine.error());
+                           std::move(*state), update_port, steady_now());
+  if (!machine) return Failure{ExitCode::State, machine.error()};
   run.machine = std::move(*machine);
   return std::nullopt;
 }

@@ -3,9 +3,7 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "coordinator/app/open_fleet.hpp"
 #include "coordinator/config/config.hpp"
 #include "coordinator/config/options.hpp"
 #include "coordinator/model/evaluator.hpp"
@@ -13,9 +11,10 @@
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/config/exit_code.hpp"
+#include "core/data/sizes.hpp"
 #include "core/job/job.hpp"
 #include "core/model/network.hpp"
-#include "core/platform/net/keys.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/net/transport.hpp"
 
 namespace signet {
@@ -26,34 +25,44 @@ class CoordinatorDaemon;
 struct Run {
   CoordinatorOptions options;
   CoordinatorConfig config;
+  ReadFile read_file = signet::read_file;  // for the job and the files that it names
+  std::string folder;                      // of the state file under `serve`; otherwise ""
   Job job;
-  std::optional<Network> network;
-  std::optional<Evaluator> evaluator;        // none without test data
-  std::optional<GivenModel> given;           // from model.start, until the run is opened
-  std::optional<NoCoreDumps> no_core_dumps;  // none without a secret key
-  std::optional<OpenedFleet> fleet;          // none without keys
-  std::unique_ptr<CoordinatorTransport> transport;
+  DataSizes test_sizes;                // only while the job has open sizes
+  std::optional<Network> network;      // none while the job has open sizes
+  std::optional<Evaluator> evaluator;  // none without test data
+  std::optional<GivenModel> given;     // from model.start, until the run is opened
   std::unique_ptr<Store> store;
   std::unique_ptr<RoundMachine> machine;
+
+  /// Sets `folder`, and the state file in it. Needs the job.
+  void move_to(const std::string& new_folder);
+};
+
+/// An error with the exit code that it causes.
+struct Failure {
+  ExitCode code = ExitCode::Other;
+  Error error;
 };
 
 /// Logs the error and returns the code.
-ExitCode fail(ExitCode code, const Error& error);
+ExitCode fail(const Failure& failure);
 
 /// Reads the configuration file and applies the command line options.
 Result<CoordinatorConfig> read_config(const CoordinatorOptions& options);
 
-// These functions log their errors and return the exit code.
-
-/// Reads configuration, job and model.
-std::optional<ExitCode> read_run(Run& run);
-/// Loads the test data and checks the paths for results.
-std::optional<ExitCode> prepare_run(Run& run);
-/// Opens the ports and the state file, and creates the round machine of a new or saved run.
-std::optional<ExitCode> open_run(Run& run);
+/// Reads the job. Open sizes are taken from the saved run, if the job continues one.
+std::optional<Failure> read_run(Run& run);
+/// Creates the network, loads the test data and checks the paths for results. While the job has
+/// open sizes, it only checks what it can: call it again with the complete job.
+std::optional<Failure> prepare_run(Run& run);
+/// Fails if open_run() would refuse the job because the state file has a run of another one.
+std::optional<Failure> check_saved_run(const Run& run);
+/// Opens the state file, and creates the round machine of a new or saved run. Needs the network.
+std::optional<Failure> open_run(Run& run, std::uint16_t update_port);
 
 /// Evaluates and exports the model, and reports the end of the run. `code` is the result of the
 /// daemon.
-ExitCode report_end(Run& run, CoordinatorDaemon& daemon, ExitCode code);
+ExitCode report_end(Run& run, CoordinatorDaemon& daemon, const Traffic& traffic, ExitCode code);
 
 }  // namespace signet

@@ -89,6 +89,23 @@ void add_run(CLI::App& app, Raw& raw) {
   run->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
 }
 
+CLI::App* add_serve(CLI::App& app, Raw& raw) {
+  auto* serve = app.add_subcommand(
+      "serve", "Stay without a job: boards join, and `signet start JOB` begins a run.");
+  add_machine_options(*serve, raw.options);
+  serve->get_option("--state")->description("Only its folder is used; default: the working folder");
+  serve->get_option("--control")
+      ->description("Socket for signet start and the like; default: serve.signet.control");
+  serve->get_option("--data")->description("Test data for runs that are started without --data");
+  serve
+      ->add_option("--progress", raw.progress,
+                   "auto (line on a terminal, else log), line, log or none")
+      ->type_name("HOW");
+  serve->add_flag("--check", raw.options.check, "Check the configuration, then stop");
+  serve->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
+  return serve;
+}
+
 CLI::App* add_announce(CLI::App& app, CoordinatorOptions& options) {
   auto* announce = app.add_subcommand(
       "announce", "Print what Avahi needs to announce this coordinator to agents with mdns.");
@@ -171,9 +188,11 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   app.set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
-          "signet-coordinator", {"run", "announce", "sample-job", "sample-config"}, arguments))
+          "signet-coordinator", {"run", "serve", "announce", "sample-job", "sample-config"},
+          arguments))
     return std::move(*refused);
   coordinator_options_detail::add_run(app, raw);
+  const auto* serve = coordinator_options_detail::add_serve(app, raw);
   const auto* announce = coordinator_options_detail::add_announce(app, announce_options.machine);
   const auto* job = app.add_subcommand("sample-job", "Print a job file with every key.");
   const auto* sample =
@@ -195,6 +214,7 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   }
   if (const auto message = coordinator_options_detail::check(raw); !message.empty())
     return usage_error("signet-coordinator", message);
+  raw.options.serve = serve->parsed();
   return raw.options;
 }
 

@@ -24,9 +24,9 @@ enum class Progress {
 /// `message`.
 void parse_progress(const std::string& word, Progress& into, std::string& message);
 
-/// Command line of `signet-coordinator run`.
+/// Command line of `signet-coordinator run` and `serve`.
 struct CoordinatorOptions {
-  std::string job_file;
+  std::string job_file;  ///< "" for `serve`
   std::optional<std::string> config_file;
   std::optional<std::string> listen, state, control, data_path, export_path,
       log_level;                         ///< override the configuration file
@@ -36,6 +36,7 @@ struct CoordinatorOptions {
   Progress progress = Progress::Auto;
   bool check = false;  ///< check configuration, job and data, then exit
   std::optional<std::string> encryption, fleet, page;  ///< override the configuration file
+  bool serve = false;                                  ///< stay, and take jobs from `signet start`
 
   bool operator==(const CoordinatorOptions&) const = default;
 };

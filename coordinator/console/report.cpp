@@ -23,7 +23,7 @@ std::string replicas_equal_text(const FinalReport& r) {
 }
 
 std::string against_float32(const std::optional<double>& bytes, double float32) {
-  if (!bytes) return "not known: no round was done";
+  if (!bytes) return "not known: no round since this start";
   const double one_way = float32 / 2;
   if (*bytes <= 0 || one_way <= 0) return human_bytes(*bytes);
   return fmt::format("{}  (float32: {}, {:.1f} times as much)", human_bytes(*bytes),
@@ -38,10 +38,12 @@ std::string judged_row(const FinalReport& r) {
                              ? ""
                              : fmt::format("  (on what {} board{} held out)", r.holdout_boards,
                                            r.holdout_boards == 1 ? "" : "s");
-  if (!r.has_accuracy)
-    return table_row("test loss", r.test_loss ? human_loss(*r.test_loss) + by : none);
+  // A finished run that is started again has the result of its earlier end.
+  const auto loss = r.test_loss ? r.test_loss : r.quality.loss;
+  const auto accuracy = r.test_accuracy ? r.test_accuracy : r.quality.accuracy;
+  if (!r.has_accuracy) return table_row("test loss", loss ? human_loss(*loss) + by : none);
   return table_row("test accuracy",
-                   r.test_accuracy ? fmt::format("{:.2f} %", 100 * *r.test_accuracy) + by : none);
+                   accuracy ? fmt::format("{:.2f} %", 100 * *accuracy) + by : none);
 }
 
 std::string model_text(const FinalReport& r) {

@@ -53,7 +53,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.resyncs = m.resyncs;
   conduct.wrong_digests = refused(m, RefusalReason::WrongDigest);
   conduct.malformed = refused(m, RefusalReason::Malformed);
-  conduct.misfit = cleaned(m.misfit);
+  conduct.misfit = m.misfit;  // our own text, whose names are quoted and limited
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
   conduct.outlying = m.outlying;
@@ -140,6 +140,16 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
       answer.agents.back().key = fleet->names().contains(name) ? "enrolled" : "revoked";
   }
   return answer;
+}
+
+std::vector<AgentAnswer> all_agents(const AgentPages& pages) {
+  std::vector<AgentAnswer> all;
+  for (bool more = true; more;) {
+    AgentsAnswer part = pages(all.empty() ? std::string_view() : all.back().name);
+    more = part.more;
+    std::move(part.agents.begin(), part.agents.end(), std::back_inserter(all));
+  }
+  return all;
 }
 
 }  // namespace signet

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <string>
 
 #include "coordinator/control/quality_watch.hpp"
 #include "coordinator/control/remarks.hpp"
+#include "coordinator/control/run_results.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
 #include "core/model/accuracy.hpp"
@@ -76,6 +78,11 @@ Status add_evaluation(Store& store, LossKind loss, StatusAnswer& answer) {
 
 }  // namespace
 
+Result<SavedResults> saved_results(Store& store) {
+  const auto bytes = store.results();
+  return bytes ? unpack_results(*bytes) : bytes.error();
+}
+
 Result<StatusAnswer> answer_saved_status(Store& store) {
   const auto header = store.header();
   if (!header) return header.error();
@@ -99,20 +106,34 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.state = word_of(ending.how);
   answer.ended = ending.why;
   answer.model = ending.model;
+  const auto results = saved_results(store);
+  if (!results) return results.error();
+  // A release without these results may have continued the run since.
+  if (ending.how != StoredEnding::How::Open && results->status.round != answer.round) return answer;
+  add_saved(*results, answer);
+  answer.best_model = results->status.best_model;
+  answer.best_accuracy = results->status.best_accuracy;
+  answer.best_loss = results->status.best_loss;
   return answer;
 }
 
 Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store) {
   const auto saved = store.agents();
   if (!saved) return saved.error();
+  const auto results = saved_results(store);
+  if (!results) return results.error();
+  // Only the results have the boards that were refused.
+  std::map<std::string, AgentAnswer> by_name;
+  for (const BoardResult& board : results->boards)
+    if (!board.remark.empty()) by_name[board.name].remark = board.remark;
+  for (const StoredAgent& one : *saved) by_name[one.name].samples = one.samples;
   std::vector<AgentAnswer> agents;
-  for (const StoredAgent& one : *saved) {
-    AgentAnswer& agent = agents.emplace_back();
-    agent.name = one.name;
-    agent.samples = one.samples;
+  for (auto& [name, agent] : by_name) {
+    agent.name = name;
     agent.state = to_string(AgentState::Left);
+    agents.push_back(std::move(agent));
   }
-  std::ranges::sort(agents, {}, &AgentAnswer::name);
+  add_saved(*results, agents);
   return agents;
 }
 

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "coordinator/control/answers.hpp"
+#include "coordinator/control/run_results.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/base/result.hpp"
 
@@ -11,10 +12,11 @@ namespace signet {
 // Answers from a state file while no coordinator runs. They fail with Missing if it contains no
 // run, and like the store.
 
+Result<SavedResults> saved_results(Store& store);
 /// The state is "done", "failed" (training diverged), "stopped" (by a signal, or by a release that
 /// did not save the ending) or "killed".
 Result<StatusAnswer> answer_saved_status(Store& store);
-/// All agents that have taken part, sorted by name.
+/// All agents that have taken part or were refused, with their results, sorted by name.
 Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store);
 
 }  // namespace signet

@@ -120,9 +120,35 @@ void add_holdout(const RoundMachine& machine, StatusAnswer& answer) {
     if (one.samples > 0) shown.accuracy = one.correct / one.samples;
     if (one.taken > 0) shown.taken_for = config::printable(machine.class_name(one.taken_for));
   }
+  for (std::size_t i = 0; i < held_out->confusion.size(); ++i) {
+    if (i % held_out->classes.size() == 0) answer.confusion.emplace_back();
+    answer.confusion.back().push_back(
+        static_cast<std::uint64_t>(std::llround(held_out->confusion[i])));
+  }
 }
 
 }  // namespace
+
+std::vector<ClassAnswer> class_answers(std::span<const ClassCounts> classes,
+                                       std::span<const std::vector<std::uint64_t>> confusion,
+                                       std::span<const std::string> names) {
+  const auto name = [&](std::size_t label) {
+    return label < names.size() ? config::printable(names[label]) : std::to_string(label);
+  };
+  std::vector<ClassAnswer> answers;
+  for (std::size_t label = 0; label < classes.size(); ++label) {
+    ClassAnswer& one = answers.emplace_back();
+    one.name = name(label);
+    one.samples = classes[label].samples;
+    if (one.samples > 0) one.accuracy = classes[label].recall();
+    if (confusion.empty()) continue;
+    std::vector<std::uint64_t> mistakes = confusion[label];
+    mistakes[label] = 0;
+    if (const auto most = std::ranges::max_element(mistakes); *most > 0)
+      one.taken_for = name(static_cast<std::size_t>(most - mistakes.begin()));
+  }
+  return answers;
+}
 
 StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figures, Instant now) {
   const RoundStatus status = machine.status(now);
@@ -145,7 +171,16 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.test_loss = figures.test_loss;
   answer.model = figures.model;
   answer.quality = figures.quality;
+  answer.rule = status.rule;
+  answer.id = figures.id;
+  answer.serving = figures.serving;
+  answer.differences = figures.differences;
+  answer.best_model = figures.best_model;
+  answer.best_accuracy = figures.best_accuracy;
+  answer.best_loss = figures.best_loss;
   add_holdout(machine, answer);
+  answer.test_classes = figures.test_classes;
+  if (!figures.test_classes.empty()) answer.confusion = figures.test_confusion;
   answer.loss_ratio = status.loss_ratio;
   answer.refused = refused_by_reason(status.refused, figures.unframed);
   answer.bytes_up = figures.bytes_up;

@@ -13,20 +13,28 @@ namespace signet {
 // Answers from a running coordinator or a state file. Fields are the keys of `--json`, which
 // docs/configuration.md lists; nullopt means unknown.
 
-/// Result of the model for one class, on held-out samples.
+/// Result of the model for one class.
 struct ClassAnswer {
   std::string name;
   std::uint64_t samples = 0;
-  std::optional<double> accuracy;  ///< none: no held-out samples
+  std::optional<double> accuracy;  ///< none: no samples
   std::string taken_for;  ///< the class that it is taken for most often by mistake; "": none
+};
+
+/// A column whose mean on one board was far from that on the others when the run began.
+struct ColumnDifference {
+  std::string board, column;
+  double mean = 0;
+  double usual_mean = 0;       ///< median of the boards; of two boards, that of the other one
+  double usual_deviation = 0;  ///< median of the standard deviations within the boards
 };
 
 /// State of the run.
 struct StatusAnswer {
   std::string job;
   std::string run;  ///< 16 hexadecimal digits
-  /// "waiting" (has not begun), "collecting", "ending" or "ended"; without a coordinator "done",
-  /// "failed", "stopped" or "killed".
+  /// "waiting" (has not begun), "collecting", "ending" or "ended". For a run that is not open:
+  /// "done", "failed", "stopped" or "killed". Of `serve` also "idle" (no run yet) and "starting".
   std::string state;
   std::string waiting;              ///< what it waits for, as a sentence; "" for nothing
   std::uint64_t round = 0;          ///< closed rounds, and thus the number of the open one (from 0)
@@ -62,7 +70,18 @@ struct StatusAnswer {
   /// The board with the worst result, and its accuracy, if the loss has one, or its mean loss.
   std::string holdout_worst;
   std::optional<double> holdout_worst_accuracy, holdout_worst_loss;
-  Quality quality;  ///< of the last evaluation
+  Quality quality;       ///< of the last evaluation
+  std::string id;        ///< the run's name in `signet runs`
+  bool serving = false;  ///< the answer is from `signet-coordinator serve`
+  std::string problem;   ///< why `serve` cannot continue its run; usually ""
+  std::string rule;      ///< the voting rule in use, such as "majority"; "": not known yet
+  std::vector<ClassAnswer> test_classes;  ///< of the last evaluation on test data
+  /// [true class][predicted class], for test_classes if there are any, else for holdout_classes.
+  /// Empty with more than kConfusedClassesMax classes.
+  std::vector<std::vector<std::uint64_t>> confusion;
+  std::vector<ColumnDifference> differences;  ///< the largest first
+  std::string best_model;  ///< path of an earlier model with a better result than `model`, or ""
+  std::optional<double> best_accuracy, best_loss;  ///< of best_model
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
@@ -95,6 +114,14 @@ struct AgentAnswer {
   std::optional<double> load;    ///< share of its processors in use
   bool paused = false;  ///< it leaves the board to other work: by its hours, heat, load or battery
   bool failed = false;  ///< it has left with an error, or its data were refused
+};
+
+/// What a run keeps of a board.
+struct BoardResult {
+  std::string name;
+  std::uint64_t samples = 0, holdout_samples = 0;
+  std::optional<double> accuracy, loss;  ///< on the samples that it holds out
+  std::string remark;
 };
 
 /// An unused join token.

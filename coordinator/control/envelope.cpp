@@ -37,6 +37,9 @@ std::string error_answer(const std::string& why) {
 }
 
 Result<std::pair<std::string, Json>> open_question(std::string_view text) {
+  // Limits the depth of the JSON, which is copied by recursion.
+  if (text.size() > kQuestionTextMax)
+    return no_question("a question has at most " + std::to_string(kQuestionTextMax) + " bytes");
   Json json = Json::parse(text, nullptr, false);
   if (!json.is_object()) return no_question("a question is a JSON object");
   if (const auto objection = objection_to_version(json); !objection.empty())

@@ -11,6 +11,8 @@
 
 namespace signet {
 
+inline constexpr std::size_t kQuestionTextMax = 4096;
+
 /// Converts JSON to text. Replaces invalid UTF-8 instead of failing.
 std::string written(const Json& json, int indent = -1);
 

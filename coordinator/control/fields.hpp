@@ -46,6 +46,16 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("holdout_worst_accuracy", a.holdout_worst_accuracy);
   visit.later("holdout_worst_loss", a.holdout_worst_loss);
   visit.later("quality", a.quality);
+  visit.later("id", a.id);
+  visit.later("serving", a.serving);
+  visit.later("problem", a.problem);
+  visit.later("rule", a.rule);
+  visit.later("test_classes", a.test_classes);
+  visit.later("confusion", a.confusion);
+  visit.later("differences", a.differences);
+  visit.later("best_model", a.best_model);
+  visit.later("best_accuracy", a.best_accuracy);
+  visit.later("best_loss", a.best_loss);
 }
 
 template <typename Answer, typename Visit>
@@ -85,6 +95,15 @@ void each_class_field(Answer& a, Visit&& visit) {
 }
 
 template <typename Answer, typename Visit>
+void each_difference_field(Answer& a, Visit&& visit) {
+  visit("board", a.board);
+  visit("column", a.column);
+  visit("mean", a.mean);
+  visit("usual_mean", a.usual_mean);
+  visit("usual_deviation", a.usual_deviation);
+}
+
+template <typename Answer, typename Visit>
 void each_agent_field(Answer& a, Visit&& visit) {
   visit("name", a.name);
   visit("key", a.key);
@@ -109,6 +128,16 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("load", a.load);
   visit.later("paused", a.paused);
   visit.later("failed", a.failed);
+}
+
+template <typename Answer, typename Visit>
+void each_board_result_field(Answer& a, Visit&& visit) {
+  visit("name", a.name);
+  visit("samples", a.samples);
+  visit("holdout_samples", a.holdout_samples);
+  visit("accuracy", a.accuracy);
+  visit("loss", a.loss);
+  visit("remark", a.remark);
 }
 
 template <typename Answer, typename Visit>

@@ -16,6 +16,20 @@ Json to_json_value(const std::vector<RareClass>& classes) {
   return list;
 }
 
+Json to_json_value(const std::vector<ColumnDifference>& differences) {
+  Json list = Json::array();
+  for (const ColumnDifference& one : differences)
+    each_difference_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
+Json to_json_value(const std::vector<BoardResult>& boards) {
+  Json list = Json::array();
+  for (const BoardResult& one : boards)
+    each_board_result_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
 Json to_json_value(const Quality& quality) {
   Json object = Json::object();
   each_quality_field(quality, FieldWriter{object});
@@ -33,6 +47,18 @@ bool from_json_value(const Json& json, ClassAnswer& value) {
 bool from_json_value(const Json& json, RareClass& value) {
   FieldReader reader{json, ""};
   each_rare_class_field(value, reader);
+  return reader.wrong.empty();
+}
+
+bool from_json_value(const Json& json, ColumnDifference& value) {
+  FieldReader reader{json, ""};
+  each_difference_field(value, reader);
+  return reader.wrong.empty();
+}
+
+bool from_json_value(const Json& json, BoardResult& value) {
+  FieldReader reader{json, ""};
+  each_board_result_field(value, reader);
   return reader.wrong.empty();
 }
 

@@ -22,6 +22,10 @@ Json to_json_value(const std::vector<ClassAnswer>& classes);
 bool from_json_value(const Json& json, ClassAnswer& value);
 Json to_json_value(const std::vector<RareClass>& classes);
 bool from_json_value(const Json& json, RareClass& value);
+Json to_json_value(const std::vector<ColumnDifference>& differences);
+bool from_json_value(const Json& json, ColumnDifference& value);
+Json to_json_value(const std::vector<BoardResult>& boards);
+bool from_json_value(const Json& json, BoardResult& value);
 Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
 

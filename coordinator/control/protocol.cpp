@@ -28,13 +28,12 @@ Json json_of(std::span<const AgentAnswer> agents) {
   return list;
 }
 
-std::string answer_for_agents(const Json& question, const RoundMachine& machine,
-                              const Enrolment* fleet, Instant now) {
+std::string answer_for_agents(const Json& question, const AgentPages& agents) {
   std::string after;
   const auto given = question.find("after");
   if (given != question.end() && !from_json_value(*given, after))
     return error_answer("\"after\" must be an agent's name");
-  const AgentsAnswer found = answer_agents(machine, fleet, after, now);
+  const AgentsAnswer found = agents(after);
   return enveloped("answer", Json{{"agents", json_of(found.agents)}, {"more", found.more}});
 }
 
@@ -51,14 +50,21 @@ std::string agents_question(std::string_view after) {
 
 std::string answer_question(std::string_view question, const RoundMachine& machine,
                             const Enrolment* fleet, const RunFigures& figures, Instant now) {
+  return answer_question(
+      question, [&] { return answer_status(machine, figures, now); },
+      [&](std::string_view after) { return answer_agents(machine, fleet, after, now); });
+}
+
+std::string answer_question(std::string_view question, const std::function<StatusAnswer()>& status,
+                            const AgentPages& agents) {
   const auto opened = open_question(question);
   if (!opened) return error_answer(opened.error().message);
   const auto& [ask, json] = *opened;
-  if (ask == "status") return enveloped("answer", json_of(answer_status(machine, figures, now)));
-  if (ask == "agents") return answer_for_agents(json, machine, fleet, now);
-  return error_answer(
-      "unknown question " + config::quoted(ask) +
-      "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, rename");
+  if (ask == "status") return enveloped("answer", json_of(status()));
+  if (ask == "agents") return answer_for_agents(json, agents);
+  return error_answer("unknown question " + config::quoted(ask) +
+                      "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
+                      "rename, runs, upload, file, start, stop, resume");
 }
 
 std::string status_json(const StatusAnswer& status, AnswerOf source) {

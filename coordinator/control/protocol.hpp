@@ -17,7 +17,7 @@ inline constexpr std::uint64_t kControlProtocol = 1;
 //   {"version": 1, "ask": "status"}
 //   {"version": 1, "ask": "agents", "after": "NAME"}
 //   {"version": 1, "answer": {...}}     or     {"version": 1, "error": "..."}
-// orders.hpp has the requests that change something.
+// orders.hpp and run_orders.hpp have the requests that change something.
 
 std::string status_question();
 /// Requests the agents after the name `after`; "" for the first ones.
@@ -27,6 +27,9 @@ std::string agents_question(std::string_view after);
 /// is null without keys.
 std::string answer_question(std::string_view question, const RoundMachine& machine,
                             const Enrolment* fleet, const RunFigures& figures, Instant now);
+/// The same for any source of answers.
+std::string answer_question(std::string_view question, const std::function<StatusAnswer()>& status,
+                            const AgentPages& agents);
 
 // For clients. They fail with Malformed (not an answer), Mismatch (another version), or Denied with
 // the coordinator's error.

@@ -89,6 +89,7 @@ const char* to_string(AgentState state) {
     case AgentState::Lost: return "lost";
     case AgentState::Left: return "left";
     case AgentState::Absent: return "absent";
+    case AgentState::Idle: return "idle";
   }
   return "?";
 }

@@ -20,6 +20,7 @@ enum class AgentState {
   Lost,        ///< silent beyond the limit, or not back after a restart of the coordinator
   Left,        ///< left by itself or was removed
   Absent,      ///< has or had a key, and has not taken part in this run
+  Idle,        ///< connected to a coordinator that has no open run
 };
 const char* to_string(AgentState state);
 

@@ -3,24 +3,18 @@
 #include <algorithm>
 #include <utility>
 
-#include "coordinator/control/protocol.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process/process.hpp"
-#include "core/wire/codec.hpp"
 
 namespace signet {
 
 namespace {
 
-// Interval for checking the memory: libzmq does not wake the loop before a message is complete.
-constexpr Duration kGuardEvery = std::chrono::milliseconds(100);
-constexpr Duration kLongestWait = kGuardEvery;
-constexpr int kFramesPerTurn = 256;
+constexpr Duration kLongestWait = MemoryGuard::kEvery;
 
 ExportQueue exports_of(const Job& job, const CoordinatorDaemon::Parts& parts) {
   const auto best = parts.model_file.best();
@@ -34,7 +28,6 @@ CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts)
     : job_(job),
       parts_(std::move(parts)),
       exports_(exports_of(job_, parts_)),
-      started_(steady_now()),
       worker_(parts_.waker) {}
 
 ExitCode CoordinatorDaemon::run() {
@@ -44,10 +37,10 @@ ExitCode CoordinatorDaemon::run() {
   if (*before && (*before)->how == StoredEnding::How::Done) ended_before_ = (*before)->next_round;
   if (!saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_})))
     return *failed_;
-  if (!saved(restore_quality())) return *failed_;
+  if (!saved(restore_quality()) || !saved(restore_results())) return *failed_;
   service_.ready();
   first_round_ = last_round_ = steady_now();
-  if (const auto memory = resident_memory()) memory_before_ = memory->now;
+  guard_.begin();
   step(TimePassed{});
   while (!summary_ && !failed_) {
     const Instant due = parts_.machine.deadline();
@@ -60,12 +53,17 @@ ExitCode CoordinatorDaemon::run() {
     parts_.waker.drain();
     look_at_signals();
     worker_.complete();
-    receive();
+    if (!summary_ && !failed_)
+      parts_.receive([this](const CoordinatorEvent& event) {
+        step(event);
+        return !summary_ && !failed_;
+      });
     if (!summary_ && !failed_ && steady_now() >= parts_.machine.deadline()) step(TimePassed{});
     // Publishing and completing a round has priority.
     if (parts_.machine.deadline() != Instant::min()) {
-      answer_question();
-      enrol_boards();
+      parts_.operators.answer_question(*this);
+      parts_.operators.enrol_board();
+      if (!failed_ && results_changed_ && steady_now() >= next_results_) save_results();
     }
     if (!summary_ && !failed_) guard_memory();
     if (!summary_ && !failed_) spare_disk();
@@ -82,12 +80,8 @@ ExitCode CoordinatorDaemon::run() {
 }
 
 void CoordinatorDaemon::look_at_signals() {
-  if (parts_.signals.received() != 0 && !std::exchange(stop_requested_, true))
-    step(StopRequested{});
-  if (!parts_.signals.take_reload()) return;
-  service_.reloading(steady_now());
-  reload_();
-  service_.ready();
+  if (parts_.must_stop() && !std::exchange(stop_requested_, true)) step(StopRequested{});
+  parts_.reload_if_asked(service_);
 }
 
 void CoordinatorDaemon::report_status() {
@@ -102,52 +96,18 @@ void CoordinatorDaemon::tidy() {
     log_warning("the state file was not tidied: {}", done.error().message);
 }
 
-void CoordinatorDaemon::receive() {
-  Received received;
-  for (int n = 0; n < kFramesPerTurn && !summary_ && !failed_; ++n) {
-    if (!parts_.transport.receive(received)) return;
-    std::string name;
-    if (parts_.registrar != nullptr) {
-      // The transport only accepts messages with a known key.
-      const std::string* found = parts_.registrar->fleet().name_of(received.key);
-      if (found == nullptr) continue;
-      name = *found;
-    }
-    std::vector<ByteView> frames;
-    for (const auto& frame : received.frames) frames.push_back(frame->bytes());
-    auto message = decode(frames);
-    if (message) {
-      step(PeerMessage{received.peer, std::move(*message), std::move(name)});
-    } else {
-      step(PeerGarbage{received.peer, message.error().message});
-    }
-  }
-}
-
 void CoordinatorDaemon::guard_memory() {
-  if (memory_before_ == 0 || steady_now() < next_guard_) return;
-  next_guard_ = steady_now() + kGuardEvery;
+  const Instant now = steady_now();
+  if (!guard_.due(now)) return;
   const auto& machine = parts_.machine;
   const std::uint64_t allowance =
       memory_allowance(machine.replica().dimension(), machine.roster().ready_count(),
                        parts_.evaluator ? parts_.evaluator->working_bytes() : 0);
-  const auto memory = resident_memory();
-  if (!memory || memory->now <= memory_before_ + allowance) return;
-  parts_.progress.clear();
-  log_warning(
-      "{} MB of memory, more than this run can need: a peer may be sending an endless message; "
-      "dropping all connections, agents come back by themselves",
-      memory->now / 1'000'000);
-  return_freed_memory();
-  if (auto opened = parts_.transport.reopen(); !opened) {
-    log_error("{}", opened.error().message);
-    failed_ = ExitCode::Network;
-  }
-  return_freed_memory();
-  keep_freed_memory();
-  // Memory that remains was needed after all, and must not count as an attack again.
-  if (const auto left = resident_memory())
-    memory_before_ = std::max(memory_before_, left->now - std::min(left->now, allowance / 2));
+  const Status guarded =
+      guard_.check(now, allowance, parts_.transport, [this] { parts_.progress.clear(); });
+  if (guarded) return;
+  log_error("{}", guarded.error().message);
+  failed_ = ExitCode::Network;
 }
 
 void CoordinatorDaemon::step(const CoordinatorEvent& event) {
@@ -166,6 +126,7 @@ bool CoordinatorDaemon::saved(const Status& status) {
   parts_.progress.clear();
   log_error("cannot save the run: {}", status.error().message);
   failed_ = ExitCode::State;
+  problem_ = status.error().message;
   return false;
 }
 
@@ -183,6 +144,7 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
     return saved(save(parts_.store, *renamed));
   } else if (auto* normalisation = std::get_if<SaveNormalisation>(&action)) {
     first_round_ = last_round_ = steady_now();
+    differences_ = find_differences(parts_.machine.roster(), job_.data.target_columns);
     return saved(save(parts_.store, *normalisation));
   } else if (auto* distribution = std::get_if<SaveDistribution>(&action)) {
     return saved(save(parts_.store, *distribution));
@@ -203,12 +165,8 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
   } else if (auto* report = std::get_if<Report>(&action)) {
     on_report(report->report);
   } else if (auto* note = std::get_if<Note>(&action)) {
-    if (note->level == NoteLevel::Debug) {
-      log_debug("{}", note->text);
-    } else {
-      parts_.progress.clear();
-      log_at(note->level == NoteLevel::Info ? LogLevel::Info : LogLevel::Warning, "{}", note->text);
-    }
+    if (note->level != NoteLevel::Debug) parts_.progress.clear();
+    log_note(*note);
   } else if (auto* finish = std::get_if<FinishRun>(&action)) {
     summary_ = finish->summary;
   }
@@ -219,6 +177,7 @@ void CoordinatorDaemon::on_report(const RoundReport& report) {
   ++rounds_;
   quality_.add_round(report.round, report.train_loss);
   if (report.round == RoundId{0}) save_quality();
+  if (report.round == RoundId{0}) results_changed_ = true;
   if (parts_.page != nullptr) parts_.page->add(report);
   untidy_ = true;
   last_round_ = steady_now();
@@ -237,14 +196,6 @@ std::optional<double> CoordinatorDaemon::closing_seconds() const {
 std::optional<double> CoordinatorDaemon::mean_agents() const {
   if (live_sum_ == 0) return std::nullopt;
   return static_cast<double>(live_sum_) / static_cast<double>(rounds_);
-}
-
-// Unread messages would end each wait immediately.
-void CoordinatorDaemon::drop_messages() {
-  Received unread;
-  for (int n = 0; n < kFramesPerTurn && parts_.transport.receive(unread); ++n) continue;
-  if (parts_.registrar == nullptr) return;
-  for (int n = 0; n < kFramesPerTurn && parts_.transport.receive_enrolment(unread); ++n) continue;
 }
 
 }  // namespace signet

@@ -8,9 +8,8 @@
 #include <vector>
 
 #include "coordinator/console/progress.hpp"
-#include "coordinator/control/orders.hpp"
 #include "coordinator/control/quality_watch.hpp"
-#include "coordinator/enrolment/registrar.hpp"
+#include "coordinator/daemon/loop_parts.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/page/page_feed.hpp"
 #include "coordinator/results/export_queue.hpp"
@@ -28,34 +27,30 @@
 
 namespace signet {
 
-/// The coordinator's event loop: waits for a message or deadline, calls the round machine, and
+/// The event loop of an open run: waits for a message or deadline, calls the round machine, and
 /// performs its actions in order. Answers one question of an operator per turn. A worker evaluates
 /// models.
-class CoordinatorDaemon {
+class CoordinatorDaemon final : public RunView {
  public:
-  struct Parts {
+  struct Parts : LoopParts {
     RoundMachine& machine;
-    CoordinatorTransport& transport;
     Store& store;
-    Waker& waker;
-    const StopSignals& signals;
     ProgressDisplay& progress;
     const ModelFile& model_file;
-    WriteBudget budget;
+    WriteBudget& budget;
+    DiskWrites& disk_writes;
     std::optional<Evaluator> evaluator;  ///< none without test data
-    Registrar* registrar = nullptr;      ///< null without keys: anybody may take part
-    PageFeed* page = nullptr;            ///< null without a page for browsers
-    std::vector<std::string> page_links = {};
+    std::string id;                      ///< see StatusAnswer::id
   };
   CoordinatorDaemon(const Job& job, Parts parts);
 
-  /// Sets the action for SIGHUP, if that does not end the process.
-  void on_reload(std::function<void()> reload) { reload_ = std::move(reload); }
   /// Runs until the end of the run, or a permanent error (exit code State, already logged). Then
   /// summary() has the result.
   ExitCode run();
 
   const std::optional<RunSummary>& summary() const { return summary_; }
+  /// Why the run could not be saved; usually "".
+  const std::string& problem() const { return problem_; }
   /// Rounds closed by this process, and the seconds from the opening of the first one to the end of
   /// the last.
   std::uint64_t rounds_since_start() const { return rounds_; }
@@ -85,27 +80,31 @@ class CoordinatorDaemon {
   const std::string& model_path() const { return parts_.model_file.path(); }
   /// True if the run had ended in the same round before this process started.
   bool repeats_end() const { return summary_ && ended_before_ == summary_->next_round; }
+  /// Saves the results by board and class. Also call it after write_final_model().
+  void save_results();
+
+  StatusAnswer status(Instant now) const override;
+  AgentsAnswer agents(std::string_view after, Instant now) const override;
+  Result<RoundRows> rounds(RoundId first) override;
+  bool has_taken_part(const std::string& name) const override;
+  void fleet_changed(const CoordinatorEvent& event) override;
 
  private:
+  /// An evaluation on the test data.
+  struct TestResult {
+    Quality quality;
+    std::vector<ClassAnswer> classes = {};
+    std::vector<std::vector<std::uint64_t>> confusion = {};
+  };
+
   void step(const CoordinatorEvent& event);
   // These functions return false, after logging the error, if the coordinator must stop.
   bool perform(CoordinatorAction& action);
   bool saved(const Status& status);
-  void receive();
-  void answer_question();
   void guard_memory();
-  void drop_messages();
-  std::string answer_to(std::string_view question);
   void show_page();
   void add_evaluation_to_page(RoundId round);
   RunFigures figures(Instant now) const;
-  std::string obey(const Order& order);
-  std::string carry_out(const MakeToken& order);
-  std::string carry_out(const ListTokens& order);
-  std::string carry_out(const WithdrawToken& order);
-  std::string carry_out(const RevokeAgent& order);
-  std::string carry_out(const RenameAgent& order);
-  void enrol_boards();
   void tidy();
   void look_at_signals();
   void report_status();
@@ -123,7 +122,10 @@ class CoordinatorDaemon {
   Status restore_quality();
   void save_quality();
   /// Of the evaluator's last result. Only used by the worker's thread.
-  Quality test_quality(const Normalisation& normalisation) const;
+  TestResult test_result(const Normalisation& normalisation) const;
+  void add_test(RoundId round, TestResult result);
+  Status restore_results();
+  void find_best_model();
   void evaluate_start();
   void spare_disk();
   void on_report(const RoundReport& report);
@@ -142,23 +144,26 @@ class CoordinatorDaemon {
   std::string model_path_;  // "" if no model has been written
   bool writing_model_ = false;
   Instant next_disk_look_ = Instant::min();
-  DiskWrites disk_writes_;
   std::optional<std::uint64_t> written_;  // bytes written to the disk
   bool held_logged_ = false;              // whether the pause to limit disk writes was logged
   std::uint64_t live_sum_ = 0;            // live agents, summed over the rounds
   std::optional<RunSummary> summary_;
   std::optional<ExitCode> failed_;
+  std::string problem_;
   std::uint64_t rounds_ = 0;
-  std::uint64_t memory_before_ = 0;  // bytes used before the run
-  Instant next_guard_{};
-  bool untidy_ = false;  // the store has changed since its last tidy()
-  Instant started_;
+  MemoryGuard guard_;
+  TestResult tested_;  // without its quality
+  std::vector<ColumnDifference> differences_;
+  std::optional<ModelLabels> better_model_;  // than the one in model_path_
+  SavedResults results_;                     // as in the state file
+  bool results_changed_ = false;
+  Instant next_results_ = Instant::min();  // earliest time to save them again
+  bool untidy_ = false;                    // the store has changed since its last tidy()
   Instant first_round_{}, last_round_{};
   Instant step_begun_{};
   std::vector<PeerId> gone_;  // peers that were found to be disconnected by the current actions
   Duration closing_{};        // summed over the rounds
   ServiceManager service_;
-  std::function<void()> reload_ = [] {};
   bool stop_requested_ = false;
   Worker worker_;  // last, because its thread uses the evaluator
 };

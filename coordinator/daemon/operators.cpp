@@ -1,10 +1,6 @@
-// Requests of operators, and of boards that want to join the fleet.
-#include <algorithm>
-#include <utility>
+#include "coordinator/daemon/operators.hpp"
 
 #include "coordinator/control/protocol.hpp"
-#include "coordinator/daemon/daemon.hpp"
-#include "coordinator/store/saved_rounds.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
 #include "core/platform/clock.hpp"
@@ -21,8 +17,10 @@ Error no_keys() {
           "it with --encryption on, or with --listen at an address for other machines"};
 }
 
-/// Addresses at which boards can probably reach this coordinator.
-std::vector<std::string> addresses_for_boards(const std::string& listening) {
+}  // namespace
+
+std::vector<std::string> Operators::addresses_for_boards() const {
+  const std::string listening = transport_.agent_endpoint();
   const auto at = parse_endpoint(listening);
   SIGNET_CHECK(at, "the transport listens there");
   const bool everywhere = at->host == "*" || at->host == "0.0.0.0" || at->host == "[::]";
@@ -35,123 +33,103 @@ std::vector<std::string> addresses_for_boards(const std::string& listening) {
   return addresses;
 }
 
-}  // namespace
-
-void CoordinatorDaemon::answer_question() {
+void Operators::answer_question(RunView& view) {
   Received question;
-  if (!parts_.transport.receive_control(question)) return;
-  const std::string answer = answer_to(to_text(question.frames.back()->bytes()));
-  if (!parts_.transport.answer_control(question, view_bytes(answer)))
+  if (!transport_.receive_control(question)) return;
+  const auto answer = answer_to(to_text(question.frames.back()->bytes()), view);
+  answer ? send(question, *answer) : waiting_.push_back(std::move(question));
+}
+
+void Operators::answer_waiting(const std::string& answer) {
+  for (const Received& question : std::exchange(waiting_, {})) send(question, answer);
+}
+
+void Operators::send(const Received& question, const std::string& answer) {
+  if (!transport_.answer_control(question, view_bytes(answer)))
     log_debug("a client has disconnected before its answer");
 }
 
-RunFigures CoordinatorDaemon::figures(Instant now) const {
-  const Traffic traffic = parts_.transport.traffic();
-  return {accuracy_,
-          traffic.received,
-          traffic.sent,
-          traffic.refused,
-          now - started_,
-          loss_,
-          model_path_,
-          written_,
-          parts_.budget.per_day(),
-          quality_.quality(parts_.machine)};
-}
-
-std::string CoordinatorDaemon::answer_to(std::string_view question) {
-  if (const auto order = read_order(question))
-    return *order ? obey(**order) : order_failed(order->error());
-  if (is_page_question(question)) return page_answer(parts_.page_links);
+std::optional<std::string> Operators::answer_to(std::string_view question, RunView& view) {
+  if (const auto order = read_run_order(question))
+    return *order ? run_orders_(**order) : order_failed(order->error());
+  if (const auto order = read_order(question)) {
+    if (!*order) return order_failed(order->error());
+    if (registrar_ == nullptr) return order_failed(no_keys());
+    return std::visit([&](const auto& one) { return carry_out(one, view); }, **order);
+  }
+  if (is_page_question(question)) return page_answer(page_links_);
   if (const auto first = rounds_question(question)) {
-    const auto rows = saved_rounds(parts_.store, RoundId{*first}, kRoundsPerAnswer);
+    const auto rows = view.rounds(RoundId{*first});
     return rows ? rounds_answer(*rows) : rounds_failed(rows.error());
   }
   const Instant now = steady_now();
-  const Enrolment* fleet = parts_.registrar != nullptr ? &parts_.registrar->fleet() : nullptr;
-  return signet::answer_question(question, parts_.machine, fleet, figures(now), now);
+  const AgentPages agents = [&](std::string_view after) { return view.agents(after, now); };
+  if (const auto id = read_runs_question(question))
+    return runs_answer(select_runs(*runs_, *id, view.status(now), all_agents(agents)),
+                       !id->empty());
+  return signet::answer_question(
+      question, [&] { return view.status(now); }, agents);
 }
 
-/// Also publishes the final state, for browsers that ask later.
-void CoordinatorDaemon::show_page() {
-  if (parts_.page == nullptr) return;
-  const Instant now = steady_now();
-  const bool last = summary_.has_value();
-  if (!last && !parts_.page->due(now)) return;
-  const Enrolment* fleet = parts_.registrar != nullptr ? &parts_.registrar->fleet() : nullptr;
-  last ? parts_.page->show_last(parts_.machine, fleet, figures(now), now)
-       : parts_.page->show(parts_.machine, fleet, figures(now), now);
-}
-
-std::string CoordinatorDaemon::obey(const Order& order) {
-  if (parts_.registrar == nullptr) return order_failed(no_keys());
-  return std::visit([this](const auto& one) { return carry_out(one); }, order);
-}
-
-std::string CoordinatorDaemon::carry_out(const MakeToken& order) {
+std::string Operators::carry_out(const MakeToken& order, RunView& /*view*/) {
   auto addresses = order.addresses;
-  if (addresses.empty()) addresses = addresses_for_boards(parts_.transport.agent_endpoint());
-  const auto made =
-      parts_.registrar->make_token(order.name, addresses, parts_.transport.enrolment_port());
+  if (addresses.empty()) addresses = addresses_for_boards();
+  const auto made = registrar_->make_token(order.name, addresses, transport_.enrolment_port());
   if (!made) return order_failed(made.error());
   log_info("join token {} was made{}", made->number,
            order.name.empty() ? "" : " for " + order.name);
   return order_done(NewTokenAnswer{made->text, made->number, std::move(addresses)});
 }
 
-std::string CoordinatorDaemon::carry_out(const ListTokens& /*order*/) {
+std::string Operators::carry_out(const ListTokens& /*order*/, RunView& /*view*/) {
   std::vector<TokenAnswer> open;
-  for (const FleetToken& token : parts_.registrar->fleet().open_tokens())
+  for (const FleetToken& token : registrar_->fleet().open_tokens())
     open.push_back({token.number, token.name});
   return order_done(open);
 }
 
-std::string CoordinatorDaemon::carry_out(const WithdrawToken& order) {
+std::string Operators::carry_out(const WithdrawToken& order, RunView& /*view*/) {
   std::vector<std::uint64_t> numbers{order.number};
   if (order.number == 0) {
     numbers.clear();
-    for (const FleetToken& token : parts_.registrar->fleet().open_tokens())
+    for (const FleetToken& token : registrar_->fleet().open_tokens())
       numbers.push_back(token.number);
   }
   for (const std::uint64_t number : numbers) {
-    if (auto dropped = parts_.registrar->drop_token(number); !dropped)
+    if (auto dropped = registrar_->drop_token(number); !dropped)
       return order_failed(dropped.error());
     log_info("join token {} was withdrawn", number);
   }
   return order_done();
 }
 
-std::string CoordinatorDaemon::carry_out(const RevokeAgent& order) {
-  const auto key = parts_.registrar->revoke(order.name);
+std::string Operators::carry_out(const RevokeAgent& order, RunView& view) {
+  const auto key = registrar_->revoke(order.name);
   if (!key) return order_failed(key.error());
-  parts_.transport.cut_off(*key);
+  transport_.cut_off(*key);
   log_info("agent {} was revoked", order.name);
-  if (!summary_ && !failed_) step(AgentRevoked{order.name});
+  view.fleet_changed(AgentRevoked{order.name});
   return order_done();
 }
 
-std::string CoordinatorDaemon::carry_out(const RenameAgent& order) {
-  // A name that is only known from before the last restart can be reused.
-  const auto& members = parts_.machine.roster().members();
-  if (const auto taken = members.find(order.to);
-      taken != members.end() && !taken->second.peer.empty())
+std::string Operators::carry_out(const RenameAgent& order, RunView& view) {
+  if (view.has_taken_part(order.to))
     return order_failed({ErrorKind::Denied, "an agent named '" + order.to +
                                                 "' has taken part in this run; choose another "
                                                 "name"});
-  if (auto renamed = parts_.registrar->rename(order.name, order.to); !renamed)
+  if (auto renamed = registrar_->rename(order.name, order.to); !renamed)
     return order_failed(renamed.error());
-  if (!summary_ && !failed_) step(AgentRenamed{order.name, order.to});
+  view.fleet_changed(AgentRenamed{order.name, order.to});
   return order_done();
 }
 
-void CoordinatorDaemon::enrol_boards() {
+void Operators::enrol_board() {
   Received request;
-  if (parts_.registrar == nullptr || !parts_.transport.receive_enrolment(request)) return;
-  const auto reply =
-      parts_.registrar->answer(steady_now(), request.key, request.frames.front()->bytes());
+  if (registrar_ == nullptr || !transport_.receive_enrolment(request)) return;
+  const auto reply = registrar_->answer(steady_now(), request.key, request.frames.front()->bytes());
   if (!reply) return;
   if (!reply->note.empty()) log_info("{}", reply->note);
-  if (!parts_.transport.answer_enrolment(request, reply->frame))
+  if (!transport_.answer_enrolment(request, reply->frame))
     log_debug("a board has disconnected before its enrolment");
 }
 

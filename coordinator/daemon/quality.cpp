@@ -21,9 +21,21 @@ void CoordinatorDaemon::save_quality() {
     log_warning("the quality of the model was not saved: {}", done.error().message);
 }
 
-Quality CoordinatorDaemon::test_quality(const Normalisation& normalisation) const {
-  return parts_.evaluator->quality(normalisation.classes.empty() ? job_.data.class_names
-                                                                 : normalisation.classes);
+CoordinatorDaemon::TestResult CoordinatorDaemon::test_result(
+    const Normalisation& normalisation) const {
+  const Evaluator& evaluator = *parts_.evaluator;
+  const auto& names = normalisation.classes.empty() ? job_.data.class_names : normalisation.classes;
+  TestResult result{evaluator.quality(names)};
+  if (evaluator.classes().size() > kCountedClassesMax) return result;
+  result.confusion = evaluator.confusion();
+  result.classes = class_answers(evaluator.classes(), result.confusion, names);
+  return result;
+}
+
+void CoordinatorDaemon::add_test(RoundId round, TestResult result) {
+  quality_.add_test(round, std::exchange(result.quality, {}));
+  tested_ = std::move(result);
+  results_changed_ = true;
 }
 
 // This is no evaluation of the run: it selects no model, and does not count for stop.patience.
@@ -36,7 +48,7 @@ void CoordinatorDaemon::evaluate_start() {
   worker_.post([this, parameters = std::vector<float>(x.begin(), x.end()),
                 normalisation = machine.normalisation()]() -> Worker::Completion {
     parts_.evaluator->judge(parameters, normalisation);
-    return [this, result = test_quality(normalisation)] {
+    return [this, result = test_result(normalisation).quality] {
       quality_.add_start(result);
       save_quality();
     };

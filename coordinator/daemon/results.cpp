@@ -46,8 +46,8 @@ void CoordinatorDaemon::evaluate(SharedSnapshot snapshot) {
   worker_.post([this, snapshot = std::move(snapshot),
                 normalisation = parts_.machine.normalisation()]() -> Worker::Completion {
     const Judgement judged = parts_.evaluator->judge(snapshot->parameters, normalisation);
-    return [this, judged, snapshot, quality = test_quality(normalisation)] {
-      quality_.add_test(snapshot->next_round, quality);
+    return [this, judged, snapshot, result = test_result(normalisation)] {
+      add_test(snapshot->next_round, result);
       on_evaluation(snapshot, judged);
     };
   });
@@ -63,6 +63,7 @@ void CoordinatorDaemon::on_evaluation(const SharedSnapshot& snapshot, const Judg
 }
 
 void CoordinatorDaemon::on_judgement(const BoardsJudged& judged) {
+  results_changed_ = true;
   if (parts_.evaluator) return;  // the test data are the same for all models
   accuracy_ = accuracy_of(job_, judged.accuracy);
   loss_ = judged.loss;
@@ -119,6 +120,7 @@ void CoordinatorDaemon::write_offered_model() {
             round = model.snapshot->next_round] {
       writing_model_ = false;
       on_model_written(written, round);
+      find_best_model();
       record(evaluations);
     };
   });
@@ -161,8 +163,8 @@ void CoordinatorDaemon::work_off(const std::function<void()>& work) {
     parts_.transport.wait(parts_.waker, std::chrono::milliseconds(50));
     parts_.waker.drain();
     worker_.complete();
-    drop_messages();
-    answer_question();
+    parts_.drop_messages();
+    parts_.operators.answer_question(*this);
     guard_memory();
     report_status();
     service_.extend(steady_now());
@@ -177,13 +179,13 @@ std::optional<CoordinatorDaemon::Score> CoordinatorDaemon::judge_final() {
     return Score{accuracy_, *loss_, parts_.machine.held_out()->boards};
   }
   Judgement judged;
-  Quality quality;
+  TestResult result;
   work_off([&] {
     judged = parts_.evaluator->judge(parts_.machine.replica().parameters(),
                                      parts_.machine.normalisation());
-    quality = test_quality(parts_.machine.normalisation());
+    result = test_result(parts_.machine.normalisation());
   });
-  quality_.add_test(round, std::move(quality));
+  add_test(round, std::move(result));
   accuracy_ = accuracy_of(job_, judged.accuracy());
   loss_ = judged.loss();
   unrecorded_.push_back({round, judged.accuracy(), judged.loss()});
@@ -204,6 +206,7 @@ Status CoordinatorDaemon::write_final_model(const std::optional<Score>& judged) 
   Status written;
   if (const auto model = final_model(judged))
     work_off([&] { written = write_model(*model, parts_.machine.normalisation()); });
+  if (written) model_path_ = parts_.model_file.path();
   record(std::exchange(unrecorded_, {}));
   return written;
 }
@@ -238,7 +241,7 @@ std::optional<ExportedModel> CoordinatorDaemon::final_model(const std::optional<
 void CoordinatorDaemon::spare_disk() {
   const Instant now = steady_now();
   if (now < next_disk_look_) return;
-  const auto written = disk_writes_.total();
+  const auto written = parts_.disk_writes.total();
   next_disk_look_ = now + kDiskLookEvery;
   if (!written) return;
   written_ = *written;

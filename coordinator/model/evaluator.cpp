@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/check.hpp"
+#include "core/data/holdout.hpp"
 
 namespace signet {
 
@@ -39,6 +40,8 @@ Judgement Evaluator::judge(std::span<const float> parameters, const Normalisatio
       own_figures_ ? own_normalisation(*own_figures_, normalisation) : normalisation;
   Judgement sum;
   classes_.assign(test_.labels().empty() ? 0 : network_.outputs_count(), {});
+  const std::size_t confused = classes_.size() <= kConfusedClassesMax ? classes_.size() : 0;
+  confusion_.assign(confused, std::vector<std::uint64_t>(confused));
   std::vector<std::size_t> indices;
   std::vector<std::int32_t> found;
   for (std::size_t from = 0; from < test_.size(); from += most) {
@@ -51,7 +54,10 @@ Judgement Evaluator::judge(std::span<const float> parameters, const Normalisatio
       ClassCounts& of_label = classes_[static_cast<std::size_t>(batch_.labels[i])];
       ++of_label.samples;
       if (found[i] == batch_.labels[i]) ++of_label.correct;
-      if (found[i] >= 0) ++classes_[static_cast<std::size_t>(found[i])].predicted;
+      if (found[i] < 0) continue;
+      const auto predicted = static_cast<std::size_t>(found[i]);
+      ++classes_[predicted].predicted;
+      if (confused > 0) ++confusion_[static_cast<std::size_t>(batch_.labels[i])][predicted];
     }
     sum.samples += part.samples;
     sum.correct += part.correct;

@@ -35,6 +35,10 @@ class Evaluator {
   /// The result of the last judge(), with the trivial answer and rare classes. `classes` are the
   /// names of the labels, if they have some.
   Quality quality(const std::vector<std::string>& classes) const;
+  /// Of the last judge(); empty without labels.
+  const std::vector<ClassCounts>& classes() const { return classes_; }
+  /// [label][found], of the last judge(); empty with more than kConfusedClassesMax classes.
+  const std::vector<std::vector<std::uint64_t>>& confusion() const { return confusion_; }
   /// Limit of the memory that judge() allocates and keeps.
   std::uint64_t working_bytes() const;
 
@@ -49,6 +53,7 @@ class Evaluator {
   Batch batch_;
   Judgement last_;
   std::vector<ClassCounts> classes_;  // of last_; empty without labels
+  std::vector<std::vector<std::uint64_t>> confusion_;
 };
 
 }  // namespace signet

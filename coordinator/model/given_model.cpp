@@ -55,10 +55,14 @@ Result<std::optional<ModelCard>> card_of(ByteView file, const Job& job) {
 
 }  // namespace given_model_detail
 
+std::string start_path(const Job& job, const std::string& job_file) {
+  return std::filesystem::path(job_file).parent_path() / job.start;
+}
+
 Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
                                     const Network& network, const ReadFile& read_file) {
   namespace detail = given_model_detail;
-  const std::string path = std::filesystem::path(job_file).parent_path() / job.start;
+  const std::string path = start_path(job, job_file);
   const auto about_start = [&](const Error& error) {
     const bool named = error.message.find(path) != std::string::npos;
     return Error{ErrorKind::Mismatch, "model.start: " + (named ? "" : path + ": ") + error.message};

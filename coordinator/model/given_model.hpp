@@ -21,6 +21,9 @@ struct GivenModel {
   StartTerms terms = {};
 };
 
+/// The path of the file in `job.start`.
+std::string start_path(const Job& job, const std::string& job_file);
+
 /// Reads the file in `job.start`, which must not be empty; `job_file` is the path of the job file.
 /// Fails like `read_file` and begin_with(), and with Mismatch: "model.start: FILE: ...".
 Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,

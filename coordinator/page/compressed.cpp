@@ -1,5 +1,7 @@
 #include "coordinator/page/compressed.hpp"
 
+#include <algorithm>
+
 #include <zlib.h>
 
 #include "core/base/check.hpp"
@@ -23,6 +25,24 @@ std::string compressed(std::string_view text) {
   deflateEnd(&stream);
   SIGNET_CHECK(ended == Z_STREAM_END, "deflateBound() leaves room for all");
   return packed;
+}
+
+bool accepts_gzip(std::string_view accepted) {
+  std::string text;
+  for (const char c : accepted)
+    if (c != ' ' && c != '\t') text += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  bool any = false;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view entry = rest.substr(0, rest.find(','));
+    rest.remove_prefix(std::min(rest.size(), entry.size() + 1));
+    const std::size_t weight = entry.find(";q=");
+    const bool wanted = weight == std::string_view::npos ||
+                        entry.find_first_not_of("0.", weight + 3) != std::string_view::npos;
+    const std::string_view coding = entry.substr(0, entry.find(';'));
+    if (coding == "gzip" || coding == "x-gzip") return wanted;
+    if (coding == "*") any = wanted;
+  }
+  return any;
 }
 
 }  // namespace signet

@@ -56,8 +56,7 @@ LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
     rounds += point.count;
   }
   if (rounds < kRoundsMin || losses.size() < kParts)
-    return {Learning::Unknown,
-            "too early to tell: it takes " + std::to_string(kRoundsMin) + " rounds with votes"};
+    return {Learning::Unknown, "it takes " + std::to_string(kRoundsMin) + " rounds with votes"};
   const auto means = means_of_parts(losses);
   const double start = means.front(), end = means.back(), before = means[kParts - 2];
   const double best = *std::min_element(means.begin(), means.end());
@@ -65,7 +64,7 @@ LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
   const std::string change = "from " + number(start) + " to " + number(end);
   if (!(end < start - margin))
     return {Learning::Fails, "the training loss has not fallen (" + change +
-                                 "): look at the rate, and at the labels of the data"};
+                                 "): see the remarks on the boards, and check the labels"};
   if (end > best + (start - best) / 2)
     return {Learning::Fails,
             "the training loss has risen again, from " + number(best) + " to " + number(end)};

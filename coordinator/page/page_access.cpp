@@ -80,8 +80,9 @@ PageAccess::PageAccess(PageAddress address, std::vector<std::string> own_hosts, 
 bool PageAccess::is_own(std::string_view header) const {
   const std::string host = host_part(header);
   if (host == "localhost" || host == lower(address_.host)) return true;
-  if (address_.is_loopback()) return is_number(host) && PageAddress{host, 1}.is_loopback();
-  if (is_number(host)) return true;
+  // A proxy on this machine passes on the name or address that the browser has used.
+  if (is_number(host) && (!address_.is_loopback() || PageAddress{host, 1}.is_loopback()))
+    return true;
   return std::any_of(hosts_.begin(), hosts_.end(), [&](const std::string& own) {
     return host == own || (host.starts_with(own) && is_local_domain(host.substr(own.size())));
   });
@@ -97,7 +98,8 @@ bool PageAccess::has_key(const PageRequest& request) const {
 PageAccess::Verdict PageAccess::judge(const PageRequest& request) const {
   if (!is_own(request.host)) return Verdict::WrongHost;
   if (key_.empty()) return Verdict::Allowed;
-  if (same_secret(value_of(request.query, "key", '&'), key_)) return Verdict::Remember;
+  if (same_secret(value_of(request.query, "key", '&'), key_))
+    return request.for_browser ? Verdict::Remember : Verdict::Allowed;
   return has_key(request) ? Verdict::Allowed : Verdict::NeedsKey;
 }
 

@@ -15,6 +15,7 @@ struct PageRequest {
   std::string_view cookie;         ///< header Cookie
   std::string_view authorization;  ///< header Authorization
   std::string_view query;          ///< part of the URL after the ?
+  bool for_browser = true;         ///< the page itself; programs need not follow redirections
 };
 
 /// Controls access to the page. If only this machine can connect, no key is needed. Otherwise the

@@ -1,6 +1,6 @@
 #include "coordinator/page/page_feed.hpp"
 
-#include <iterator>
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -8,20 +8,7 @@ namespace signet {
 
 namespace {
 
-// If there are more, every second one is dropped.
 constexpr std::size_t kEvaluationsMax = 400;
-
-std::vector<AgentAnswer> all_agents(const RoundMachine& machine, const Enrolment* fleet,
-                                    Instant now) {
-  std::vector<AgentAnswer> all;
-  for (bool more = true; more;) {
-    AgentsAnswer part =
-        answer_agents(machine, fleet, all.empty() ? std::string_view() : all.back().name, now);
-    more = part.more;
-    std::move(part.agents.begin(), part.agents.end(), std::back_inserter(all));
-  }
-  return all;
-}
 
 /// Estimated from the duration of the newest rounds.
 std::optional<double> seconds_left(const std::vector<HistoryPoint>& newest, std::uint64_t done,
@@ -38,14 +25,38 @@ std::optional<double> seconds_left(const std::vector<HistoryPoint>& newest, std:
 PageFeed::PageFeed(std::uint64_t dimension, Instant start, std::function<void()> wake)
     : sampler_(start), dimension_(dimension), wake_(std::move(wake)) {}
 
+void PageFeed::begin_run(std::uint64_t dimension, Instant start) {
+  history_ = {};
+  evaluations_.clear();
+  evaluation_span_ = 1;
+  saved_ = {};
+  sampler_ = StripSampler(start);
+  dimension_ = dimension;
+  rounds_ = votes_ = updates_ = 0;
+  expire();
+}
+
+void PageFeed::expire() {
+  const std::lock_guard lock(mutex_);
+  over_ = false;
+  latest_at_ = Instant::min();
+}
+
+// Keeps the first evaluation in each span of rounds, and the newest one.
 void PageFeed::remember(const PageEvaluation& evaluation) {
-  if (!evaluations_.empty() && evaluations_.back().round == evaluation.round)
+  const auto same_span = [this](const PageEvaluation& a, const PageEvaluation& b) {
+    return a.round / evaluation_span_ == b.round / evaluation_span_;
+  };
+  const std::size_t size = evaluations_.size();
+  if ((size > 0 && evaluations_.back().round == evaluation.round) ||
+      (size > 1 && same_span(evaluations_[size - 2], evaluations_.back())))
     evaluations_.pop_back();
+  while (evaluations_.size() >= kEvaluationsMax) {
+    evaluation_span_ *= 2;
+    evaluations_.erase(std::unique(evaluations_.begin(), evaluations_.end(), same_span),
+                       evaluations_.end());
+  }
   evaluations_.push_back(evaluation);
-  if (evaluations_.size() <= kEvaluationsMax) return;
-  std::vector<PageEvaluation> kept;
-  for (std::size_t i = 0; i < evaluations_.size(); i += 2) kept.push_back(evaluations_[i]);
-  evaluations_ = std::move(kept);
 }
 
 void PageFeed::add(const RoundReport& report) {
@@ -56,18 +67,30 @@ void PageFeed::add(const RoundReport& report) {
                 report.elapsed_s, report.voters, report.abstained, report.refused});
 }
 
-SharedPageSnapshot PageFeed::make(const RoundMachine& machine, const Enrolment* fleet,
-                                  const RunFigures& figures, Instant now) {
+std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<AgentAnswer> agents) {
   auto made = std::make_shared<PageSnapshot>();
   made->number = ++made_;
-  made->status = answer_status(machine, figures, now);
-  made->agents = all_agents(machine, fleet, now);
+  made->status = std::move(status);
+  made->agents = std::move(agents);
+  made->runs = runs_;
+  made->address = address_;
   made->points = history_.points();
   made->newest = history_.newest();
   made->learning = learning_of(made->points);
   made->evaluations = evaluations_;
   made->strips = sampler_.strips();
   made->dimension = dimension_;
+  return made;
+}
+
+SharedPageSnapshot PageFeed::make(const RoundMachine& machine, const Enrolment* fleet,
+                                  const RunFigures& figures, Instant now) {
+  auto made = make(answer_status(machine, figures, now), all_agents([&](std::string_view after) {
+                     return answer_agents(machine, fleet, after, now);
+                   }));
+  add_saved(saved_, made->status);
+  add_saved(saved_, made->agents);
+  made->has_keys = fleet != nullptr;
   made->rounds_since_start = rounds_;
   made->written = figures.written;
   made->writes_per_day = figures.writes_per_day;
@@ -89,6 +112,15 @@ void PageFeed::show(const RoundMachine& machine, const Enrolment* fleet, const R
 void PageFeed::show_last(const RoundMachine& machine, const Enrolment* fleet,
                          const RunFigures& figures, Instant now) {
   publish(make(machine, fleet, figures, now), now, true);
+}
+
+void PageFeed::show_idle(StatusAnswer status, std::vector<AgentAnswer> agents, bool has_keys,
+                         Instant now) {
+  wanted_ = false;
+  auto made = make(std::move(status), std::move(agents));
+  made->has_keys = has_keys;
+  made->strips = nullptr;
+  publish(std::move(made), now, false);
 }
 
 void PageFeed::publish(SharedPageSnapshot made, Instant now, bool last) {

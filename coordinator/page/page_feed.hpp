@@ -29,9 +29,19 @@ class PageFeed {
 
   // For the event loop:
 
+  /// Forgets the rounds and evaluations, for another run.
+  void begin_run(std::uint64_t dimension, Instant start);
+  void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
+  /// See PageSnapshot.
+  void set_address(std::string address) { address_ = std::move(address); }
+  /// The next request gets a new snapshot, also after show_last().
+  void expire();
+
   /// Adds saved rounds and all evaluations.
   void remember(const RoundFigures& figures) { history_.add(figures); }
   void remember(const PageEvaluation& evaluation);
+  /// Results from before a restart, which are shown until there are newer ones.
+  void remember(SavedResults results) { saved_ = std::move(results); }
 
   void add(const RoundReport& report);
   /// True if show() should be called in this turn.
@@ -44,6 +54,10 @@ class PageFeed {
   /// May be called repeatedly.
   void show_last(const RoundMachine& machine, const Enrolment* fleet, const RunFigures& figures,
                  Instant now);
+
+  /// Like due() and show(), while no run is open.
+  bool wanted() const { return wanted_.load(std::memory_order_relaxed); }
+  void show_idle(StatusAnswer status, std::vector<AgentAnswer> agents, bool has_keys, Instant now);
 
   // For all threads:
 
@@ -59,9 +73,14 @@ class PageFeed {
   void publish(SharedPageSnapshot made, Instant now, bool last);
   SharedPageSnapshot make(const RoundMachine& machine, const Enrolment* fleet,
                           const RunFigures& figures, Instant now);
+  std::shared_ptr<PageSnapshot> make(StatusAnswer status, std::vector<AgentAnswer> agents);
 
   RoundHistory history_;
   std::vector<PageEvaluation> evaluations_;
+  std::uint64_t evaluation_span_ = 1;  // of rounds, with at most one evaluation besides the last
+  SavedResults saved_;
+  SharedRuns runs_;
+  std::string address_;
   StripSampler sampler_;
   std::uint64_t dimension_, rounds_ = 0, votes_ = 0, updates_ = 0;
   std::uint64_t made_ = 0;

@@ -72,6 +72,10 @@ Json json_of(const std::vector<AgentAnswer>& agents) {
       {"name", column(agents, [](const A& a) { return a.name; })},
       {"state", column(agents, [](const A& a) { return a.key == "revoked" ? a.key : a.state; })},
       {"agreement", column(agents, [](const A& a) { return figure(agreement(a)); })},
+      {"accuracy", column(agents, [](const A& a) { return figure(a.holdout_accuracy); })},
+      {"loss", column(agents, [](const A& a) { return figure(a.holdout_loss); })},
+      {"held_out", column(agents, [](const A& a) { return a.holdout_samples; })},
+      {"failed", column(agents, [](const A& a) { return a.failed ? 1 : 0; })},
       {"remark", column(agents, [](const A& a) { return a.remark; })}};
 }
 
@@ -117,6 +121,9 @@ std::string run_json(const PageSnapshot& s) {
                   {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
                   {"seconds_left", figure(s.seconds_left)},
                   {"dimension", s.dimension},
+                  {"has_keys", s.has_keys},
+                  {"address", s.address},
+                  {"runs", s.runs ? s.runs->size() : 0},
                   {"float32_up", s.float32_bytes_up},
                   {"float32_down", s.float32_bytes_down},
                   {"disk", disk_of(s)},
@@ -125,6 +132,11 @@ std::string run_json(const PageSnapshot& s) {
                   {"rounds", json_of(s.points)},
                   {"newest", json_of(s.newest)},
                   {"evaluations", json_of(s.evaluations)}});
+}
+
+std::string page_runs_json(const PageSnapshot& s, std::string_view id) {
+  if (s.runs == nullptr) return runs_json({}, false);
+  return runs_json(select_runs(*s.runs, id, s.status, s.agents), !id.empty());
 }
 
 std::optional<std::string> board_json(const PageSnapshot& snapshot, std::string_view name) {

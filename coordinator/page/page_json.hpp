@@ -12,11 +12,14 @@ namespace signet {
 
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys
 ///   status (of signet status --json), learning {state, text}, seconds_left, dimension, float32_up,
-///   float32_down, agreement, boards {name, state, agreement, remark}, rounds and newest {round,
-///   count, loss, rate, margin, voters, abstained, refused, elapsed_s}, evaluations {round,
-///   accuracy, loss}
+///   float32_down, agreement, has_keys, address, runs (their number), boards {name, state,
+///   agreement, accuracy, loss, held_out, failed, remark}, rounds and newest {round, count, loss,
+///   rate, margin, voters, abstained, refused, elapsed_s}, evaluations {round, accuracy, loss}
 /// Boards, rounds and evaluations are columns: arrays of equal length.
 std::string run_json(const PageSnapshot& snapshot);
+
+/// As `signet runs --json`: all runs, or the one with this `id` and its details.
+std::string page_runs_json(const PageSnapshot& snapshot, std::string_view id);
 
 /// One board: {"agent": {keys of signet agents --json}, "strip": {"every_s", "rounds", "votes",
 /// "abstentions", "late"}}. The strip has the number of answers in each interval, or is null.

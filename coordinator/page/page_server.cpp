@@ -22,6 +22,9 @@ namespace {
 
 // Maximum wait for the event loop, which may be busy with an evaluation or have ended.
 constexpr Duration kPatience = std::chrono::seconds(2);
+// A connection has a thread while it waits for its request. Browsers open six ahead of need.
+constexpr const char* kThreads = "16";
+constexpr const char* kRequestTimeoutMs = "2500";
 // Smaller answers are not compressed.
 constexpr std::size_t kCompressFrom = 1024;
 
@@ -48,7 +51,7 @@ std::string_view header(const mg_connection* connection, const char* name) {
 }
 
 bool reads_gzip(const mg_connection* connection) {
-  return header(connection, "Accept-Encoding").find("gzip") != std::string_view::npos;
+  return accepts_gzip(header(connection, "Accept-Encoding"));
 }
 
 void send_body(mg_connection* connection, const Reply& reply, std::string_view body, bool packs) {
@@ -104,8 +107,8 @@ Result<std::unique_ptr<PageServer>> PageServer::open(Setup setup, PageFeed& feed
   const PageAddress& address = server->address_;
   const std::string at = address.listens_at() + ":" + std::to_string(address.port);
   const std::array<const char*, 9> options{
-      "listening_ports", at.c_str(),          "num_threads", "6",    "request_timeout_ms",
-      "10000",           "enable_keep_alive", "no",          nullptr};
+      "listening_ports", at.c_str(),          "num_threads", kThreads, "request_timeout_ms",
+      kRequestTimeoutMs, "enable_keep_alive", "no",          nullptr};
   mg_callbacks callbacks{};
   callbacks.begin_request = on_request;
   callbacks.log_message = on_log;
@@ -144,22 +147,24 @@ void PageServer::answer(mg_connection* connection) const {
   const mg_request_info& request = *mg_get_request_info(connection);
   const std::string_view method = request.request_method;
   if (method != "GET" && method != "HEAD")
-    return send(connection, {405, "Method Not Allowed", {}, "Allow: GET, HEAD\r\n"},
+    return send(connection,
+                {405, "Method Not Allowed", "text/plain; charset=utf-8", "Allow: GET, HEAD\r\n"},
                 "this page reads and never changes anything\n");
   const std::string_view query = request.query_string == nullptr ? "" : request.query_string;
+  const std::string path = request.local_uri == nullptr ? "" : request.local_uri;
   switch (access_.judge({header(connection, "Host"), header(connection, "Cookie"),
-                         header(connection, "Authorization"), query})) {
-    case PageAccess::Verdict::Allowed:
-      return answer_allowed(connection, request.local_uri == nullptr ? "" : request.local_uri);
-    case PageAccess::Verdict::Remember:
+                         header(connection, "Authorization"), query, path == "/"})) {
+    case PageAccess::Verdict::Allowed: return answer_allowed(connection, path);
+    case PageAccess::Verdict::Remember:  // relative, because a proxy may add a prefix
       return send(connection,
                   {303, "See Other", "text/plain; charset=utf-8",
-                   "Location: /\r\nSet-Cookie: " + access_.set_cookie() + "\r\n"},
+                   "Location: ./\r\nSet-Cookie: " + access_.set_cookie() + "\r\n"},
                   "");
     case PageAccess::Verdict::WrongHost:
-      return send(connection, {421, "Misdirected Request"},
-                  "this is not the name of the coordinator's machine; use its address, or the link "
-                  "that `signet page` prints\n");
+      return send(
+          connection, {421, "Misdirected Request"},
+          "the page only answers to the names and addresses of the coordinator's machine; use the "
+          "link that `signet page` prints, or have your proxy send Host: localhost\n");
     case PageAccess::Verdict::NeedsKey:
       return send(
           connection,
@@ -184,7 +189,8 @@ std::shared_ptr<const PageServer::RunAnswer> PageServer::run_answer(
 void PageServer::answer_allowed(mg_connection* connection, const std::string& path) const {
   if (const PageFile* file = file_at(path))
     return send(connection, {200, "OK", file->type}, file->content);
-  const bool known = path == "/data/run" || path == "/data/board" || path == "/metrics";
+  const bool known =
+      path == "/data/run" || path == "/data/runs" || path == "/data/board" || path == "/metrics";
   if (!known)
     return send(connection, {404, "Not Found"}, "there is nothing here; the page is at /\n");
   const SharedPageSnapshot snapshot = feed_.snapshot(steady_now(), kPatience);
@@ -200,6 +206,10 @@ void PageServer::answer_allowed(mg_connection* connection, const std::string& pa
     const bool packs = reads_gzip(connection);
     return send_body(connection, json, packs ? answer->packed : answer->text, packs);
   }
+  if (path == "/data/runs")
+    return send(
+        connection, json,
+        page_runs_json(*snapshot, field(*mg_get_request_info(connection), "id").value_or("")));
   const auto name = field(*mg_get_request_info(connection), "name");
   const auto board = name ? board_json(*snapshot, *name) : std::nullopt;
   if (!board) return send(connection, {404, "Not Found"}, "no board has this name\n");

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "coordinator/control/answers.hpp"
+#include "coordinator/control/run_results.hpp"
 #include "coordinator/page/answer_strips.hpp"
 #include "coordinator/page/learning.hpp"
 #include "coordinator/page/round_history.hpp"
@@ -24,6 +24,9 @@ struct PageSnapshot {
   std::uint64_t number = 0;  ///< increasing number
   StatusAnswer status;
   std::vector<AgentAnswer> agents;  ///< sorted by name
+  SharedRuns runs;                  ///< null: not known
+  bool has_keys = false;            ///< boards need a token to join
+  std::string address;              ///< at which boards without keys connect
   LearningVerdict learning;
   std::vector<HistoryPoint> points, newest;
   std::vector<PageEvaluation> evaluations;

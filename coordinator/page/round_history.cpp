@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace signet {
 
@@ -40,17 +41,19 @@ void RoundHistory::add(const RoundFigures& f) {
     newest_[oldest_] = one;
     oldest_ = (oldest_ + 1) % kNewestMax;
   }
-  if (!points_.empty() && points_.back().count < per_point_) {
-    points_.back() = joined(points_.back(), one);
-    return;
-  }
-  if (points_.size() == kPointsMax) {
-    for (std::size_t i = 0; i < kPointsMax / 2; ++i)
-      points_[i] = joined(points_[2 * i], points_[2 * i + 1]);
-    points_.resize(kPointsMax / 2);
+  while (points_.size() >= kPointsMax && !same_span(points_.back(), one)) {
     per_point_ *= 2;
+    for (const HistoryPoint& point : std::exchange(points_, {})) append(point);
   }
-  points_.push_back(one);
+  append(one);
+}
+
+void RoundHistory::append(const HistoryPoint& point) {
+  if (!points_.empty() && same_span(points_.back(), point)) {
+    points_.back() = joined(points_.back(), point);
+  } else {
+    points_.push_back(point);
+  }
 }
 
 std::vector<HistoryPoint> RoundHistory::newest() const {

@@ -28,8 +28,9 @@ struct HistoryPoint {
   std::uint64_t abstained = 0, refused = 0;  ///< sums
 };
 
-/// Stores all rounds of a run in limited memory. When there are kPointsMax points, adjacent ones
-/// are merged. The newest rounds are also stored individually.
+/// Stores all rounds of a run in limited memory. Each point covers a span of round numbers of the
+/// same length, which doubles when there are kPointsMax points. The newest rounds are also stored
+/// individually.
 class RoundHistory {
  public:
   static constexpr std::size_t kPointsMax = 400, kNewestMax = 200;
@@ -41,6 +42,11 @@ class RoundHistory {
   std::vector<HistoryPoint> newest() const;  ///< one point per round, in order
 
  private:
+  bool same_span(const HistoryPoint& a, const HistoryPoint& b) const {
+    return a.first / per_point_ == b.first / per_point_;
+  }
+  void append(const HistoryPoint& point);
+
   std::vector<HistoryPoint> points_;
   std::vector<HistoryPoint> newest_;  // a ring buffer
   std::size_t oldest_ = 0;            // index in newest_ if it is full

@@ -180,6 +180,12 @@ Status MemoryStore::save_quality(ByteView quality) {
   return {};
 }
 
+Status MemoryStore::save_results(ByteView results) {
+  if (auto room = take_room(); !room) return room;
+  disk_->written_.results = to_bytes(results);
+  return {};
+}
+
 Result<std::optional<RoundId>> MemoryStore::last_round() {
   const auto& rounds = disk_->written_.rounds;
   return rounds.empty() ? std::nullopt : std::optional(rounds.rbegin()->first);

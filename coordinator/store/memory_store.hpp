@@ -36,7 +36,7 @@ class MemoryDisk {
     std::map<RoundId, std::shared_ptr<const StoredSnapshot>> snapshots;
     std::map<RoundId, StoredEvaluation> evaluations;
     std::optional<StoredEnding> ending;
-    Bytes holdout, tensors, quality;
+    Bytes holdout, tensors, quality, results;
   };
 
   Content written_, synchronised_;
@@ -70,6 +70,7 @@ class MemoryStore final : public Store {
   Status save_holdout(ByteView state) override;
   Status save_tensors(ByteView tensors) override;
   Status save_quality(ByteView quality) override;
+  Status save_results(ByteView results) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -81,6 +82,7 @@ class MemoryStore final : public Store {
   Result<Bytes> holdout() override { return disk_->written_.holdout; }
   Result<Bytes> tensors() override { return disk_->written_.tensors; }
   Result<Bytes> quality() override { return disk_->written_.quality; }
+  Result<Bytes> results() override { return disk_->written_.results; }
 
  private:
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk) : disk_(std::move(disk)) {}

@@ -38,14 +38,7 @@ Status check_job(Store& store, const RunHeader& header, const Job& job, std::siz
   if (header.job_text != text) {
     auto saved = parse_job(header.job_text, "saved job");
     if (!saved) return saved.error();
-    const auto changed = changed_keys(*saved, job);
-    if (!changed.empty()) {
-      std::string names;
-      for (const auto& key : changed) names += (names.empty() ? "" : ", ") + key;
-      return Error{ErrorKind::Mismatch,
-                   "the job was changed under a saved run: " + names +
-                       "; restore these keys, give another --state, or start over with --fresh"};
-    }
+    if (auto same = check_same_job(*saved, job); !same) return same;
     if (auto saved_text = store.save_job(text); !saved_text) return saved_text;
   }
   if (header.dimension != dimension)
@@ -120,6 +113,15 @@ Status restore_tensors(Store& store, RunState& state) {
 }
 
 }  // namespace
+
+Status check_same_job(const Job& saved, const Job& job) {
+  std::string names;
+  for (const auto& key : changed_keys(saved, job)) names += (names.empty() ? "" : ", ") + key;
+  if (names.empty()) return {};
+  return Error{ErrorKind::Mismatch,
+               "the job was changed under a saved run: " + names +
+                   "; restore these keys, give another --state, or start over with --fresh"};
+}
 
 Result<Job> job_of_saved_run(Store& store, Job job) {
   auto header = store.header();

@@ -24,6 +24,9 @@ struct RunPlan {
   std::function<SharedTensors()> given_tensors = {};
 };
 
+/// Fails with Mismatch, naming the keys, if `job` cannot continue the run of `saved`.
+Status check_same_job(const Job& saved, const Job& job);
+
 /// Replaces omitted keys of `job` by the values of the saved run (see continued()); no change if
 /// there is none. Fails like the store, or if the saved job is invalid.
 Result<Job> job_of_saved_run(Store& store, Job job);

@@ -1,5 +1,6 @@
 #include "coordinator/store/saved_rounds.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 
@@ -14,13 +15,13 @@ std::optional<double> if_known(double value) {
 /// The parameters x_k are those after round k - 1.
 void add_evaluations(const std::vector<StoredEvaluation>& evaluations,
                      std::vector<RoundRow>& rounds) {
-  if (rounds.empty()) return;
-  const std::uint64_t first = rounds.front().round;
-  for (const StoredEvaluation& one : evaluations) {
-    if (one.next_round.value <= first || one.next_round.value > first + rounds.size()) continue;
-    RoundRow& row = rounds[static_cast<std::size_t>(one.next_round.value - 1 - first)];
-    row.test_accuracy = if_known(one.test_accuracy);
-    row.test_loss = if_known(one.test_loss);
+  for (RoundRow& row : rounds) {
+    const RoundId after{row.round + 1};
+    const auto found =
+        std::ranges::lower_bound(evaluations, after, std::less<>(), &StoredEvaluation::next_round);
+    if (found == evaluations.end() || found->next_round != after) continue;
+    row.test_accuracy = if_known(found->test_accuracy);
+    row.test_loss = if_known(found->test_loss);
   }
 }
 

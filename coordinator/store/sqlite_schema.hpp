@@ -29,6 +29,9 @@ inline constexpr const char* kCreateTensors =
 inline constexpr const char* kCreateQuality =
     "CREATE TABLE IF NOT EXISTS quality (id INTEGER PRIMARY KEY CHECK (id = 1),"
     " state BLOB NOT NULL)";
+inline constexpr const char* kCreateResults =
+    "CREATE TABLE IF NOT EXISTS results (id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " state BLOB NOT NULL)";
 
 /// Checks the first 100 bytes of a file (SQLite's file format, section 1.3) without SQLite, which
 /// could create files beside it or roll back a journal. Succeeds if there is no file, or a state

@@ -11,6 +11,7 @@
 #include "coordinator/store/sqlite_handle.hpp"
 #include "coordinator/store/sqlite_round_rows.hpp"
 #include "coordinator/store/sqlite_schema.hpp"
+#include "coordinator/store/thinning.hpp"
 #include "core/base/digest.hpp"
 #include "core/platform/files/files.hpp"
 
@@ -71,6 +72,10 @@ class SqliteStore final : public Store {
     return save_blob(kCreateQuality, "INSERT OR REPLACE INTO quality (id, state) VALUES (1, ?)",
                      quality);
   }
+  Status save_results(ByteView results) override {
+    return save_blob(kCreateResults, "INSERT OR REPLACE INTO results (id, state) VALUES (1, ?)",
+                     results);
+  }
   Status save_tensors(ByteView tensors) override {
     return save_blob(kCreateTensors, "INSERT OR REPLACE INTO tensors (id, state) VALUES (1, ?)",
                      tensors);
@@ -89,6 +94,7 @@ class SqliteStore final : public Store {
   Result<Bytes> holdout() override { return blob("holdout", "SELECT state FROM holdout"); }
   Result<Bytes> tensors() override { return blob("tensors", "SELECT state FROM tensors"); }
   Result<Bytes> quality() override { return blob("quality", "SELECT state FROM quality"); }
+  Result<Bytes> results() override { return blob("results", "SELECT state FROM results"); }
 
  private:
   Error corrupt(const std::string& what) const {
@@ -118,6 +124,7 @@ class SqliteStore final : public Store {
   SqliteHandle file_;
   std::string given_;
   RoundJournal journal_;
+  Thinning thinning_;
   bool has_journal_ = false;  // this process has the lock
   bool each_round_ = false;   // rounds must survive a power cut
   std::size_t logged_ = 0;    // approximate size of the log in bytes
@@ -355,11 +362,14 @@ Status SqliteStore::save_snapshot(const SnapshotView& snapshot) {
   if (auto done = journal_.synchronise(); !done) return done;
   SqliteTransaction transaction(file_);
   if (auto begun = transaction.begin(); !begun) return begun;
+  const auto oldest_before = oldest_needed();
+  if (!oldest_before) return oldest_before.error();
   if (auto inserted = insert_parts(snapshot); !inserted) return inserted;
   if (auto pruned = prune(); !pruned) return pruned;
   const auto oldest = oldest_needed();
   if (!oldest) return oldest.error();
   if (auto moved = move_rounds(*oldest, *oldest); !moved) return moved;
+  if (auto thinned = thinning_.step(file_, *oldest_before, *oldest); !thinned) return thinned;
   if (auto committed = transaction.commit(); !committed) return committed;
   if (auto done = synchronise(); !done) return done;
   journal_.turn(*oldest);

@@ -137,6 +137,8 @@ class Store {
   virtual Status save_tensors(ByteView tensors) = 0;
   /// Saves the result of saved_quality(), replacing the previous one.
   virtual Status save_quality(ByteView quality) = 0;
+  /// Saves the result of pack_results(), replacing the previous one.
+  virtual Status save_results(ByteView results) = 0;
 
   /// The newest snapshot with a valid digest. nullopt if there are no snapshots; Corrupt if all are
   /// damaged.
@@ -154,8 +156,10 @@ class Store {
   virtual Result<Bytes> holdout() = 0;  ///< empty: none was saved
   virtual Result<Bytes> tensors() = 0;  ///< empty: none were saved
   virtual Result<Bytes> quality() = 0;  ///< empty: none was saved
+  virtual Result<Bytes> results() = 0;  ///< empty: none were saved
 };
 // Pruning: the two newest snapshots are kept. Rounds before the older one lose their signs, ties,
-// controller and agents, but keep their figures (rate, loss, voters).
+// controller and agents, but keep their figures (rate, loss, voters). In a state file, the figures
+// and evaluations of much older rounds are thinned; see thinning.hpp.
 
 }  // namespace signet

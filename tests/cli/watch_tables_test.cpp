@@ -80,6 +80,24 @@ TEST_CASE("the status of an inactive run shows how it ended, without agents", "[
   CHECK(words_missing(status_table(status), {"  stopped (no coordinator runs)\n"}) == "");
 }
 
+TEST_CASE("the status names the rule, the worst board, classes and columns", "[cli]") {
+  StatusAnswer status;
+  status.state = "done";
+  status.serving = true;
+  status.rule = "votes with a carry";
+  status.holdout_boards = 3;
+  status.holdout_accuracy = 0.7647;
+  status.holdout_worst = "cellar";
+  status.holdout_worst_accuracy = 0.4024;
+  status.holdout_classes = {{"busy", 96, 0.7083, "empty"}};
+  status.differences = {{"cellar", "heat", 15, 20, 2}};
+  CHECK(words_missing(
+            status_table(status),
+            {"done (the coordinator is idle)\n", "votes with a carry\n", "76.47 %  (3 boards)\n",
+             "cellar: 40.24 %\n", "70.83 %  (96 samples); most often confused with: empty\n",
+             "cellar: 'heat' is around 15, elsewhere 20\n"}) == "");
+}
+
 TEST_CASE("the table of agents has a line for each agent, with aligned columns", "[cli]") {
   AgentAnswer good;
   good.name = "attic";

@@ -10,8 +10,9 @@ from dataclasses import replace
 import plan
 import rules
 from fleet import Board, Fleet
-from model_files import SUFFIX, models_in
+from model_files import SUFFIX, models_in, read_model
 from processes import require, wait_for
+from served import Served
 
 
 def append(fleet: Fleet) -> None:
@@ -185,5 +186,35 @@ def diverge(fleet: Fleet) -> None:
         for name, model in models.items():
             require(".diverged" in name or now.get(name) == model, f"a diverged model has replaced {model.path}")
     fleet.job = job
+    fleet.start_coordinator("--fresh")
+    fleet.start_boards()
+
+
+def serve(fleet: Fleet) -> None:
+    """The fleet moves to `serve`, trains two jobs there, and moves back."""
+    stop_coordinator(fleet, signal.SIGTERM)
+    served, hows = Served(fleet), [signal.SIGKILL, signal.SIGTERM]
+    served.begin()
+    first = served.start(fleet.job)
+    run = served.await_rounds()["run"]
+    served.restart(fleet.dice.choice(hows))
+    require(served.await_rounds()["run"] == run, "another run goes on after a restart")
+    served.ask("stop")
+    served.restart(fleet.dice.choice(hows))
+    served.await_idle("stopped")
+
+    second = served.start(replace(plan.draw_job(fleet.dice), name="third"))
+    served.await_rounds()
+    served.finish()
+    served.ask("resume", first)
+    require(served.await_rounds()["run"] == run, "another run was resumed")
+    served.finish()
+    for listed in served.ask("runs", first, second)["runs"]:
+        model = read_model(listed["model"])
+        require((model.run, model.round) == (listed["run"], listed["round"]), f"{model.path} is not the last model")
+        for board in fleet.boards:
+            if not board.plan.pauses:
+                rules.model_of(board, listed["run"])
+    fleet.end_coordinator(signal.SIGTERM)
     fleet.start_coordinator("--fresh")
     fleet.start_boards()

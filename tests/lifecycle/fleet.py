@@ -92,9 +92,12 @@ class Fleet:
         write_text(os.path.join(self.home, "job.toml"), self.job.text(len(self.boards)))
         if self.job.evaluation == "test data":
             options += ("--data", "test")
+        self.start_daemon("run", "job.toml", "--json", "report.json", *options)
+
+    def start_daemon(self, *words: str) -> None:
         self.coordinator = daemon = self.start("coordinator", self.home, [
-            "signet-coordinator", "run", "job.toml", "--listen", "tcp://127.0.0.1:0", "--encryption", "on",
-            "--page", "", "--progress", "none", "--json", "report.json", *options])
+            "signet-coordinator", *words, "--listen", "tcp://127.0.0.1:0", "--encryption", "on", "--page", "",
+            "--progress", "none"])
 
         def port() -> int | None:
             runs, found = daemon.runs(), re.search(r"may join at tcp://127.0.0.1:(\d+)\n", daemon.text())
@@ -118,13 +121,16 @@ class Fleet:
             if not board.agent.runs():
                 self.start_board(board)
 
-    def begin(self) -> None:
-        self.start_coordinator()
+    def enrol_boards(self, control: str) -> None:
         for board in self.boards:
-            token = self.signet("token", "--state", self.job.name + ".signet", "--timeout-s", "60").strip()
+            token = self.signet("token", "--control", control, "--timeout-s", "60").strip()
             output_of([os.path.join(self.programs, "signet-agent"), "join", token, "--config", "agent.toml",
                        "--name", board.name, "--no-start"], board.folder)
             self.start_board(board)
+
+    def begin(self) -> None:
+        self.start_coordinator()
+        self.enrol_boards(self.job.name + ".signet.control")
         self.await_votes()
 
     def await_votes(self, count: int = 7) -> None:

@@ -84,6 +84,14 @@ def copy_programs(source: str, folder: str) -> None:
         os.chmod(shutil.copy(found, folder), 0o755)
 
 
+def become_ordinary_user(folder: str) -> None:
+    if os.getuid() == 0:
+        os.chown(folder, NOBODY, NOBODY)
+        os.setgroups([])
+        os.setgid(NOBODY)
+        os.setuid(NOBODY)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs")
@@ -94,11 +102,7 @@ def main() -> int:
     LifeCycle.folder = folder = tempfile.mkdtemp(prefix="signet-life-")
     try:
         copy_programs(options.programs, folder)
-        if os.getuid() == 0:
-            os.chown(folder, NOBODY, NOBODY)
-            os.setgroups([])
-            os.setgid(NOBODY)
-            os.setuid(NOBODY)
+        become_ordinary_user(folder)
         return 0 if unittest.main(argv=sys.argv[:1], exit=False).result.wasSuccessful() else 1
     finally:
         if options.keep:

@@ -7,7 +7,7 @@ from typing import Any
 
 # Names of functions in events.py; a repeated one is drawn more often.
 EVENTS = ["append", "rotate", "rotate", "interrupt_coordinator", "kill_coordinator", "interrupt_board", "kill_board",
-          "restart_all", "start_finished_run", "second_job", "fresh_run", "continue_model", "diverge"]
+          "restart_all", "start_finished_run", "second_job", "fresh_run", "continue_model", "diverge", "serve"]
 JOB_CHOICES: dict[str, list[Any]] = {
     "loss": ["softmax_cross_entropy", "softmax_cross_entropy", "mean_squared_error", "reconstruction"],
     "evaluation": ["test data", "holdout", "holdout", "none"],

@@ -19,7 +19,7 @@ listing() { (cd "$DPKG_ROOT" && find . -mindepth 1 | sort); }
 
 users_files() {
   files data/train.csv logs/today.csv train.csv data-2026.csv notes.json mine.onnx .hidden '-rf' 'two words' \
-    old.signet/run.signet run.signet.backup signet.fleet.backup data.cache.backup
+    old.signet/run.signet run.signet.backup signet.fleet.backup data.cache.backup runs/12/notes.txt runs/7/job.toml
   models windows.backup model.backup pretrained
   foreign_models start model.windows.mine "windows.$date-3" "model.$date-3"
   ln -s start.safetensors linked.signet
@@ -32,6 +32,8 @@ coordinator_files() {
   files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged
+  files runs/active runs/incoming/job.toml runs/{1,12}/{job.toml,request.json,windows.signet,files/1-a.onnx,data/t/test.csv}
+  models runs/1/windows runs/12/windows{,.best}
   cp "$golden/v1/model.safetensors" small.safetensors
 }
 

@@ -171,8 +171,8 @@ Findings check_time_of_day(const SourceFile& file) {
       R"re(system_clock\s*::\s*now\b|(^|[^\w.>])(time|gettimeofday)\s*\()re"
       R"re(|\bCLOCK_REALTIME\b)re");
   Findings findings;
-  // coordinator/app/open_mqtt.cpp reports the time of the last vote to Home Assistant.
-  if (!is_cpp(file.path) || file.path == "coordinator/app/open_mqtt.cpp") return findings;
+  // The coordinator shows when a run was trained, and tells Home Assistant the last vote's time.
+  if (!is_cpp(file.path) || file.path == "coordinator/daemon/calendar.hpp") return findings;
   for (const std::string_view folder : {"tests", "agent/doctor", "agent/board"})
     if (starts_with(file.path, folder)) return findings;
   const std::string code = code_only(file.text);

@@ -55,8 +55,8 @@ struct Traffic {
 /// full, or the connection has just been closed.
 enum class Sent { Queued, Lost, NoPeer };
 
-/// Limit of a question on the control socket, in bytes.
-inline constexpr std::size_t kQuestionMax = 4096;
+/// Limit of a question on the control socket, in bytes, with the part of a file that it may carry.
+inline constexpr std::size_t kQuestionMax = std::size_t{272} << 10U;
 /// Limit of a message on the enrolment socket, in bytes. Handshakes need fewer than 600.
 inline constexpr std::size_t kEnrolmentMax = 1024;
 
@@ -133,6 +133,9 @@ class CoordinatorTransport {
   /// not their number in an incomplete message. Fails like open() and open_control(); the transport
   /// does not listen afterwards.
   virtual Status reopen() = 0;
+  /// Prepares for another run: like reopen(), with a new Options::message_max, and traffic() begins
+  /// at zero. The control socket and its connections stay open.
+  virtual Status reconnect_agents(std::size_t message_max) = 0;
 
   /// Listens for questions at a Unix path that only this user and root can open. wait() includes
   /// this socket, and the transport deletes the file at the end. A file that a killed process left

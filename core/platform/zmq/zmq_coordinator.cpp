@@ -133,21 +133,16 @@ class Coordinator final : public CoordinatorTransport {
 
   Status reopen() override {
     const bool answers = static_cast<bool>(control_socket_);
-    for (WatchedSocket* socket :
-         {&router_, &updates_, &control_socket_, &enrolment_socket_, &authenticator_.socket()})
-      socket->close_at_once();
-    subscribers_ = 0;
-    full_peers_.clear();
-    requests_.clear();
-    connections_ = {};
-    // Destroying the context waits until all sockets are closed, so that the ports are free.
-    context_.reset();
-    Options same = options_;
-    same.listen = control_.text();
-    same.listen_updates = update_.text();
-    if (same.encryption) same.encryption->listen_enrolment = enrolment_.text();
-    if (auto started = start(same); !started) return started;
+    control_socket_.close_at_once();
+    control_context_.reset();
+    if (auto started = restart(); !started) return started;
     return answers ? open_control(control_path_) : Status();
+  }
+
+  Status reconnect_agents(std::size_t message_max) override {
+    options_.message_max = message_max;
+    traffic_ = {};
+    return restart();
   }
 
   Status open_control(const std::string& path) override {
@@ -155,7 +150,8 @@ class Coordinator final : public CoordinatorTransport {
     if (!endpoint) return endpoint.error();
     if (auto free = check_control_free(path); !free) return free;
     const int failed = error_of([&] {
-      zmq::socket_t socket(*context_, zmq::socket_type::router);
+      if (!control_context_) control_context_.emplace(1);
+      zmq::socket_t socket(*control_context_, zmq::socket_type::router);
       set_common_options(socket, kQuestionMax, kControlQueue);
       socket.set(opt::router_mandatory, true);
       const PrivateFiles only_ours;
@@ -179,6 +175,24 @@ class Coordinator final : public CoordinatorTransport {
   }
 
  private:
+  /// Closes the sockets for boards, and listens again at the same ports.
+  Status restart() {
+    for (WatchedSocket* socket :
+         {&router_, &updates_, &enrolment_socket_, &authenticator_.socket()})
+      socket->close_at_once();
+    subscribers_ = 0;
+    full_peers_.clear();
+    requests_.clear();
+    connections_ = {};
+    // Destroying the context waits until all sockets are closed, so that the ports are free.
+    context_.reset();
+    Options same = options_;
+    same.listen = control_.text();
+    same.listen_updates = update_.text();
+    if (same.encryption) same.encryption->listen_enrolment = enrolment_.text();
+    return start(same);
+  }
+
   void make_sockets(const Options& options) {
     context_.emplace(1);
     if (gate_) authenticator_.open(*context_, gate_, may_enrol_);
@@ -272,7 +286,8 @@ class Coordinator final : public CoordinatorTransport {
   Gate may_enrol_;
   std::deque<Received> requests_;  // for enrolment, from the port of agents
   std::size_t frame_extra_ = 0;
-  std::optional<zmq::context_t> context_;  // destroyed last; waits for queued messages
+  std::optional<zmq::context_t> context_;          // destroyed last; waits for queued messages
+  std::optional<zmq::context_t> control_context_;  // separate, so that it outlasts restart()
   Authenticator authenticator_;
   NowAndThen look_anyway_;
   Connections connections_;

@@ -232,7 +232,8 @@ TEST_CASE("signet-coordinator announce takes every option", "[coordinator][optio
 
 TEST_CASE("a wrong command line of the coordinator exits with code 2 and names the error",
           "[coordinator][options]") {
-  check_refused({}, "signet-coordinator: a command is needed, one of: run, announce, sample-job, ");
+  check_refused(
+      {}, "signet-coordinator: a command is needed, one of: run, serve, announce, sample-job, ");
   check_refused({"sample-jbo"}, "unknown command 'sample-jbo'; ");
   check_refused({"sample-jbo"}, "did you mean sample-job?");
   check_refused({"run"}, "job");

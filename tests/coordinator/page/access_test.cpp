@@ -34,11 +34,12 @@ TEST_CASE("the address of a page is taken apart", "[coordinator][page]") {
 }
 
 TEST_CASE("on this machine everybody may look, under its own names", "[coordinator][page]") {
-  for (const char* host : {"127.0.0.1:7380", "localhost:9999", "LOCALHOST", "[::1]:7380"})
+  for (const char* host : {"127.0.0.1:7380", "localhost:9999", "LOCALHOST", "[::1]:7380", "attic",
+                           "attic.local:80", "192.168.1.10"})
     CHECK(local().judge({host, "", "", ""}) == Verdict::Allowed);
   // Their scripts would read the page through the browser of somebody who may look.
   for (const char* host : {"", "evil.example", "localhost.evil.example:7380",
-                           "127.0.0.1.evil.example", "attic", "192.168.1.10"})
+                           "127.0.0.1.evil.example", "attic.evil.example", "192.168.1.11"})
     CHECK(local().judge({host, "", "", ""}) == Verdict::WrongHost);
 }
 
@@ -48,6 +49,7 @@ TEST_CASE("other machines need the key, once in the link and then as a cookie",
   const char* host = "192.168.1.10:7380";
   CHECK(access.judge({host, "", "", ""}) == Verdict::NeedsKey);
   CHECK(access.judge({host, "", "", "a=b&key=" + kKey}) == Verdict::Remember);
+  CHECK(access.judge({host, "", "", "key=" + kKey, false}) == Verdict::Allowed);
   const std::string cookie = access.set_cookie();
   CHECK(cookie.find("signet-7380=" + kKey + "; ") == 0);
   CHECK(cookie.find("HttpOnly") != std::string::npos);

@@ -9,6 +9,15 @@ namespace page_feed_test {
 using nlohmann::json;
 using test::PageScene;
 
+TEST_CASE("evaluations are thinned evenly, and the newest one stays", "[coordinator][page]") {
+  PageScene scene;
+  for (std::uint64_t k = 10; k <= 100'000; k += 10) scene.feed.remember(PageEvaluation{k, 0.9, 1});
+  const auto kept = scene.snapshot()->evaluations;
+  REQUIRE(kept.size() == 392);  // 391 spans of 256 rounds
+  for (std::size_t i = 0; i + 1 < kept.size(); ++i) CHECK(kept[i].round / 256 == i);
+  CHECK(kept.back().round == 100'000);
+}
+
 TEST_CASE("the loop only creates a snapshot after a request", "[coordinator][page]") {
   PageScene scene;
   const auto& machine = scene.fixture.machine();

@@ -48,6 +48,14 @@ TEST_CASE("a million rounds are a few hundred points without a gap", "[coordinat
   CHECK(newest.back().first == kRounds - 1);
 }
 
+TEST_CASE("thinned rounds have as many points as complete ones", "[coordinator][page]") {
+  RoundHistory history;
+  for (std::uint64_t k = 0; k < 1'000'000; k += k < 900'000 ? 64 : 1) history.add(figures(k, 1));
+  const auto& points = history.points();
+  REQUIRE(points.size() == 245);
+  for (std::size_t i = 0; i < points.size(); ++i) CHECK(points[i].first == 4096 * i);
+}
+
 TEST_CASE("rounds without a loss do not pull the mean of their point", "[coordinator][page]") {
   RoundHistory history;
   for (std::uint64_t k = 0; k < 2 * RoundHistory::kPointsMax; ++k)

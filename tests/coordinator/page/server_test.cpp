@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "coordinator/page/compressed.hpp"
 #include "coordinator/page/page_server.hpp"
 #include "tests/coordinator/page/page_scene.hpp"
 
@@ -55,6 +56,13 @@ bool says(const std::string& answer, const std::string& words) {
   INFO(answer.substr(0, 1000));
   CHECK(answer.find(words) != std::string::npos);
   return answer.find(words) != std::string::npos;
+}
+
+TEST_CASE("gzip is only sent to those who accept it", "[coordinator][page]") {
+  for (const char* accepted : {"gzip", "br, GZIP;q=0.5", "deflate , gzip ; q=1.0", "*"})
+    CHECK(accepts_gzip(accepted));
+  for (const char* accepted : {"", "br", "gzip;q=0", "*, gzip; q=0.000", "*;q=0", "notgzip"})
+    CHECK_FALSE(accepts_gzip(accepted));
 }
 
 TEST_CASE("the server gives the page, its scripts and its data", "[coordinator][page]") {
@@ -113,7 +121,7 @@ TEST_CASE("a link with the key opens the page for other machines", "[coordinator
   says(refused, "signet page");
   const std::string opened = page.get("/?key=" + key);
   says(opened, "HTTP/1.1 303 ");
-  says(opened, "Location: /\r\n");
+  says(opened, "Location: ./\r\n");
   const auto at = opened.find("Set-Cookie: ") + 12;
   const std::string cookie = opened.substr(at, opened.find(';', at) - at);
   says(page.get("/data/run", "Host: localhost\r\nCookie: " + cookie + "\r\n"), "HTTP/1.1 200 ");

@@ -4,10 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/control/answers.hpp"
+#include "coordinator/control/run_results.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/base/result.hpp"
-#include "core/config/exit_code.hpp"
 
 namespace signet {
 
@@ -21,13 +20,27 @@ Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file);
 struct SavedRun {
   StatusAnswer status;
   std::vector<AgentAnswer> agents;
+  RunResult result;
 };
 
 /// Fails with Unavailable if a coordinator uses the file, Missing if it contains no run, or like
 /// open_saved_run().
 Result<SavedRun> read_saved_run(const std::string& state_file);
 
-/// RunDone, RunStopped, RunKilled, or TrainingFailed.
-ExitCode exit_code_of(const StatusAnswer& saved);
+/// Time of the last change of a file, in seconds since 1970; 0 if there is none.
+std::int64_t last_change(const std::string& path);
+
+/// The name of a run in `signet runs`, from the path of its state file.
+std::string id_of_run(const std::string& state_file);
+
+enum class WhichRuns {
+  All,
+  SetAside,  ///< only state files with a date in their name, which no coordinator uses
+};
+/// The runs in `folder`: its state files, then the numbered runs of `serve`. Those that cannot be
+/// read have the state "unreadable". Does not open the run with the id `except`. Fails like
+/// names_in().
+Result<std::vector<RunResult>> list_runs(const std::string& folder, WhichRuns which,
+                                         const std::string& except = {});
 
 }  // namespace signet

@@ -1,0 +1,136 @@
+#include "cli/runs_tables.hpp"
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <map>
+#include <sstream>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "cli/watch_tables.hpp"
+#include "coordinator/console/progress.hpp"
+
+namespace signet {
+namespace runs_tables_detail {
+
+std::string or_dash(const std::string& text) {
+  return text.empty() ? "-" : text;
+}
+
+std::string date_text(std::int64_t time) {
+  if (time == 0) return "-";
+  const auto when = static_cast<std::time_t>(time);
+  std::tm parts{};
+  ::localtime_r(&when, &parts);
+  std::array<char, 32> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+}
+
+std::string result_text(const std::optional<double>& accuracy, const std::optional<double>& loss) {
+  if (accuracy) return fmt::format("{:.2f} %", 100 * *accuracy);
+  return loss ? "loss " + human_loss(*loss) : "-";
+}
+
+std::string worst_text(const RunResult& run) {
+  if (run.worst_board.empty()) return "-";
+  return run.worst_board + ": " + result_text(run.worst_accuracy, run.worst_loss);
+}
+
+std::string state_text(const RunResult& run) {
+  return run.state == "collecting" ? "running" : run.state;
+}
+
+/// Rows with a label and a cell for each run, in the order in which the labels first occur.
+class Section {
+ public:
+  explicit Section(std::size_t runs) : runs_(runs) {}
+
+  void set(const std::string& label, std::size_t run, std::string cell) {
+    const auto [place, is_new] = places_.try_emplace(label, rows_.size());
+    if (is_new) rows_.emplace_back(runs_ + 1, "-").front() = "  " + label;
+    rows_[place->second][run + 1] = std::move(cell);
+  }
+  void drop_equal_rows() {
+    std::erase_if(rows_, [](const TableRow& row) {
+      return std::equal(row.begin() + 2, row.end(), row.begin() + 1);
+    });
+  }
+  void append_to(std::vector<TableRow>& table, const char* title) const {
+    if (rows_.empty()) return;
+    table.emplace_back(runs_ + 1).front() = title;
+    table.insert(table.end(), rows_.begin(), rows_.end());
+  }
+
+ private:
+  std::size_t runs_;
+  std::map<std::string, std::size_t> places_;
+  std::vector<TableRow> rows_;
+};
+
+void add_settings(const RunResult& run, std::size_t column, Section& settings) {
+  std::istringstream lines(run.settings);
+  for (std::string line; std::getline(lines, line);)
+    if (const auto at = line.find(" = "); at != std::string::npos)
+      settings.set(line.substr(0, at), column, line.substr(at + 3));
+}
+
+}  // namespace runs_tables_detail
+
+std::string runs_table(std::span<const RunResult> runs) {
+  namespace detail = runs_tables_detail;
+  if (runs.empty()) return "no runs yet\n";
+  std::vector<TableRow> rows{
+      {"RUN", "JOB", "TRAINED", "STATE", "ROUNDS", "BOARDS", "RESULT", "WORST BOARD", "MODEL"}};
+  std::string errors;
+  for (const RunResult& run : runs) {
+    rows.push_back({run.id, detail::or_dash(run.job), detail::date_text(run.time),
+                    detail::state_text(run), std::to_string(run.round), std::to_string(run.agents),
+                    detail::result_text(run.accuracy, run.loss), detail::worst_text(run),
+                    detail::or_dash(run.model)});
+    if (run.state == "unreadable" || run.state == "failed")
+      errors += "run " + run.id + ": " + run.ended + "\n";
+  }
+  return laid_out(rows) + errors;
+}
+
+std::string comparison_table(std::span<const RunResult> runs) {
+  namespace detail = runs_tables_detail;
+  std::vector<TableRow> table;
+  const auto add = [&](const char* label, const auto& cell) {
+    TableRow& row = table.emplace_back(1, label);
+    for (const RunResult& run : runs) row.push_back(cell(run));
+  };
+  using R = RunResult;
+  add("run", [](const R& r) { return r.id; });
+  add("job", [](const R& r) { return r.job; });
+  add("trained", [](const R& r) { return detail::date_text(r.time); });
+  add("state", detail::state_text);
+  add("rounds", [](const R& r) { return fmt::format("{} of {}", r.round, r.rounds); });
+  add("training time", [](const R& r) { return human_time(r.training_s); });
+  add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
+  add("result", [](const R& r) { return detail::result_text(r.accuracy, r.loss); });
+  add("trivial answer",
+      [](const R& r) { return detail::result_text(r.trivial_accuracy, r.trivial_loss); });
+  detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
+  std::string models;
+  for (std::size_t i = 0; i < runs.size(); ++i) {
+    for (const BoardResult& one : runs[i].boards)
+      boards.set(one.name, i, detail::result_text(one.accuracy, one.loss));
+    for (const ClassAnswer& one : runs[i].classes)
+      classes.set(one.name, i, detail::result_text(one.accuracy, std::nullopt));
+    detail::add_settings(runs[i], i, settings);
+    if (!runs[i].model.empty())
+      models += "model of run " + runs[i].id + ": " + runs[i].model + "\n";
+  }
+  settings.drop_equal_rows();
+  boards.append_to(table, "by board");
+  classes.append_to(table, "by class");
+  // Long values, such as layers, would widen the columns of all results.
+  std::vector<TableRow> keys;
+  settings.append_to(keys, "keys that differ");
+  return laid_out(table) + (keys.empty() ? "" : laid_out(keys)) + models;
+}
+
+}  // namespace signet

@@ -1,0 +1,93 @@
+// The command `run`.
+#include <utility>
+
+#include "coordinator/app/service.hpp"
+#include "coordinator/daemon/idle_daemon.hpp"
+#include "core/platform/log.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) {
+  if (!std::holds_alternative<StopRun>(order))
+    return order_failed({ErrorKind::Denied,
+                         "it was started with `run`, and trains only that job; `signet-coordinator "
+                         "serve` takes one job after another"});
+  log_info("an operator stops the run; the same command continues it");
+  service.order_stop(true);
+  return std::nullopt;
+}
+
+/// If the control socket cannot be opened, the run continues without answering questions.
+void open_for_operators(Service& service, const Run& run) {
+  if (auto opened = service.open_control(); !opened)
+    log_warning("signet status and agents cannot ask: {}", opened.error().message);
+  service.open_page();
+  service.set_runs({entry_of(run)});
+}
+
+void list_earlier_runs(Service& service, const Run& run) {
+  RunResult own = entry_of(run);
+  auto runs = list_runs(service.folder(), WhichRuns::SetAside, own.id);
+  if (!runs) return log_warning("earlier runs are not listed: {}", runs.error().message);
+  runs->push_back(std::move(own));
+  service.set_runs(std::move(*runs));
+}
+
+/// Completes the job from the boards' data, and opens the run. Returns an exit code if it does not.
+std::optional<ExitCode> open_with_sizes(Service& service, Run& run) {
+  IdleDaemon idle(service.loop_parts());
+  log_info("agents may join at {}", service.transport().agent_endpoint());
+  ServiceManager().ready();
+  auto job = idle.gather_sizes(run.job, run.test_sizes, entry_of(run).id);
+  if (idle.failure()) return fail({ExitCode::Network, *idle.failure()});
+  if (!job) return ExitCode::Done;
+  if (!*job)
+    return fail({ExitCode::Configuration,
+                 {job->error().kind, run.options.job_file + ": " + job->error().message}});
+  run.job = std::move(**job);
+  std::optional<Failure> failed;
+  idle.work_off([&, port = service.transport().update_port()] {
+    failed = prepare_run(run);
+    if (!failed) failed = open_run(run, port);
+  });
+  if (failed) return fail(*failed);
+  if (auto opened = service.transport().reconnect_agents(frame_max(run.network->dimension()));
+      !opened)
+    return fail({ExitCode::Network, opened.error()});
+  return std::nullopt;
+}
+
+}  // namespace
+
+ExitCode run_once(Run& run, Waker& waker, const StopSignals& signals) {
+  std::optional<LongStart> start(std::in_place);
+  if (const auto failed = prepare_run(run)) return fail(*failed);
+  Service service(run.options, run.config, state_path(run.config, run.job), waker, signals);
+  // The ports first: if they are in use, --fresh must not rename the existing run.
+  if (const auto failed =
+          service.open_ports(run.network ? run.network->dimension() : 0,
+                             [&](const RunOrder& order) { return obey_in_run(service, order); }))
+    return fail(*failed);
+  std::optional<ExitCode> ended;
+  if (run.network) {
+    if (const auto failed = open_run(run, service.transport().update_port())) return fail(*failed);
+    open_for_operators(service, run);
+  } else {
+    open_for_operators(service, run);
+    start.reset();
+    ended = open_with_sizes(service, run);
+  }
+  if (!ended) list_earlier_runs(service, run);
+  const Service::Outcome outcome =
+      ended ? Service::Outcome{*ended} : service.train(run, [&start] { start.reset(); });
+  // After `signet stop`, the next command may open the state file at once.
+  run.store.reset();
+  service.operators().answer_waiting(order_done());
+  service.close(outcome.over);
+  return outcome.code;
+}
+
+}  // namespace signet

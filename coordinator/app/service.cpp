@@ -1,0 +1,163 @@
+#include "coordinator/app/service.hpp"
+
+#include <filesystem>
+#include <utility>
+
+#include "coordinator/config/config_keys.hpp"
+#include "coordinator/daemon/calendar.hpp"
+#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/store/saved_runs.hpp"
+#include "core/job/job_card.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+#include "core/platform/net/control_sockets.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+void warn_of_plain_network(const CoordinatorConfig& config) {
+  if (config.encryption == config::EncryptionMode::Off)
+    return log_warning(
+        "encryption is off: any machine that reaches {} can vote and read the traffic; use it "
+        "where you trust every machine",
+        config.listen);
+  log_info("not encrypted: {} is open to this machine alone", config.listen);
+}
+
+CoordinatorConfig with_state(CoordinatorConfig config, std::string state) {
+  config.state = std::move(state);
+  return config;
+}
+
+ModelFile model_file_of(const Run& run) {
+  ModelCard card = model_card(run.job);
+  card.scales_on_boards = run.job.normalise == Normalise::Board;
+  card.shared_layers_only = has_local_layers(run.job.model) || card.scales_on_boards;
+  return {std::filesystem::absolute(export_path(run.config, run.job)),
+          {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config)}};
+}
+
+}  // namespace
+
+RunResult entry_of(const Run& run) {
+  const std::string state = state_path(run.config, run.job);
+  RunResult entry{id_of_run(state), run.job.name};
+  entry.time = unix_time();
+  entry.state_file = std::filesystem::absolute(state).lexically_normal();
+  entry.settings = canonical_text(run.job);
+  return entry;
+}
+
+Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, std::string state,
+                 Waker& waker, const StopSignals& signals)
+    : options_(std::move(options)),
+      configured_(config),
+      config_(with_state(config, std::move(state))),
+      waker_(waker),
+      signals_(signals),
+      started_(steady_now()),
+      budget_(write_limit(config_, lies_on_card(config_.state)), started_) {
+  if (!DiskWrites::are_counted())
+    log_warning(
+        "writes_gb_per_day has no effect, because this kernel does not count disk writes "
+        "(CONFIG_TASK_IO_ACCOUNTING); do not keep the state file on an SD card");
+}
+
+std::optional<Failure> Service::open_ports(std::size_t dimension, Operators::RunOrders run_orders) {
+  std::optional<CoordinatorTransport::Encryption> encryption;
+  if (encrypts(config_)) {
+    no_core_dumps_.emplace();
+    auto fleet = open_fleet(fleet_path(config_, {}), config_.listen_enrolment);
+    if (!fleet) return Failure{ExitCode::State, fleet.error()};
+    fleet_.emplace(std::move(*fleet));
+    encryption = std::move(fleet_->encryption);
+  }
+  auto transport = CoordinatorTransport::open(
+      {config_.listen, config_.listen_updates, frame_max(dimension), 64, std::move(encryption)});
+  if (!transport) return Failure{ExitCode::Network, transport.error()};
+  transport_ = std::move(*transport);
+  operators_.emplace(*transport_, fleet_ ? fleet_->registrar.get() : nullptr,
+                     std::move(run_orders));
+  if (!fleet_) warn_of_plain_network(config_);
+  return std::nullopt;
+}
+
+Status Service::open_control() {
+  const std::string path = control_path(config_, {});
+  remove_dead_sockets(folder_of(path), ".signet" + std::string(kControlSuffix));
+  if (auto opened = transport_->open_control(path); !opened) return opened;
+  log_info("signet status and agents may ask at {}", path);
+  return {};
+}
+
+void Service::open_page() {
+  page_ = signet::open_page(config_, fleet_path(config_, {}), waker_);
+  if (!page_) return;
+  operators_->set_page_links(page_->links);
+  const auto addresses = operators_->addresses_for_boards();
+  page_->feed->set_address(addresses.empty() ? transport_->agent_endpoint() : addresses.front());
+}
+
+void Service::open_mqtt(MqttResults results) {
+  if (!page_ || std::exchange(mqtt_results_, results) == results) return;
+  mqtt_.reset();
+  mqtt_ = signet::open_mqtt(options_, config_, results, *page_->feed, no_core_dumps_);
+}
+
+LoopParts Service::loop_parts() {
+  return {*transport_,
+          *operators_,
+          waker_,
+          signals_,
+          page_ ? page_->feed.get() : nullptr,
+          [this] { reload(); },
+          [this] { return stop_ordered_; },
+          started_,
+          options_.serve};
+}
+
+void Service::set_runs(std::vector<RunResult> runs) {
+  const auto shared = std::make_shared<const std::vector<RunResult>>(std::move(runs));
+  operators_->set_runs(shared);
+  if (page_) page_->feed->set_runs(shared);
+}
+
+/// Applies changed settings of the file if that is possible while the coordinator runs, and logs
+/// the others. An invalid file changes nothing.
+void Service::reload() const {
+  const auto config = read_config(options_);
+  if (!config) {
+    log_error_lines(config.error().message);
+    return log_error("the configuration was not reloaded");
+  }
+  for (const auto& key : coordinator_keys().changed(configured_, *config))
+    log_warning("{}: changed; restart to apply", key);
+  if (auto set = set_log_level(config->log_level); !set) log_error("{}", set.error().message);
+  log_info("the configuration was reloaded: log level {}", config->log_level);
+}
+
+Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready) {
+  log_info("job '{}': {} parameters, {} rounds, kernels {}; agents may join at {}", run.job.name,
+           run.network->dimension(), run.job.stop.rounds, best_kernels().name,
+           transport_->agent_endpoint());
+  if (page_) page_->show_rounds(*run.store);
+  open_mqtt({has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
+  ProgressDisplay progress(options_.progress);
+  const ModelFile model_file = model_file_of(run);
+  CoordinatorDaemon daemon(
+      run.job, {loop_parts(), *run.machine, *run.store, progress, model_file, budget_, disk_writes_,
+                std::move(run.evaluator), id_of_run(state_path(run.config, run.job))});
+  on_ready();
+  const ExitCode code = daemon.run();
+  if (!daemon.summary()) return {code, false, daemon.problem()};
+  return {report_end(run, daemon, transport_->traffic(), code), !daemon.summary()->stopped};
+}
+
+void Service::close(bool over) {
+  if (mqtt_) mqtt_->close(over);
+  if (page_ && over) page_->wait_for_viewers();
+}
+
+}  // namespace signet

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/job/job.hpp"
+
+namespace signet {
+
+// Requests that start and stop runs. The coordinator may have no access to the operator's files, so
+// a client sends them first:
+//   {"version": 1, "ask": "upload"}                     answered with {"number": UPLOAD}
+//   {"version": 1, "ask": "file", "upload": 1, "name": "job.toml", "offset": 0}, a zero byte, bytes
+//   {"version": 1, "ask": "start", "upload": 1, "files": ["/home/me/job.toml"], "data": null,
+//    "agents": null, "seed": null, "rounds": null}      answered with {"number": RUN}
+//   {"version": 1, "ask": "stop"}                       answered with {} when the run has stopped
+//   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
+
+/// The arguments of `signet start`, which are kept with the run. Paths are those of the operator.
+struct RunRequest {
+  std::vector<std::string> files;  ///< the job file, then the files that it names
+  /// File or folder of the test data; "": none. Without a value, the configuration decides.
+  std::optional<std::string> data = {};
+  JobOverrides overrides = {};
+
+  /// Names of the copies in the run's folder.
+  std::string copy_of_file(std::size_t index) const;
+  std::string copy_of_data() const;
+
+  bool operator==(const RunRequest&) const = default;
+};
+
+/// For the run's folder. read_request() fails with Corrupt.
+std::string request_text(const RunRequest& request);
+Result<RunRequest> read_request(std::string_view text);
+
+/// Limit of UploadPart::content in bytes.
+inline constexpr std::size_t kUploadPartMax = std::size_t{256} << 10U;
+
+/// Discards an earlier upload.
+struct BeginUpload {};
+struct UploadPart {
+  std::uint64_t upload = 0;
+  std::string name;  ///< a path within the run's folder
+  std::uint64_t offset = 0;
+  std::string content = {};
+};
+struct StartRun {
+  std::uint64_t upload = 0;
+  RunRequest request;
+};
+struct StopRun {};
+struct ResumeRun {
+  std::uint64_t number = 0;                 ///< 0: the last run
+  std::optional<std::int64_t> rounds = {};  ///< replaces stop.rounds
+};
+using RunOrder = std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun>;
+
+std::string run_order_text(const RunOrder& order);
+/// Returns nothing if the text is no such order. Fails with Malformed if the order is invalid.
+std::optional<Result<RunOrder>> read_run_order(std::string_view question);
+
+/// The number of an upload or run. read_number() fails like read_status().
+std::string number_answer(std::uint64_t number);
+Result<std::uint64_t> read_number(std::string_view answer);
+
+}  // namespace signet

@@ -1,0 +1,184 @@
+#include "coordinator/control/run_results.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/control/envelope.hpp"
+#include "coordinator/control/protocol.hpp"
+
+namespace signet {
+namespace run_results_detail {
+
+template <typename Run, typename Visit>
+void each_run_field(Run& r, bool details, Visit&& visit) {
+  visit("id", r.id);
+  visit("job", r.job);
+  visit("run", r.run);
+  visit("state", r.state);
+  visit("ended", r.ended);
+  visit("time", r.time);
+  visit("round", r.round);
+  visit("rounds", r.rounds);
+  visit("agents", r.agents);
+  visit("training_s", r.training_s);
+  visit("rule", r.rule);
+  visit("accuracy", r.accuracy);
+  visit("loss", r.loss);
+  visit("trivial_accuracy", r.trivial_accuracy);
+  visit("trivial_loss", r.trivial_loss);
+  visit("worst_board", r.worst_board);
+  visit("worst_accuracy", r.worst_accuracy);
+  visit("worst_loss", r.worst_loss);
+  visit("model", r.model);
+  visit("state_file", r.state_file);
+  if (!details) return;
+  visit.later("boards", r.boards);
+  visit.later("classes", r.classes);
+  visit.later("settings", r.settings);
+}
+
+Json list_of(std::span<const RunResult> runs, bool details) {
+  Json list = Json::array();
+  for (const RunResult& run : runs)
+    each_run_field(run, details, FieldWriter{list.emplace_back(Json::object())});
+  return Json{{"runs", std::move(list)}};
+}
+
+void add_holdout(const StatusAnswer& saved, StatusAnswer& status) {
+  status.holdout_accuracy = saved.holdout_accuracy;
+  status.holdout_loss = saved.holdout_loss;
+  status.holdout_boards = saved.holdout_boards;
+  status.holdout_classes = saved.holdout_classes;
+  status.holdout_worst = saved.holdout_worst;
+  status.holdout_worst_accuracy = saved.holdout_worst_accuracy;
+  status.holdout_worst_loss = saved.holdout_worst_loss;
+}
+
+}  // namespace run_results_detail
+
+Bytes pack_results(const SavedResults& results) {
+  Json json{{"time", results.time}, {"boards", to_json_value(results.boards)}};
+  each_status_field(results.status, FieldWriter{json});
+  return to_bytes(view_bytes(written(json)));
+}
+
+Result<SavedResults> unpack_results(ByteView saved) {
+  SavedResults results;
+  if (saved.empty()) return results;
+  const Json json = Json::parse(to_text(saved), nullptr, false);
+  FieldReader reader{json, ""};
+  reader("time", results.time);
+  reader("boards", results.boards);
+  each_status_field(results.status, reader);
+  if (reader.wrong.empty()) return results;
+  return Error{ErrorKind::Corrupt, "the saved results of the boards cannot be read"};
+}
+
+std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
+  std::vector<BoardResult> boards;
+  for (const AgentAnswer& a : agents) {
+    if (a.samples == 0 && a.remark.empty()) continue;
+    boards.push_back(
+        {a.name, a.samples, a.holdout_samples, a.holdout_accuracy, a.holdout_loss, a.remark});
+  }
+  return boards;
+}
+
+void add_saved(const SavedResults& saved, StatusAnswer& status) {
+  const StatusAnswer& earlier = saved.status;
+  if (status.holdout_boards == 0 && status.test_classes.empty())
+    status.confusion = earlier.confusion;
+  if (status.holdout_boards == 0) run_results_detail::add_holdout(earlier, status);
+  if (status.test_classes.empty() && status.confusion == earlier.confusion)
+    status.test_classes = earlier.test_classes;
+  if (status.rule.empty()) status.rule = earlier.rule;
+  if (status.differences.empty()) status.differences = earlier.differences;
+}
+
+void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
+  for (AgentAnswer& agent : agents) {
+    const auto board = std::ranges::lower_bound(saved.boards, agent.name, {}, &BoardResult::name);
+    if (board == saved.boards.end() || board->name != agent.name || agent.holdout_samples > 0)
+      continue;
+    agent.holdout_samples = board->holdout_samples;
+    agent.holdout_accuracy = board->accuracy;
+    agent.holdout_loss = board->loss;
+  }
+}
+
+RunResult with_figures(RunResult run, const StatusAnswer& status,
+                       std::span<const AgentAnswer> agents) {
+  run.job = status.job;
+  run.run = status.run;
+  run.state = status.state;
+  run.ended = status.ended;
+  run.round = status.round;
+  run.rounds = status.rounds;
+  run.training_s = status.training_s;
+  run.rule = status.rule;
+  run.accuracy = status.test_accuracy ? status.test_accuracy : status.quality.accuracy;
+  run.loss = status.test_loss ? status.test_loss : status.quality.loss;
+  run.trivial_accuracy = status.quality.trivial_accuracy;
+  run.trivial_loss = status.quality.trivial_loss;
+  run.worst_board = status.holdout_worst;
+  run.worst_accuracy = status.holdout_worst_accuracy;
+  run.worst_loss = status.holdout_worst_loss;
+  run.model = status.model;
+  run.boards = board_results(agents);
+  run.agents = static_cast<std::uint64_t>(
+      std::ranges::count_if(run.boards, [](const BoardResult& one) { return one.samples > 0; }));
+  run.classes = status.test_classes.empty() ? status.holdout_classes : status.test_classes;
+  return run;
+}
+
+std::string runs_question(std::string_view id) {
+  return written(Json{{"version", kControlProtocol}, {"ask", "runs"}, {"id", std::string(id)}});
+}
+
+std::optional<std::string> read_runs_question(std::string_view question) {
+  const auto opened = open_question(question);
+  if (!opened || opened->first != "runs") return std::nullopt;
+  std::string id;
+  FieldReader{opened->second, ""}.later("id", id);
+  return id;
+}
+
+std::vector<RunResult> select_runs(std::span<const RunResult> runs, std::string_view id,
+                                   const StatusAnswer& status,
+                                   std::span<const AgentAnswer> agents) {
+  std::vector<RunResult> selected;
+  for (const RunResult& run : runs) {
+    if (!id.empty() && run.id != id) continue;
+    const bool open = run.id == status.id && is_open_state(status.state);
+    selected.push_back(open ? with_figures(run, status, agents) : run);
+  }
+  return selected;
+}
+
+std::string runs_answer(std::span<const RunResult> runs, bool details) {
+  return enveloped("answer", run_results_detail::list_of(runs, details));
+}
+
+Result<std::vector<RunResult>> read_runs(std::string_view answer) {
+  const auto json = open_answer(answer);
+  if (!json) return json.error();
+  const auto list = json->find("runs");
+  if (list == json->end() || !list->is_array()) return no_answer("\"runs\" is missing or wrong");
+  std::vector<RunResult> runs;
+  for (const Json& one : *list) {
+    FieldReader reader{one, ""};
+    run_results_detail::each_run_field(runs.emplace_back(), true, reader);
+    if (!reader.wrong.empty()) return no_answer("\"" + reader.wrong + "\" is missing or wrong");
+  }
+  return runs;
+}
+
+std::string runs_json(std::span<const RunResult> runs, bool details) {
+  return written(run_results_detail::list_of(runs, details), 2) + "\n";
+}
+
+bool is_open_state(std::string_view state) {
+  return state == "waiting" || state == "collecting" || state == "ending" || state == "ended";
+}
+
+}  // namespace signet

@@ -1,0 +1,82 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "coordinator/control/answers.hpp"
+#include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
+
+namespace signet {
+
+/// The results by board and class that a run keeps in its state file.
+struct SavedResults {
+  std::int64_t time = 0;  ///< of the last training, in seconds since 1970; 0: unknown
+  StatusAnswer status;    ///< only the fields that add_saved() reads are of use
+  std::vector<BoardResult> boards;
+};
+
+Bytes pack_results(const SavedResults& results);
+/// No bytes are results without figures. Fails with Corrupt.
+Result<SavedResults> unpack_results(ByteView saved);
+
+/// The agents that have taken part or tried to.
+std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents);
+
+/// Fills in what is unknown in `status` or `agents`, for example after a restart.
+void add_saved(const SavedResults& saved, StatusAnswer& status);
+void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents);
+
+/// A run in the list of runs. Fields are the keys of `signet runs --json`.
+struct RunResult {
+  std::string id;  ///< its number under `serve`, else the name of its state file without .signet
+  std::string job = {}, run = {};
+  std::string state = {};  ///< as in StatusAnswer, or "unreadable"
+  std::string ended = {};  ///< the reason, or the error
+  std::int64_t time = 0;   ///< see SavedResults
+  std::uint64_t round = 0, rounds = 0, agents = 0;
+  double training_s = 0;
+  std::string rule = {};
+  std::optional<double> accuracy = {}, loss = {}, trivial_accuracy = {}, trivial_loss = {};
+  std::string worst_board = {};
+  std::optional<double> worst_accuracy = {}, worst_loss = {};
+  std::string model = {}, state_file = {};
+  // Details, which are only sent for a single run:
+  std::vector<BoardResult> boards = {};
+  std::vector<ClassAnswer> classes = {};
+  std::string settings = {};  ///< the complete job: canonical_text()
+};
+/// The oldest first.
+using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
+
+/// `run` with the figures of `status` and `agents`.
+RunResult with_figures(RunResult run, const StatusAnswer& status,
+                       std::span<const AgentAnswer> agents);
+
+// Questions about runs:
+//   {"version": 1, "ask": "runs"}                answered with {"runs": [...]}, without details
+//   {"version": 1, "ask": "runs", "id": "3"}     answered with that run and its details, or none
+
+std::string runs_question(std::string_view id);
+/// For the coordinator: the id, or "" for all runs; nothing if this is another question.
+std::optional<std::string> read_runs_question(std::string_view question);
+/// The runs that a question selects. The figures of the open run are those of `status` and
+/// `agents`.
+std::vector<RunResult> select_runs(std::span<const RunResult> runs, std::string_view id,
+                                   const StatusAnswer& status, std::span<const AgentAnswer> agents);
+std::string runs_answer(std::span<const RunResult> runs, bool details);
+/// For clients. Fails like read_status().
+Result<std::vector<RunResult>> read_runs(std::string_view answer);
+
+/// {"runs": [...]} with a final line break, for programs.
+std::string runs_json(std::span<const RunResult> runs, bool details);
+
+/// True unless the state is that of a run which no coordinator has open.
+bool is_open_state(std::string_view state);
+
+}  // namespace signet

@@ -1,0 +1,90 @@
+#include "coordinator/control/waiting_boards.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "coordinator/control/remarks.hpp"
+#include "core/base/name.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+namespace waiting_boards_detail {
+
+SendTo no_run(const PeerId& peer) {
+  return {peer, encode(Refuse{RefusalReason::NotBegun, "the coordinator has no run", {}})};
+}
+
+const AgentAnswer* named(std::span<const AgentAnswer> agents, const std::string& name) {
+  const auto found = std::ranges::lower_bound(agents, name, {}, &AgentAnswer::name);
+  return found != agents.end() && found->name == name ? &*found : nullptr;
+}
+
+}  // namespace waiting_boards_detail
+
+void WaitingBoards::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
+  if (const auto* message = std::get_if<PeerMessage>(&event)) receive(now, *message, actions);
+  if (const auto* gone = std::get_if<PeerGone>(&event)) remove_peer(gone->peer);
+  if (const auto* revoked = std::get_if<AgentRevoked>(&event)) boards_.erase(revoked->name);
+  if (const auto* renamed = std::get_if<AgentRenamed>(&event))
+    if (auto board = boards_.extract(renamed->from))
+      boards_.insert_or_assign(renamed->to, std::move(board.mapped()));
+  if (now < next_check_) return;
+  next_check_ = now + kCheckEvery;
+  std::erase_if(boards_,
+                [now](const auto& one) { return now - one.second.last_heard >= kSilence; });
+  for (const auto& [name, board] : boards_)
+    if (board.last_heard != now) actions.emplace_back(waiting_boards_detail::no_run(board.peer));
+}
+
+void WaitingBoards::receive(Instant now, const PeerMessage& event, CoordinatorActions& actions) {
+  if (std::holds_alternative<Goodbye>(event.message)) return remove_peer(event.peer);
+  const auto* hello = std::get_if<Hello>(&event.message);
+  if (hello == nullptr) {
+    actions.emplace_back(
+        SendTo{event.peer, encode(Refuse{RefusalReason::UnknownPeer, "say hello first", {}})});
+    return;
+  }
+  // Without keys, anybody can invent names.
+  const bool proven = !event.name.empty();
+  const std::string& name = proven ? event.name : hello->name;
+  if (proven || boards_.contains(name) || (is_name(name) && boards_.size() < kUnreadyMax))
+    boards_[name] = {event.peer, now};
+  actions.emplace_back(waiting_boards_detail::no_run(event.peer));
+}
+
+void WaitingBoards::remove_peer(const PeerId& peer) {
+  std::erase_if(boards_, [&peer](const auto& one) { return one.second.peer == peer; });
+}
+
+AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> connected,
+                                   std::span<const AgentAnswer> last_run, const Enrolment* fleet,
+                                   std::string_view after) {
+  std::set<std::string> names;
+  const auto add = [&](const std::string& name) {
+    if (name > after) names.insert(name);
+    if (names.size() > kAgentsPerAnswer + 1) names.erase(std::prev(names.end()));
+  };
+  for (const AgentAnswer& agent : connected) add(agent.name);
+  if (fleet == nullptr) {
+    for (const AgentAnswer& agent : last_run) add(agent.name);
+  } else {
+    for (const auto& [name, key] : fleet->names()) add(name);
+    for (const std::string& name : fleet->revoked_names()) add(name);
+  }
+  AgentsAnswer answer;
+  for (const std::string& name : names) {
+    answer.more = answer.agents.size() == kAgentsPerAnswer;
+    if (answer.more) break;
+    const AgentAnswer* before = waiting_boards_detail::named(last_run, name);
+    const AgentAnswer* here = waiting_boards_detail::named(connected, name);
+    AgentAnswer& agent = answer.agents.emplace_back(before != nullptr ? *before : AgentAnswer());
+    agent.name = name;
+    agent.state = here != nullptr ? here->state : to_string(AgentState::Absent);
+    if (here != nullptr) agent.heard_s = here->heard_s;
+    if (!agent.remark.empty()) agent.remark.insert(0, "in the last run: ");
+    if (fleet != nullptr) agent.key = fleet->names().contains(name) ? "enrolled" : "revoked";
+  }
+  return answer;
+}
+
+}  // namespace signet

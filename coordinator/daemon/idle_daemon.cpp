@@ -1,0 +1,172 @@
+#include "coordinator/daemon/idle_daemon.hpp"
+
+#include <utility>
+
+#include "coordinator/control/remarks.hpp"
+#include "coordinator/control/words.hpp"
+#include "coordinator/daemon/memory_allowance.hpp"
+#include "coordinator/store/saved_rounds.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+IdleDaemon::IdleDaemon(LoopParts parts) : parts_(std::move(parts)), worker_(parts_.waker) {
+  guard_.begin();
+}
+
+void IdleDaemon::turn() {
+  parts_.transport.wait(parts_.waker, MemoryGuard::kEvery);
+  parts_.waker.drain();
+  parts_.reload_if_asked(service_);
+  worker_.complete();
+  parts_.receive([this](const CoordinatorEvent& event) { return step(event), true; });
+  step(TimePassed{});
+  parts_.operators.answer_question(*this);
+  parts_.operators.enrol_board();
+  const Instant now = steady_now();
+  // Loading test data may take any amount of memory.
+  if (!working_ && guard_.due(now))
+    if (auto guarded = guard_.check(now, memory_allowance(0, 0), parts_.transport, [] {}); !guarded)
+      failure_ = guarded.error();
+  if (parts_.page != nullptr && parts_.page->wanted())
+    parts_.page->show_idle(status(now),
+                           all_agents([&](std::string_view after) { return agents(after, now); }),
+                           parts_.operators.fleet() != nullptr, now);
+  service_.alive(now);
+  if (service_.listens(now)) service_.say(now, status_line(now));
+}
+
+void IdleDaemon::step(const CoordinatorEvent& event) {
+  CoordinatorActions actions;
+  const bool sizes = sizing_ && !sizing_->result();
+  sizes ? sizing_->step(steady_now(), event, actions) : boards_.step(steady_now(), event, actions);
+  std::vector<PeerId> gone;
+  for (const CoordinatorAction& action : actions) {
+    if (const auto* to = std::get_if<SendTo>(&action))
+      if (parts_.transport.deliver(to->peer, to->frames) == Sent::NoPeer) gone.push_back(to->peer);
+    if (const auto* note = std::get_if<Note>(&action)) log_note(*note);
+  }
+  for (PeerId& peer : gone) step(PeerGone{std::move(peer)});
+}
+
+void IdleDaemon::work_off(const std::function<void()>& work) {
+  working_ = true;
+  worker_.post([&]() -> Worker::Completion {
+    work();
+    return [this] { working_ = false; };
+  });
+  while (working_) {
+    turn();
+    if (parts_.signals.received() != 0) service_.extend(steady_now());
+  }
+  guard_.begin();
+}
+
+std::optional<Result<Job>> IdleDaemon::gather_sizes(const Job& job, DataSizes test,
+                                                    const std::string& id) {
+  StatusAnswer run;
+  run.job = job.name;
+  run.id = id;
+  run.rounds = job.stop.rounds;
+  run.agents_wanted = job.round.agents;
+  run.quorum = job.round.quorum;
+  set_starting(std::move(run));
+  log_info("job '{}' takes the sizes of its model from the boards' data; waiting for {}", job.name,
+           counted(job.round.agents, "agent"));
+  // On a new connection, agents send their hello at once.
+  if (auto opened = parts_.transport.reconnect_agents(frame_max(0)); !opened)
+    failure_ = opened.error();
+  boards_ = {};
+  sizing_.emplace(job, std::move(test));
+  while (!sizing_->result() && !parts_.must_stop() && !failure_) turn();
+  auto result = sizing_->result();
+  sizing_.reset();
+  return result;
+}
+
+void IdleDaemon::resume() {
+  boards_ = {};
+  guard_.begin();
+  changed();
+}
+
+void IdleDaemon::set_last_run(std::optional<SavedRun> run) {
+  last_ = std::move(run);
+  changed();
+}
+
+void IdleDaemon::set_starting(std::optional<StatusAnswer> run) {
+  starting_ = std::move(run);
+  changed();
+}
+
+void IdleDaemon::set_problem(std::string problem) {
+  problem_ = std::move(problem);
+  changed();
+}
+
+void IdleDaemon::changed() const {
+  if (parts_.page != nullptr) parts_.page->expire();
+}
+
+StatusAnswer IdleDaemon::status(Instant now) const {
+  StatusAnswer answer = starting_ ? *starting_ : last_ ? last_->status : StatusAnswer();
+  answer.serving = parts_.serving;
+  answer.problem = problem_;
+  answer.uptime_s = seconds(now - parts_.started);
+  answer.agents_live = sizing_ ? sizing_->boards().size() : boards_.boards().size();
+  if (!starting_ && !last_) answer.state = "idle";
+  if (!starting_) return answer;
+  answer.state = sizing_ ? "waiting" : "starting";
+  answer.ended.clear();
+  if (!sizing_) return answer;
+  answer.agents_known = answer.agents_live;
+  for (const auto& [name, board] : sizing_->boards()) answer.agents_ready += board.sizes ? 1U : 0U;
+  answer.waiting = sizing_->missing() > 0
+                       ? "waiting for " + counted(sizing_->missing(), "more agent")
+                       : "waiting for agents to read their data";
+  return answer;
+}
+
+std::vector<AgentAnswer> IdleDaemon::connected(Instant now) const {
+  std::vector<AgentAnswer> agents;
+  const auto add = [&](const std::string& name, AgentState state, Instant heard) {
+    AgentAnswer& agent = agents.emplace_back();
+    agent.name = name;
+    agent.state = to_string(state);
+    agent.heard_s = seconds(now - heard);
+  };
+  if (!sizing_) {
+    for (const auto& [name, board] : boards_.boards())
+      add(name, AgentState::Idle, board.last_heard);
+    return agents;
+  }
+  for (const auto& [name, board] : sizing_->boards())
+    add(name, board.sizes ? AgentState::Ready : AgentState::Loading, board.last_heard);
+  return agents;
+}
+
+AgentsAnswer IdleDaemon::agents(std::string_view after, Instant now) const {
+  std::span<const AgentAnswer> before;
+  if (last_ && !starting_) before = last_->agents;
+  return answer_waiting_agents(connected(now), before, parts_.operators.fleet(), after);
+}
+
+Result<RoundRows> IdleDaemon::rounds(RoundId first) {
+  if (starting_ || !last_ || last_->result.state_file.empty()) return RoundRows{};
+  const auto store = open_saved_run(last_->result.state_file);
+  if (!store) return store.error();
+  return saved_rounds(**store, first, kRoundsPerAnswer);
+}
+
+std::string IdleDaemon::status_line(Instant now) const {
+  const StatusAnswer answer = status(now);
+  if (!problem_.empty()) return "run " + answer.id + " cannot continue: " + problem_;
+  if (starting_) return sizing_ ? answer.waiting : "opening run " + answer.id;
+  return (last_ ? "run " + answer.id + ": " + answer.state : "no run yet") + "; " +
+         counted(answer.agents_live, "agent") + " connected";
+}
+
+}  // namespace signet

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "coordinator/control/waiting_boards.hpp"
+#include "coordinator/daemon/loop_parts.hpp"
+#include "coordinator/round/sizing.hpp"
+#include "coordinator/store/saved_runs.hpp"
+#include "core/platform/threads/worker.hpp"
+
+namespace signet {
+
+/// The event loop while no run is open. Boards can enrol and stay connected, and operators and the
+/// page get the results of the last run.
+class IdleDaemon final : public RunView {
+ public:
+  explicit IdleDaemon(LoopParts parts);
+
+  /// Waits a tenth of a second at most, and handles what has arrived.
+  void turn();
+  /// Set if the coordinator does not listen any more, and must end.
+  const std::optional<Error>& failure() const { return failure_; }
+  /// Runs `work` on another thread, and turns meanwhile.
+  void work_off(const std::function<void()>& work);
+  /// Turns until the boards have given a job its open sizes. Returns Sizing::result(), or nothing
+  /// after a stop or failure(). `id` is that of the run.
+  std::optional<Result<Job>> gather_sizes(const Job& job, DataSizes test, const std::string& id);
+
+  /// Forgets the connections, after another loop has had them.
+  void resume();
+  void set_last_run(std::optional<SavedRun> run);
+  const std::optional<SavedRun>& last_run() const { return last_; }
+  /// Shows the state "starting" for this run; none: that of the last run.
+  void set_starting(std::optional<StatusAnswer> run);
+  /// See StatusAnswer::problem.
+  void set_problem(std::string problem);
+
+  StatusAnswer status(Instant now) const override;
+  AgentsAnswer agents(std::string_view after, Instant now) const override;
+  Result<RoundRows> rounds(RoundId first) override;
+  bool has_taken_part(const std::string& /*name*/) const override { return false; }
+  void fleet_changed(const CoordinatorEvent& event) override { step(event); }
+
+ private:
+  void step(const CoordinatorEvent& event);
+  std::vector<AgentAnswer> connected(Instant now) const;
+  std::string status_line(Instant now) const;
+  void changed() const;
+
+  LoopParts parts_;
+  WaitingBoards boards_;
+  std::optional<Sizing> sizing_;
+  std::optional<SavedRun> last_;
+  std::optional<StatusAnswer> starting_;
+  std::string problem_;
+  std::optional<Error> failure_;
+  bool working_ = false;
+  MemoryGuard guard_;
+  ServiceManager service_;
+  Worker worker_;
+};
+
+}  // namespace signet

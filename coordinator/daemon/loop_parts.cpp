@@ -1,0 +1,82 @@
+#include "coordinator/daemon/loop_parts.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
+#include "core/platform/process/process.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr int kFramesPerTurn = 256;
+
+}  // namespace
+
+void LoopParts::reload_if_asked(const ServiceManager& service) const {
+  if (!signals.take_reload()) return;
+  service.reloading(steady_now());
+  reload();
+  service.ready();
+}
+
+void LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step) const {
+  Received received;
+  for (int n = 0; n < kFramesPerTurn && transport.receive(received); ++n) {
+    std::string name;
+    if (const Enrolment* fleet = operators.fleet()) {
+      // The transport only accepts messages with a known key.
+      const std::string* found = fleet->name_of(received.key);
+      if (found == nullptr) continue;
+      name = *found;
+    }
+    std::vector<ByteView> frames;
+    for (const auto& frame : received.frames) frames.push_back(frame->bytes());
+    auto message = decode(frames);
+    const bool more = message
+                          ? step(PeerMessage{received.peer, std::move(*message), std::move(name)})
+                          : step(PeerGarbage{received.peer, message.error().message});
+    if (!more) return;
+  }
+}
+
+void LoopParts::drop_messages() const {
+  Received unread;
+  for (int n = 0; n < kFramesPerTurn && transport.receive(unread); ++n) continue;
+  if (operators.fleet() == nullptr) return;
+  for (int n = 0; n < kFramesPerTurn && transport.receive_enrolment(unread); ++n) continue;
+}
+
+void log_note(const Note& note) {
+  if (note.level == NoteLevel::Debug) return log_debug("{}", note.text);
+  log_at(note.level == NoteLevel::Info ? LogLevel::Info : LogLevel::Warning, "{}", note.text);
+}
+
+void MemoryGuard::begin() {
+  if (const auto memory = resident_memory()) usual_ = memory->now;
+}
+
+Status MemoryGuard::check(Instant now, std::uint64_t allowance, CoordinatorTransport& transport,
+                          const std::function<void()>& before_log) {
+  next_ = now + kEvery;
+  const auto memory = resident_memory();
+  if (!memory || memory->now <= usual_ + allowance) return {};
+  before_log();
+  log_warning(
+      "{} MB of memory, more than this run can need: a peer may be sending an endless message; "
+      "dropping all connections, agents come back by themselves",
+      memory->now / 1'000'000);
+  return_freed_memory();
+  Status opened = transport.reopen();
+  return_freed_memory();
+  keep_freed_memory();
+  // Memory that remains was needed after all, and must not count as an attack again.
+  if (const auto left = resident_memory())
+    usual_ = std::max(usual_, left->now - std::min(left->now, allowance / 2));
+  return opened;
+}
+
+}  // namespace signet

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "coordinator/control/answer.hpp"
+#include "coordinator/control/orders.hpp"
+#include "coordinator/control/round_rows.hpp"
+#include "coordinator/control/run_orders.hpp"
+#include "coordinator/control/run_results.hpp"
+#include "coordinator/enrolment/registrar.hpp"
+#include "core/platform/net/transport.hpp"
+
+namespace signet {
+
+/// What operators need from an event loop, with or without an open run.
+class RunView {
+ public:
+  virtual ~RunView() = default;
+
+  virtual StatusAnswer status(Instant now) const = 0;
+  /// See answer_agents().
+  virtual AgentsAnswer agents(std::string_view after, Instant now) const = 0;
+  virtual Result<RoundRows> rounds(RoundId first) = 0;
+  /// True if no other agent may be renamed to this name.
+  virtual bool has_taken_part(const std::string& name) const = 0;
+  /// AgentRevoked or AgentRenamed.
+  virtual void fleet_changed(const CoordinatorEvent& event) = 0;
+};
+
+/// Answers operators, and boards that want to join the fleet. It outlasts the runs.
+class Operators {
+ public:
+  /// Returns the answer, or nothing to answer later with answer_waiting().
+  using RunOrders = std::function<std::optional<std::string>(const RunOrder&)>;
+
+  /// `registrar` is null without keys: anybody may take part.
+  Operators(CoordinatorTransport& transport, Registrar* registrar, RunOrders run_orders)
+      : transport_(transport), registrar_(registrar), run_orders_(std::move(run_orders)) {}
+
+  const Enrolment* fleet() const { return registrar_ != nullptr ? &registrar_->fleet() : nullptr; }
+  /// Addresses at which boards can probably reach this coordinator.
+  std::vector<std::string> addresses_for_boards() const;
+  void set_page_links(std::vector<std::string> links) { page_links_ = std::move(links); }
+  void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
+
+  /// Each handles at most one request.
+  void answer_question(RunView& view);
+  void enrol_board();
+  /// Answers all orders whose answer was put off.
+  void answer_waiting(const std::string& answer);
+
+ private:
+  std::optional<std::string> answer_to(std::string_view question, RunView& view);
+  void send(const Received& question, const std::string& answer);
+  std::string carry_out(const MakeToken& order, RunView& view);
+  std::string carry_out(const ListTokens& order, RunView& view);
+  std::string carry_out(const WithdrawToken& order, RunView& view);
+  std::string carry_out(const RevokeAgent& order, RunView& view);
+  std::string carry_out(const RenameAgent& order, RunView& view);
+
+  CoordinatorTransport& transport_;
+  Registrar* registrar_;
+  RunOrders run_orders_;
+  std::vector<std::string> page_links_;
+  SharedRuns runs_ = std::make_shared<const std::vector<RunResult>>();
+  std::vector<Received> waiting_;
+};
+
+}  // namespace signet

@@ -1,0 +1,191 @@
+#include "coordinator/store/run_folders.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
+#include "core/platform/system_error.hpp"
+
+namespace signet {
+namespace run_folders_detail {
+
+constexpr const char* kRequest = "/request.json";
+constexpr const char* kFailure = "/failure.txt";
+
+/// 0 unless `text` is a number as std::to_string() writes it.
+std::uint64_t number_in(std::string_view text) {
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return std::to_string(number) == text ? number : 0;
+}
+
+Status remove_folder(const std::string& path) {
+  std::error_code failed;
+  std::filesystem::remove_all(path, failed);
+  return failed ? system_error(failed.value(), path, "cannot be deleted") : Status();
+}
+
+Status synchronise_files(const std::string& folder) {
+  const auto names = list_folder(folder);
+  if (!names) return names.error();
+  for (const std::string& name : *names) {
+    const std::string path = folder + "/" + name;
+    if (name.ends_with('/')) {
+      if (auto done = synchronise_files(path); !done) return done;
+      continue;
+    }
+    auto file = PlainFile::open(path);
+    if (!file) return file.error();
+    if (auto done = file->synchronise(); !done) return done;
+  }
+  return {};
+}
+
+}  // namespace run_folders_detail
+
+RunFolders::RunFolders(const std::string& folder)
+    : root_((std::filesystem::absolute(folder) / "runs").lexically_normal()) {}
+
+bool RunFolders::is_run_folder(const std::string& path) {
+  return run_folders_detail::number_in(std::filesystem::path(path).filename().string()) != 0 &&
+         exists(path + run_folders_detail::kRequest);
+}
+
+std::uint64_t RunFolders::number_of(const RunResult& run) const {
+  const std::string path = root_ + "/" + run.id;
+  const bool here = run.state_file.empty() || folder_of(run.state_file) == path;
+  return here && is_run_folder(path) ? run_folders_detail::number_in(run.id) : 0;
+}
+
+Result<std::vector<std::uint64_t>> RunFolders::numbers() const {
+  std::vector<std::uint64_t> numbers;
+  std::error_code failed;
+  if (!std::filesystem::is_directory(root_, failed)) return numbers;
+  const auto names = names_in(root_, "");
+  if (!names) return names.error();
+  for (const std::string& name : *names)
+    if (is_run_folder(root_ + "/" + name)) numbers.push_back(run_folders_detail::number_in(name));
+  std::ranges::sort(numbers);
+  return numbers;
+}
+
+Status RunFolders::clear_incoming() const {
+  return run_folders_detail::remove_folder(incoming());
+}
+
+Status RunFolders::receive(const UploadPart& part) const {
+  const std::string path = incoming() + "/" + part.name;
+  std::error_code failed;
+  std::filesystem::create_directories(folder_of(path), failed);
+  if (failed) return system_error(failed.value(), folder_of(path), "cannot be created");
+  auto file = PlainFile::open(path);
+  if (!file) return file.error();
+  const auto size = file->size();
+  if (!size) return size.error();
+  if (*size != part.offset)
+    return Error{ErrorKind::Malformed, part.name + ": its parts were not sent in order"};
+  return file->write_at(part.offset, std::array{view_bytes(part.content)});
+}
+
+Result<std::uint64_t> RunFolders::accept(const RunRequest& request) const {
+  const auto taken = numbers();
+  if (!taken) return taken.error();
+  std::uint64_t number = taken->empty() ? 1 : taken->back() + 1;
+  while (exists(folder(number))) ++number;
+  if (auto done = run_folders_detail::synchronise_files(incoming()); !done) return done.error();
+  const std::string text = request_text(request);
+  if (auto done =
+          write_file_atomically(incoming() + run_folders_detail::kRequest, view_bytes(text));
+      !done)
+    return done.error();
+  if (auto done = rename_file(incoming(), folder(number)); !done) return done.error();
+  return number;
+}
+
+Status RunFolders::remove(std::uint64_t number) const {
+  return run_folders_detail::remove_folder(folder(number));
+}
+
+Result<RunRequest> RunFolders::request(std::uint64_t number) const {
+  const std::string path = folder(number) + run_folders_detail::kRequest;
+  if (!exists(path))
+    return Error{ErrorKind::Missing,
+                 "there is no run " + std::to_string(number) + "; `signet runs` lists the runs"};
+  const auto text = read_file(path);
+  if (!text) return text.error();
+  auto request = read_request(to_text(*text));
+  if (!request) return Error{request.error().kind, path + ": " + request.error().message};
+  return request;
+}
+
+Status RunFolders::save_request(std::uint64_t number, const RunRequest& request) const {
+  const std::string text = request_text(request);
+  return write_file_atomically(folder(number) + run_folders_detail::kRequest, view_bytes(text));
+}
+
+Status RunFolders::save_failure(std::uint64_t number, const std::string& why) const {
+  const std::string path = folder(number) + run_folders_detail::kFailure;
+  return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
+}
+
+Result<std::uint64_t> RunFolders::active() const {
+  const std::string path = root_ + "/active";
+  if (!exists(path)) return std::uint64_t{0};
+  const auto bytes = read_file(path);
+  if (!bytes) return bytes.error();
+  const std::string text = to_text(*bytes);
+  return run_folders_detail::number_in(text.substr(0, text.find('\n')));
+}
+
+Status RunFolders::set_active(std::uint64_t number) const {
+  const std::string path = root_ + "/active", text = std::to_string(number) + "\n";
+  const Status saved = write_file_atomically(path, view_bytes(text));
+  // A run can also be stopped on a full disk.
+  return !saved && number == 0 ? remove_file(path) : saved;
+}
+
+std::string RunFolders::state_file(std::uint64_t number) const {
+  const auto names = names_in(folder(number), ".signet");
+  return names && !names->empty() ? folder(number) + "/" + names->front() : "";
+}
+
+Result<SavedRun> RunFolders::read(std::uint64_t number) const {
+  if (const std::string state = state_file(number); !state.empty()) return read_saved_run(state);
+  const auto asked = request(number);
+  if (!asked) return asked.error();
+  const auto job =
+      load_job(asked->files.front(), asked->overrides, read_copies(folder(number), *asked));
+  if (!job) return job.error();
+  const auto failure = read_file(folder(number) + run_folders_detail::kFailure);
+  SavedRun run;
+  run.status.id = std::to_string(number);
+  run.status.job = job->name;
+  run.status.rounds = job->stop.rounds;
+  run.status.agents_wanted = job->round.agents;
+  run.status.state = failure ? "failed" : "stopped";
+  run.status.ended = failure ? to_text(*failure) : "stopped";
+  run.result = with_figures({run.status.id}, run.status, {});
+  run.result.time = last_change(folder(number));
+  run.result.settings = canonical_text(*job);
+  return run;
+}
+
+ReadFile read_copies(std::string folder, RunRequest request) {
+  return [folder = std::move(folder),
+          request = std::move(request)](const std::string& path) -> Result<Bytes> {
+    const auto found = std::ranges::find(request.files, path);
+    if (found == request.files.end())
+      return Error{ErrorKind::Missing, path +
+                                           ": was not sent with the job; use the signet of the "
+                                           "coordinator's release"};
+    const auto index = static_cast<std::size_t>(found - request.files.begin());
+    return read_file(folder + "/" + request.copy_of_file(index));
+  };
+}
+
+}  // namespace signet

@@ -1,0 +1,62 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "coordinator/control/run_orders.hpp"
+#include "coordinator/store/saved_runs.hpp"
+#include "core/base/data_files.hpp"
+
+namespace signet {
+
+/// The runs of `signet-coordinator serve`, in runs/ below the coordinator's folder:
+///
+///     N/          job.toml, files/ and data/ as they were sent; request.json; state file; model
+///     incoming/   an upload that was not accepted yet
+///     active      the number of the run to continue after a restart
+///
+/// Changes are on the disk when a function returns. Functions fail like write_file_atomically().
+class RunFolders {
+ public:
+  explicit RunFolders(const std::string& folder);
+
+  static bool is_run_folder(const std::string& path);
+  std::string folder(std::uint64_t number) const { return root_ + "/" + std::to_string(number); }
+  std::string incoming() const { return root_ + "/incoming"; }
+  /// 0 unless `run` is one of these runs, and still there.
+  std::uint64_t number_of(const RunResult& run) const;
+  /// In ascending order.
+  Result<std::vector<std::uint64_t>> numbers() const;
+
+  /// Deletes an earlier upload.
+  Status clear_incoming() const;
+  /// Parts of a file must be in order; otherwise Malformed.
+  Status receive(const UploadPart& part) const;
+  /// Makes the upload a run, and returns its number.
+  Result<std::uint64_t> accept(const RunRequest& request) const;
+  Status remove(std::uint64_t number) const;
+
+  /// Fails with Missing if there is no such run, or Corrupt.
+  Result<RunRequest> request(std::uint64_t number) const;
+  Status save_request(std::uint64_t number, const RunRequest& request) const;
+  /// For a run without a state file: why none could be made; "" if that is no longer so.
+  Status save_failure(std::uint64_t number, const std::string& why) const;
+
+  /// 0: none.
+  Result<std::uint64_t> active() const;
+  Status set_active(std::uint64_t number) const;
+
+  /// "" if the run has none yet, because it waits for the sizes of the boards' data.
+  std::string state_file(std::uint64_t number) const;
+  /// Fails like read_saved_run() and request().
+  Result<SavedRun> read(std::uint64_t number) const;
+
+ private:
+  std::string root_;
+};
+
+/// Reads the copy in `folder` in place of each file of the request.
+ReadFile read_copies(std::string folder, RunRequest request);
+
+}  // namespace signet

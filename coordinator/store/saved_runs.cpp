@@ -1,0 +1,146 @@
+#include "coordinator/store/saved_runs.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include <sys/stat.h>
+
+#include "coordinator/control/answer_saved.hpp"
+#include "coordinator/store/run_folders.hpp"
+#include "coordinator/store/set_aside.hpp"
+#include "core/export/model_files.hpp"
+#include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/system_error.hpp"
+
+namespace signet {
+namespace saved_run_detail {
+
+Result<std::shared_ptr<Store>> open_copy(const std::string& state_file) {
+  std::string folder = (std::filesystem::temp_directory_path() / "signet-XXXXXX").string();
+  if (::mkdtemp(folder.data()) == nullptr)
+    return system_error(errno, folder, "a temporary folder cannot be created");
+  const auto remove = [folder] {
+    std::error_code ignored;  // It is a temporary folder.
+    std::filesystem::remove_all(folder, ignored);
+  };
+  const std::string copy = folder + "/" + std::filesystem::path(state_file).filename().string();
+  const Status copied = copy_state(state_file, copy);
+  auto store = copied ? Store::open(copy, Durability::Snapshot)
+                      : Result<std::unique_ptr<Store>>(copied.error());
+  if (!store) {
+    remove();
+    return store.error();
+  }
+  return std::shared_ptr<Store>(store->release(), [remove](Store* opened) {
+    std::default_delete<Store>()(opened);
+    remove();
+  });
+}
+
+/// The file that was written to `path` by `run`. A later run may have given it a dated name. "" if
+/// it is gone.
+std::string find_model(const std::string& path, const std::string& run) {
+  if (path.empty()) return "";
+  const auto there = read_labels(path);
+  if (exists(path) && (!there || there->run().empty() || there->run() == run)) return path;
+  const std::string folder = folder_of(path), name = std::filesystem::path(path).filename();
+  const auto others = names_in(folder, kModelSuffix);
+  if (!others) return "";
+  const bool best = name.ends_with(".best.safetensors");
+  for (auto other = others->rbegin(); other != others->rend(); ++other) {
+    if (!is_dated_name(*other) || other->ends_with(".best.safetensors") != best ||
+        other->find(".diverged.") != std::string::npos)
+      continue;
+    const auto labels = read_labels(folder + "/" + *other);
+    if (labels && labels->run() == run) return labels->path;
+  }
+  return "";
+}
+
+RunResult unreadable(const std::string& id, const Error& error) {
+  RunResult run{id};
+  run.state = "unreadable";
+  run.ended = error.message;
+  return run;
+}
+
+}  // namespace saved_run_detail
+
+Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file) {
+  const Status writable = check_writable(state_file);
+  if (!writable && writable.error().kind == ErrorKind::Denied)
+    return saved_run_detail::open_copy(state_file);
+  auto store = Store::open(state_file, Durability::Snapshot);
+  if (!store) return store.error();
+  return std::shared_ptr<Store>(*std::move(store));
+}
+
+Result<SavedRun> read_saved_run(const std::string& state_file) {
+  auto store = open_saved_run(state_file);
+  if (!store && store.error().kind == ErrorKind::Unavailable)
+    return Error{
+        ErrorKind::Unavailable,
+        state_file +
+            ": a coordinator has it and does not answer there; it begins, and answers soon, "
+            "or its control socket is another: name that with --control"};
+  if (!store) return store.error();
+  auto status = answer_saved_status(**store);
+  if (!status) return Error{status.error().kind, state_file + ": " + status.error().message};
+  auto agents = answer_saved_agents(**store);
+  if (!agents) return agents.error();
+  const auto header = (*store)->header();
+  if (!header) return header.error();
+  const auto results = saved_results(**store);
+  if (!results) return results.error();
+  status->id = id_of_run(state_file);
+  status->model = saved_run_detail::find_model(status->model, status->run);
+  status->best_model = saved_run_detail::find_model(status->best_model, status->run);
+  RunResult result = with_figures({status->id}, *status, *agents);
+  result.time = results->time > 0 ? results->time : last_change(state_file);
+  result.state_file = std::filesystem::absolute(state_file).lexically_normal();
+  result.settings = (*header)->job_text;
+  return SavedRun{std::move(*status), std::move(*agents), std::move(result)};
+}
+
+std::int64_t last_change(const std::string& path) {
+  struct stat about = {};
+  return ::stat(path.c_str(), &about) == 0 ? about.st_mtime : 0;
+}
+
+std::string id_of_run(const std::string& state_file) {
+  const auto path = std::filesystem::absolute(state_file).lexically_normal();
+  if (RunFolders::is_run_folder(path.parent_path())) return path.parent_path().filename();
+  return path.extension() == ".signet" ? path.stem() : path.filename();
+}
+
+Result<std::vector<RunResult>> list_runs(const std::string& folder, WhichRuns which,
+                                         const std::string& except) {
+  const auto names = names_in(folder, ".signet");
+  if (!names) return names.error();
+  std::vector<RunResult> runs;
+  const auto add = [&runs](const std::string& id, Result<SavedRun> run) {
+    if (run) return runs.push_back(std::move(run->result));
+    runs.push_back(saved_run_detail::unreadable(id, run.error()));
+  };
+  for (const std::string& name : *names) {
+    const std::string path = folder + "/" + name, id = id_of_run(path);
+    if (id == except || (which == WhichRuns::SetAside && !is_dated_name(name))) continue;
+    add(id, read_saved_run(path));
+    if (runs.back().time == 0) runs.back().time = last_change(path);
+  }
+  std::ranges::stable_sort(runs, {}, &RunResult::time);
+  if (which == WhichRuns::SetAside) return runs;
+  const RunFolders folders(folder);
+  const auto numbers = folders.numbers();
+  if (!numbers) return numbers.error();
+  for (const std::uint64_t number : *numbers)
+    if (const std::string id = std::to_string(number); id != except) add(id, folders.read(number));
+  return runs;
+}
+
+}  // namespace signet

@@ -1,0 +1,125 @@
+// Orders for runs, waiting boards, and the results that a run keeps.
+#include <string>
+#include <vector>
+
+#include "coordinator/control/run_orders.hpp"
+#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/waiting_boards.hpp"
+#include "core/wire/codec.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet {
+namespace serving_test {
+
+template <typename T>
+T sent(const T& order) {
+  const auto read = read_run_order(run_order_text(order));
+  REQUIRE((read && *read));
+  return std::get<T>(**read);
+}
+
+TEST_CASE("orders for runs arrive as they were sent", "[coordinator][control]") {
+  const RunRequest request{{"jobs/a.toml", "jobs/../m.onnx"}, "/home/ada/test", {3, {}, 500}};
+  CHECK(sent(StartRun{7, request}).request == request);
+  CHECK(*read_request(request_text(request)) == request);
+  CHECK(request.copy_of_file(1) == "files/1-m.onnx");
+  CHECK(request.copy_of_data() == "data/test");
+  const std::string bytes = std::string(kUploadPartMax - 2, '\0') + "\xff}";
+  const UploadPart part = sent(UploadPart{7, "data/test/a b.csv", 9, bytes});
+  CHECK((part.content == bytes));
+  CHECK(part.offset == 9);
+  CHECK(sent(ResumeRun{2, 40}).rounds == 40);
+  CHECK_FALSE(read_run_order(R"({"version": 1, "ask": "status"})"));
+  CHECK(read_request("{}").error().kind == ErrorKind::Corrupt);
+}
+
+TEST_CASE("an uploaded file stays in the folder of its run", "[coordinator][control]") {
+  for (const char* name : {"", "../x", "/etc/x", "data/../../x", "data/..", "data/", "files//x",
+                           "request.json", "a.signet"}) {
+    INFO(name);
+    const auto read = read_run_order(run_order_text(UploadPart{1, name, 0, "x"}));
+    REQUIRE((read && !*read));
+    CHECK(read->error().message == "\"name\" is missing or wrong");
+  }
+}
+
+RefusalReason answer_to(WaitingBoards& boards, Instant now, const PeerMessage& message) {
+  CoordinatorActions actions;
+  boards.step(now, message, actions);
+  const ByteView frame = std::get<SendTo>(actions.at(0)).frames.front();
+  return std::get<Refuse>(*decode({&frame, 1})).reason;
+}
+
+TEST_CASE("boards wait without a run until they are gone or silent", "[coordinator][control]") {
+  WaitingBoards boards;
+  CoordinatorActions actions;
+  const Instant start{};
+  CHECK(answer_to(boards, start, {"1", Heartbeat{}, "attic"}) == RefusalReason::UnknownPeer);
+  CHECK(answer_to(boards, start, {"1", Hello{}, "attic"}) == RefusalReason::NotBegun);
+  CHECK(answer_to(boards, start, {"2", Hello{}, "cellar"}) == RefusalReason::NotBegun);
+  CHECK(answer_to(boards, start, {"3", Hello{}, ""}) == RefusalReason::NotBegun);
+  CHECK(boards.boards().size() == 2);
+  boards.step(start + WaitingBoards::kCheckEvery, TimePassed{}, actions);
+  CHECK(actions.size() == 2);
+  boards.step(start + WaitingBoards::kCheckEvery, PeerGone{"1"}, actions);
+  CHECK(boards.boards().size() == 1);
+  CHECK(boards.boards().contains("cellar"));
+  boards.step(start + WaitingBoards::kSilence, TimePassed{}, actions);
+  CHECK(boards.boards().empty());
+}
+
+TEST_CASE("saved results fill in only what is not known", "[coordinator][control]") {
+  SavedResults results{5, {}, {{"attic", 100, 10, 0.9, 0.1, ""}, {"cellar", 50, 5, 0.4, 2, ""}}};
+  results.status.holdout_boards = 2;
+  results.status.holdout_classes = {{"a", 9, 1, ""}, {"b", 6, 0.5, "a"}};
+  results.status.confusion = {{9, 0}, {3, 3}};
+  results.status.rule = "majority";
+  const auto saved = unpack_results(pack_results(results));
+  REQUIRE(saved);
+  StatusAnswer status;
+  status.rule = "votes with a carry";
+  add_saved(*saved, status);
+  CHECK(status.rule == "votes with a carry");
+  CHECK(status.confusion == results.status.confusion);
+  CHECK(status.holdout_classes.at(1).taken_for == "a");
+  std::vector<AgentAnswer> agents(2);
+  agents[0].name = "attic";
+  agents[0].holdout_samples = 10;
+  agents[0].holdout_accuracy = 1;
+  agents[1].name = "cellar";
+  add_saved(*saved, agents);
+  CHECK(agents[0].holdout_accuracy == 1);
+  CHECK(agents[1].holdout_accuracy == 0.4);
+  CHECK(unpack_results(view_bytes(std::string("[]"))).error().kind == ErrorKind::Corrupt);
+}
+
+TEST_CASE("the board and column that differ are named", "[coordinator][control]") {
+  Roster roster(std::chrono::seconds(10));
+  for (const auto& [name, heat] : {std::pair{"attic", 21.0}, {"cellar", 15.0}, {"hall", 20.0}}) {
+    Member& member = **roster.join(name, name, Instant{}, Duration::zero());
+    member.data.columns = {"co2", "heat"};
+    member.data.mean = {600 + 10 * heat, heat};
+    member.data.variance = {10'000, 4};
+    roster.mark_ready(member);
+  }
+  const auto found = find_differences(roster, {});
+  REQUIRE(found.size() == 1);
+  CHECK(found[0].board == "cellar");
+  CHECK(found[0].column == "heat");
+  CHECK(found[0].mean == 15);
+  CHECK(found[0].usual_mean == 20);
+  CHECK(found[0].usual_deviation == 2);
+}
+
+TEST_CASE("a class without samples has no accuracy", "[coordinator][control]") {
+  const std::vector<ClassCounts> counts{{4, 1, 1}, {0, 1, 0}, {2, 4, 2}};
+  const std::vector<std::vector<std::uint64_t>> confusion{{1, 1, 2}, {0, 0, 0}, {0, 0, 2}};
+  const auto classes = class_answers(counts, confusion, std::vector<std::string>{"a", "b"});
+  CHECK(classes.at(0).accuracy == 0.25);
+  CHECK(classes.at(0).taken_for == "2");
+  CHECK_FALSE(classes.at(1).accuracy);
+  CHECK(classes.at(2).taken_for.empty());
+}
+
+}  // namespace serving_test
+}  // namespace signet

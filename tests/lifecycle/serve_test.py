@@ -1,0 +1,182 @@
+#!/usr/bin/python3
+"""`signet-coordinator serve` and the commands start, stop, resume and runs, with real processes.
+
+    tests/lifecycle/serve_test.py build/dev"""
+
+import json
+import os
+import re
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+from dataclasses import replace
+
+from fleet import Fleet, write_text
+from lifecycle_test import become_ordinary_user, copy_programs
+from model_files import read_model
+from plan import BoardPlan, Job, Plan
+from processes import wait_for
+from served import Served
+
+JOB = Job("softmax_cross_entropy", "holdout", window=0, gathers=True, local=False, endless=False, start="")
+BOARDS = [BoardPlan(name, "service", keep=0, reads="file", swaps_columns=False, pauses=False)
+          for name in ("attic", "cellar")]
+CONFIGURATION, DATA, REFUSED = 3, 4, 7
+
+
+def without_sizes(job: Job) -> str:
+    text = re.sub(r"model\.input = .*\n", "", job.text(len(BOARDS)))
+    return text.replace('units = 3, ', '')
+
+
+class Serve(unittest.TestCase):
+    folder: str
+
+    def setUp(self) -> None:
+        self.fleet = Fleet(Plan(1, JOB, BOARDS, []), os.path.join(self.folder, self.id()[-30:]), self.folder)
+        self.addCleanup(self.fleet.__exit__)
+        self.served = Served(self.fleet)
+        self.served.begin()
+        self.fleet.enrol_boards(self.served.control)
+
+    def numbers(self) -> list[str]:
+        return sorted(set(os.listdir(os.path.join(self.fleet.home, "runs"))) - {"active"})
+
+    def states(self) -> dict[str, str]:
+        return {agent["name"]: agent["state"] for agent in self.served.ask("agents")["agents"]}
+
+    def test_boards_wait_without_a_job(self) -> None:
+        self.served.await_idle("idle")
+        self.assertEqual(self.states(), {"attic": "idle", "cellar": "idle"})
+        self.assertEqual(self.served.ask("runs"), {"runs": []})
+        self.assertIn("signet start JOB", self.served.command("status").stdout)
+        self.served.refuses(REFUSED, "no run is in progress", "stop")
+        self.served.refuses(REFUSED, "there is no run to resume", "resume")
+        self.served.refuses(REFUSED, "there is no run 5", "resume", "5")
+        self.served.refuses(2, "there is no run '5'", "runs", "5")
+        self.served.ask("rename", "attic", "roof")
+        self.fleet.boards[1].agent.end(signal.SIGKILL)
+        wait_for("the board to be missed", lambda: self.states() == {"roof": "idle", "cellar": "absent"}, 0.2)
+
+    def test_a_wrong_job_or_a_second_start_disturbs_nothing(self) -> None:
+        self.served.start(JOB, "--rounds", "6")
+        before = self.served.await_idle("done")
+        text = JOB.text(len(BOARDS))
+        self.served.write_job(text + "training.bach = 3\n")
+        self.served.refuses(CONFIGURATION, "training.bach", "start", "job.toml")
+        self.served.write_job(text + 'model.start = "gone.safetensors"\n')
+        self.served.refuses(CONFIGURATION, "gone.safetensors", "start", "job.toml")
+        self.served.write_job(text + 'model.start = "test/test.csv"\n')
+        self.served.refuses(REFUSED, "model.start: test/test.csv", "start", "job.toml")
+        self.served.write_job(text)
+        self.served.refuses(DATA, "missing.csv", "start", "job.toml", "--data", "missing.csv")
+        other = os.path.join(self.served.desk, "other.csv")
+        write_text(other, "a,b\n1,2\n")
+        self.served.refuses(REFUSED, other, "start", "job.toml", "--data", "other.csv")
+        self.served.refuses(REFUSED, "give --rounds with more than 6", "resume")
+        self.served.refuses(REFUSED, "has done 6 rounds", "resume", "--rounds", "6")
+        self.assertEqual({**self.served.ask("status"), "uptime_s": 0}, {**before, "uptime_s": 0})
+        self.assertEqual(self.numbers(), ["1"])
+
+        self.served.start(JOB)
+        run = self.served.await_rounds()["run"]
+        self.served.write_job(text)
+        self.served.refuses(REFUSED, "run 2 is in progress", "start", "job.toml")
+        self.served.refuses(REFUSED, "run 2 is in progress", "resume", "1")
+        self.assertEqual(self.served.await_rounds()["run"], run)
+        self.assertEqual(self.numbers(), ["1", "2"])
+
+    def test_a_killed_coordinator_continues_from_its_own_copies(self) -> None:
+        job = replace(JOB, evaluation="test data", start="starts/foreign.safetensors")
+        self.served.start(job, "--rounds", "40")
+        undisturbed = self.served.await_idle("done")
+        self.served.start(job, "--rounds", "40")
+        self.served.await_status("some rounds", id="2", round=5)
+        self.served.restart(signal.SIGKILL)
+        status = self.served.await_status("the end", id="2", state="done")
+        self.assertEqual(status["round"], 40)
+        self.assertEqual(status["test_loss"], undisturbed["test_loss"])
+        self.assertEqual(sum(map(sum, status["confusion"])), 60)
+
+    def test_results_by_board_and_class_stay(self) -> None:
+        self.served.start(JOB, "--rounds", "12")
+        first = self.served.await_idle("done")
+        self.served.start(replace(JOB, rate=0.01), "--rounds", "9")
+        self.served.await_status("the end", id="2", state="done")
+        listed = self.served.ask("runs", "1", "2")
+        one, two = listed["runs"]
+        self.assertEqual((one["round"], two["round"], one["accuracy"]), (12, 9, first["holdout_accuracy"]))
+        self.assertEqual(read_model(one["model"]).run, first["run"])
+        self.assertEqual([board["name"] for board in one["boards"]], ["attic", "cellar"])
+        self.assertEqual(min(board["accuracy"] for board in one["boards"]), first["holdout_worst_accuracy"])
+        self.assertEqual(one["classes"], first["holdout_classes"])
+        self.assertRegex(self.served.command("runs", "1", "2").stdout, r"rate\.value +0\.05 +0\.01")
+        self.assertIn("stop.rounds = 12\n", self.served.command("runs", "1", "--job").stdout)
+        self.assertEqual(len(self.served.ask("rounds")), 9)
+
+        self.served.restart(signal.SIGKILL)
+        self.assertEqual(self.served.ask("runs", "1", "2"), listed)
+        self.assertEqual([agent["holdout_accuracy"] for agent in self.served.ask("agents")["agents"]],
+                         [board["accuracy"] for board in two["boards"]])
+        shutil.rmtree(os.path.dirname(two["model"]))
+        self.served.await_status("the deleted run to go", id="1")
+        self.fleet.end_coordinator(signal.SIGTERM)
+        self.assertEqual(json.loads(self.fleet.signet("runs", "1", "--json")), {"runs": [one]})
+
+    def test_open_sizes_come_from_the_boards_also_after_a_kill(self) -> None:
+        self.served.start_text(without_sizes(JOB), "--agents", "3")
+        self.served.await_status("two boards", state="waiting", agents_ready=2)
+        self.served.restart(signal.SIGKILL)
+        self.served.await_status("two boards", state="waiting", agents_ready=2, id="1")
+        self.served.ask("stop")
+        self.served.await_idle("stopped")
+        self.served.start_text(without_sizes(JOB), "--data", "test/test.csv")
+        run = self.served.await_rounds()["run"]
+        self.served.restart(signal.SIGKILL)
+        self.assertEqual(self.served.await_rounds()["run"], run)
+        self.served.finish()
+        self.assertIn("model.input = [2]\n", self.served.command("runs", "2", "--job").stdout)
+
+    def test_run_gathers_open_sizes_and_obeys_stop(self) -> None:
+        self.fleet.end_coordinator(signal.SIGTERM)
+        write_text(os.path.join(self.fleet.home, "open.toml"), without_sizes(JOB))
+        self.served.control = os.path.join(self.fleet.home, "first.signet.control")
+        runs = []
+        for options in ([], [], ["--fresh"]):
+            self.fleet.start_daemon("run", "open.toml", *options)
+            runs.append(self.served.await_rounds()["run"])
+            self.served.write_job(JOB.text(len(BOARDS)))
+            self.served.refuses(REFUSED, "signet-coordinator serve", "start", "job.toml")
+            self.served.ask("stop")
+            self.fleet.end_coordinator()
+        self.assertEqual(runs[0], runs[1])
+        listed = json.loads(self.fleet.signet("runs", "--json"))["runs"]
+        self.assertEqual({run["run"]: read_model(run["model"]).run for run in listed}, {run: run for run in runs})
+
+    def test_a_run_that_cannot_be_opened_is_named_and_can_be_stopped(self) -> None:
+        self.served.start(replace(JOB, evaluation="test data"))
+        self.served.await_rounds()
+        self.fleet.end_coordinator(signal.SIGTERM)
+        shutil.rmtree(os.path.join(self.fleet.home, "runs", "1", "data"))
+        self.served.begin()
+        wait_for("the problem", lambda: "test" in self.served.ask("status")["problem"], 0.1)
+        self.served.ask("stop")
+        self.assertEqual(self.served.ask("status")["problem"], "")
+        self.served.start(JOB, "--rounds", "3")
+        self.served.await_status("the end", id="2", state="done")
+
+
+def main() -> int:
+    Serve.folder = folder = tempfile.mkdtemp(prefix="signet-serve-")
+    try:
+        copy_programs(sys.argv.pop(1), folder)
+        become_ordinary_user(folder)
+        return 0 if unittest.main(exit=False).result.wasSuccessful() else 1
+    finally:
+        shutil.rmtree(folder)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
