@@ -35,7 +35,7 @@ std::optional<FileState> file_state(const std::string& path) {
 }
 
 Result<HeldFile> HeldFile::open(const std::string& path) {
-  const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_LARGEFILE);
+  const int fd = ::open64(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (fd < 0) return system_error(errno, path, "cannot be opened for reading");
   return HeldFile(fd);
 }

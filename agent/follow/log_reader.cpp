@@ -124,7 +124,7 @@ bool LogReader::read_current(Instant now) {
       rewriting_ ? "" : held_->read(at - last_bytes_.size(), last_bytes_.size() + count);
   if (!rewriting_ && (!bytes.starts_with(last_bytes_) || state->size < old_bytes_)) {
     log_info("{} was truncated or rewritten", current_->path);
-    rewriting_.emplace();
+    rewriting_ = Rewriting();
   }
   if (rewriting_) return settle(now, *state);
   const std::size_t known = last_bytes_.size();

@@ -84,8 +84,9 @@ void check_labels(const Job& job, Rules& rules) {
   rules.need(job.data.label_column.empty() || (table && softmax),
              {"data.label", "data.format", "model.loss"},
              "is given, but only data.format = " + formats_with("label") +
-                 " with classes has a label column: leave it "
-                 "out, or name the column in data.ignore");
+                 " with classes has a label column: " +
+                 (table ? "leave it out, or name the column in data.ignore"
+                        : "set data.format, or leave it out"));
 }
 
 void check_columns(const Job& job, Rules& rules) {

@@ -123,8 +123,16 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
   const auto bytes = read_file(path);
   if (!bytes) return bytes.error();
   auto model = read_model_file(*bytes, known ? &*known : nullptr);
-  if (!model) return Error{model.error().kind, path + ": " + model.error().message};
-  return model;
+  if (model) return model;
+  // The header of a model file is a JSON object after its length.
+  const bool is_other_file = bytes->size() > 8 && (*bytes)[8] != std::byte{'{'} &&
+                             model.error().message.find("a header of ") != std::string::npos;
+  return Error{
+      model.error().kind,
+      path + ": " +
+          (is_other_file
+               ? "is not a model file (safetensors); name the model first, and then the data"
+               : model.error().message)};
 }
 
 ExitCode predict(const PredictOptions& options, const PredictIo& io) {

@@ -375,10 +375,9 @@ TEST_CASE("classes and their label must fit the loss and the format", "[core][jo
   check_contradiction("data.format = \"csv\"\n",
                       "jobs/x.toml:5: data.label: is missing, but data.format = \"csv\" with "
                       "classes needs the label's column");
-  check_contradiction(
-      "data.label = \"y\"\n",
-      "jobs/x.toml:5: data.label: is given, but only data.format = \"csv\" with "
-      "classes has a label column: leave it out, or name the column in data.ignore");
+  check_contradiction("data.label = \"y\"\n",
+                      "jobs/x.toml:5: data.label: is given, but only data.format = \"csv\" with "
+                      "classes has a label column: set data.format, or leave it out");
 }
 
 TEST_CASE("targets and ignored columns must fit the loss and the format", "[core][job]") {
