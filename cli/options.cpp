@@ -282,6 +282,7 @@ parse_signet_options(const std::vector<std::string>& arguments) {
   using Parsed = std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand,
                               RoundsCommand, ModelCommand, ServeCommand, ExitNow>;
   const auto widened = [](auto&& way) -> Parsed { return std::forward<decltype(way)>(way); };
+  if (const auto help = help_arguments(arguments)) return parse_signet_options(*help);
   signet_options_detail::Raw raw;
   CLI::App app("Signet for operators and researchers.", "signet");
   app.set_version_flag("--version", std::string("signet ") + kVersion);

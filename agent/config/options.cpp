@@ -179,6 +179,7 @@ std::string objections(const JoinOptions& options) {
 }  // namespace agent_options_detail
 
 AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
+  if (const auto help = help_arguments(arguments)) return parse_agent_options(*help);
   AgentOptions options;
   JoinOptions join_options;
   DoctorOptions doctor_options;

@@ -327,6 +327,10 @@ std::optional<Failure> prepare_run(Run& run) {
         "there are no test data, and nothing will tell how good the model is: {}have each board "
         "hold out samples with evaluate.holdout = 0.1 in the job",
         external_parameters(run.job.model) > 0 ? "" : "give some with --data, or ");
+  if (!run.evaluator && !run.job.evaluate.holdout && run.job.model.loss == LossKind::Reconstruction)
+    log_warning(
+        "without test data or evaluate.holdout, only the boards' copies of the model get a "
+        "threshold for anomalies");
   if (const auto failed = check_given(run)) return failed;
   return check_places(run);
 }

@@ -182,6 +182,7 @@ void parse_progress(const std::string& word, Progress& into, std::string& messag
 }
 
 CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arguments) {
+  if (const auto help = help_arguments(arguments)) return parse_coordinator_options(*help);
   coordinator_options_detail::Raw raw;
   AnnounceOptions announce_options;
   CLI::App app("The voter of Signet: one per fleet.", "signet-coordinator");

@@ -69,7 +69,8 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
             "The run: name of its job, its number, and the coordinator's version.");
   out.value(std::uint64_t{1}, {{"training", s.job}, {"run", s.run}, {"version", kVersion}});
   out.begin("state", "gauge", "1 for the state that the run is in.");
-  for (const std::string_view state : {"waiting", "collecting", "ending", "ended"})
+  for (const std::string_view state : {"waiting", "collecting", "ending", "ended", "idle",
+                                       "starting", "done", "stopped", "failed", "killed"})
     out.value(std::uint64_t{s.state == state ? 1U : 0U}, {{"state", state}});
   out.one("rounds_total", "counter", "Rounds that are done, over all restarts.", s.round);
   out.one("rounds_wanted", "gauge", "Rounds that the job asks for.", s.rounds);

@@ -1,6 +1,7 @@
 #include "coordinator/store/persistence.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <set>
 #include <string>
@@ -115,8 +116,15 @@ Status restore_tensors(Store& store, RunState& state) {
 }  // namespace
 
 Status check_same_job(const Job& saved, const Job& job) {
+  // These follow from data.distribution, so that the job file may never have had them.
+  constexpr std::array following = {"training.local_steps", "training.local_rate", "training.noise",
+                                    "training.error_feedback", "vote.feedback"};
+  const std::vector<std::string> changed = changed_keys(saved, job);
+  const bool by_distribution = std::ranges::count(changed, "data.distribution") > 0;
   std::string names;
-  for (const auto& key : changed_keys(saved, job)) names += (names.empty() ? "" : ", ") + key;
+  for (const auto& key : changed)
+    if (!by_distribution || std::ranges::count(following, key) == 0)
+      names += (names.empty() ? "" : ", ") + key;
   if (names.empty()) return {};
   return Error{ErrorKind::Mismatch,
                "the job was changed under a saved run: " + names +

@@ -54,6 +54,12 @@ void parse_number(const char* option, const std::optional<std::string>& text,
                              "; expected a number such as 0.05");
 }
 
+std::optional<std::vector<std::string>> help_arguments(const std::vector<std::string>& arguments) {
+  if (arguments.empty() || arguments.front() != "help") return std::nullopt;
+  if (arguments.size() == 1) return std::vector<std::string>{"--help"};
+  return std::vector<std::string>{arguments[1], "--help"};
+}
+
 std::optional<ExitNow> refuse_unknown_command(const std::string& program,
                                               const std::vector<std::string>& commands,
                                               const std::vector<std::string>& arguments) {

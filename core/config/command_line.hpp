@@ -28,6 +28,9 @@ void parse_integer(const char* option, const std::optional<std::string>& text,
 void parse_number(const char* option, const std::optional<std::string>& text,
                   std::optional<double>& into, std::string& message);
 
+/// "COMMAND --help" for the arguments "help COMMAND", and "--help" for "help"; none for others.
+std::optional<std::vector<std::string>> help_arguments(const std::vector<std::string>& arguments);
+
 /// Checks that the first argument is one of the commands, or an option of the program such as
 /// --help. Otherwise the error shows the argument, all commands, and the most similar one.
 std::optional<ExitNow> refuse_unknown_command(const std::string& program,

@@ -33,6 +33,12 @@ TEST_CASE("signet(1) names every option of --help of every command", "[cli][docs
   }
 }
 
+TEST_CASE("help is another way to write --help", "[cli][docs]") {
+  CHECK(named_by(parse_signet_options({"help", "export"})).count("--to") == 1);
+  CHECK(named_by(parse_signet_options({"help"})).count("--version") == 1);
+  CHECK(named_by(parse_coordinator_options({"help", "run"})).count("--fleet") == 1);
+}
+
 TEST_CASE("an option that a page forgets is seen", "[cli][docs]") {
   CHECK(missing({"--data", "--data-new"}, ".BI --data") == Words{"--data-new"});
 }
