@@ -10,6 +10,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 #include "core/input/survey.hpp"
+#include "core/input/table/interval_table.hpp"
 #include "core/input/table/row_parser.hpp"
 
 namespace signet {
@@ -96,6 +97,23 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   return finding;
 }
 
+/// Also accepts the tables that only a key of the job makes readable.
+Finding look_at_files(const std::string& path, const Format& format, DataSpec spec,
+                      const Sources& sources, const DataFiles& files) {
+  if (format.has_columns())
+    if (const auto ms = interval_of_long_table(sources.files[0], files))
+      spec.table.interval_ms = *ms;
+  Finding finding = look_at_rows(path, format, spec, sources, files);
+  if (spec.table.interval_ms > 0)
+    finding.details.push_back("a long table: the job needs data.interval, such as \"" +
+                              time_span_text(spec.table.interval_ms) + "\"");
+  if (finding.level == Finding::Level::Problem &&
+      finding.advice.find("data.header") != std::string::npos)
+    return {"data", Finding::Level::Warning, finding.text,
+            "this does not matter if the job has data.header"};
+  return finding;
+}
+
 }  // namespace
 
 Finding look_at_data(const std::string& path, const DataFiles& files, bool rotated) {
@@ -113,11 +131,21 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool rotat
     const Format* found = format_of(first->name(), first->start());
     if ((found != nullptr ? found : &text_format()) != &format) continue;
     if (format.file_is_sample) return look_at_folders(path, format, spec, sources->files, files);
-    Finding finding = look_at_rows(path, format, spec, *sources, files);
+    Finding finding = look_at_files(path, format, spec, *sources, files);
     if (rotated && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
       finding.level = Finding::Level::Warning;
       finding.details.emplace_back("this does not matter if the file is outside data.keep");
     }
+    return finding;
+  }
+  DataSpec in_folders;
+  in_folders.format = text_format().name;
+  in_folders.table.label_from = LabelSource::Folder;
+  if (const auto tables = find_sources(in_folders, {path}, Part::Train, files.list);
+      tables && !tables->files[0].label.empty()) {
+    Finding finding = look_at_files(path, text_format(), in_folders, *tables, files);
+    finding.details.emplace_back(
+        "tables in subfolders are only read if the job has data.label_from");
     return finding;
   }
   return {"data", Finding::Level::Problem, path + " has no training data, such as " + usual,

@@ -8,7 +8,7 @@
 #include "core/data/array.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
-#include "core/input/table/csv_table.hpp"
+#include "core/input/table/interval_table.hpp"
 
 namespace signet {
 namespace {
@@ -182,7 +182,7 @@ std::vector<std::string> reservations(const DataNotes& notes) {
 
 Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files,
                                                  std::vector<std::string>* word_columns) {
-  const DataSpec spec;
+  DataSpec spec;
   Reading reading{.spec = spec, .files = files, .several = sources.files.size() > 1};
   std::map<std::string, Content> contents;
   Cells names;
@@ -190,8 +190,10 @@ Result<std::vector<std::string>> describe_tables(const Sources& sources, const D
   for (const Source& source : sources.files) {
     auto bytes = ByteStream::open(source.path, files);
     if (!bytes) return bytes.error();
-    CsvTable table(reading, *bytes);
-    const auto start = table.read_start();
+    if (&source == sources.files.data())
+      if (const auto ms = interval_of_long_table(source, files)) spec.table.interval_ms = *ms;
+    const auto table = open_table(reading, *bytes);
+    const auto start = table->read_start();
     if (start && start->header.empty()) continue;
     const auto columns = start ? find_columns(reading, *start) : start.error();
     if (!columns) return columns.error();
@@ -207,7 +209,7 @@ Result<std::vector<std::string>> describe_tables(const Sources& sources, const D
       for (std::size_t i = 0; fits && i < own.size(); ++i) own[i]->add(record.fields[i]);
       return Status();
     };
-    if (auto read = table.read_records(add, [] { return Status(); }); !read) return read.error();
+    if (auto read = table->read_records(add, [] { return Status(); }); !read) return read.error();
   }
   std::vector<TextRow> rows;
   for (const std::string& name : names) {

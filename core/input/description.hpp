@@ -18,7 +18,7 @@ std::vector<std::string> describe(const Dataset& data);
 std::vector<std::string> reservations(const DataNotes& notes);
 
 /// Summary of tables without a job: the range of each column, or its words with their number of
-/// lines. Fails like CsvTable.
+/// lines. The columns of a long table are its sensors. Fails like Table.
 /// The names of columns that have only words are added to `word_columns`.
 Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files,
                                                  std::vector<std::string>* word_columns = nullptr);

@@ -37,12 +37,13 @@ class ForecastStep final : public RowFilter {
       targets_.push_back(std::get<std::span<const float>>(row.features)[place]);
     row.targets = targets_;
     const SeriesSpec& series = spec().series;
-    const std::int64_t ahead_ms = series.ahead_ms + static_cast<std::int64_t>(series.ahead_rows) *
-                                                        reading().usual_interval_ms;
     // Garbled times can give any interval.
     constexpr std::int64_t ahead_ms_max = std::int64_t{1} << 42;
-    if (row.time && !row.time->is_ambiguous() && ahead_ms > 0 && ahead_ms < ahead_ms_max)
-      row.forecast_time = time_after(*row.time, ahead_ms);
+    const auto rows = static_cast<std::int64_t>(series.ahead_rows);
+    const std::int64_t usual_ms = reading().usual_interval_ms;
+    const bool known = rows == 0 || (usual_ms > 0 && usual_ms < ahead_ms_max / rows);
+    if (known && row.time && !row.time->is_ambiguous())
+      row.forecast_time = time_after(*row.time, series.ahead_ms + rows * usual_ms);
     return RowFilter::add(row);
   }
 

@@ -96,10 +96,14 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
     TableColumn& column = columns_.all[i];
     const std::string_view cell = record.fields[i];
     if (column.role == ColumnRole::Feature) {
-      if (!parse_value(cell, record.line, column, features_[column.slot]))
+      float& value = features_[column.slot];
+      if (!parse_value(cell, record.line, value) &&
+          !parse_quantity(cell, record.line, column, value))
         return not_a_number(record, i);
     } else if (column.role == ColumnRole::Target) {
-      if (!parse_value(cell, record.line, column, targets_[column.slot]))
+      float& value = targets_[column.slot];
+      if (!parse_value(cell, record.line, value) &&
+          !parse_quantity(cell, record.line, column, value))
         answer = not_a_number(record, i);
     } else if (column.role == ColumnRole::Label) {
       row.label_text = text_of(cell, label_);
@@ -118,21 +122,17 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
   return answer;
 }
 
-std::optional<double> RowParser::parse_quantity(std::string_view text, std::size_t line,
-                                                TableColumn& column) {
+bool RowParser::parse_quantity(std::string_view text, std::size_t line, TableColumn& column,
+                               float& value) {
   const auto quantity = split_unit(text);
   if (quantity && !column.unit) column.unit = quantity->unit;
-  return quantity && column.unit == quantity->unit ? forms_.parse(quantity->number, line)
-                                                   : std::nullopt;
+  return quantity && column.unit == quantity->unit && parse_value(quantity->number, line, value);
 }
 
-bool RowParser::parse_value(std::string_view text, std::size_t line, TableColumn& column,
-                            float& value) {
+bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {
   value = NAN;
-  auto number = forms_.parse(text, line);
-  if (!number && (is_missing(trimmed(text)) || missing_.has(text))) return true;
-  if (!number) number = parse_quantity(text, line, column);
-  if (!number) return false;
+  const auto number = forms_.parse(text, line);
+  if (!number) return is_missing(trimmed(text)) || missing_.has(text);
   if (std::abs(*number) > double{std::numeric_limits<float>::max()}) return missing_.has(*number);
   if (!std::isnan(*number)) value = static_cast<float>(*number);
   return true;

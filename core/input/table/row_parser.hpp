@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,9 +31,8 @@ class RowParser {
  private:
   bool fits(const CsvRecord& record) const;
   Status parse(const CsvRecord& record, InputRow& row);
-  bool parse_value(std::string_view text, std::size_t line, TableColumn& column, float& value);
-  std::optional<double> parse_quantity(std::string_view text, std::size_t line,
-                                       TableColumn& column);
+  bool parse_value(std::string_view text, std::size_t line, float& value);
+  bool parse_quantity(std::string_view text, std::size_t line, TableColumn& column, float& value);
   Status parse_time_of(const CsvRecord& record, InputRow& row);
   Error not_a_number(const CsvRecord& record, std::size_t column) const;
   bool is_total(const CsvRecord& record);

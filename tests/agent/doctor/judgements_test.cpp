@@ -82,6 +82,24 @@ TEST_CASE("data that are not there, or not whole, are a problem with code 4", "[
   CHECK(holds(cut.text, "d/train-images-idx3-ubyte"));
 }
 
+TEST_CASE("doctor names the key of the job that a log needs", "[agent][doctor]") {
+  DataFiles history =
+      files({{"d/a.csv",
+              "entity_id,state,last_changed\nsensor.a,1,1717149600\nsensor.a,3,1717149900\n"}});
+  history.renamed = {{"sensor.a", "co2"}};
+  const auto readings = look_at_data("d", history);
+  CHECK(readings.level == Level::Ok);
+  REQUIRE(readings.details.size() == 3);
+  CHECK(holds(readings.details[1], "co2"));
+  CHECK(holds(readings.details[2], "data.interval, such as \"5min\""));
+  const auto bare = look_at_data("d", files({{"d/a.csv", "5,7\n3,4\n"}}));
+  CHECK(bare.level == Level::Warning);
+  CHECK(holds(bare.advice, "data.header"));
+  const auto folders = look_at_data("d", files({{"d/on/a.csv", "x\n1\n"}}));
+  CHECK(folders.level == Level::Ok);
+  CHECK(holds(folders.details.back(), "data.label_from"));
+}
+
 TEST_CASE("doctor converts memory to the number of parameters that fit", "[agent][doctor]") {
   const auto much = judge_memory(std::uint64_t{3'200'000'000});
   CHECK(much.level == Level::Ok);
