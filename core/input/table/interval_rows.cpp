@@ -67,12 +67,13 @@ void IntervalRows::add(const SensorReading& reading) {
 bool IntervalRows::select(bool all) {
   selected_ = 0;
   if (!all && !open_) return false;
-  const auto rest = std::ranges::stable_partition(
-      readings_, [&](const SensorReading& reading) { return all || interval_of(reading) < open_; });
-  std::ranges::stable_sort(readings_.begin(), rest.begin(), {}, [&](const SensorReading& reading) {
+  const auto rest = std::stable_partition(
+      readings_.begin(), readings_.end(),
+      [&](const SensorReading& reading) { return all || interval_of(reading) < open_; });
+  std::ranges::stable_sort(readings_.begin(), rest, {}, [&](const SensorReading& reading) {
     return std::tuple(interval_of(reading), reading.sensor);
   });
-  selected_ = readings_.size() - rest.size();
+  selected_ = static_cast<std::size_t>(rest - readings_.begin());
   return selected_ > 0;
 }
 
