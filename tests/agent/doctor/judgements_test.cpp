@@ -62,8 +62,8 @@ TEST_CASE("doctor shows words with their counts, and missing values", "[agent][d
                                                 "pump  words    off 1, on 2"});
 }
 
-TEST_CASE("doctor warns of a column of words, which the job may ignore", "[agent][doctor]") {
-  const auto words = look_at_data("d", files({{"d/train.csv", "time,b\nnoon,2\nnight,5\n"}}));
+TEST_CASE("doctor warns of words among numbers, which the job may ignore", "[agent][doctor]") {
+  const auto words = look_at_data("d", files({{"d/train.csv", "hour,b\nnoon,2\n7,5\n"}}));
   CHECK(words.level == Level::Warning);
   CHECK(holds(words.text, "'noon' is not a number"));
   CHECK(holds(words.advice, "data.ignore"));
