@@ -6,8 +6,9 @@ target_link_libraries(signet_cli
   PRIVATE signet::external_trainer signet::given_model signet::onnx signet::saved_rounds signet::saved_runs signet::warnings CLI11::CLI11 nlohmann_json::nlohmann_json
           PkgConfig::QRENCODE)
 
-target_sources(signet_cli PRIVATE simulate_comparison.cpp simulate_data.cpp simulate_export.cpp)
-target_link_libraries(signet_cli PRIVATE signet::export)
+add_subdirectory(init)
+target_sources(signet_cli PRIVATE init_options.cpp simulate_comparison.cpp simulate_data.cpp simulate_export.cpp)
+target_link_libraries(signet_cli PUBLIC signet::init PRIVATE signet::export)
 
 add_executable(signet main.cpp)
 target_link_libraries(signet PRIVATE signet::cli signet::start signet::warnings)

@@ -1,4 +1,5 @@
 #include "cli/fleet_commands.hpp"
+#include "cli/init/init.hpp"
 #include "cli/model_commands.hpp"
 #include "cli/options.hpp"
 #include "cli/run_commands.hpp"
@@ -13,6 +14,8 @@ int main(int argc, char** argv) {
   const auto parsed = signet::parse_signet_options({argv + 1, argv + argc});
   if (const auto* now = std::get_if<signet::ExitNow>(&parsed))
     return signet::print_and_end(now->text, static_cast<int>(now->code));
+  if (const auto* init = std::get_if<signet::InitCommand>(&parsed))
+    return static_cast<int>(signet::run_init(*init));
   if (const auto* watch = std::get_if<signet::WatchCommand>(&parsed))
     return static_cast<int>(signet::run_watch(*watch));
   if (const auto* fleet = std::get_if<signet::FleetCommand>(&parsed))

@@ -277,10 +277,10 @@ std::string check(Raw& raw) {
 }  // namespace signet_options_detail
 
 std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand, RoundsCommand, ModelCommand,
-             ServeCommand, ExitNow>
+             ServeCommand, InitCommand, ExitNow>
 parse_signet_options(const std::vector<std::string>& arguments) {
   using Parsed = std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand,
-                              RoundsCommand, ModelCommand, ServeCommand, ExitNow>;
+                              RoundsCommand, ModelCommand, ServeCommand, InitCommand, ExitNow>;
   const auto widened = [](auto&& way) -> Parsed { return std::forward<decltype(way)>(way); };
   if (const auto help = help_arguments(arguments)) return parse_signet_options(*help);
   signet_options_detail::Raw raw;
@@ -289,10 +289,11 @@ parse_signet_options(const std::vector<std::string>& arguments) {
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
           "signet",
-          {"simulate", "status", "agents", "page", "rounds", "token", "revoke", "rename", "predict",
-           "evaluate", "export", "start", "stop", "resume", "runs"},
+          {"init", "simulate", "status", "agents", "page", "rounds", "token", "revoke", "rename",
+           "predict", "evaluate", "export", "start", "stop", "resume", "runs"},
           arguments))
     return std::move(*refused);
+  InitOptions init(app);
   signet_options_detail::add_simulate(app, raw);
   WatchOptions watch(app);
   RunOptions run(app);
@@ -306,6 +307,7 @@ parse_signet_options(const std::vector<std::string>& arguments) {
     const int code = app.exit(error, out, err);
     return end_of_parsing("signet", code, out.str(), err.str());
   }
+  if (init.asked()) return std::visit(widened, init.command());
   if (watch.asked()) return std::visit(widened, watch.command());
   if (run.asked()) return std::visit(widened, run.command());
   if (fleet.asked()) return std::visit(widened, fleet.command());

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/fleet_options.hpp"
+#include "cli/init_options.hpp"
 #include "cli/model_options.hpp"
 #include "cli/run_options.hpp"
 #include "cli/serve_options.hpp"
@@ -38,7 +39,7 @@ struct SimulateCommand {
 /// Parses the arguments of `signet`, without the program's name. Help and version end with code
 /// Done; unknown words, missing values and invalid values end with Usage.
 std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand, RoundsCommand, ModelCommand,
-             ServeCommand, ExitNow>
+             ServeCommand, InitCommand, ExitNow>
 parse_signet_options(const std::vector<std::string>& arguments);
 
 }  // namespace signet

@@ -39,6 +39,12 @@ TEST_CASE("help is another way to write --help", "[cli][docs]") {
   CHECK(named_by(parse_coordinator_options({"help", "run"})).count("--fleet") == 1);
 }
 
+TEST_CASE("signet(1) names every option of init", "[cli][docs]") {
+  const Words named = named_by(parse_signet_options({"init", "--help"}));
+  CHECK(named.count("--label") == 1);
+  CHECK(missing(named, page("cli/deploy/signet.1")) == Words{});
+}
+
 TEST_CASE("an option that a page forgets is seen", "[cli][docs]") {
   CHECK(missing({"--data", "--data-new"}, ".BI --data") == Words{"--data-new"});
 }

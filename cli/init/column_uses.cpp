@@ -1,0 +1,283 @@
+#include "cli/init/column_uses.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "coordinator/control/words.hpp"
+#include "core/config/nearest.hpp"
+#include "core/config/text.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+namespace column_uses_detail {
+
+constexpr std::size_t kWordsMax = 32;      // of a category that nobody has asked for
+constexpr std::size_t kRowsPerWord = 10;   // with fewer, a network learns chance
+constexpr std::size_t kNumbersMax = 100;   // of a label
+constexpr std::size_t kDescribedMax = 60;  // columns
+
+Error mismatch(const char* option, const std::string& what) {
+  return {ErrorKind::Mismatch, std::string(option) + ": " + what};
+}
+
+std::optional<std::size_t> place_named(const TableSurvey& survey, const std::string& name) {
+  const auto& columns = survey.columns;
+  auto at = std::ranges::find(columns, name, &SurveyedColumn::name);
+  if (at == columns.end())
+    at = std::ranges::find(columns, lower_case(name),
+                           [](const SurveyedColumn& column) { return lower_case(column.name); });
+  if (at == columns.end()) return std::nullopt;
+  return static_cast<std::size_t>(at - columns.begin());
+}
+
+Error no_column(const char* option, const TableSurvey& survey, const std::string& name) {
+  std::vector<std::string> names;
+  for (const SurveyedColumn& column : survey.columns) names.push_back(column.name);
+  const auto meant = config::nearest_word(name, names);
+  return mismatch(option, "there is no column " + config::quoted(name) + "; the columns are " +
+                              names_text(names) +
+                              (meant ? "; did you mean " + config::quoted(*meant) + "?" : ""));
+}
+
+/// A text that is not the name of a column may be several names with commas between them.
+Result<std::vector<std::size_t>> places_named(const char* option, const TableSurvey& survey,
+                                              const std::vector<std::string>& texts) {
+  std::vector<std::size_t> places;
+  for (const std::string& text : texts) {
+    const bool whole = place_named(survey, text).has_value();
+    for (std::size_t from = 0; from <= text.size();) {
+      const std::size_t to = whole ? text.size() : std::min(text.find(',', from), text.size());
+      const std::string name = text.substr(from, to - from);
+      const auto place = place_named(survey, name);
+      if (!place) return no_column(option, survey, name);
+      places.push_back(*place);
+      from = to + 1;
+    }
+  }
+  return places;
+}
+
+bool is_among(const std::string& name, std::initializer_list<std::string_view> names) {
+  return std::ranges::count(names, lower_case(name)) > 0;
+}
+
+bool are_whole(const std::vector<double>& values) {
+  return std::ranges::all_of(values, [](double value) { return value == std::floor(value); });
+}
+
+bool is_identifier(const SurveyedColumn& column) {
+  const std::string lower = lower_case(column.name);
+  const bool named = is_among(lower, {"id", "index", "serial", "row", "seq", "#"}) ||
+                     lower.ends_with("_id") || lower.ends_with(" id") || lower.ends_with(".id");
+  return named && are_whole(column.sorted_values());
+}
+
+/// True if nearly each row adds 1, or if it rises and is named like a time.
+bool is_counter(const SurveyedColumn& column) {
+  const bool clock = column.content.named_time ||
+                     is_among(column.name, {"s", "sec", "secs", "seconds", "ms", "millis", "micros",
+                                            "elapsed", "tick", "ticks"});
+  std::size_t steps = 0;
+  for (std::size_t row = 1; row < column.values.size(); ++row) {
+    const double step = column.values[row] - column.values[row - 1];
+    steps += (clock ? step > 0 : step == 1) ? 1 : 0;
+  }
+  // An hour of the day rises in 23 of 24 rows.
+  return steps >= 5 && 100 * steps >= (clock ? 90 : 99) * (column.values.size() - 1);
+}
+
+constexpr const char* kUnfitName = "has a control character or over 256 bytes in its name";
+
+bool has_unfit_name(const SurveyedColumn& column) {
+  return column.name.size() > 256 || std::ranges::any_of(column.name, config::is_control);
+}
+
+/// The rows outside the most frequent class, which limit what a classifier can learn.
+std::size_t minority_rows(const SurveyedColumn& label) {
+  const std::vector<double> values = label.sorted_values();
+  std::size_t most = 0;
+  for (auto at = values.begin(); at != values.end();) {
+    const auto next = std::upper_bound(at, values.end(), *at);
+    most = std::max(most, static_cast<std::size_t>(next - at));
+    at = next;
+  }
+  // A board with one class says nothing about the others.
+  return most < values.size() ? values.size() - most : values.size();
+}
+
+/// "" if the column can be an input. `rows` is the number of those that the model learns from.
+std::string objection_to(const SurveyedColumn& column, const InitCommand& command,
+                         std::size_t rows) {
+  if (column.content.kind == CellKind::Empty) return "it has no values";
+  if (has_unfit_name(column)) return std::string("it ") + kUnfitName;
+  if (column.content.kind == CellKind::Words) {
+    const std::size_t words = column.words.size();
+    if (command.anomalies) return "words are not used for anomalies";
+    if (words > kWordsMax) return "too many words for a category";
+    if (words > 2 && kRowsPerWord * words > rows) return "too many words for so few examples";
+    return "";
+  }
+  if (!column.has_numbers()) return "it holds times";
+  if (is_identifier(column)) return "it is named like an identifier";
+  if (is_counter(column)) return "it counts rows or time";
+  const std::vector<double> values = column.sorted_values();
+  if (values.empty()) return "it has no values";
+  // A constant 0 is a sensor at rest, which other boards may see change.
+  if (values.size() > 1 && values.front() == values.back() && values.front() != 0)
+    return "it is constant";
+  return "";
+}
+
+class Chooser {
+ public:
+  Chooser(const InitCommand& command, const TableSurvey& survey)
+      : command_(command), survey_(survey), given_(survey.columns.size()) {}
+
+  Result<ColumnUses> choose() && {
+    const auto one = [](const std::optional<std::string>& name) {
+      return name ? std::vector{*name} : std::vector<std::string>();
+    };
+    for (const auto& [option, names, use] :
+         {std::tuple("--label", one(command_.label), ColumnUse::Label),
+          std::tuple(target_option(), command_.targets, ColumnUse::Target),
+          std::tuple("--group", one(command_.group), ColumnUse::Group),
+          std::tuple("--ignore", command_.ignored, ColumnUse::LeftOut)})
+      if (auto taken = take(option, names, use); !taken) return taken.error();
+    std::vector<bool> ignored;
+    for (const auto& use : given_) ignored.push_back(use == ColumnUse::LeftOut);
+    const bool series = command_.forecasts() || command_.window > 0 || command_.anomalies;
+    const auto label = first(ColumnUse::Label);
+    uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
+                             label ? label : first(ColumnUse::Target));
+    const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
+    for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
+    return std::move(uses_);
+  }
+
+ private:
+  const char* target_option() const { return command_.forecasts() ? "--forecast" : "--target"; }
+
+  std::optional<std::size_t> first(ColumnUse use) const {
+    const auto at = std::ranges::find(given_, std::optional(use));
+    if (at == given_.end()) return std::nullopt;
+    return static_cast<std::size_t>(at - given_.begin());
+  }
+
+  Status take(const char* option, const std::vector<std::string>& names, ColumnUse use) {
+    const auto places = places_named(option, survey_, names);
+    if (!places) return places.error();
+    if (places->size() > 1 && (use == ColumnUse::Label || use == ColumnUse::Group))
+      return mismatch(option, "takes one column");
+    for (const std::size_t place : *places) {
+      const SurveyedColumn& column = survey_.columns[place];
+      if (given_[place].value_or(use) != use)
+        return mismatch(option, "another option names " + config::quoted(column.name) + ", too");
+      if (const std::string why = misfit(column, use); !why.empty())
+        return mismatch(option, "the column " + config::quoted(column.name) + " " + why);
+      given_[place] = use;
+    }
+    return {};
+  }
+
+  static std::string misfit(const SurveyedColumn& column, ColumnUse use) {
+    if (use != ColumnUse::LeftOut && has_unfit_name(column))
+      return kUnfitName + std::string("; rename it");
+    if (use != ColumnUse::Label && use != ColumnUse::Target) return "";
+    if (column.content.kind == CellKind::Empty) return "has no values; choose another one";
+    if (use == ColumnUse::Target)
+      return column.has_numbers() ? "" : "holds no numbers; for classes, use --label";
+    const std::size_t values = column.different_values();
+    if (column.has_numbers() && values > kNumbersMax)
+      return fmt::format("has {} different numbers; to predict a number, use --target", values);
+    return "";
+  }
+
+  void add_use(std::size_t i, std::size_t rows) {
+    const SurveyedColumn& column = survey_.columns[i];
+    std::string reason;
+    ColumnUse use = column.has_numbers() ? ColumnUse::Feature : ColumnUse::Category;
+    if (i == uses_.times.group) {
+      use = ColumnUse::Group;
+    } else if (std::ranges::count(uses_.times.columns, i) > 0) {
+      use = ColumnUse::Time;
+    } else {
+      use = given_[i].value_or(use);
+      if (use == ColumnUse::LeftOut) reason = "--ignore";
+      if (!given_[i]) reason = objection_to(column, command_, rows);
+    }
+    uses_.uses.push_back(reason.empty() ? use : ColumnUse::LeftOut);
+    uses_.reasons.push_back(std::move(reason));
+  }
+
+  const InitCommand& command_;
+  const TableSurvey& survey_;
+  std::vector<std::optional<ColumnUse>> given_;  // by the command
+  ColumnUses uses_;
+};
+
+std::string contents_of(const SurveyedColumn& column) {
+  constexpr std::size_t kShown = 4;
+  const std::vector<double> values = column.sorted_values();
+  if (values.empty()) return "";
+  std::vector<std::string> words;
+  for (const auto& [word, rows] : column.words)
+    if (words.size() <= kShown)
+      words.push_back(words.size() < kShown ? config::quoted(word) : "...");
+  const std::string& unit = column.content.unit;
+  const std::string text = column.has_numbers()
+                               ? fmt::format("{:g} to {:g}{}{}", values.front(), values.back(),
+                                             unit.empty() ? "" : " ", config::printable(unit))
+                               : counted(column.words.size(), "word") + ": " + config::join(words);
+  const std::size_t missing = column.values.size() - values.size();
+  return missing == 0 ? text : fmt::format("{}; {} missing", text, missing);
+}
+
+std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::size_t i) {
+  const std::int64_t interval = uses.times.interval_ms;
+  if (uses.uses[i] == ColumnUse::Time)
+    return interval > 0 ? "usually " + time_span_text(interval) + " between rows" : "";
+  const std::string contents = contents_of(survey.columns[i]);
+  if (uses.reasons[i].empty()) return contents;
+  return uses.reasons[i] + (contents.empty() ? "" : " (" + contents + ")");
+}
+
+}  // namespace column_uses_detail
+
+std::vector<std::size_t> ColumnUses::with(ColumnUse use) const {
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < uses.size(); ++i)
+    if (uses[i] == use) places.push_back(i);
+  return places;
+}
+
+Result<ColumnUses> choose_uses(const InitCommand& command, const TableSurvey& survey) {
+  return column_uses_detail::Chooser(command, survey).choose();
+}
+
+std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUses& uses) {
+  using namespace column_uses_detail;
+  constexpr std::array kNames{"label", "target", "feature", "category",
+                              "time",  "group",  "left out"};
+  std::size_t width = 0, features = 0;
+  for (const SurveyedColumn& column : survey.columns)
+    width = std::max(width, std::min<std::size_t>(column.name.size(), 32));
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < survey.columns.size(); ++i) {
+    if (uses.uses[i] == ColumnUse::Feature && ++features > kDescribedMax) continue;
+    lines.push_back(fmt::format("  {:<{}}  {:<8}  {}", config::printable(survey.columns[i].name),
+                                width, kNames[static_cast<std::size_t>(uses.uses[i])],
+                                details_of(survey, uses, i)));
+  }
+  if (features > kDescribedMax)
+    lines.push_back("  and " + counted(features - kDescribedMax, "more feature"));
+  return lines;
+}
+
+}  // namespace signet

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "cli/init/command.hpp"
+#include "cli/init/table_survey.hpp"
+#include "cli/init/table_times.hpp"
+#include "core/base/result.hpp"
+
+namespace signet {
+
+enum class ColumnUse { Label, Target, Feature, Category, Time, Group, LeftOut };
+
+/// What a job does with the columns of a survey.
+struct ColumnUses {
+  std::vector<ColumnUse> uses;       ///< for each column
+  std::vector<std::string> reasons;  ///< why a column is left out; "" for others
+  TableTimes times;
+
+  /// The indices of the columns with this use.
+  std::vector<std::size_t> with(ColumnUse use) const;
+};
+
+/// Follows the command, and docs/first-model.md for the other columns. Fails with Mismatch if the
+/// command names a column that the table lacks, or that does not suit its use.
+Result<ColumnUses> choose_uses(const InitCommand& command, const TableSurvey& survey);
+
+/// A line for each column, with its use and contents.
+std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUses& uses);
+
+}  // namespace signet

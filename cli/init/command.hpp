@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/data/spec.hpp"
+
+namespace signet {
+
+/// Command line of `signet init`. It names at most one task: a label, targets or anomalies.
+struct InitCommand {
+  std::string data;
+  std::optional<std::string> label, group, backbone;
+  LabelSource label_from = LabelSource::Column;
+  std::vector<std::string> targets, ignored;
+  /// One is set if the targets are a forecast.
+  std::size_t ahead_rows = 0;
+  std::int64_t ahead_ms = 0;
+  bool anomalies = false;
+  std::size_t window = 0;  ///< rows of a sample; 0: as the task needs
+  std::size_t agents = 0;  ///< 0: the default of jobs
+
+  bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
+  bool classifies() const { return label || label_from != LabelSource::Column; }
+  bool has_task() const { return classifies() || !targets.empty() || anomalies; }
+};
+
+}  // namespace signet

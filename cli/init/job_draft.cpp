@@ -1,0 +1,80 @@
+#include "cli/init/job_draft.hpp"
+
+#include <fmt/format.h>
+
+#include "core/base/name.hpp"
+#include "core/config/text.hpp"
+#include "core/job/job.hpp"
+
+namespace signet {
+namespace job_draft_detail {
+
+constexpr std::size_t kListWidth = 84;
+constexpr std::size_t kFewSamples = 300;  // a board reports on ten held-out samples or more
+
+std::string job_name(const std::string& text) {
+  constexpr std::size_t kNameMax = 40;
+  std::string name;
+  for (const char c : text) {
+    if (c != '.' && c != '-' && is_name(std::string(1, c))) {
+      name += c;
+    } else if (!name.empty() && !name.ends_with('-')) {
+      name += '-';
+    }
+  }
+  name = name.substr(0, kNameMax);
+  if (name.ends_with('-')) name.pop_back();
+  return name.empty() ? "model" : name;
+}
+
+std::string table_text(const char* name, const std::vector<DraftKey>& keys) {
+  if (keys.empty()) return "";
+  std::string text = fmt::format("\n[{}]\n", name);
+  for (const auto& [key, value, comment] : keys)
+    text += fmt::format("{} = {}{}{}\n", key, value, comment.empty() ? "" : "  # ", comment);
+  return text;
+}
+
+std::vector<DraftKey> model_keys(const JobDraft& draft) {
+  std::vector<DraftKey> keys = draft.model;
+  if (draft.loss == LossKind::MeanSquaredError) keys.push_back({"loss", R"("mean_squared_error")"});
+  if (draft.loss == LossKind::Reconstruction)
+    keys.push_back(
+        {"loss", R"("reconstruction")", "a sample that is hard to rebuild is an anomaly"});
+  std::string layers = "[\n";
+  for (const std::string& line : draft.layers) layers += "  " + line + ",\n";
+  keys.push_back({"layers", layers + "  { type = \"dense\" },  # the data determine its size\n]"});
+  return keys;
+}
+
+}  // namespace job_draft_detail
+
+std::string job_text(const JobDraft& draft, std::size_t agents) {
+  using namespace job_draft_detail;
+  return fmt::format(
+             "# `signet-coordinator sample-job` explains all keys.\n"
+             "name = \"{}\"\n"
+             "round.agents = {}  # boards that a run waits for\n"
+             "stop.rounds = {}\n"
+             "evaluate.holdout = {}  # share of each board's samples that judge the model\n",
+             job_name(draft.name), agents > 0 ? agents : RoundSpec().agents, draft.rounds,
+             draft.samples < kFewSamples ? "0.2" : "0.1") +
+         table_text("data", draft.data) + table_text("model", model_keys(draft)) +
+         table_text("training", draft.training);
+}
+
+std::string toml_list(std::span<const std::string> texts) {
+  std::vector<std::string> lines{""};
+  for (const std::string& text : texts) {
+    const std::string item = config::toml_text(text);
+    if (!lines.back().empty() && lines.back().size() + item.size() > job_draft_detail::kListWidth)
+      lines.emplace_back();
+    lines.back() += (lines.back().empty() ? "" : ", ") + item;
+  }
+  if (lines.size() == 1) return "[" + lines.front() + "]";
+  std::string list = "[\n";
+  for (const std::string& line : lines) list += "  " + line + ",\n";
+  return list + "]";
+}
+
+}  // namespace signet

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/model/spec.hpp"
+
+namespace signet {
+
+/// A line of a job file. Names from the user's files belong in `value`, as TOML texts, and never in
+/// `comment`.
+struct DraftKey {
+  std::string key, value, comment = {};
+};
+
+/// The layers of a network as TOML, a few in each line.
+using LayerLines = std::vector<std::string>;
+
+/// The decisions of `signet init`.
+struct JobDraft {
+  std::string name;  ///< any text; see job_text()
+  std::vector<DraftKey> data = {}, model = {}, training = {};
+  LossKind loss = LossKind::SoftmaxCrossEntropy;
+  LayerLines layers = {};
+  std::uint64_t rounds = 1000;
+  std::size_t samples = 0;  ///< independent ones of this board, about; they decide the holdout
+};
+
+/// What `signet init` has understood, as printable lines.
+struct Findings {
+  std::vector<std::string> lines, warnings;
+};
+
+/// The job file. Characters that the name of a job cannot have become "-".
+std::string job_text(const JobDraft& draft, std::size_t agents);
+
+/// A TOML list of texts, in several lines if it is long.
+std::string toml_list(std::span<const std::string> texts);
+
+}  // namespace signet

@@ -1,0 +1,131 @@
+#include "cli/init/media_job.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "cli/init/networks.hpp"
+#include "coordinator/control/words.hpp"
+#include "core/config/text.hpp"
+#include "core/data/media_words.hpp"
+#include "core/input/media/backbone_file.hpp"
+#include "core/input/media/sound_shape.hpp"
+#include "core/input/media/survey_sounds.hpp"
+#include "core/job/media_keys.hpp"
+
+namespace signet {
+namespace media_job_detail {
+
+/// A single file has no class, although it is in some folder.
+bool has_classes(const InitCommand& command, const Sources& sources) {
+  return !command.anomalies && sources.files.front().path != command.data &&
+         std::ranges::any_of(sources.files, [](const Source& file) { return !file.label.empty(); });
+}
+
+JobDraft begin_draft(const char* name, const char* format, bool classes, const Sources& sources) {
+  JobDraft draft{name};
+  draft.data.push_back({"format", config::toml_text(format)});
+  if (classes) draft.data.push_back({"classes", R"("gather")", "the folders of all boards"});
+  if (!classes) draft.loss = LossKind::Reconstruction;
+  draft.training.push_back({"batch", "16"});
+  draft.samples = sources.files.size();
+  return draft;
+}
+
+void describe_folders(bool classes, const Sources& sources, Findings& findings) {
+  constexpr std::size_t kShown = 40;
+  findings.warnings = sources.remarks;
+  if (!classes) {
+    findings.lines.emplace_back("  all count as normal, for a model that finds anomalies");
+    return;
+  }
+  std::map<std::string, std::size_t> counts;
+  for (const Source& file : sources.files) ++counts[file.label];
+  if (const auto loose = counts.extract(""))
+    findings.warnings.push_back("left out, because they are in no folder of a class: " +
+                                counted(loose.mapped(), "file"));
+  std::size_t shown = 0;
+  for (const auto& [label, count] : counts)
+    if (++shown <= kShown)
+      findings.lines.push_back(
+          fmt::format("  class {}: {}", config::quoted(label), counted(count, "file")));
+  if (shown > kShown) findings.lines.push_back(fmt::format("  and {} more", shown - kShown));
+}
+
+std::string describe_sounds(const SoundSurvey& survey) {
+  const std::string rates = survey.rate_min == survey.rate_max
+                                ? std::to_string(survey.rate_min)
+                                : fmt::format("{} to {}", survey.rate_min, survey.rate_max);
+  return fmt::format("{} of {} Hz; the median has {:.1f} s, the longest {:.1f} s:",
+                     counted(survey.files, "recording"), rates, survey.median_s, survey.longest_s);
+}
+
+Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& draft,
+                    Findings& findings) {
+  MediaSpec media;
+  media.backbone_path = path;
+  const auto features = attach_backbone(media, path, files.read);
+  if (!features) return Error{features.error().kind, "--backbone: " + features.error().message};
+  const auto pixels = pixel_scale_name(media.backbone_pixels.value_or(PixelScale::Imagenet));
+  draft.model = {{"backbone", config::toml_text(path), "relative to this file"},
+                 {"backbone_input", fmt::format("[{}]", fmt::join(media.backbone_input, ", "))},
+                 {"backbone_pixels", config::toml_text(pixels),
+                  R"(as in its training: "imagenet", "-1 to 1", "0 to 1" or "0 to 255")"}};
+  draft.layers = draft.loss == LossKind::Reconstruction ? autoencoder(*features) : backbone_head();
+  findings.lines.push_back(
+      fmt::format("the backbone gives {}; check that model.backbone_pixels = \"{}\" is the scale "
+                  "of its training",
+                  counted(*features, "feature"), pixels));
+  return {};
+}
+
+}  // namespace media_job_detail
+
+Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
+                                 const DataFiles& files, Findings& findings) {
+  using namespace media_job_detail;
+  const auto survey = survey_sounds(sources, files);
+  if (!survey) return survey.error();
+  const bool classes = has_classes(command, sources);
+  findings.lines.push_back(describe_sounds(*survey));
+  describe_folders(classes, sources, findings);
+  if (survey->unreadable > 0)
+    findings.warnings.push_back(fmt::format("{} of {} files cannot be read; training names them",
+                                            survey->unreadable, survey->files));
+  const SoundSpec sound = suggested_sound(*survey, !classes);
+  const std::vector<std::size_t> shape = sound_shape(sound);
+  JobDraft draft = begin_draft("sounds", "audio", classes, sources);
+  draft.data.push_back({"sound", sound_text(sound)});
+  draft.samples =
+      std::max(draft.samples, static_cast<std::size_t>(survey->total_s / sound.seconds));
+  draft.layers = classes ? series_network(shape.back()) : autoencoder(shape.front() * shape.back());
+  return draft;
+}
+
+Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sources,
+                                 const DataFiles& files, Findings& findings) {
+  using namespace media_job_detail;
+  const bool classes = has_classes(command, sources);
+  findings.lines.push_back(counted(sources.files.size(), "photo") + ":");
+  describe_folders(classes, sources, findings);
+  JobDraft draft = begin_draft("photos", "images", classes, sources);
+  if (command.backbone) {
+    if (auto added = add_backbone(*command.backbone, files, draft, findings); !added)
+      return added.error();
+    return draft;
+  }
+  if (!classes)
+    return Error{ErrorKind::Mismatch,
+                 "anomalies in photos need --backbone FILE.onnx; for classes, put the photos of "
+                 "each into a folder with its name"};
+  draft.model.push_back({"input", fmt::format("[3, {0}, {0}]", kPictureSide),
+                         "colours, height, width; photos are cropped and scaled"});
+  draft.layers = picture_network();
+  findings.lines.emplace_back(
+      "a pretrained network (--backbone FILE.onnx) is usually more accurate; see docs/photos.md");
+  return draft;
+}
+
+}  // namespace signet

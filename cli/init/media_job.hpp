@@ -1,0 +1,20 @@
+#pragma once
+
+#include "cli/init/command.hpp"
+#include "cli/init/job_draft.hpp"
+#include "core/base/data_files.hpp"
+#include "core/input/sources.hpp"
+
+// Files in folders of classes give a classifier, others a model of anomalies.
+
+namespace signet {
+
+/// Fails like survey_sounds().
+Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
+                                 const DataFiles& files, Findings& findings);
+
+/// Fails like attach_backbone(), and with Mismatch for anomalies without a backbone.
+Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sources,
+                                 const DataFiles& files, Findings& findings);
+
+}  // namespace signet

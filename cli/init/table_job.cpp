@@ -1,0 +1,208 @@
+#include "cli/init/table_job.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "cli/init/column_uses.hpp"
+#include "cli/init/giveaways.hpp"
+#include "cli/init/networks.hpp"
+#include "coordinator/control/words.hpp"
+#include "core/config/text.hpp"
+
+namespace signet {
+namespace table_job_detail {
+
+constexpr std::int64_t kDayMs = 86'400'000;
+constexpr std::size_t kListedMax = 60;  // features that a job names one by one
+constexpr std::size_t kPastMin = 6, kPastMax = 48, kAnomalyRows = 16;
+constexpr std::size_t kRowsPerWindow = 20;     // of a short log
+constexpr std::uint64_t kTargetRounds = 3000;  // numbers take longer to learn than classes
+
+class TableDrafter {
+ public:
+  TableDrafter(const InitCommand& command, const TableSurvey& survey, const ColumnUses& uses)
+      : command_(command), survey_(survey), uses_(uses), times_(uses.times) {}
+
+  /// The distance of a forecast in rows; 0 for other tasks.
+  std::size_t ahead_rows() const {
+    if (command_.ahead_ms == 0) return command_.ahead_rows;
+    if (times_.interval_ms == 0) return 1;
+    return static_cast<std::size_t>(std::max<std::int64_t>(
+        1, (command_.ahead_ms + times_.interval_ms / 2) / times_.interval_ms));
+  }
+
+  JobDraft draft() && {
+    add("format", R"("csv")");
+    add_layout();
+    add_task();
+    add_inputs();
+    add_series();
+    add_times();
+    add_network();
+    return std::move(draft_);
+  }
+
+ private:
+  void add(const char* key, std::string value, std::string comment = "") {
+    draft_.data.push_back({key, std::move(value), std::move(comment)});
+  }
+
+  std::vector<std::string> names(ColumnUse use) const {
+    std::vector<std::string> found;
+    for (const std::size_t i : uses_.with(use)) found.push_back(survey_.columns[i].name);
+    return found;
+  }
+
+  std::size_t features() const { return uses_.with(ColumnUse::Feature).size(); }
+
+  /// Rows of a sample; 0 without windows. One column alone has anomalies only in its course.
+  std::size_t window() const {
+    if (command_.window > 0) return command_.window;
+    if (command_.anomalies && features() == 1) return kAnomalyRows;
+    if (!command_.forecasts()) return 0;
+    const std::size_t wanted = std::clamp(ahead_rows(), kPastMin, kPastMax);
+    return std::min(wanted, std::max<std::size_t>(3, survey_.rows / kRowsPerWindow));
+  }
+
+  void add_layout() {
+    if (!survey_.table.header.empty())
+      add("header", toml_list(survey_.table.header), "the files have none");
+    if (survey_.table.interval_ms > 0)
+      add("interval", config::toml_text(time_span_text(survey_.table.interval_ms)),
+          "the readings of all sensors in this time become one row");
+    if (!survey_.missing_codes.empty())
+      add("missing", toml_list(survey_.missing_codes), "values that are no measurements");
+  }
+
+  void add_task() {
+    if (command_.classifies()) {
+      draft_.name = command_.label ? names(ColumnUse::Label).front() : "classes";
+      if (command_.label) add("label", config::toml_text(draft_.name));
+      if (!command_.label)
+        add("label_from", command_.label_from == LabelSource::File ? R"("file")" : R"("folder")");
+      add("classes", R"("gather")", "those of all boards");
+    } else if (command_.targets.empty()) {
+      draft_.name = "anomalies";
+      draft_.loss = LossKind::Reconstruction;
+    } else {
+      draft_.name = names(ColumnUse::Target).front() + (command_.forecasts() ? "-forecast" : "");
+      draft_.loss = LossKind::MeanSquaredError;
+      draft_.rounds = kTargetRounds;
+      add("targets", toml_list(names(ColumnUse::Target)));
+    }
+    if (command_.ahead_rows > 0) add("ahead", std::to_string(command_.ahead_rows), "rows");
+    if (command_.ahead_ms > 0) add("ahead", config::toml_text(time_span_text(command_.ahead_ms)));
+  }
+
+  /// A list of features also fits boards with further columns.
+  void add_inputs() {
+    std::vector<std::string> listed = names(ColumnUse::Feature);
+    if (command_.forecasts()) {
+      const auto targets = names(ColumnUse::Target);
+      listed.insert(listed.begin(), targets.begin(), targets.end());
+    }
+    if (!listed.empty() && listed.size() <= kListedMax) {
+      add("features", toml_list(listed));
+    } else {
+      std::vector<std::string> ignored = names(ColumnUse::LeftOut);
+      const bool times_are_used = window() > 0 || !time_features().empty();
+      for (const std::string& name : names(ColumnUse::Time))
+        if (!times_are_used) ignored.push_back(name);
+      for (const std::string& name : names(ColumnUse::Group))
+        if (window() == 0) ignored.push_back(name);
+      if (!ignored.empty()) add("ignore", toml_list(ignored), "all other columns are inputs");
+    }
+    if (const auto words = names(ColumnUse::Category); !words.empty())
+      add("categories", toml_list(words), "one input for each word that the boards have");
+  }
+
+  void add_series() {
+    const std::size_t rows = window();
+    draft_.samples = command_.forecasts() || rows == 0 ? survey_.rows : survey_.rows / rows;
+    if (rows == 0) return;
+    add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
+    if (const auto group = names(ColumnUse::Group); !group.empty())
+      add("group", config::toml_text(group.front()), "each value is a series of its own");
+  }
+
+  /// Only for targets, and for periods that the data cover several times.
+  std::vector<std::string> time_features() const {
+    std::vector<std::string> periods;
+    if (command_.targets.empty() || times_.interval_ms == 0) return periods;
+    if (times_.has_clock && times_.interval_ms <= kDayMs / 4 && times_.span_ms >= 3 * kDayMs)
+      periods.emplace_back("hour");
+    // Over a few hours, the recent values say more than the weekday.
+    const bool far = static_cast<std::int64_t>(ahead_rows()) * times_.interval_ms >= kDayMs / 4;
+    if (far && times_.has_days && times_.interval_ms <= kDayMs && times_.span_ms >= 28 * kDayMs)
+      periods.emplace_back("weekday");
+    return periods;
+  }
+
+  void add_times() {
+    const std::vector<std::string> periods = time_features();
+    if (periods.empty() && window() == 0) return;
+    if (!periods.empty()) add("time", toml_list(periods), "inputs from the time of a row");
+    if (times_.is_guess && survey_.table.interval_ms == 0)
+      add("time_column", toml_list(names(ColumnUse::Time)));
+    if (times_.dates != DateOrder::Unknown)
+      add("dates", times_.dates == DateOrder::DayFirst ? R"("day_first")" : R"("month_first")");
+  }
+
+  void add_network() {
+    if (draft_.loss == LossKind::Reconstruction) {
+      draft_.layers = autoencoder(features() * std::max<std::size_t>(1, window()));
+    } else if (!command_.forecasts() && window() >= kConvolvedMin) {
+      draft_.layers = series_network(window());
+      draft_.training.push_back({"batch", "16"});
+    } else {
+      draft_.layers = dense_network();
+    }
+  }
+
+  const InitCommand& command_;
+  const TableSurvey& survey_;
+  const ColumnUses& uses_;
+  const TableTimes& times_;
+  JobDraft draft_;
+};
+
+std::string summary_of(const TableSurvey& survey, const Sources& sources) {
+  std::string text = (survey.is_whole ? "" : "the first ") + counted(survey.rows, "row") + " of " +
+                     counted(sources.files.size(), "file");
+  if (!survey.table.header.empty()) text += " without a header, whose columns are numbered";
+  if (survey.table.interval_ms > 0)
+    text += ", combined from a line for each reading to a row for each " +
+            time_span_text(survey.table.interval_ms);
+  return text + ":";
+}
+
+Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
+  if (command.ahead_ms > 0 && uses.times.columns.empty())
+    return Error{ErrorKind::Mismatch,
+                 "--ahead is a time, but no column holds times; give it as a number of rows"};
+  if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
+  return Error{ErrorKind::Mismatch,
+               std::string("no column of numbers is left to learn from; ") +
+                   (command.targets.empty()
+                        ? "give a table with measurements"
+                        : "to predict a column from its own past, use --forecast and --ahead")};
+}
+
+}  // namespace table_job_detail
+
+Result<JobDraft> draft_table_job(const InitCommand& command, const Sources& sources,
+                                 const DataFiles& files, Findings& findings) {
+  using namespace table_job_detail;
+  const auto survey = survey_tables(sources, command.group.value_or(""), files);
+  if (!survey) return survey.error();
+  const auto uses = choose_uses(command, *survey);
+  if (!uses) return uses.error();
+  findings.lines = describe_uses(*survey, *uses);
+  findings.lines.insert(findings.lines.begin(), summary_of(*survey, sources));
+  if (auto usable = check_inputs(command, *uses); !usable) return usable.error();
+  TableDrafter drafter(command, *survey, *uses);
+  findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
+  return std::move(drafter).draft();
+}
+
+}  // namespace signet

@@ -1,0 +1,136 @@
+#include "cli/init/table_times.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <numeric>
+#include <set>
+#include <string_view>
+#include <utility>
+
+namespace signet {
+namespace table_times_detail {
+
+using RowTimes = std::vector<std::optional<WrittenTime>>;
+
+RowTimes read_times(const TableSurvey& survey, const std::vector<std::size_t>& columns,
+                    DateOrder dates) {
+  std::vector<std::size_t> places(columns.size());
+  std::iota(places.begin(), places.end(), std::size_t{0});
+  std::vector<std::string_view> fields(columns.size());
+  RowTimes times;
+  for (std::size_t row = 0; row < survey.rows; ++row) {
+    for (const std::size_t i : places) fields[i] = survey.columns[columns[i]].cells[row];
+    times.push_back(time_in(fields, places, dates));
+  }
+  return times;
+}
+
+template <typename Test>
+bool any_time(const RowTimes& times, Test test) {
+  return std::ranges::any_of(times, [&](const auto& time) { return time && test(*time); });
+}
+
+DateOrder find_order(const TableSurvey& survey, const std::vector<std::size_t>& columns) {
+  const auto refutes = [&](DateOrder order) {
+    return any_time(read_times(survey, columns, order),
+                    [](const WrittenTime& time) { return time.against_order; });
+  };
+  const bool day_first = refutes(DateOrder::MonthFirst);
+  if (day_first == refutes(DateOrder::DayFirst)) return DateOrder::Unknown;
+  return day_first ? DateOrder::DayFirst : DateOrder::MonthFirst;
+}
+
+/// The times between successive rows of each series, in ascending order. `group` may be null.
+std::vector<std::int64_t> steps_of(const RowTimes& times, const SurveyedColumn* group) {
+  std::map<std::string_view, WrittenTime> last;
+  std::vector<std::int64_t> steps;
+  for (std::size_t row = 0; row < times.size(); ++row) {
+    const std::optional<WrittenTime>& time = times[row];
+    if (!time) continue;
+    const auto [before, first] =
+        last.try_emplace(group != nullptr ? std::string_view(group->cells[row]) : "", *time);
+    auto step = time_between(before->second, *time);
+    if (!step) step = time_between(*time, before->second);
+    if (!first && step) steps.push_back(*step);
+    before->second = *time;
+  }
+  std::ranges::sort(steps);
+  return steps;
+}
+
+double share_of_zeros(const std::vector<std::int64_t>& steps) {
+  return static_cast<double>(std::ranges::count(steps, 0)) /
+         static_cast<double>(std::max<std::size_t>(1, steps.size()));
+}
+
+/// The column with the fewest values within which times no longer repeat.
+std::optional<std::size_t> find_group(const TableSurvey& survey, const RowTimes& times,
+                                      std::optional<std::size_t> answer) {
+  constexpr double kRepeats = 0.3, kRare = 0.01;
+  if (share_of_zeros(steps_of(times, nullptr)) < kRepeats) return std::nullopt;
+  std::optional<std::size_t> best;
+  std::size_t fewest = std::min(kCategoryWordsMax, survey.rows / 10);
+  for (std::size_t i = 0; i < survey.columns.size(); ++i) {
+    const std::size_t values = survey.columns[i].different_values();
+    if (i == answer || values < 2 || values >= fewest) continue;
+    if (share_of_zeros(steps_of(times, &survey.columns[i])) > kRare) continue;
+    best = i;
+    fewest = values;
+  }
+  return best;
+}
+
+void measure_interval(const RowTimes& times, const SurveyedColumn* group, TableTimes& found) {
+  std::vector<std::int64_t> steps = steps_of(times, group);
+  std::erase(steps, 0);
+  if (steps.empty()) return;
+  found.interval_ms = steps[steps.size() / 2];
+  std::set<std::pair<std::int32_t, std::int32_t>> different;
+  for (const auto& time : times)
+    if (time) different.emplace(time->day, time->clock_ms);
+  found.span_ms = found.interval_ms * static_cast<std::int64_t>(different.size());
+}
+
+void count_ticks(const RowTimes& times, TableTimes& found) {
+  std::optional<std::int64_t> first;
+  for (const auto& time : times) {
+    std::optional<std::int64_t>& tick = found.ticks.emplace_back();
+    if (!time) continue;
+    const std::int64_t ms = time->latest_utc_ms(0);
+    first = first.value_or(ms);
+    tick = std::llround(static_cast<double>(ms - *first) / static_cast<double>(found.interval_ms));
+  }
+}
+
+}  // namespace table_times_detail
+
+TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignored,
+                      std::optional<std::size_t> group, bool needs_series,
+                      std::optional<std::size_t> answer) {
+  using namespace table_times_detail;
+  std::vector<TimeCandidate> candidates;
+  for (std::size_t i = 0; i < survey.columns.size(); ++i)
+    if (i != answer && i != group && survey.columns[i].content.kind != CellKind::Empty)
+      candidates.push_back({i, survey.columns[i].content, ignored[i]});
+  const TimeChoice choice = choose_time_columns(candidates);
+  TableTimes found;
+  found.group = group;
+  found.columns = choice.columns;
+  if (found.columns.empty()) return found;
+  found.is_guess = choice.other.has_value();
+
+  RowTimes times = read_times(survey, found.columns, DateOrder::Unknown);
+  const bool ambiguous = any_time(times, [](const auto& time) { return time.is_ambiguous(); });
+  if (ambiguous) found.dates = find_order(survey, found.columns);
+  if (found.dates != DateOrder::Unknown) times = read_times(survey, found.columns, found.dates);
+  found.has_clock = any_time(times, [](const auto& time) { return time.has_clock; });
+  found.has_days = any_time(times, [](const auto& time) { return time.has_date; }) &&
+                   (!ambiguous || found.dates != DateOrder::Unknown);
+  if (!group && needs_series) found.group = find_group(survey, times, answer);
+  measure_interval(times, found.group ? &survey.columns[*found.group] : nullptr, found);
+  if (found.has_days && found.interval_ms > 0) count_ticks(times, found);
+  return found;
+}
+
+}  // namespace signet
