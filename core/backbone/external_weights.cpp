@@ -7,8 +7,6 @@
 #include <string>
 #include <utility>
 
-#include <protozero/pbf_writer.hpp>
-
 #include "core/backbone/onnx_file.hpp"
 #include "core/backbone/protobuf.hpp"
 #include "core/data/array.hpp"
@@ -24,8 +22,9 @@ class WeightsMerger {
 
   Result<Bytes> merge(std::string_view model) {
     constexpr std::uint32_t graph_tag = 7, initializer_tag = 5;
-    const std::string merged = replaced(model, graph_tag, [&](std::string_view graph) {
-      return replaced(graph, initializer_tag, [&](std::string_view one) { return tensor(one); });
+    const std::string merged = with_fields_changed(model, graph_tag, [&](std::string_view graph) {
+      return with_fields_changed(graph, initializer_tag,
+                                 [&](std::string_view one) { return tensor(one); });
     });
     if (error_) return *error_;
     return to_bytes(view_bytes(merged));
@@ -33,16 +32,6 @@ class WeightsMerger {
 
  private:
   using Entries = std::map<std::string_view, std::string_view>;
-
-  template <typename Change>
-  static std::string replaced(std::string_view message, std::uint32_t tag, const Change& change) {
-    std::string copy;
-    for_each_field(message, [&](const ProtoField& field) {
-      if (field.tag == tag) return protozero::pbf_writer(copy).add_bytes(tag, change(field.bytes));
-      copy += field.encoded;
-    });
-    return copy;
-  }
 
   std::string tensor(std::string_view message) {
     constexpr std::uint32_t raw_tag = 9, entry_tag = 13, location_tag = 14;
@@ -110,8 +99,7 @@ Result<Bytes> with_external_weights(Bytes file, const ReadFile& read_beside) {
                            [](const auto& each) { return each.second.is_external; }))
     return file;
   try {
-    return WeightsMerger(read_beside, file.size())
-        .merge({reinterpret_cast<const char*>(file.data()), file.size()});
+    return WeightsMerger(read_beside, file.size()).merge(text_view(file));
   } catch (const protozero::exception&) {
     return onnx_file::damaged();
   }

@@ -37,12 +37,11 @@ class GraphReader {
   }
 
   Result<BackboneGraph> read() {
-    const auto is_free = [&](const auto& port) { return !constants_.contains(port.name); };
-    if (std::ranges::count_if(model_.inputs, is_free) != 1) return no_picture();
-    const onnx_file::Port& input = *std::ranges::find_if(model_.inputs, is_free);
-    const NeededNodes needed = needed_nodes(model_, input.name);
+    const onnx_file::Port* input = only_input(model_);
+    if (input == nullptr) return no_picture();
+    const NeededNodes needed = needed_nodes(model_, input->name);
     if (auto known = check_operators(needed.nodes); !known) return known.error();
-    if (!begin(input, needed.nodes)) return no_picture();
+    if (!begin(*input, needed.nodes)) return no_picture();
     for (const Node* node : needed.nodes) {
       node_ = node;
       is_last_ = node == needed.nodes.back();

@@ -27,6 +27,12 @@ Ancestry ancestry_of(const onnx_file::Model& model, std::string_view value, cons
 
 }  // namespace
 
+const onnx_file::Port* only_input(const onnx_file::Model& model) {
+  const auto is_free = [&](const auto& port) { return !model.tensors.contains(port.name); };
+  if (std::ranges::count_if(model.inputs, is_free) != 1) return nullptr;
+  return &*std::ranges::find_if(model.inputs, is_free);
+}
+
 NeededNodes needed_nodes(const onnx_file::Model& model, std::string_view input) {
   using onnx_file::Node;
   const auto never = [](const Node& /*node*/) { return false; };

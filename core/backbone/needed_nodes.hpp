@@ -6,6 +6,9 @@
 
 namespace signet {
 
+/// The input that is no constant; null unless there is exactly one.
+const onnx_file::Port* only_input(const onnx_file::Model& model);
+
 /// The part of an ONNX graph that computes the features.
 struct NeededNodes {
   std::vector<const onnx_file::Node*> nodes;  ///< in the order of the file

@@ -77,20 +77,12 @@ class Parser {
     return node;
   }
 
-  static ProtoField field_of(std::string_view message, std::uint32_t tag) {
-    ProtoField found;
-    for_each_field(message, [&](const ProtoField& field) {
-      if (field.tag == tag) found = field;
-    });
-    return found;
-  }
-
   static Port port(std::string_view message) {
-    Port port{field_of(message, 1).bytes};
-    const std::string_view tensor_type = field_of(field_of(message, 2).bytes, 1).bytes;
-    for_each_field(field_of(tensor_type, 2).bytes, [&](const ProtoField& size) {
+    Port port{last_field(message, 1).bytes};
+    const std::string_view tensor_type = last_field(last_field(message, 2).bytes, 1).bytes;
+    for_each_field(last_field(tensor_type, 2).bytes, [&](const ProtoField& size) {
       if (size.tag == 1 && port.shape.size() < kIntegersMax)
-        port.shape.push_back(static_cast<std::int64_t>(field_of(size.bytes, 1).number));
+        port.shape.push_back(static_cast<std::int64_t>(last_field(size.bytes, 1).number));
     });
     return port;
   }
@@ -125,7 +117,7 @@ Result<Model> parse(ByteView file) {
   if (file.size() > kBackboneBytesMax) return too_large("128 MiB");
   try {
     Parser parser;
-    Model model = parser.model({reinterpret_cast<const char*>(file.data()), file.size()});
+    Model model = parser.model(text_view(file));
     if (parser.is_too_large()) return too_large("200000 operators, names and attributes");
     if (model.nodes.empty() || model.outputs.empty()) return damaged();
     return model;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <utility>
 
 namespace signet {
@@ -98,10 +99,13 @@ class Planner {
 
   /// Until the end of plan(), the offset of a value is the number of its slot.
   void place(std::size_t value) {
-    auto slot = std::ranges::find(slots_, true, &Slot::is_free);
-    if (slot == slots_.end()) slot = slots_.emplace(slot);
     const MapShape& shape = values_[value].shape;
     const std::uint64_t size = floats_of(shape.height, shape.width, shape.channels);
+    // The free slot that grows least, and then the smallest.
+    auto slot = std::ranges::min_element(slots_, {}, [&](const Slot& each) {
+      return std::tuple(!each.is_free, size - std::min(size, each.size), each.size);
+    });
+    if (slot == slots_.end() || !slot->is_free) slot = slots_.emplace(slots_.end());
     held_ += size - std::min(size, slot->size);
     *slot = {std::max(size, slot->size), false};
     values_[value].offset = static_cast<std::size_t>(slot - slots_.begin());

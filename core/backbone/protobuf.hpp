@@ -1,9 +1,13 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include <protozero/pbf_reader.hpp>
+#include <protozero/pbf_writer.hpp>
+
+#include "core/base/bytes.hpp"
 
 namespace signet {
 
@@ -41,6 +45,30 @@ void for_each_field(std::string_view message, const Visit& visit) {
     begin = end;
     visit(field);
   }
+}
+
+/// An empty field if the message has none with this tag. Throws like for_each_field().
+inline ProtoField last_field(std::string_view message, std::uint32_t tag) {
+  ProtoField found;
+  for_each_field(message, [&](const ProtoField& field) {
+    if (field.tag == tag) found = field;
+  });
+  return found;
+}
+
+/// A copy of a message with change(bytes) in place of the bytes of each field with this tag.
+template <typename Change>
+std::string with_fields_changed(std::string_view message, std::uint32_t tag, const Change& change) {
+  std::string copy;
+  for_each_field(message, [&](const ProtoField& field) {
+    if (field.tag == tag) return protozero::pbf_writer(copy).add_bytes(tag, change(field.bytes));
+    copy += field.encoded;
+  });
+  return copy;
+}
+
+inline std::string_view text_view(ByteView bytes) {
+  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
 }  // namespace signet

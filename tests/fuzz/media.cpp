@@ -3,6 +3,7 @@
 
 #include "core/backbone/backbone.hpp"
 #include "core/backbone/external_weights.hpp"
+#include "core/backbone/trimmed_file.hpp"
 #include "core/base/check.hpp"
 #include "tests/core/backbone/made_network.hpp"
 #include "tests/core/input/memory_files.hpp"
@@ -28,8 +29,10 @@ std::vector<Bytes> sound_seeds() {
 
 void fuzz_backbone(ByteView input) {
   constexpr std::size_t side = 8, operations_max = 1'000'000;
-  const auto file = with_external_weights(
-      to_bytes(input), [](const std::string& /*name*/) { return Result(Bytes(4096)); });
+  auto file = without_classifier(to_bytes(input));
+  if (file)
+    file = with_external_weights(*std::move(file),
+                                 [](const std::string& /*name*/) { return Result(Bytes(4096)); });
   const auto graph = file ? read_backbone_graph(*file) : file.error();
   const auto plan = graph ? plan_backbone(*graph, side, side) : graph.error();
   if (!plan || plan->operations > operations_max) return;

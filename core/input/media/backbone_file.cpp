@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/backbone/external_weights.hpp"
+#include "core/backbone/trimmed_file.hpp"
 #include "core/input/bytes/file_names.hpp"
 
 namespace signet {
@@ -21,8 +22,10 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
   constexpr std::size_t usual_side = 224;
   auto file = read(path);
   if (!file) return file.error();
-  file = with_external_weights(
-      *std::move(file), [&](const std::string& name) { return read(folder_part(path) + name); });
+  file = without_classifier(*std::move(file));
+  if (file)
+    file = with_external_weights(
+        *std::move(file), [&](const std::string& name) { return read(folder_part(path) + name); });
   const auto graph = file ? read_backbone_graph(*file) : file.error();
   if (!graph) return about_backbone(path, graph.error());
   const std::string found = digest_of_backbone(*file);

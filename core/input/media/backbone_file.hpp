@@ -9,9 +9,9 @@
 
 namespace signet {
 
-/// Reads and checks the ONNX file at `path`, with the weights beside it, and returns the number of
-/// its features. Sets the file and the digest of `media`, and the input and the pixels if they are
-/// not set.
+/// Reads and checks the ONNX file at `path`, with the weights beside it and without its classifier,
+/// and returns the number of its features. Sets the file and the digest of `media`, and the input
+/// and the pixels if they are not set.
 ///
 /// Fails like `read`, with_external_weights() and backbone_of(), or with Mismatch if `media` has
 /// another digest.

@@ -1,6 +1,7 @@
 #include "core/backbone/backbone.hpp"
 
 #include "core/backbone/external_weights.hpp"
+#include "core/backbone/trimmed_file.hpp"
 #include "tests/core/backbone/made_network.hpp"
 #include "tests/support/catch.hpp"
 
@@ -117,6 +118,16 @@ TEST_CASE("a network is cut after its last global mean", "[core][backbone]") {
   std::string features;
   const MadeNetwork net = small_backbone(1, &features);
   check_features(net, features, net.file(), 32, 24);
+}
+
+TEST_CASE("a file without its classifier gives the same features", "[core][backbone]") {
+  std::string features;
+  const MadeNetwork net = small_backbone(1, &features);
+  const Bytes trimmed = *without_classifier(net.file());
+  check_features(net, features, trimmed);
+  CHECK(trimmed.size() < net.file().size() - sizeof(float) * 24 * 5);
+  CHECK(to_text(trimmed).find("Gemm") == std::string::npos);
+  CHECK(*without_classifier(trimmed) == trimmed);
 }
 
 TEST_CASE("the mean and the classifier of PyTorch's newer exporter are known", "[core][backbone]") {
