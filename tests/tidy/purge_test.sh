@@ -25,10 +25,12 @@ users_files() {
   ln -s start.safetensors linked.signet
 }
 agent_files() {
+  files 0123456789abcdef.{backbone,features}
   files data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
   models model model.windows "model.$date" "model.windows.$date-2" model.windows.diverged "model.windows.diverged.$date"
 }
 coordinator_files() {
+  files 0123456789abcdef.features
   files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged

@@ -48,7 +48,8 @@ Status remove_oldest(const std::string& folder) {
   for (const std::string& name : *names) {
     struct stat about = {};
     const std::string path = std::string(folder).append("/").append(name);
-    if (::stat(path.c_str(), &about) == 0)
+    const bool own = name.find_first_not_of("0123456789abcdef") == 16 && name.substr(16) == kSuffix;
+    if (own && ::stat(path.c_str(), &about) == 0)
       files.push_back({{about.st_mtim.tv_sec, about.st_mtim.tv_nsec}, path});
   }
   std::ranges::sort(files);

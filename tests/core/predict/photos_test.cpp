@@ -1,6 +1,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "core/backbone/trimmed_file.hpp"
 #include "core/input/description.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/onnx/onnx.hpp"
@@ -45,7 +46,7 @@ std::vector<float> features_of(const Job& job, const std::vector<std::size_t>& n
 TEST_CASE("a job gets the digest and the defaults of its backbone", "[core][job][backbone]") {
   const Job job = *job_of("");
   const MediaSpec& media = job.data.media;
-  CHECK(*media.backbone_file == small_backbone().file());
+  CHECK(*media.backbone_file == *without_classifier(small_backbone().file()));
   CHECK(media.backbone_digest == digest_of_backbone(*media.backbone_file));
   CHECK(media.backbone_input == std::vector<std::size_t>{3, 224, 224});
   CHECK(media.backbone_pixels == PixelScale::Imagenet);
@@ -102,7 +103,7 @@ TEST_CASE("a model file contains its backbone", "[core][predict][backbone]") {
   const Job job = *job_of();
   Bytes file = model_file_of(untrained(job));
   const TrainedModel model = *read_model_file(file);
-  CHECK(*model.card.data.media.backbone_file == small_backbone().file());
+  CHECK(*model.card.data.media.backbone_file == *job.data.media.backbone_file);
   const DataFiles files = files_of({{"model", file}, {"d/1.png", photo(1)}, {"d/2.png", photo(2)}});
   CHECK(*read_features(input_settings(model.card), "d", files) == features_of(job, {1, 2}));
   const Predicted run(files, "d");
@@ -215,8 +216,10 @@ TEST_CASE("the cache of features is bounded", "[platform][backbone]") {
   CHECK(pass("abcd") == "bc");
   CHECK(pass("ac") == "c");
   CHECK(pass("abc") == "ac");
+  REQUIRE(write_file_atomically(folder / "of-the-user.features", {}));
   for (const char* settings : {"two", "three", "four"}) pass("a", settings);
-  CHECK(names_in(folder.path(), ".features")->size() == 3);
+  CHECK(names_in(folder.path(), ".features")->size() == 4);
+  CHECK(exists(folder / "of-the-user.features"));
 }
 
 }  // namespace photos_test
