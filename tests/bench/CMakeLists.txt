@@ -73,6 +73,10 @@ target_link_libraries(bench_table PRIVATE signet::board_data signet::platform si
 add_executable(gradient_timer EXCLUDE_FROM_ALL gradient_timer.cpp)
 target_link_libraries(gradient_timer PRIVATE signet::agent_bench signet::platform signet::agent_trainer signet::warnings)
 
+# The times of backbone.py.
+add_executable(backbone_timer EXCLUDE_FROM_ALL backbone_timer.cpp)
+target_link_libraries(backbone_timer PRIVATE signet::core_input signet::platform signet::warnings)
+
 add_executable(bench_products EXCLUDE_FROM_ALL products_bench.cpp)
 target_link_libraries(bench_products PRIVATE signet::core_model signet::warnings)
 

@@ -22,4 +22,9 @@ if(NOT CMAKE_CROSSCOMPILING)
     COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/same_samples_test.py $<TARGET_FILE:signet>
             $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
   set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+  set(name "input: all commands, the library and ONNX agree on sounds and photos")
+  add_test(NAME ${name}
+    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/same_media_test.py $<TARGET_FILE:signet>
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
+  set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
 endif()
