@@ -115,7 +115,7 @@ struct Taps {
 template <typename T, std::size_t Count>
 [[gnu::always_inline]] inline void add_taps(const Taps& taps, std::size_t channel, float low,
                                             float high) {
-  constexpr std::size_t lanes = sizeof(T) / sizeof(taps.bias[0]);
+  constexpr std::size_t lanes = sizeof(T) == sizeof(float) ? 1 : kLanes;
   T sums[Count];
 #pragma GCC unroll 6
   for (std::size_t v = 0; v < Count; ++v) sums[v] = load<T>(taps.bias + channel + v * lanes);

@@ -16,10 +16,11 @@ struct Ancestry {
 template <typename Stops>
 Ancestry ancestry_of(const onnx_file::Model& model, std::string_view value, const Stops& stops) {
   Ancestry found{{}, {value}};
-  for (auto node = model.nodes.rbegin(); node != model.nodes.rend(); ++node) {
+  for (std::size_t i = model.nodes.size(); i-- > 0;) {
+    const onnx_file::Node* node = &model.nodes[i];
     const auto is_needed = [&](auto name) { return !name.empty() && found.values.contains(name); };
     if (std::ranges::none_of(node->outputs, is_needed)) continue;
-    found.nodes.push_back(&*node);
+    found.nodes.push_back(node);
     if (!stops(*node)) found.values.insert(node->inputs.begin(), node->inputs.end());
   }
   return found;

@@ -3,6 +3,7 @@
 #include <cstdio>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "core/base/reading_aids.hpp"
 #include "core/platform/board.hpp"
