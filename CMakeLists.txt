@@ -16,6 +16,10 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   add_subdirectory(library EXCLUDE_FROM_ALL)
   return()
 endif()
+# A build folder of any name is no part of the sources, for git and for the tests that ask it.
+if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
+  file(WRITE ${PROJECT_BINARY_DIR}/.gitignore "*\n")
+endif()
 include(SignetDependencies)  # every package we link, in one place
 include(SignetPrecompiled)
 include(SignetUnity)

@@ -1,7 +1,10 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <fstream>
 #include <functional>
+#include <string>
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -13,8 +16,17 @@
 
 namespace signet::test {
 
-/// Peak memory of `work` in bytes, without the memory in use at its call of `begin`. Runs in a
-/// separate process.
+/// The resident pages of programs and libraries, in bytes.
+inline std::uint64_t resident_code() {
+  std::ifstream status("/proc/self/status");
+  std::uint64_t kibibytes = 0;
+  for (std::string word; status >> word;)
+    if (word == "RssFile:") status >> kibibytes;
+  return kibibytes * 1024;
+}
+
+/// Peak memory of `work` in bytes, without the memory in use at its call of `begin`, and without
+/// its code, whose size depends on the build. Runs in a separate process.
 inline std::uint64_t most_bytes(
     const std::function<void(const std::function<void()>& begin)>& work) {
   int ends[2] = {};
@@ -30,9 +42,10 @@ inline std::uint64_t most_bytes(
       // Resets the peak (proc(5)).
       const int refs = ::open("/proc/self/clear_refs", O_WRONLY | O_CLOEXEC);
       SIGNET_CHECK(refs >= 0 && ::write(refs, "5", 1) == 1, "the peak can be forgotten");
-      before = resident_memory()->now;
+      before = resident_memory()->now - resident_code();
     });
-    const std::uint64_t taken = resident_memory()->peak - before;
+    before += resident_code();
+    const std::uint64_t taken = std::max(resident_memory()->peak, before) - before;
     const bool told = ::write(ends[1], &taken, sizeof taken) == sizeof taken;
     ::_exit(told ? 0 : 1);
   }

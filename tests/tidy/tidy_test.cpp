@@ -23,7 +23,8 @@ std::vector<SourceFile> read_tree(const fs::path& root) {
   for (auto entry = fs::recursive_directory_iterator(root);
        entry != fs::recursive_directory_iterator(); ++entry) {
     // A linked work tree has a file .git.
-    if (is_left_out(entry->path().filename())) {
+    const bool is_build = entry->is_directory() && fs::exists(entry->path() / "CMakeCache.txt");
+    if (is_build || is_left_out(entry->path().filename())) {
       if (entry->is_directory()) entry.disable_recursion_pending();
       continue;
     }
