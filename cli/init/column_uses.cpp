@@ -243,7 +243,7 @@ std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::s
   const std::int64_t interval = uses.times.interval_ms;
   if (uses.uses[i] == ColumnUse::Time)
     return interval > 0 ? "usually " + time_span_text(interval) + " between rows" : "";
-  const std::string contents = contents_of(survey.columns[i]);
+  std::string contents = contents_of(survey.columns[i]);
   if (uses.reasons[i].empty()) return contents;
   return uses.reasons[i] + (contents.empty() ? "" : " (" + contents + ")");
 }
