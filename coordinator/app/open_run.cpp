@@ -331,7 +331,7 @@ std::optional<Failure> prepare_run(Run& run) {
     log_warning(
         "without test data or evaluate.holdout, only the boards' copies of the model get a "
         "threshold for anomalies");
-  if (const auto failed = check_given(run)) return failed;
+  if (auto failed = check_given(run)) return failed;
   return check_places(run);
 }
 

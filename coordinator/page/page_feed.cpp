@@ -141,7 +141,7 @@ SharedPageSnapshot PageFeed::snapshot(Instant now, Duration patience) {
 
 SharedPageSnapshot PageFeed::read(Instant now, Duration patience) {
   std::unique_lock lock(mutex_);
-  const SharedPageSnapshot before = latest_;
+  SharedPageSnapshot before = latest_;
   if (before != nullptr && (over_ || now < latest_at_ + kFreshFor)) return before;
   if (!wanted_.exchange(true)) wake_();
   shown_.wait_for(lock, patience, [&] { return latest_ != before; });

@@ -49,14 +49,15 @@ std::string find_model(const std::string& path, const std::string& run) {
   const auto there = read_labels(path);
   if (exists(path) && (!there || there->run().empty() || there->run() == run)) return path;
   const std::string folder = folder_of(path), name = std::filesystem::path(path).filename();
-  const auto others = names_in(folder, kModelSuffix);
+  auto others = names_in(folder, kModelSuffix);
   if (!others) return "";
   const bool best = name.ends_with(".best.safetensors");
-  for (auto other = others->rbegin(); other != others->rend(); ++other) {
-    if (!is_dated_name(*other) || other->ends_with(".best.safetensors") != best ||
-        other->find(".diverged.") != std::string::npos)
+  std::ranges::reverse(*others);  // the newest first
+  for (const std::string& other : *others) {
+    if (!is_dated_name(other) || other.ends_with(".best.safetensors") != best ||
+        other.find(".diverged.") != std::string::npos)
       continue;
-    const auto labels = read_labels(folder + "/" + *other);
+    const auto labels = read_labels(folder + "/" + other);
     if (labels && labels->run() == run) return labels->path;
   }
   return "";

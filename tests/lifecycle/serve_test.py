@@ -144,8 +144,8 @@ class Serve(unittest.TestCase):
         write_text(os.path.join(self.fleet.home, "open.toml"), without_sizes(JOB))
         self.served.control = os.path.join(self.fleet.home, "first.signet.control")
         runs = []
-        for options in ([], [], ["--fresh"]):
-            self.fleet.start_daemon("run", "open.toml", *options)
+        for fresh in (False, False, True):
+            self.fleet.start_daemon("run", "open.toml", *(["--fresh"] if fresh else []))
             runs.append(self.served.await_rounds()["run"])
             self.served.write_job(JOB.text(len(BOARDS)))
             self.served.refuses(REFUSED, "signet-coordinator serve", "start", "job.toml")

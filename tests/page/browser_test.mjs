@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { Fleet, soon } from "./fleet.mjs";
+import { Fleet, roomJob, roomLog, soon } from "./fleet.mjs";
 
 // From the folder that NODE_PATH names.
 const { chromium } = createRequire(import.meta.url)("playwright-core");
@@ -48,7 +48,8 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
   try {
     await fleet.startCoordinator();
     const page = await open(fleet.address);
-    assert.match(await text(page, "#waiting"), /waiting for 3 more agents/);
+    assert.match(await text(page, "#waiting"), /Waiting for 3 more boards/);
+    assert.ok(!(await page.locator("#charts-section, #bytes-section").first().isVisible()));
     const boards = [0, 1, 2].map((index) => fleet.startBoard(index));
     await soon("rounds", async () => (await rounds(page)) > 100);
     const before = await rounds(page);
@@ -56,6 +57,8 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
     await soon("three boards", async () => /3 of 3 boards/.test(await text(page, "#taking-part")));
     await soon("a verdict", async () => !/Too early/.test(await text(page, "#learning")));
     await soon("a comparison", async () => /not behind the trivial answer/.test(await text(page, "#quality")));
+    assert.match(await text(page, "#quality"), /Accuracy on the test data: \d/);
+    assert.match(await text(page, "#classes"), /Confusion matrix on the test data/);
     assert.match(await text(page, "#quality"), /Trivial answer\s+33\.3 % \(always '0'\)/);
     assert.ok(await fits(page), "the page is wider than a phone");
     assert.equal(await page.locator(".chart:visible").count(), 5);
@@ -110,6 +113,94 @@ test("a laptop shows a run, and the keyboard reads its charts", async () => {
     assert.deepEqual(page.errors, []);
     const dark = await open(fleet.address, { ...laptop, colorScheme: "dark" });
     await picture(dark, "dark");
+  } finally {
+    await fleet.end();
+  }
+});
+
+/** Waits until both pages have the text, and looks at their width. */
+async function shows(pages, state, selector, pattern) {
+  for (const [size, page] of Object.entries(pages)) {
+    await soon(`${state}: ${pattern}`, async () => (await page.locator(selector).isVisible()) && pattern.test(await text(page, selector)));
+    assert.ok(await fits(page), `${state}: the page is wider than a ${size}`);
+    await picture(page, `${state}-${size}`);
+  }
+}
+
+test("a coordinator that serves shows how to begin, the weak board, the result and all runs", async () => {
+  const fleet = new Fleet();
+  try {
+    await fleet.startCoordinator(["serve"]);
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const page = pages.phone;
+    await shows(pages, "idle", "#join", new RegExp(`signet-agent run .*127.0.0.1:${fleet.port}`));
+    assert.match(await text(page, "#next"), /signet start/);
+    const logs = { attic: { seed: 1 }, cellar: { seed: 2, colder: 5 }, kitchen: { seed: 3 }, shed: { seed: 4, co2: "<b>ppm</b>" } };
+    for (const [name, log] of Object.entries(logs)) fleet.write(`${name}.csv`, roomLog(log));
+    const startAgent = (name) => fleet.startAgent(name, "--data", `${name}.csv`);
+    for (const name of ["attic", "kitchen", "shed"]) startAgent(name);
+    await shows(pages, "connected", "#taking-part", /3 boards connected/);
+
+    fleet.write("room.toml", roomJob);
+    await fleet.signet("start", "room.toml");
+    await soon("a failed board", async () => /shed\s+✕ has failed/.test(await text(page, "#boards li:first-child")));
+    await shows(pages, "waiting", "#waiting", /Waiting for 1 more board/);
+    startAgent("cellar");
+    await soon("rounds", async () => (await fleet.run()).status.round > 600);
+    await shows(pages, "training", "#quality", /Accuracy on held-out samples[^]*much worse on cellar/);
+    // docs/page.png
+    if (pictures) await pages.laptop.screenshot({ path: join(pictures, "page.png"), fullPage: true, clip: { x: 0, y: 0, width: 1180, height: 1500 } });
+    assert.match(await text(page, "#waiting"), /Running, .* a second\s+Voting rule: majority/);
+    assert.deepEqual(await page.locator("#boards .name").allInnerTexts(), ["shed", "cellar", "attic", "kitchen"]);
+    assert.equal(await page.locator("#boards li:nth-child(2) .good").count(), 0);
+    assert.match(await text(page, "#differences"), /cellar\s+temperature\s+16\.\d\s+21\.\d/);
+    const cells = await page.locator("#classes td.right, #classes td.wrong").allInnerTexts();
+    const { confusion } = (await fleet.run()).status;
+    const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
+    assert.equal(cells.length, 9);
+    assert.equal(sum(cells.map((cell) => Number(cell) || 0)), sum(confusion.flat()));
+
+    await fleet.signet("stop");
+    await shows(pages, "stopped", "#waiting", /Stopped[^]*signet resume/);
+    fleet.write("room.toml", roomJob.replace('"equal"', '"auto"').replace("layers = [", 'layers = [{ type = "dense", units = 16 }, { type = "relu" }, '));
+    await fleet.signet("start", "room.toml", "--rounds", "1000");
+    await shows(pages, "done", "#model", /runs\/2\/room\.safetensors/);
+    for (const one of Object.values(pages)) {
+      await one.getByRole("checkbox", { name: /^1: room/ }).check();
+      await one.getByRole("checkbox", { name: /^2: room/ }).check();
+    }
+    await shows(pages, "compared", "#comparison", /cellar\s+\d+\.\d %\s+\d+\.\d %[^]*data\.distribution\s+"equal"\s+"auto"/);
+    assert.ok(await page.locator("#comparison").evaluate((box) => box.scrollWidth <= box.clientWidth), "two runs do not fit a phone");
+
+    await fleet.stop(fleet.coordinator, "SIGKILL");
+    await shows(pages, "away", "#last-update", /^Last update: \d\d:\d\d:\d\d$/);
+    await fleet.startCoordinator(["serve", "--encryption", "on"]);
+    await page.getByText("Add a board").click();
+    await shows({ phone: page }, "keys", "#join-with-token", /signet token/);
+    assert.equal((await fleet.run()).rounds.round[0], 0);
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("the page keeps the result of a run whose coordinator has ended", async () => {
+  const fleet = new Fleet(2);
+  try {
+    await fleet.startCoordinator(["run", "job.toml", "--data", "data", "--rounds", "300"]);
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const watcher = await open(fleet.address);
+    for (const index of [0, 1]) fleet.startBoard(index);
+    await watcher.goto(`${fleet.address}/#board/board-0`);
+    await fleet.coordinator.ended;
+    await shows(pages, "ended", "#last-update", /has ended with its run/);
+    assert.match(await text(pages.phone, "#model"), /blobs\.safetensors/);
+    assert.match(await text(pages.phone, "#taking-part"), /2 have taken part/);
+    assert.equal(await pages.phone.locator("#trouble:visible, .bad:visible").count(), 0);
+    await shows({ phone: watcher }, "ended-board", "#state", /finished/);
   } finally {
     await fleet.end();
   }

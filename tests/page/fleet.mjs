@@ -1,9 +1,10 @@
 // A fleet on this machine, in a folder of its own: a coordinator and its boards.
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync, openSync, closeSync, mkdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 
 const programs = process.env.SIGNET_PROGRAMS; // a build folder
 
@@ -47,6 +48,27 @@ evaluate = { every = 50 }
 round = { agents = ${boards}, quorum = 1, heartbeat_s = 0.2, silence_s = 2, rejoin_s = 5 }
 `;
 
+/** A room that is empty, quiet or busy, `colder` degrees below the others. */
+export function roomLog({ seed, colder = 0, co2 = "co2" }) {
+  const lines = [`temperature,${co2},state`];
+  const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
+  for (let i = 0; i < 1500; i++) {
+    const people = i % 3;
+    const heat = 19 + 1.5 * people + 1.8 * random() - colder;
+    lines.push(`${heat.toFixed(2)},${(450 + 60 * people + 400 * random()).toFixed(0)},${["empty", "quiet", "busy"][people]}`);
+  }
+  return lines.join("\n") + "\n";
+}
+
+/** With the plain majority, which outvotes a board that differs. */
+export const roomJob = `name = "room"
+data = { format = "csv", label = "state", classes = ["empty", "quiet", "busy"], features = ["temperature", "co2"], distribution = "equal" }
+model = { layers = [{ type = "dense", units = 3 }], input = [2] }
+stop = { rounds = 1000000 }
+evaluate = { every = 50, holdout = 0.2 }
+round = { agents = 3, heartbeat_s = 0.2 }
+`;
+
 export class Fleet {
   constructor(boards = 3) {
     this.folder = mkdtempSync(join(tmpdir(), "signet-page-"));
@@ -67,26 +89,38 @@ export class Fleet {
     return child;
   }
 
-  async startCoordinator() {
+  async startCoordinator(words = ["run", "job.toml", "--data", "data", "--state", "run.signet"]) {
     this.port ??= await freePort();
     this.pagePort ??= await freePort();
+    const pages = () => this.log().split("a browser shows this run at").length;
     this.coordinator = this.start(
       join(programs, "coordinator", "signet-coordinator"),
-      ["run", "job.toml", "--listen", `tcp://127.0.0.1:${this.port}`, "--data", "data", "--state", "run.signet",
-        "--page", `http://127.0.0.1:${this.pagePort}`, "--progress", "none"],
+      [...words, "--listen", `tcp://127.0.0.1:${this.port}`, "--page", `http://127.0.0.1:${this.pagePort}`, "--progress", "none"],
       "coordinator.log",
     );
-    await soon("the page", () => this.log().includes("a browser shows this run at"));
+    this.starts = (this.starts ?? 0) + 1;
+    await soon("the page", () => pages() > this.starts);
     this.address = `http://127.0.0.1:${this.pagePort}`;
   }
 
   startBoard(index) {
+    return this.startAgent(`board-${index}`, "--data", "data", "--shard", `${index}/${this.boards}`);
+  }
+
+  startAgent(name, ...options) {
     return this.start(
       join(programs, "agent", "signet-agent"),
-      ["run", "--name", `board-${index}`, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", "data",
-        "--shard", `${index}/${this.boards}`],
-      `board-${index}.log`,
+      ["run", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, ...options],
+      `${name}.log`,
     );
+  }
+
+  write(name, text) {
+    writeFileSync(join(this.folder, name), text);
+  }
+
+  async signet(...words) {
+    return (await promisify(execFile)(join(programs, "cli", "signet"), words, { cwd: this.folder })).stdout;
   }
 
   log(name = "coordinator.log") {

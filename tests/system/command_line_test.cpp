@@ -90,7 +90,7 @@ TEST_CASE("a check tests everything, reports the result and changes nothing", "[
   write_text(scene.job(), "name = \"no model\"\n");
   auto no_job = scene.start_coordinator({"--check"});
   require_exit(scene, no_job, 3);
-  CHECK(words_missing(no_job.err(), {scene.job(), "name", "model.input", "model.layers"}) == "");
+  CHECK(words_missing(no_job.err(), {scene.job(), "name", "model.layers"}) == "");
   auto no_data = run_words(scene, kAgentProgram, {"run", "--check"});
   require_exit(scene, no_data, 3);
   CHECK(words_missing(no_data.err(), {"data.path", "--data DIR"}) == "");

@@ -54,7 +54,7 @@ test_page() { # NAME...
     quietly "alerts" "$root/build/page.alerts.log" promtool test rules "$page_folder/alerts_test.yml"
   fi
   ((${#tests[@]} > 0)) || return 0
-  build_preset "$preset" signet-coordinator signet-agent test_page
+  build_preset "$preset" signet signet-coordinator signet-agent test_page
   NODE_PATH=$page_folder/node_modules SIGNET_CHROMIUM=$(command -v chromium || true) \
     SIGNET_PROGRAMS=$root/build/$preset \
     SIGNET_MANY_BOARDS=$root/build/$preset/tests/coordinator/page/test_page \

@@ -1,77 +1,63 @@
-import { byId, make, setMood, setText } from "./dom.js";
-import { boardState, count, number, percent, time, urgency } from "./words.js";
+import { byId, make, setMood, setText, showFacts, update } from "./dom.js";
+import { count, number, percent, result, time } from "./words.js";
 const listed = 12;
 const list = byId("boards");
 const map = byId("map");
 const more = byId("more");
 const find = byId("find");
 let listsAll = false;
-let shown = null;
+let shown = [];
 export function linkTo(name) {
     return `#board/${encodeURIComponent(name)}`;
 }
-function row(boards, i) {
-    const name = boards.name[i] ?? "";
-    const state = boardState(boards.state[i] ?? "");
-    const agreement = boards.agreement[i] ?? null;
-    const remark = boards.remark[i] ?? "";
-    const link = make("a");
-    link.href = linkTo(name);
-    const meter = make("span", "meter");
-    if (agreement !== null) {
+function meter(board, hasResults) {
+    const kind = !hasResults ? "agreement" : board.resultMood === "good" ? "result" : board.resultMood;
+    const box = make("span", `meter ${kind}`);
+    const share = hasResults ? board.accuracy : board.agreement;
+    if (share !== null) {
         const bar = make("i");
-        bar.style.width = percent(agreement, 1).replace(" ", "");
-        meter.append(bar, `agrees ${percent(agreement)}`);
-        meter.title = "Share of its signs that are those of the majority";
+        bar.style.width = percent(share, 1).replace(" ", "");
+        box.append(bar);
     }
-    link.append(make("span", "name", name), make("span", state.mood, `${state.sign} ${state.text}`), meter);
-    if (remark !== "")
-        link.append(make("span", "remark", remark));
+    if (hasResults && board.loss !== null)
+        box.append(result(board.accuracy, board.loss));
+    else if (share !== null)
+        box.append(`agrees ${percent(share)}`);
+    box.title = hasResults ? "Result of the model on its held-out samples" : "Share of its signs that are those of the majority";
+    return box;
+}
+function stateMood({ state, mood }) {
+    return state.mood === "good" ? mood : state.mood;
+}
+function row(board, hasResults) {
+    const link = make("a");
+    link.href = linkTo(board.name);
+    link.append(make("span", "name", board.name), make("span", stateMood(board), `${board.state.sign} ${board.state.text}`), meter(board, hasResults));
+    if (board.remarks.length > 0)
+        link.append(make("span", "remark", board.remarks.join("; ")));
     const item = make("li");
     item.append(link);
     return item;
 }
-function cell(boards, i) {
-    const name = boards.name[i] ?? "";
-    const state = boardState(boards.state[i] ?? "");
-    const link = make("a", state.mood);
+function cell({ name, state, mood }) {
+    const link = make("a", mood);
     link.href = linkTo(name);
     link.title = `${name} ${state.text}`;
     link.tabIndex = -1;
     return link;
 }
-function update(parent, made) {
-    made.forEach((element, i) => {
-        const old = parent.children[i];
-        if (old === undefined)
-            parent.append(element);
-        else if (!old.isEqualNode(element)) {
-            const focused = old.contains(document.activeElement);
-            old.replaceWith(element);
-            if (focused)
-                element.querySelector("a")?.focus();
-        }
-    });
-    while (parent.children.length > made.length)
-        parent.lastElementChild?.remove();
-}
 function draw() {
-    if (shown === null)
-        return;
-    const boards = shown;
     const wanted = find.value.trim().toLowerCase();
-    const all = boards.name.map((_, i) => i);
-    const matching = all
-        .filter((i) => (boards.name[i] ?? "").toLowerCase().includes(wanted))
-        .sort((a, b) => urgency(boards.state[a] ?? "", boards.remark[a] ?? "") - urgency(boards.state[b] ?? "", boards.remark[b] ?? "") || a - b);
+    const matching = shown.filter(({ name }) => name.toLowerCase().includes(wanted));
     const visible = listsAll ? matching : matching.slice(0, listed);
-    update(list, visible.map((i) => row(boards, i)));
+    const hasResults = shown.some(({ loss }) => loss !== null);
+    update(list, visible.map((board) => row(board, hasResults)));
     list.hidden = visible.length === 0;
-    const many = boards.name.length > listed;
+    const many = shown.length > listed;
     find.hidden = !many;
     map.hidden = !many;
     if (many)
-        update(map, all.map((i) => cell(boards, i)));
+        update(map, [...shown].sort((a, b) => (a.name < b.name ? -1 : 1)).map(cell));
     more.hidden = matching.length <= listed;
     setText(more, listsAll ? "Show fewer" : `Show all ${matching.length.toLocaleString("en")}`);
 }
@@ -86,12 +72,9 @@ export function showBoards(boards) {
 }
 export function summary(boards) {
     const counts = new Map();
-    for (const state of boards.state)
-        counts.set(state, (counts.get(state) ?? 0) + 1);
-    return [...counts]
-        .sort(([a], [b]) => urgency(a, "") - urgency(b, ""))
-        .map(([state, n]) => `${n.toLocaleString("en")} ${n === 1 ? boardState(state).text : plural(boardState(state).text)}`)
-        .join(", ");
+    for (const { state } of boards)
+        counts.set(state.text, (counts.get(state.text) ?? 0) + 1);
+    return [...counts].map(([text, n]) => `${n.toLocaleString("en")} ${n === 1 ? text : plural(text)}`).join(", ");
 }
 function plural(text) {
     return text.replace(/^is /, "are ").replace(/^has /, "have ").replace(/^votes$/, "vote").replace(/^pauses$/, "pause").replace(/^loads its/, "load their");
@@ -99,11 +82,9 @@ function plural(text) {
 function drawStrip(strip) {
     const box = byId("strip");
     const text = byId("strip-text");
-    box.hidden = strip === null;
-    if (strip === null) {
-        setText(text, "Nothing is known yet.");
+    byId("strip-section").hidden = strip === null;
+    if (strip === null)
         return;
-    }
     box.replaceChildren(...strip.rounds.map((rounds, i) => {
         const bar = make("div");
         const parts = [["good", strip.votes[i] ?? 0], ["wait", strip.abstentions[i] ?? 0], ["bad", strip.late[i] ?? 0]];
@@ -125,10 +106,14 @@ function drawStrip(strip) {
     box.setAttribute("aria-label", answers);
 }
 function facts(agent) {
+    const data = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
+    if (agent.holdout_samples > 0)
+        data.unshift(["Result", `${result(agent.holdout_accuracy, agent.holdout_loss)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+    if (["idle", "absent"].includes(agent.state))
+        return data;
     const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
     const all = [
         ["Last sign of life", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
-        ["Its data", count(agent.samples, "sample")],
         ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
         ["Processors in use", percent(agent.load)],
         ["Time for an answer", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
@@ -139,14 +124,15 @@ function facts(agent) {
         ["Messages refused", refused === "" ? "none" : refused],
         ["Replica replaced", agent.resyncs === 0 ? "never" : count(agent.resyncs, "time")],
     ];
-    return all;
+    return [...data, ...all];
 }
-export function showBoard({ agent, strip }) {
-    const state = boardState(agent.key === "revoked" ? agent.key : agent.state);
-    setText(byId("board-name"), agent.name);
-    setText(byId("board-state"), `${state.sign} ${state.text}`);
-    setMood(byId("board-state"), state.mood);
-    setText(byId("board-remark"), agent.remark);
-    drawStrip(strip);
-    byId("board-facts").replaceChildren(...facts(agent).flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+export function showBoard(name, details) {
+    const board = shown.find((one) => one.name === name);
+    setText(byId("board-name"), name);
+    setText(byId("board-state"), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
+    setMood(byId("board-state"), board === undefined ? "" : stateMood(board));
+    setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
+    drawStrip(details?.strip ?? null);
+    const known = board === undefined || board.loss === null ? [] : [["Result", result(board.accuracy, board.loss)]];
+    showFacts(byId("board-facts"), details === null ? known : facts(details.agent));
 }

@@ -8,8 +8,8 @@ function shape(tag, attributes) {
         element.setAttribute(name, String(value));
     return element;
 }
-export function ticks(low, high) {
-    const raw = (high - low) / 4;
+export function ticks(low, high, least = 0) {
+    const raw = Math.max(least, (high - low) / 5);
     if (!(raw > 0) || !Number.isFinite(raw))
         return [low];
     const power = 10 ** Math.floor(Math.log10(raw));
@@ -22,14 +22,16 @@ export function ticks(low, high) {
 export class Chart {
     title;
     format;
+    kind;
     element = make("figure", "chart");
     output = make("output");
     svg = shape("svg", { role: "img", tabindex: 0 });
     series = { x: [], y: [] };
     cursor = null;
-    constructor(title, format) {
+    constructor(title, format, kind = "number") {
         this.title = title;
         this.format = format;
+        this.kind = kind;
         this.element.style.margin = "0";
         const heading = make("div", "row");
         heading.append(make("h3", "", title), this.output);
@@ -54,10 +56,14 @@ export class Chart {
         const known = this.series.y.filter((value) => value !== null);
         let low = Math.min(...known);
         let high = Math.max(...known);
+        if (this.kind === "count")
+            [low, high] = [0, Math.ceil(high)];
         if (high - low < 1e-9 * Math.abs(high))
             [low, high] = [low - Math.abs(low) / 2, high + Math.abs(high) / 2];
         if (high === low)
             high = low + 1;
+        if (this.kind === "share")
+            high = Math.min(1, high);
         const first = this.series.x[0] ?? 0;
         const last = this.series.x.at(-1) ?? 1;
         const right = width - margin.right;
@@ -71,7 +77,7 @@ export class Chart {
             element.textContent = text;
             shapes.push(element);
         };
-        for (const mark of ticks(low, high)) {
+        for (const mark of ticks(low, high, this.kind === "count" ? 1 : 0)) {
             shapes.push(shape("line", { class: "grid", x1: margin.left, x2: right, y1: atY(mark), y2: atY(mark) }));
             label(this.format(mark), margin.left - 5, atY(mark) + 4, "end");
         }

@@ -1,3 +1,6 @@
+export function isOver({ state }) {
+    return ["ended", "done", "stopped", "failed", "killed"].includes(state);
+}
 export class NoAnswer extends Error {
     refused;
     constructor(message, refused) {
@@ -22,4 +25,7 @@ export async function askRun() {
 }
 export async function askBoard(name) {
     return (await ask(`data/board?name=${encodeURIComponent(name)}`));
+}
+export async function askRuns(id = "") {
+    return (await ask(`data/runs?id=${encodeURIComponent(id)}`)).runs;
 }

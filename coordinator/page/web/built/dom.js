@@ -27,3 +27,42 @@ export function setMood(element, mood) {
     if (mood !== "")
         element.classList.add(mood);
 }
+export function update(parent, made) {
+    made.forEach((element, i) => {
+        const old = parent.children[i];
+        if (old === undefined)
+            parent.append(element);
+        else if (!old.isEqualNode(element)) {
+            const focused = old.contains(document.activeElement);
+            old.replaceWith(element);
+            if (focused)
+                element.querySelector("a, input")?.focus();
+        }
+    });
+    while (parent.children.length > made.length)
+        parent.lastElementChild?.remove();
+}
+export function tableRow(label, cells) {
+    const row = make("tr");
+    const head = make("th", "", label);
+    head.setAttribute("scope", "row");
+    row.append(head, ...cells.map((cell) => (typeof cell === "string" ? make("td", "", cell) : cell)));
+    return row;
+}
+export function table(headings, rows) {
+    const [whole, head, first, body] = [make("table"), make("thead"), make("tr"), make("tbody")];
+    first.append(...headings.map((heading) => make("th", "", heading)));
+    head.append(first);
+    body.append(...rows);
+    whole.append(head, body);
+    return whole;
+}
+export function showFacts(list, facts) {
+    update(list, facts.flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+}
+export function showAnswer(id, mood, word, why) {
+    const box = byId(id);
+    setText(child(box, ".word"), word);
+    setMood(child(box, ".word"), mood);
+    setText(child(box, ".why"), why);
+}

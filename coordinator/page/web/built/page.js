@@ -1,28 +1,28 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
-import { NoAnswer, askBoard, askRun } from "./data.js";
-import { byId, child, make, setMood, setText } from "./dom.js";
-import { bytes, count, number, percent, time } from "./words.js";
+import { NoAnswer, askBoard, askRun, isOver } from "./data.js";
+import { byId, make, setMood, setText, showAnswer } from "./dom.js";
+import { showResults } from "./results.js";
+import { onSelection, refreshRuns } from "./runs.js";
+import { standings } from "./standing.js";
+import { bytes, capital, count, number, percent, runState, time } from "./words.js";
 const every = 2000;
 const charts = {
-    accuracy: new Chart("Test accuracy", (value) => percent(value, 1)),
+    accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
+    testLoss: new Chart("Loss in evaluations", (value) => number(value)),
     loss: new Chart("Training loss", (value) => number(value)),
     rate: new Chart("Rate (size of a step)", (value) => number(value, 3)),
-    agreement: new Chart("Agreement of the votes", (value) => percent(value)),
-    voters: new Chart("Boards that voted", (value) => number(value)),
+    agreement: new Chart("Agreement of the votes", (value) => percent(value, 1), "share"),
+    voters: new Chart("Boards that voted", (value) => number(value), "count"),
 };
 const newest = byId("newest");
 let run = null;
+let board = null;
 let stands = false;
+let neededBoards = null;
 let timer = 0;
 let answeredAt = "";
-function answer(id, mood, word, why) {
-    const box = byId(id);
-    setText(child(box, ".word"), word);
-    setMood(child(box, ".word"), mood);
-    setText(child(box, ".why"), why);
-}
-function showLearning({ learning, status, evaluations }) {
+function showLearning({ learning, status }) {
     const words = {
         improves: ["good", "Yes"],
         level: ["good", "It has levelled off"],
@@ -30,57 +30,63 @@ function showLearning({ learning, status, evaluations }) {
         unknown: ["off", "Too early to tell"],
     };
     const [mood, word] = words[learning.state] ?? ["off", learning.state];
-    const accuracy = status.test_accuracy ?? evaluations.accuracy.at(-1) ?? null;
-    const judged = accuracy === null ? "" : `${percent(accuracy, 1)} of the test data are right; `;
-    answer("learning", mood, word, judged + learning.text);
-}
-function showQuality({ status: { quality: q } }) {
-    const facts = [];
-    const result = (name, accuracy, loss, about = "") => {
-        if (accuracy === null && loss === null)
-            return;
-        facts.push([name, (accuracy === null ? `loss ${number(loss)}` : percent(accuracy, 1)) + (about === "" ? "" : ` (${about})`)]);
-    };
-    result("This model", q.accuracy, q.loss, `after ${count(q.round, "round")}`);
-    result("Trivial answer", q.trivial_accuracy, q.trivial_loss, q.trivial);
-    result("Starting model", q.start_accuracy, q.start_loss);
-    result("Worst board", q.worst_accuracy, q.worst_loss, q.worst_board);
-    for (const { name, samples, recall, precision } of q.rare_classes) {
-        const right = precision === null ? "" : `, precision ${percent(precision)}`;
-        facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
-    }
-    if (q.warnings.length > 0)
-        answer("quality", "bad", "Check it before you use it", q.warnings.join(" "));
-    else if (q.trivial === "")
-        answer("quality", "off", "There is no trivial answer to compare with", "");
-    else
-        answer("quality", "good", "It is not behind the trivial answer", "");
-    byId("quality").hidden = facts.length + q.warnings.length === 0;
-    child(byId("quality"), ".facts").replaceChildren(...facts.flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+    byId("learning").hidden = status.round === 0 || isOver(status);
+    showAnswer("learning", mood, word, capital(learning.text));
 }
 function showWaiting({ status, newest: rounds }) {
-    if (status.ended !== "") {
-        answer("waiting", "off", "For nothing: the run is over", status.ended);
-        return;
-    }
+    const rule = status.rule === "" ? "" : `Voting rule: ${status.rule}`;
+    const say = (mood, word, ...why) => {
+        showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
+    };
+    byId("waiting").hidden = status.state === "idle";
+    const [mood, state] = runState(status);
     const last = rounds.elapsed_s.length - 1;
     const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
-    const pace = passed > 0 ? `${number(last / passed)} rounds a second lately` : "rounds follow each other";
-    if (status.waiting !== "" && (stands || status.state !== "collecting"))
-        answer("waiting", "wait", "For boards", status.waiting);
+    const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
+    if (status.ended !== "" || status.state === "starting") {
+        const next = !status.serving || !isOver(status) ? "" : ["stopped", "interrupted"].includes(state) ? "Continue it with: signet resume" : "Begin another run with: signet start JOB";
+        say(mood, state, status.ended === state ? "" : status.ended, rule, next);
+    }
+    else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
+        const [what = "", ...why] = status.waiting.replace(/\bagent(?=s?(?:$|[ :,]))/g, "board").split(": ");
+        say("wait", what, why.join(": "), status.round > 0 ? rule : "");
+    }
     else
-        answer("waiting", "good", "For nothing", pace);
+        say("good", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds a second` : `Running, ${time(1 / pace)} a round`, rule);
 }
-function showTakingPart({ status, boards }) {
-    const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining"].includes(state)).length;
-    const mood = live === 0 ? "bad" : live < boards.name.length || live < status.agents_wanted ? "wait" : "good";
-    const of = Math.max(boards.name.length, status.agents_wanted);
-    answer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, boards.name.length === 0 ? "none has come yet" : summary(boards));
+function showTakingPart({ status, boards }, all) {
+    const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining", "idle"].includes(state)).length;
+    const why = all.length === 0 ? "None has come yet" : summary(all);
+    const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
+    if (status.serving && ["idle", "starting", "done", "stopped", "failed", "killed"].includes(status.state)) {
+        showAnswer("taking-part", live === 0 ? "off" : "good", `${count(live, "board")} connected`, live > 0 && live === all.length ? "Ready for a run" : why);
+    }
+    else if (status.ended !== "") {
+        showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
+    }
+    else {
+        const of = Math.max(boards.state.filter((state) => state !== "revoked").length, status.agents_wanted);
+        const mood = live === 0 && status.round > 0 ? "bad" : live < of || troubled ? "wait" : "good";
+        showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
+    }
 }
-function showAgreement({ agreement }) {
-    setText(byId("agreement"), agreement === null ? "" : `On average ${percent(agreement)} of a board's signs are those of the majority.`);
+function showJoining({ status, has_keys: keys, address }) {
+    byId("join").hidden = isOver(status) && !status.serving;
+    byId("join-with-token").hidden = !keys;
+    byId("join-without-keys").hidden = keys;
+    byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
+    setText(byId("join-command"), `signet-agent run --name NAME --coordinator ${address} --data PATH`);
+    const needsBoards = ["idle", "waiting"].includes(status.state);
+    if (needsBoards !== neededBoards)
+        byId("join").open = needsBoards;
+    neededBoards = needsBoards;
+}
+function showAgreement({ agreement, boards }) {
+    const results = boards.loss.some((loss) => loss !== null) ? "With the model's result on the samples that each board holds out. " : "";
+    setText(byId("agreement"), results + (agreement === null ? "" : `On average ${percent(agreement)} of a board's signs are those of the majority.`));
 }
 function showProgress({ status, seconds_left: left }) {
+    byId("progress-section").hidden = status.round === 0;
     const bar = byId("progress");
     bar.max = Math.max(1, status.rounds);
     bar.value = status.round;
@@ -91,10 +97,12 @@ function showProgress({ status, seconds_left: left }) {
         setText(rest, left === null ? "" : `about ${time(left)} left`);
 }
 function showCharts({ rounds, newest: single, evaluations }) {
+    byId("charts-section").hidden = rounds.round.length === 0;
     const shown = newest.checked ? single : rounds;
     const from = shown.round[0] ?? 0;
-    const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null]).filter(([round]) => round >= from);
+    const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null]).filter(([round]) => round >= from);
     charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
+    charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null ? loss : null)) });
     const x = shown.round.map((round, i) => round + (shown.count[i] ?? 1));
     charts.loss.show({ x, y: shown.loss });
     charts.rate.show({ x, y: shown.rate });
@@ -102,6 +110,7 @@ function showCharts({ rounds, newest: single, evaluations }) {
     charts.voters.show({ x, y: shown.voters });
 }
 function showBytes({ status, float32_up: up, float32_down: down }) {
+    byId("bytes-section").hidden = up === 0 || status.bytes_up === 0;
     const sent = status.bytes_up + status.bytes_down;
     const most = Math.max(1, sent, up + down);
     const line = (text, size, kind) => {
@@ -113,39 +122,43 @@ function showBytes({ status, float32_up: up, float32_down: down }) {
     };
     const lines = [line("signs", sent, ""), line("32-bit numbers", up + down, "float32")];
     if (sent > 0 && up > 0)
-        lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the coordinator started. 32-bit gradients and their means would be ${number((up + down) / sent)} times as much.`));
+        lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the run was started or continued. 32-bit gradients and their means would be ${number((up + down) / sent)} times as much.`));
     byId("bytes").replaceChildren(...lines);
 }
 function showDisk({ disk }) {
     setText(byId("footer"), disk === null ? "" : `Written to the coordinator's disk since it started: ${bytes(disk.written)}, at most ${bytes(disk.per_day)} a day.`);
 }
 function showState({ status }) {
-    const states = {
-        waiting: ["wait", "waits for boards"],
-        collecting: ["good", "is training"],
-        ending: ["off", "is ending"],
-        ended: ["off", "has ended"],
-    };
-    const [mood, text] = states[status.state] ?? ["off", status.state];
-    setText(byId("job"), status.job);
+    const [mood, text] = runState(status);
+    const name = status.job === "" ? "Signet" : status.serving ? `Run ${status.id}: ${status.job}` : status.job;
+    setText(byId("job"), name);
     setText(byId("state"), text);
     setMood(byId("state"), mood);
-    document.title = `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} % ${status.job} – Signet`;
+    const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : capital(text);
+    document.title = status.job === "" ? "Signet" : `${done} – ${status.job} – Signet`;
+    byId("next").hidden = status.state !== "idle";
+    byId("problem").hidden = status.problem === "";
+    setText(byId("problem"), `The run cannot continue: ${status.problem}`);
 }
 function showRun() {
     if (run === null)
         return;
+    const boards = standings(run);
     showState(run);
-    showLearning(run);
-    showQuality(run);
     showWaiting(run);
-    showTakingPart(run);
+    showLearning(run);
+    showTakingPart(run, boards);
     showProgress(run);
-    showBoards(run.boards);
+    showResults(run, boards);
+    showBoards(boards);
+    showJoining(run);
     showAgreement(run);
     showCharts(run);
     showBytes(run);
     showDisk(run);
+    const name = boardAsked();
+    if (name !== null)
+        showBoard(name, board?.agent.name === name ? board : null);
 }
 function boardAsked() {
     const match = /^#board\/(.+)$/.exec(location.hash);
@@ -165,34 +178,31 @@ function showView() {
 function showTrouble(error) {
     const refused = error instanceof NoAnswer && error.refused;
     const why = error instanceof Error ? error.message : String(error);
-    const ended = run !== null && (run.status.ended !== "" || run.status.state === "ending");
-    const then = ended ? " The run had ended." : " It may be stopped or out of reach; this page goes on by itself when it answers.";
-    setText(byId("trouble"), refused ? why : why + then + (answeredAt === "" ? "" : ` What follows is of ${answeredAt}.`));
-    byId("trouble").hidden = false;
+    const expected = !refused && run !== null && !run.status.serving && run.status.ended !== "";
+    setText(byId("trouble"), refused ? why : `${why} It may be stopped or out of reach; this page continues when it answers.`);
+    byId("trouble").hidden = expected;
+    setText(byId("last-update"), `${expected ? "The coordinator has ended with its run. " : ""}Last update: ${answeredAt}`);
+    byId("last-update").hidden = refused || answeredAt === "";
 }
 async function refresh() {
     window.clearTimeout(timer);
     const name = boardAsked();
     try {
-        if (name === null) {
-            const now = await askRun();
-            stands = now.status.round === run?.status.round;
-            run = now;
-        }
-        else {
-            const board = await askBoard(name);
-            if (boardAsked() === name)
-                showBoard(board);
-        }
-        answeredAt = new Date().toLocaleTimeString();
-        byId("trouble").hidden = true;
+        const now = await askRun();
+        stands = now.status.round === run?.status.round;
+        run = now;
+        answeredAt = new Date().toLocaleTimeString("en-GB");
+        if (name === null)
+            await refreshRuns(now.runs);
+        else
+            board = await askBoard(name);
+        byId("trouble").hidden = byId("last-update").hidden = true;
     }
     catch (error) {
         showTrouble(error);
     }
     showView();
-    if (name === null)
-        showRun();
+    showRun();
     window.clearTimeout(timer);
     if (!document.hidden)
         timer = window.setTimeout(() => void refresh(), every);
@@ -200,12 +210,14 @@ async function refresh() {
 for (const chart of Object.values(charts))
     byId("charts").append(chart.element);
 newest.addEventListener("change", showRun);
+onSelection(() => void refresh());
 window.addEventListener("resize", () => {
     for (const chart of Object.values(charts))
         chart.draw();
 });
 window.addEventListener("hashchange", () => {
     showView();
+    showRun();
     void refresh().then(() => {
         if (boardAsked() !== null)
             byId("board-name").focus();

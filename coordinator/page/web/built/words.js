@@ -6,23 +6,46 @@ const boardStates = {
     late: { mood: "bad", sign: "▲", text: "is too slow" },
     lost: { mood: "bad", sign: "✕", text: "is silent" },
     left: { mood: "off", sign: "–", text: "has left" },
-    absent: { mood: "off", sign: "–", text: "has not come yet" },
+    absent: { mood: "off", sign: "–", text: "is not connected" },
+    idle: { mood: "good", sign: "○", text: "is connected" },
+    failed: { mood: "bad", sign: "✕", text: "has failed" },
+    finished: { mood: "off", sign: "✓", text: "has taken part" },
     revoked: { mood: "off", sign: "–", text: "is locked out" },
 };
 export function boardState(state) {
     return boardStates[state] ?? { mood: "off", sign: "?", text: state };
 }
-export function urgency(state, remark) {
-    const order = { bad: 0, wait: 1, good: 2, off: 3 };
-    const mood = boardState(state).mood;
-    return mood === "good" && remark !== "" ? 0.5 : order[mood];
+const runStates = {
+    idle: ["off", "no run yet"],
+    starting: ["wait", "starting"],
+    waiting: ["wait", "waiting for boards"],
+    collecting: ["good", "training"],
+    ending: ["good", "ending"],
+    ended: ["good", "finished"],
+    done: ["good", "finished"],
+    stopped: ["off", "stopped"],
+    killed: ["wait", "interrupted"],
+    failed: ["bad", "failed"],
+    unreadable: ["bad", "unreadable"],
+};
+export function runState({ state, ended }) {
+    const closed = ended === "stopped" ? "stopped" : ended.endsWith("diverged") ? "failed" : state;
+    return runStates[state === "ended" ? closed : state] ?? ["off", state];
+}
+export function capital(text) {
+    return text.charAt(0).toUpperCase() + text.slice(1);
+}
+export function result(accuracy, loss) {
+    if (accuracy !== null)
+        return percent(accuracy, 1);
+    return loss === null ? "–" : `loss ${number(loss)}`;
 }
 export function number(value, digits = 3) {
     if (value === null)
         return "–";
     if (value !== 0 && Math.abs(value) < 0.001)
         return value.toExponential(digits - 2);
-    return Number(value.toPrecision(digits)).toLocaleString("en");
+    return Number(value.toPrecision(digits)).toLocaleString("en", { maximumSignificantDigits: digits });
 }
 export function percent(share, digits = 0) {
     return share === null ? "–" : `${(100 * share).toFixed(digits)} %`;

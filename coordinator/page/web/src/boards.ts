@@ -1,6 +1,7 @@
-import type { Board, Run, Strip } from "./data.js";
-import { byId, make, setMood, setText } from "./dom.js";
-import { boardState, count, number, percent, time, urgency } from "./words.js";
+import type { Board, Strip } from "./data.js";
+import { byId, make, setMood, setText, showFacts, update } from "./dom.js";
+import type { Standing } from "./standing.js";
+import { count, number, percent, result, time } from "./words.js";
 
 /** So many boards are listed at first; more than this also have a map. */
 const listed = 12;
@@ -10,37 +11,45 @@ const map = byId("map");
 const more = byId("more");
 const find = byId("find") as HTMLInputElement;
 let listsAll = false;
-let shown: Run["boards"] | null = null;
+let shown: Standing[] = [];
 
 export function linkTo(name: string): string {
   return `#board/${encodeURIComponent(name)}`;
 }
 
-function row(boards: Run["boards"], i: number): HTMLElement {
-  const name = boards.name[i] ?? "";
-  const state = boardState(boards.state[i] ?? "");
-  const agreement = boards.agreement[i] ?? null;
-  const remark = boards.remark[i] ?? "";
-  const link = make("a") as HTMLAnchorElement;
-  link.href = linkTo(name);
-  const meter = make("span", "meter");
-  if (agreement !== null) {
+/** The board's result, or its agreement with the majority if no board has a result. */
+function meter(board: Standing, hasResults: boolean): HTMLElement {
+  const kind = !hasResults ? "agreement" : board.resultMood === "good" ? "result" : board.resultMood;
+  const box = make("span", `meter ${kind}`);
+  const share = hasResults ? board.accuracy : board.agreement;
+  if (share !== null) {
     const bar = make("i");
-    bar.style.width = percent(agreement, 1).replace(" ", "");
-    meter.append(bar, `agrees ${percent(agreement)}`);
-    meter.title = "Share of its signs that are those of the majority";
+    bar.style.width = percent(share, 1).replace(" ", "");
+    box.append(bar);
   }
-  link.append(make("span", "name", name), make("span", state.mood, `${state.sign} ${state.text}`), meter);
-  if (remark !== "") link.append(make("span", "remark", remark));
+  if (hasResults && board.loss !== null) box.append(result(board.accuracy, board.loss));
+  else if (share !== null) box.append(`agrees ${percent(share)}`);
+  box.title = hasResults ? "Result of the model on its held-out samples" : "Share of its signs that are those of the majority";
+  return box;
+}
+
+/** A board that works is only green if its result is good, too. */
+function stateMood({ state, mood }: Standing): string {
+  return state.mood === "good" ? mood : state.mood;
+}
+
+function row(board: Standing, hasResults: boolean): HTMLElement {
+  const link = make("a") as HTMLAnchorElement;
+  link.href = linkTo(board.name);
+  link.append(make("span", "name", board.name), make("span", stateMood(board), `${board.state.sign} ${board.state.text}`), meter(board, hasResults));
+  if (board.remarks.length > 0) link.append(make("span", "remark", board.remarks.join("; ")));
   const item = make("li");
   item.append(link);
   return item;
 }
 
-function cell(boards: Run["boards"], i: number): HTMLElement {
-  const name = boards.name[i] ?? "";
-  const state = boardState(boards.state[i] ?? "");
-  const link = make("a", state.mood) as HTMLAnchorElement;
+function cell({ name, state, mood }: Standing): HTMLElement {
+  const link = make("a", mood) as HTMLAnchorElement;
   link.href = linkTo(name);
   link.title = `${name} ${state.text}`;
   // The list and the search are for the keyboard.
@@ -48,36 +57,18 @@ function cell(boards: Run["boards"], i: number): HTMLElement {
   return link;
 }
 
-/** Replaces the list only where it changed, so that the keyboard's place stays. */
-function update(parent: HTMLElement, made: HTMLElement[]): void {
-  made.forEach((element, i) => {
-    const old = parent.children[i];
-    if (old === undefined) parent.append(element);
-    else if (!old.isEqualNode(element)) {
-      const focused = old.contains(document.activeElement);
-      old.replaceWith(element);
-      if (focused) element.querySelector("a")?.focus();
-    }
-  });
-  while (parent.children.length > made.length) parent.lastElementChild?.remove();
-}
-
 function draw(): void {
-  if (shown === null) return;
-  const boards = shown;
   const wanted = find.value.trim().toLowerCase();
-  const all = boards.name.map((_, i) => i);
-  const matching = all
-    .filter((i) => (boards.name[i] ?? "").toLowerCase().includes(wanted))
-    .sort((a, b) => urgency(boards.state[a] ?? "", boards.remark[a] ?? "") - urgency(boards.state[b] ?? "", boards.remark[b] ?? "") || a - b);
+  const matching = shown.filter(({ name }) => name.toLowerCase().includes(wanted));
   const visible = listsAll ? matching : matching.slice(0, listed);
-  update(list, visible.map((i) => row(boards, i)));
+  const hasResults = shown.some(({ loss }) => loss !== null);
+  update(list, visible.map((board) => row(board, hasResults)));
   list.hidden = visible.length === 0;
 
-  const many = boards.name.length > listed;
+  const many = shown.length > listed;
   find.hidden = !many;
   map.hidden = !many;
-  if (many) update(map, all.map((i) => cell(boards, i)));
+  if (many) update(map, [...shown].sort((a, b) => (a.name < b.name ? -1 : 1)).map(cell));
   more.hidden = matching.length <= listed;
   setText(more, listsAll ? "Show fewer" : `Show all ${matching.length.toLocaleString("en")}`);
 }
@@ -88,19 +79,16 @@ more.addEventListener("click", () => {
   draw();
 });
 
-export function showBoards(boards: Run["boards"]): void {
+export function showBoards(boards: Standing[]): void {
   shown = boards;
   draw();
 }
 
 /** "998 vote, 2 are silent": how many boards there are of each state. */
-export function summary(boards: Run["boards"]): string {
+export function summary(boards: Standing[]): string {
   const counts = new Map<string, number>();
-  for (const state of boards.state) counts.set(state, (counts.get(state) ?? 0) + 1);
-  return [...counts]
-    .sort(([a], [b]) => urgency(a, "") - urgency(b, ""))
-    .map(([state, n]) => `${n.toLocaleString("en")} ${n === 1 ? boardState(state).text : plural(boardState(state).text)}`)
-    .join(", ");
+  for (const { state } of boards) counts.set(state.text, (counts.get(state.text) ?? 0) + 1);
+  return [...counts].map(([text, n]) => `${n.toLocaleString("en")} ${n === 1 ? text : plural(text)}`).join(", ");
 }
 
 function plural(text: string): string {
@@ -110,11 +98,8 @@ function plural(text: string): string {
 function drawStrip(strip: Strip | null): void {
   const box = byId("strip");
   const text = byId("strip-text");
-  box.hidden = strip === null;
-  if (strip === null) {
-    setText(text, "Nothing is known yet.");
-    return;
-  }
+  byId("strip-section").hidden = strip === null;
+  if (strip === null) return;
   box.replaceChildren(
     ...strip.rounds.map((rounds, i) => {
       const bar = make("div");
@@ -138,10 +123,12 @@ function drawStrip(strip: Strip | null): void {
 }
 
 function facts(agent: Board["agent"]): [string, string][] {
+  const data: [string, string][] = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
+  if (agent.holdout_samples > 0) data.unshift(["Result", `${result(agent.holdout_accuracy, agent.holdout_loss)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+  if (["idle", "absent"].includes(agent.state)) return data;
   const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
   const all: [string, string][] = [
     ["Last sign of life", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
-    ["Its data", count(agent.samples, "sample")],
     ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
     ["Processors in use", percent(agent.load)],
     ["Time for an answer", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
@@ -152,15 +139,17 @@ function facts(agent: Board["agent"]): [string, string][] {
     ["Messages refused", refused === "" ? "none" : refused],
     ["Replica replaced", agent.resyncs === 0 ? "never" : count(agent.resyncs, "time")],
   ];
-  return all;
+  return [...data, ...all];
 }
 
-export function showBoard({ agent, strip }: Board): void {
-  const state = boardState(agent.key === "revoked" ? agent.key : agent.state);
-  setText(byId("board-name"), agent.name);
-  setText(byId("board-state"), `${state.sign} ${state.text}`);
-  setMood(byId("board-state"), state.mood);
-  setText(byId("board-remark"), agent.remark);
-  drawStrip(strip);
-  byId("board-facts").replaceChildren(...facts(agent).flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+/** `details` are null if the coordinator has not answered. */
+export function showBoard(name: string, details: Board | null): void {
+  const board = shown.find((one) => one.name === name);
+  setText(byId("board-name"), name);
+  setText(byId("board-state"), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
+  setMood(byId("board-state"), board === undefined ? "" : stateMood(board));
+  setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
+  drawStrip(details?.strip ?? null);
+  const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board.accuracy, board.loss)]];
+  showFacts(byId("board-facts"), details === null ? known : facts(details.agent));
 }

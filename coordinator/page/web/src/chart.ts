@@ -17,9 +17,9 @@ function shape(tag: string, attributes: Record<string, string | number>): SVGEle
   return element;
 }
 
-/** Round numbers between two values, three to six of them. */
-export function ticks(low: number, high: number): number[] {
-  const raw = (high - low) / 4;
+/** Round numbers between two values, at least two of them; `least` is their smallest distance. */
+export function ticks(low: number, high: number, least = 0): number[] {
+  const raw = Math.max(least, (high - low) / 5);
   if (!(raw > 0) || !Number.isFinite(raw)) return [low];
   const power = 10 ** Math.floor(Math.log10(raw));
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= raw) ?? raw;
@@ -39,6 +39,8 @@ export class Chart {
   constructor(
     private readonly title: string,
     private readonly format: (value: number) => string,
+    /** A count has whole numbers from 0 on its axis; a share stays between 0 and 1. */
+    private readonly kind: "number" | "count" | "share" = "number",
   ) {
     this.element.style.margin = "0";
     const heading = make("div", "row");
@@ -65,8 +67,10 @@ export class Chart {
     const known = this.series.y.filter((value): value is number => value !== null);
     let low = Math.min(...known);
     let high = Math.max(...known);
+    if (this.kind === "count") [low, high] = [0, Math.ceil(high)];
     if (high - low < 1e-9 * Math.abs(high)) [low, high] = [low - Math.abs(low) / 2, high + Math.abs(high) / 2];
     if (high === low) high = low + 1;
+    if (this.kind === "share") high = Math.min(1, high);
     const first = this.series.x[0] ?? 0;
     const last = this.series.x.at(-1) ?? 1;
     const right = width - margin.right;
@@ -81,7 +85,7 @@ export class Chart {
       element.textContent = text;
       shapes.push(element);
     };
-    for (const mark of ticks(low, high)) {
+    for (const mark of ticks(low, high, this.kind === "count" ? 1 : 0)) {
       shapes.push(shape("line", { class: "grid", x1: margin.left, x2: right, y1: atY(mark), y2: atY(mark) }));
       label(this.format(mark), margin.left - 5, atY(mark) + 4, "end");
     }

@@ -16,7 +16,26 @@ export interface Quality {
   warnings: string[];
 }
 
+export interface ClassResult {
+  name: string;
+  samples: number;
+  accuracy: number | null;
+  taken_for: string;
+}
+
+export interface Difference {
+  board: string;
+  column: string;
+  mean: number;
+  usual_mean: number;
+  usual_deviation: number;
+}
+
 export interface Status {
+  id: string;
+  serving: boolean;
+  problem: string;
+  rule: string;
   job: string;
   run: string;
   state: string;
@@ -24,6 +43,7 @@ export interface Status {
   round: number;
   rounds: number;
   agents_wanted: number;
+  agents_known: number;
   agents_live: number;
   agents_ready: number;
   votes: number;
@@ -37,6 +57,15 @@ export interface Status {
   uptime_s: number;
   ended: string;
   quality: Quality;
+  holdout_loss: number | null;
+  holdout_classes: ClassResult[];
+  test_classes: ClassResult[];
+  confusion: number[][];
+  differences: Difference[];
+  model: string;
+  best_model: string;
+  best_accuracy: number | null;
+  best_loss: number | null;
 }
 
 type Column = (number | null)[];
@@ -60,7 +89,10 @@ export interface Run {
   float32_down: number;
   disk: { written: number; per_day: number } | null;
   agreement: number | null;
-  boards: { name: string[]; state: string[]; agreement: Column; remark: string[] };
+  has_keys: boolean;
+  address: string;
+  runs: number;
+  boards: { name: string[]; state: string[]; agreement: Column; accuracy: Column; loss: Column; held_out: number[]; failed: number[]; remark: string[] };
   rounds: Rounds;
   newest: Rounds;
   evaluations: { round: number[]; accuracy: Column; loss: Column };
@@ -85,6 +117,9 @@ export interface Agent {
   remark: string;
   heat_c: number | null;
   load: number | null;
+  holdout_accuracy: number | null;
+  holdout_loss: number | null;
+  holdout_samples: number;
 }
 
 /** Counts for each stretch of time, the last one ending now. */
@@ -99,6 +134,33 @@ export interface Strip {
 export interface Board {
   agent: Agent;
   strip: Strip | null;
+}
+
+/** An entry of `signet runs --json`; the last three keys only come for a single run. */
+export interface RunResult {
+  id: string;
+  job: string;
+  state: string;
+  ended: string;
+  time: number;
+  round: number;
+  training_s: number;
+  rule: string;
+  accuracy: number | null;
+  loss: number | null;
+  trivial_accuracy: number | null;
+  trivial_loss: number | null;
+  worst_board: string;
+  worst_accuracy: number | null;
+  worst_loss: number | null;
+  model: string;
+  boards?: { name: string; accuracy: number | null; loss: number | null }[];
+  classes?: ClassResult[];
+  settings?: string;
+}
+
+export function isOver({ state }: Status): boolean {
+  return ["ended", "done", "stopped", "failed", "killed"].includes(state);
 }
 
 /** Why there is no answer, in words for the person who looks. */
@@ -129,4 +191,9 @@ export async function askRun(): Promise<Run> {
 
 export async function askBoard(name: string): Promise<Board> {
   return (await ask(`data/board?name=${encodeURIComponent(name)}`)) as Board;
+}
+
+/** All runs, or the one with this id. */
+export async function askRuns(id = ""): Promise<RunResult[]> {
+  return ((await ask(`data/runs?id=${encodeURIComponent(id)}`)) as { runs: RunResult[] }).runs;
 }

@@ -28,3 +28,46 @@ export function setMood(element: Element, mood: string): void {
   element.classList.remove("good", "wait", "bad", "off");
   if (mood !== "") element.classList.add(mood);
 }
+
+/** Replaces children only where they changed, so that a selection and the keyboard's place stay. */
+export function update(parent: Element, made: HTMLElement[]): void {
+  made.forEach((element, i) => {
+    const old = parent.children[i];
+    if (old === undefined) parent.append(element);
+    else if (!old.isEqualNode(element)) {
+      const focused = old.contains(document.activeElement);
+      old.replaceWith(element);
+      if (focused) element.querySelector<HTMLElement>("a, input")?.focus();
+    }
+  });
+  while (parent.children.length > made.length) parent.lastElementChild?.remove();
+}
+
+export function tableRow(label: string, cells: (string | HTMLElement)[]): HTMLElement {
+  const row = make("tr");
+  const head = make("th", "", label);
+  head.setAttribute("scope", "row");
+  row.append(head, ...cells.map((cell) => (typeof cell === "string" ? make("td", "", cell) : cell)));
+  return row;
+}
+
+export function table(headings: string[], rows: HTMLElement[]): HTMLElement {
+  const [whole, head, first, body] = [make("table"), make("thead"), make("tr"), make("tbody")];
+  first.append(...headings.map((heading) => make("th", "", heading)));
+  head.append(first);
+  body.append(...rows);
+  whole.append(head, body);
+  return whole;
+}
+
+export function showFacts(list: HTMLElement, facts: [string, string][]): void {
+  update(list, facts.flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+}
+
+/** Fills a box of the class "answer". */
+export function showAnswer(id: string, mood: string, word: string, why: string): void {
+  const box = byId(id);
+  setText(child(box, ".word"), word);
+  setMood(child(box, ".word"), mood);
+  setText(child(box, ".why"), why);
+}

@@ -1,32 +1,31 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
-import { NoAnswer, askBoard, askRun, type Run } from "./data.js";
-import { byId, child, make, setMood, setText } from "./dom.js";
-import { bytes, count, number, percent, time, type Mood } from "./words.js";
+import { NoAnswer, askBoard, askRun, isOver, type Board, type Run } from "./data.js";
+import { byId, make, setMood, setText, showAnswer } from "./dom.js";
+import { showResults } from "./results.js";
+import { onSelection, refreshRuns } from "./runs.js";
+import { standings, type Standing } from "./standing.js";
+import { bytes, capital, count, number, percent, runState, time, type Mood } from "./words.js";
 
 const every = 2000; // milliseconds between two questions
 const charts = {
-  accuracy: new Chart("Test accuracy", (value) => percent(value, 1)),
+  accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
+  testLoss: new Chart("Loss in evaluations", (value) => number(value)),
   loss: new Chart("Training loss", (value) => number(value)),
   rate: new Chart("Rate (size of a step)", (value) => number(value, 3)),
-  agreement: new Chart("Agreement of the votes", (value) => percent(value)),
-  voters: new Chart("Boards that voted", (value) => number(value)),
+  agreement: new Chart("Agreement of the votes", (value) => percent(value, 1), "share"),
+  voters: new Chart("Boards that voted", (value) => number(value), "count"),
 };
 const newest = byId("newest") as HTMLInputElement;
 let run: Run | null = null;
+let board: Board | null = null;
 /** The same round was open at the last answer: somebody keeps it open. */
 let stands = false;
+let neededBoards: boolean | null = null;
 let timer = 0;
 let answeredAt = "";
 
-function answer(id: string, mood: Mood, word: string, why: string): void {
-  const box = byId(id);
-  setText(child(box, ".word"), word);
-  setMood(child(box, ".word"), mood);
-  setText(child(box, ".why"), why);
-}
-
-function showLearning({ learning, status, evaluations }: Run): void {
+function showLearning({ learning, status }: Run): void {
   const words: Record<string, [Mood, string]> = {
     improves: ["good", "Yes"],
     level: ["good", "It has levelled off"],
@@ -34,57 +33,64 @@ function showLearning({ learning, status, evaluations }: Run): void {
     unknown: ["off", "Too early to tell"],
   };
   const [mood, word] = words[learning.state] ?? ["off", learning.state];
-  const accuracy = status.test_accuracy ?? evaluations.accuracy.at(-1) ?? null;
-  const judged = accuracy === null ? "" : `${percent(accuracy, 1)} of the test data are right; `;
-  answer("learning", mood, word, judged + learning.text);
-}
-
-function showQuality({ status: { quality: q } }: Run): void {
-  const facts: [string, string][] = [];
-  const result = (name: string, accuracy: number | null, loss: number | null, about = "") => {
-    if (accuracy === null && loss === null) return;
-    facts.push([name, (accuracy === null ? `loss ${number(loss)}` : percent(accuracy, 1)) + (about === "" ? "" : ` (${about})`)]);
-  };
-  result("This model", q.accuracy, q.loss, `after ${count(q.round, "round")}`);
-  result("Trivial answer", q.trivial_accuracy, q.trivial_loss, q.trivial);
-  result("Starting model", q.start_accuracy, q.start_loss);
-  result("Worst board", q.worst_accuracy, q.worst_loss, q.worst_board);
-  for (const { name, samples, recall, precision } of q.rare_classes) {
-    const right = precision === null ? "" : `, precision ${percent(precision)}`;
-    facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
-  }
-  if (q.warnings.length > 0) answer("quality", "bad", "Check it before you use it", q.warnings.join(" "));
-  else if (q.trivial === "") answer("quality", "off", "There is no trivial answer to compare with", "");
-  else answer("quality", "good", "It is not behind the trivial answer", "");
-  byId("quality").hidden = facts.length + q.warnings.length === 0;
-  child(byId("quality"), ".facts").replaceChildren(...facts.flatMap(([name, value]) => [make("dt", "", name), make("dd", "", value)]));
+  byId("learning").hidden = status.round === 0 || isOver(status);
+  showAnswer("learning", mood, word, capital(learning.text));
 }
 
 function showWaiting({ status, newest: rounds }: Run): void {
-  if (status.ended !== "") {
-    answer("waiting", "off", "For nothing: the run is over", status.ended);
-    return;
-  }
+  const rule = status.rule === "" ? "" : `Voting rule: ${status.rule}`;
+  const say = (mood: Mood, word: string, ...why: string[]) => {
+    showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
+  };
+  byId("waiting").hidden = status.state === "idle";
+  const [mood, state] = runState(status);
   const last = rounds.elapsed_s.length - 1;
   const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
-  const pace = passed > 0 ? `${number(last / passed)} rounds a second lately` : "rounds follow each other";
-  // While all goes well each round waits a moment for its last votes.
-  if (status.waiting !== "" && (stands || status.state !== "collecting")) answer("waiting", "wait", "For boards", status.waiting);
-  else answer("waiting", "good", "For nothing", pace);
+  const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
+  if (status.ended !== "" || status.state === "starting") {
+    const next = !status.serving || !isOver(status) ? "" : ["stopped", "interrupted"].includes(state) ? "Continue it with: signet resume" : "Begin another run with: signet start JOB";
+    say(mood, state, status.ended === state ? "" : status.ended, rule, next);
+  } else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
+    // While all goes well each round waits a moment for its last votes.
+    const [what = "", ...why] = status.waiting.replace(/\bagent(?=s?(?:$|[ :,]))/g, "board").split(": ");
+    say("wait", what, why.join(": "), status.round > 0 ? rule : "");
+  } else say("good", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds a second` : `Running, ${time(1 / pace)} a round`, rule);
 }
 
-function showTakingPart({ status, boards }: Run): void {
-  const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining"].includes(state)).length;
-  const mood: Mood = live === 0 ? "bad" : live < boards.name.length || live < status.agents_wanted ? "wait" : "good";
-  const of = Math.max(boards.name.length, status.agents_wanted);
-  answer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, boards.name.length === 0 ? "none has come yet" : summary(boards));
+function showTakingPart({ status, boards }: Run, all: Standing[]): void {
+  const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining", "idle"].includes(state)).length;
+  const why = all.length === 0 ? "None has come yet" : summary(all);
+  const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
+  if (status.serving && ["idle", "starting", "done", "stopped", "failed", "killed"].includes(status.state)) {
+    showAnswer("taking-part", live === 0 ? "off" : "good", `${count(live, "board")} connected`, live > 0 && live === all.length ? "Ready for a run" : why);
+  } else if (status.ended !== "") {
+    showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
+  } else {
+    const of = Math.max(boards.state.filter((state) => state !== "revoked").length, status.agents_wanted);
+    const mood: Mood = live === 0 && status.round > 0 ? "bad" : live < of || troubled ? "wait" : "good";
+    showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
+  }
 }
 
-function showAgreement({ agreement }: Run): void {
-  setText(byId("agreement"), agreement === null ? "" : `On average ${percent(agreement)} of a board's signs are those of the majority.`);
+function showJoining({ status, has_keys: keys, address }: Run): void {
+  byId("join").hidden = isOver(status) && !status.serving;
+  byId("join-with-token").hidden = !keys;
+  byId("join-without-keys").hidden = keys;
+  byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
+  setText(byId("join-command"), `signet-agent run --name NAME --coordinator ${address} --data PATH`);
+  // Only when the state changes, because the reader may open and close it, too.
+  const needsBoards = ["idle", "waiting"].includes(status.state);
+  if (needsBoards !== neededBoards) (byId("join") as HTMLDetailsElement).open = needsBoards;
+  neededBoards = needsBoards;
+}
+
+function showAgreement({ agreement, boards }: Run): void {
+  const results = boards.loss.some((loss) => loss !== null) ? "With the model's result on the samples that each board holds out. " : "";
+  setText(byId("agreement"), results + (agreement === null ? "" : `On average ${percent(agreement)} of a board's signs are those of the majority.`));
 }
 
 function showProgress({ status, seconds_left: left }: Run): void {
+  byId("progress-section").hidden = status.round === 0;
   const bar = byId("progress") as HTMLProgressElement;
   bar.max = Math.max(1, status.rounds);
   bar.value = status.round;
@@ -94,10 +100,12 @@ function showProgress({ status, seconds_left: left }: Run): void {
 }
 
 function showCharts({ rounds, newest: single, evaluations }: Run): void {
+  byId("charts-section").hidden = rounds.round.length === 0;
   const shown = newest.checked ? single : rounds;
   const from = shown.round[0] ?? 0;
-  const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null] as const).filter(([round]) => round >= from);
+  const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null] as const).filter(([round]) => round >= from);
   charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
+  charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null ? loss : null)) });
   // Numbered as people count, and at the last round of each point.
   const x = shown.round.map((round, i) => round + (shown.count[i] ?? 1));
   charts.loss.show({ x, y: shown.loss });
@@ -107,6 +115,7 @@ function showCharts({ rounds, newest: single, evaluations }: Run): void {
 }
 
 function showBytes({ status, float32_up: up, float32_down: down }: Run): void {
+  byId("bytes-section").hidden = up === 0 || status.bytes_up === 0;
   const sent = status.bytes_up + status.bytes_down;
   const most = Math.max(1, sent, up + down);
   const line = (text: string, size: number, kind: string) => {
@@ -117,7 +126,7 @@ function showBytes({ status, float32_up: up, float32_down: down }: Run): void {
     return box;
   };
   const lines = [line("signs", sent, ""), line("32-bit numbers", up + down, "float32")];
-  if (sent > 0 && up > 0) lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the coordinator started. 32-bit gradients and their means would be ${number((up + down) / sent)} times as much.`));
+  if (sent > 0 && up > 0) lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the run was started or continued. 32-bit gradients and their means would be ${number((up + down) / sent)} times as much.`));
   byId("bytes").replaceChildren(...lines);
 }
 
@@ -126,32 +135,35 @@ function showDisk({ disk }: Run): void {
 }
 
 function showState({ status }: Run): void {
-  const states: Record<string, [Mood, string]> = {
-    waiting: ["wait", "waits for boards"],
-    collecting: ["good", "is training"],
-    ending: ["off", "is ending"],
-    ended: ["off", "has ended"],
-  };
-  const [mood, text] = states[status.state] ?? ["off", status.state];
-  setText(byId("job"), status.job);
+  const [mood, text] = runState(status);
+  const name = status.job === "" ? "Signet" : status.serving ? `Run ${status.id}: ${status.job}` : status.job;
+  setText(byId("job"), name);
   setText(byId("state"), text);
   setMood(byId("state"), mood);
-  document.title = `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} % ${status.job} – Signet`;
+  const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : capital(text);
+  document.title = status.job === "" ? "Signet" : `${done} – ${status.job} – Signet`;
+  byId("next").hidden = status.state !== "idle";
+  byId("problem").hidden = status.problem === "";
+  setText(byId("problem"), `The run cannot continue: ${status.problem}`);
 }
 
 function showRun(): void {
   if (run === null) return;
+  const boards = standings(run);
   showState(run);
-  showLearning(run);
-  showQuality(run);
   showWaiting(run);
-  showTakingPart(run);
+  showLearning(run);
+  showTakingPart(run, boards);
   showProgress(run);
-  showBoards(run.boards);
+  showResults(run, boards);
+  showBoards(boards);
+  showJoining(run);
   showAgreement(run);
   showCharts(run);
   showBytes(run);
   showDisk(run);
+  const name = boardAsked();
+  if (name !== null) showBoard(name, board?.agent.name === name ? board : null);
 }
 
 /** The board that the address names; null: the run. */
@@ -173,31 +185,30 @@ function showView(): void {
 function showTrouble(error: unknown): void {
   const refused = error instanceof NoAnswer && error.refused;
   const why = error instanceof Error ? error.message : String(error);
-  const ended = run !== null && (run.status.ended !== "" || run.status.state === "ending");
-  const then = ended ? " The run had ended." : " It may be stopped or out of reach; this page goes on by itself when it answers.";
-  setText(byId("trouble"), refused ? why : why + then + (answeredAt === "" ? "" : ` What follows is of ${answeredAt}.`));
-  byId("trouble").hidden = false;
+  // Without `serve`, the coordinator ends with its run.
+  const expected = !refused && run !== null && !run.status.serving && run.status.ended !== "";
+  setText(byId("trouble"), refused ? why : `${why} It may be stopped or out of reach; this page continues when it answers.`);
+  byId("trouble").hidden = expected;
+  setText(byId("last-update"), `${expected ? "The coordinator has ended with its run. " : ""}Last update: ${answeredAt}`);
+  byId("last-update").hidden = refused || answeredAt === "";
 }
 
 async function refresh(): Promise<void> {
   window.clearTimeout(timer);
   const name = boardAsked();
   try {
-    if (name === null) {
-      const now = await askRun();
-      stands = now.status.round === run?.status.round;
-      run = now;
-    } else {
-      const board = await askBoard(name);
-      if (boardAsked() === name) showBoard(board);
-    }
-    answeredAt = new Date().toLocaleTimeString();
-    byId("trouble").hidden = true;
+    const now = await askRun();
+    stands = now.status.round === run?.status.round;
+    run = now;
+    answeredAt = new Date().toLocaleTimeString("en-GB");
+    if (name === null) await refreshRuns(now.runs);
+    else board = await askBoard(name);
+    byId("trouble").hidden = byId("last-update").hidden = true;
   } catch (error) {
     showTrouble(error);
   }
   showView();
-  if (name === null) showRun();
+  showRun();
   // Saves battery on phones: pages in the background are not updated.
   window.clearTimeout(timer);
   if (!document.hidden) timer = window.setTimeout(() => void refresh(), every);
@@ -205,11 +216,13 @@ async function refresh(): Promise<void> {
 
 for (const chart of Object.values(charts)) byId("charts").append(chart.element);
 newest.addEventListener("change", showRun);
+onSelection(() => void refresh());
 window.addEventListener("resize", () => {
   for (const chart of Object.values(charts)) chart.draw();
 });
 window.addEventListener("hashchange", () => {
   showView();
+  showRun();
   void refresh().then(() => {
     if (boardAsked() !== null) byId("board-name").focus();
   });

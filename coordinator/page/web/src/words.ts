@@ -18,7 +18,10 @@ const boardStates: Record<string, Word> = {
   late: { mood: "bad", sign: "▲", text: "is too slow" },
   lost: { mood: "bad", sign: "✕", text: "is silent" },
   left: { mood: "off", sign: "–", text: "has left" },
-  absent: { mood: "off", sign: "–", text: "has not come yet" },
+  absent: { mood: "off", sign: "–", text: "is not connected" },
+  idle: { mood: "good", sign: "○", text: "is connected" },
+  failed: { mood: "bad", sign: "✕", text: "has failed" },
+  finished: { mood: "off", sign: "✓", text: "has taken part" },
   revoked: { mood: "off", sign: "–", text: "is locked out" },
 };
 
@@ -26,17 +29,40 @@ export function boardState(state: string): Word {
   return boardStates[state] ?? { mood: "off", sign: "?", text: state };
 }
 
-/** Boards that need somebody come first. */
-export function urgency(state: string, remark: string): number {
-  const order: Record<Mood, number> = { bad: 0, wait: 1, good: 2, off: 3 };
-  const mood = boardState(state).mood;
-  return mood === "good" && remark !== "" ? 0.5 : order[mood];
+const runStates: Record<string, [Mood, string]> = {
+  idle: ["off", "no run yet"],
+  starting: ["wait", "starting"],
+  waiting: ["wait", "waiting for boards"],
+  collecting: ["good", "training"],
+  ending: ["good", "ending"],
+  ended: ["good", "finished"],
+  done: ["good", "finished"],
+  stopped: ["off", "stopped"],
+  killed: ["wait", "interrupted"],
+  failed: ["bad", "failed"],
+  unreadable: ["bad", "unreadable"],
+};
+
+/** `ended` tells how a run ended that the coordinator has not closed yet. */
+export function runState({ state, ended }: { state: string; ended: string }): [Mood, string] {
+  const closed = ended === "stopped" ? "stopped" : ended.endsWith("diverged") ? "failed" : state;
+  return runStates[state === "ended" ? closed : state] ?? ["off", state];
+}
+
+export function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** The accuracy if there is one, else the loss. */
+export function result(accuracy: number | null, loss: number | null): string {
+  if (accuracy !== null) return percent(accuracy, 1);
+  return loss === null ? "–" : `loss ${number(loss)}`;
 }
 
 export function number(value: number | null, digits = 3): string {
   if (value === null) return "–";
   if (value !== 0 && Math.abs(value) < 0.001) return value.toExponential(digits - 2);
-  return Number(value.toPrecision(digits)).toLocaleString("en");
+  return Number(value.toPrecision(digits)).toLocaleString("en", { maximumSignificantDigits: digits });
 }
 
 export function percent(share: number | null, digits = 0): string {

@@ -1,0 +1,53 @@
+import { isOver } from "./data.js";
+import { boardState, number } from "./words.js";
+const weakAccuracy = 0.1;
+const weakLoss = 3;
+const order = { bad: 0, wait: 1, good: 2, off: 3 };
+function median(values, better) {
+    const known = values.filter((value) => value !== null).sort((a, b) => better * (a - b));
+    return known[Math.floor(known.length / 2)] ?? null;
+}
+function stateOf({ boards, status }, i) {
+    const state = boards.state[i] ?? "";
+    if (boards.failed[i] === 1 && state !== "revoked")
+        return "failed";
+    const ends = isOver(status) || status.state === "ending";
+    return ends && ["left", "ready"].includes(state) ? "finished" : state;
+}
+export function standings(run) {
+    const { boards, status } = run;
+    const usualAccuracy = median(boards.accuracy, 1);
+    const usualLoss = median(boards.loss, -1);
+    const all = boards.name.map((name, i) => {
+        const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
+        const remark = boards.remark[i] ?? "";
+        const remarks = remark === "" ? [] : [remark];
+        let resultMood = "good";
+        if (accuracy !== null && usualAccuracy !== null) {
+            const chance = 2 * Math.sqrt((usualAccuracy * (1 - usualAccuracy)) / Math.max(1, boards.held_out[i] ?? 1));
+            if (usualAccuracy - accuracy > Math.max(weakAccuracy, chance))
+                resultMood = "bad";
+            else if (accuracy + chance < (status.quality.trivial_accuracy ?? 0))
+                resultMood = "wait";
+        }
+        else if (loss !== null && usualLoss !== null && loss > weakLoss * usualLoss)
+            resultMood = "bad";
+        if (resultMood === "bad")
+            remarks.push("the model is much worse here than on the other boards");
+        if (resultMood === "wait")
+            remarks.push("the model is behind the trivial answer here");
+        for (const one of status.differences.filter(({ board }) => board === name).slice(0, 3))
+            remarks.push(`its '${one.column}' is around ${number(one.mean)}, elsewhere ${number(one.usual_mean)}`);
+        const state = boardState(stateOf(run, i));
+        const moods = [state.mood];
+        if (resultMood !== "good")
+            moods.push(resultMood);
+        if (remark !== "")
+            moods.push("wait");
+        const mood = moods.reduce((a, b) => (order[a] <= order[b] ? a : b));
+        return { name, state, accuracy, loss, agreement: boards.agreement[i] ?? null, resultMood, mood, remarks };
+    });
+    const rank = (one) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
+    const score = (one) => (one.resultMood === "good" ? -Number.MAX_VALUE : (one.accuracy ?? -(one.loss ?? 0)));
+    return all.sort((a, b) => rank(a) - rank(b) || score(a) - score(b));
+}

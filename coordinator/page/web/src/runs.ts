@@ -1,0 +1,99 @@
+// The list of runs, and the comparison of those that are selected.
+import { askRuns, type RunResult } from "./data.js";
+import { byId, make, setText, table, tableRow, update } from "./dom.js";
+import { count, result, runState, time } from "./words.js";
+
+const listed = 6;
+const list = byId("run-list");
+const more = byId("more-runs");
+const selected = new Set<string>();
+let listsAll = false;
+let runs: RunResult[] = [];
+
+function date(seconds: number): string {
+  return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+}
+
+function row(run: RunResult): HTMLElement {
+  const box = make("input") as HTMLInputElement;
+  box.type = "checkbox";
+  box.value = run.id;
+  box.checked = selected.has(run.id);
+  const [mood, state] = runState(run);
+  const about = [state, mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+  if (run.worst_board !== "") about.push(`worst board ${run.worst_board}: ${result(run.worst_accuracy, run.worst_loss)}`);
+  const label = make("label");
+  const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
+  label.append(box, make("span", "name", name), make("span", "figure", result(run.accuracy, run.loss)), make("span", "remark", about.filter((part) => part !== "").join(" · ")));
+  const item = make("li");
+  item.append(label);
+  return item;
+}
+
+function draw(): void {
+  const newest = [...runs].reverse();
+  update(list, (listsAll ? newest : newest.slice(0, listed)).map(row));
+  more.hidden = runs.length <= listed;
+  setText(more, listsAll ? "Show fewer" : `Show all ${String(runs.length)}`);
+}
+
+/** A heading, and a row for each label that any of the runs has. */
+function group(title: string, cells: Map<string, string>[], onlyDifferent = false): HTMLElement[] {
+  const labels = [...new Set(cells.flatMap((one) => [...one.keys()]))];
+  const rows = labels
+    .map((label) => [label, cells.map((one) => one.get(label) ?? "–")] as const)
+    .filter(([, values]) => !onlyDifferent || new Set(values).size > 1)
+    .map(([label, values]) => tableRow(label, values));
+  const heading = tableRow(title, cells.map(() => ""));
+  heading.className = "group";
+  return rows.length === 0 ? [] : [heading, ...rows];
+}
+
+function settingsOf({ settings = "" }: RunResult): Map<string, string> {
+  return new Map([...settings.matchAll(/^(\S+) = (.*)$/gm)].map(([, key = "", value = ""]) => [key, value]));
+}
+
+async function compare(): Promise<void> {
+  const chosenIds = () => runs.map(({ id }) => id).filter((id) => selected.has(id));
+  const ids = chosenIds();
+  const chosen = (await Promise.all(ids.map((id) => askRuns(id)))).flat();
+  if (ids.join("/") !== chosenIds().join("/")) return;
+  const line = (label: string, cell: (run: RunResult) => string) => tableRow(label, chosen.map(cell));
+  const rows = [
+    line("Job", (run) => run.job),
+    line("Result", (run) => result(run.accuracy, run.loss)),
+    line("Trivial answer", (run) => result(run.trivial_accuracy, run.trivial_loss)),
+    line("Rounds", (run) => run.round.toLocaleString("en")),
+    line("Training time", (run) => time(run.training_s)),
+    line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
+    ...group("By board", chosen.map(({ boards = [] }) => new Map(boards.map((one) => [one.name, result(one.accuracy, one.loss)])))),
+    ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, result(one.accuracy, null)])))),
+    ...group("Keys that differ", chosen.map(settingsOf), true),
+    line("Model", (run) => (run.model === "" ? "–" : run.model)),
+  ];
+  byId("comparison").hidden = chosen.length === 0;
+  update(byId("comparison"), [table(["Run", ...chosen.map(({ id }) => id)], rows)]);
+}
+
+/** `known`: the number of runs. Throws NoAnswer. */
+export async function refreshRuns(known: number): Promise<void> {
+  runs = known > 1 ? await askRuns() : [];
+  byId("runs").hidden = runs.length === 0;
+  draw();
+  await compare();
+}
+
+/** Calls `refresh` when other runs are selected. */
+export function onSelection(refresh: () => void): void {
+  list.addEventListener("change", ({ target }) => {
+    const { checked, value } = target as HTMLInputElement;
+    if (checked) selected.add(value);
+    else selected.delete(value);
+    refresh();
+  });
+}
+
+more.addEventListener("click", () => {
+  listsAll = !listsAll;
+  draw();
+});
