@@ -31,6 +31,10 @@ class Examples(Workbench):
         errors = [abs(float(row["kw"]) - load[row["forecast_time"][:16]]) for row in rows[:-6]]
         self.assertLess(sum(errors) / len(errors), 0.8)  # the last value misses by 3.6
 
+    def test_readme_shows_the_forecast(self) -> None:
+        shown = (ROOT / "README.md").read_text().split("<!-- example-test: forecast -->\n```sh\n")[1].split("```")[0]
+        self.assertIn("python3 make_data.py\n" + shown, (ROOT / "examples/forecast/README.md").read_text())
+
     def test_sounds(self) -> None:
         self.check_classes("sounds")
 

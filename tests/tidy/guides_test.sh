@@ -8,7 +8,7 @@ source_folder=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # Lines of blocks without a mark. Those with commands of ./dev alone need none.
 blocks_without_mark() { # FILE
   awk '
-    /^```sh$/ { start = previous ~ /^<!-- (device|trainer)-test: [a-z]+ -->$/ ? 0 : NR; inside = 1; next }
+    /^```sh$/ { start = previous ~ /^<!-- (device|trainer|example)-test: [a-z]+ -->$/ ? 0 : NR; inside = 1; next }
     /^```$/ { if (inside && start && others) print FILENAME ":" start; inside = others = 0 }
     inside && !/^\.\/dev / { others = 1 }
     { previous = $0 }' "$1"
