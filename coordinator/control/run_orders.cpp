@@ -48,7 +48,7 @@ std::string text_of(const ResumeRun& order) {
   return written(json);
 }
 
-Result<RunOrder> checked(const FieldReader& reader, RunOrder order) {
+Result<RunOrder> checked(const FieldReader& reader, const RunOrder& order) {
   if (reader.wrong.empty()) return order;
   return Error{ErrorKind::Malformed, "\"" + reader.wrong + "\" is missing or wrong"};
 }
