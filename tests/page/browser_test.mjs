@@ -187,6 +187,48 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
   }
 });
 
+test("the page shows a job without sizes, its failure, a regression, many classes and a run that cannot go on", async () => {
+  const fleet = new Fleet();
+  try {
+    await fleet.startCoordinator(["serve"]);
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const rows = Array.from({ length: 2000 }, (_, i) => `${(i % 40) + Math.sin(i) / 4},${2 * (i % 40)},on,kind ${i % 40}`);
+    fleet.write("log.csv", ["x,y,state,kind", ...rows, ""].join("\n"));
+    const start = (data, model, ...options) => {
+      fleet.write("open.toml", `name = "open"
+data = { format = "csv", features = ["x"], ${data} }
+model = { ${model} layers = [{ type = "dense", units = 32 }, { type = "relu" }, { type = "dense" }] }
+evaluate.holdout = 0.2
+round = { agents = 1, heartbeat_s = 0.2 }
+`);
+      return fleet.signet("start", "open.toml", ...options);
+    };
+    await start('label = "state"', "");
+    await shows(pages, "starting", "#waiting", /1 more board/);
+    const board = fleet.startAgent("attic", "--data", "log.csv");
+    await shows(pages, "failed", "#waiting", /the boards have only 'on'/);
+
+    await start('targets = ["y"]', 'loss = "mean_squared_error",', "--rounds", "300");
+    await board.ended;
+    await shows(pages, "regression", "#quality", /Loss on held-out samples[^]*Trivial answer/);
+
+    fleet.startAgent("attic", "--data", "log.csv");
+    await start('label = "kind"', "", "--rounds", "1000000");
+    await shows(pages, "many-classes", "#classes", /kind \d+/);
+
+    await fleet.stop(fleet.coordinator, "SIGKILL");
+    fleet.write("runs/3/job.toml", "damaged");
+    await fleet.startCoordinator(["serve"]);
+    await shows(pages, "problem", "#run", /open\.toml/);
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
 test("the page keeps the result of a run whose coordinator has ended", async () => {
   const fleet = new Fleet(2);
   try {

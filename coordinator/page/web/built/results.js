@@ -25,7 +25,7 @@ function showQuality(run, boards) {
         facts.push(["Evaluated", `after ${count(q.round, "round")}`]);
     const figure = q.accuracy === null ? `Loss on ${source(run)}: ${number(q.loss)}` : `Accuracy on ${source(run)}: ${percent(q.accuracy, 1)}`;
     const weak = boards.filter(({ resultMood }) => resultMood === "bad");
-    const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try data.distribution = "unequal".' : "";
+    const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";
     if (q.warnings.length > 0)
         showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", q.warnings.join(" "));
     else if (!evaluated)
