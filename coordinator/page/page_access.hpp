@@ -40,7 +40,7 @@ class PageAccess {
   std::string set_cookie() const;
 
  private:
-  bool is_own(std::string_view host) const;
+  bool is_own(std::string_view header) const;
   bool has_key(const PageRequest& request) const;
 
   PageAddress address_;
