@@ -206,11 +206,12 @@ round = { agents = 1, heartbeat_s = 0.2 }
     await start('label = "state"', "");
     await shows(pages, "starting", "#waiting", /1 more board/);
     const board = fleet.startAgent("attic", "--data", "log.csv");
-    await shows(pages, "failed", "#waiting", /the boards have only 'on'/);
+    await shows(pages, "failed", "#waiting", /data\.classes: the boards have only 'on'/);
 
     await start('targets = ["y"]', 'loss = "mean_squared_error",', "--rounds", "300");
     await board.ended;
     await shows(pages, "regression", "#quality", /Loss on held-out samples[^]*Trivial answer/);
+    assert.ok(await pages.phone.locator("#boards .meter").evaluate((box) => box.scrollHeight <= box.clientHeight + 2), "the loss is cut off");
 
     fleet.startAgent("attic", "--data", "log.csv");
     await start('label = "kind"', "", "--rounds", "1000000");

@@ -19,6 +19,9 @@ function meter(board, hasResults) {
         bar.style.width = percent(share, 1).replace(" ", "");
         box.append(bar);
     }
+    else if (hasResults && board.loss !== null) {
+        box.classList.add("loss");
+    }
     if (hasResults && board.loss !== null)
         box.append(result(board.accuracy, board.loss));
     else if (share !== null)

@@ -28,6 +28,8 @@ function showQuality(run, boards) {
     const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";
     if (q.warnings.length > 0)
         showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", q.warnings.join(" "));
+    else if (!evaluated && run.status.state === "killed")
+        showAnswer("quality", "off", "Not known", "The run was interrupted before its last model was evaluated.");
     else if (!evaluated)
         showAnswer("quality", "off", "Not known", "The last model was not evaluated. That needs test data, or evaluate.holdout = 0.1 in the job.");
     else if (weak.length > 0)

@@ -33,6 +33,8 @@ export function runState({ state, ended }) {
     return runStates[state === "ended" ? closed : state] ?? ["off", state];
 }
 export function capital(text) {
+    if (/^\w+\.\w/.test(text))
+        return text;
     return text.charAt(0).toUpperCase() + text.slice(1);
 }
 export function result(accuracy, loss) {

@@ -26,6 +26,8 @@ function meter(board: Standing, hasResults: boolean): HTMLElement {
     const bar = make("i");
     bar.style.width = percent(share, 1).replace(" ", "");
     box.append(bar);
+  } else if (hasResults && board.loss !== null) {
+    box.classList.add("loss");
   }
   if (hasResults && board.loss !== null) box.append(result(board.accuracy, board.loss));
   else if (share !== null) box.append(`agrees ${percent(share)}`);

@@ -30,6 +30,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   const weak = boards.filter(({ resultMood }) => resultMood === "bad");
   const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";
   if (q.warnings.length > 0) showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", q.warnings.join(" "));
+  else if (!evaluated && run.status.state === "killed") showAnswer("quality", "off", "Not known", "The run was interrupted before its last model was evaluated.");
   else if (!evaluated) showAnswer("quality", "off", "Not known", "The last model was not evaluated. That needs test data, or evaluate.holdout = 0.1 in the job.");
   else if (weak.length > 0) showAnswer("quality", "wait", figure, `It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.${outvoted}`);
   else if (q.trivial === "") showAnswer("quality", "off", figure, "There is no trivial answer to compare with.");

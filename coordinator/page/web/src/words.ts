@@ -49,7 +49,9 @@ export function runState({ state, ended }: { state: string; ended: string }): [M
   return runStates[state === "ended" ? closed : state] ?? ["off", state];
 }
 
+/** Keys such as data.classes keep their spelling. */
 export function capital(text: string): string {
+  if (/^\w+\.\w/.test(text)) return text;
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
