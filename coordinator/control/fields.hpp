@@ -60,7 +60,8 @@ void each_status_field(Answer& a, Visit&& visit) {
 
 template <typename Answer, typename Visit>
 void each_quality_field(Answer& a, Visit&& visit) {
-  visit("round", a.round);
+  // Not "round": scripts search the text of the status for that key.
+  visit("evaluated_round", a.round);
   visit("accuracy", a.accuracy);
   visit("loss", a.loss);
   visit("trivial", a.trivial);

@@ -129,7 +129,11 @@ Bytes saved_quality(const Quality& quality) {
 
 Result<Quality> read_quality(ByteView saved) {
   Quality quality;
-  if (!saved.empty() && !from_json_value(Json::parse(to_text(saved), nullptr, false), quality))
+  if (saved.empty()) return quality;
+  Json json = Json::parse(to_text(saved), nullptr, false);
+  // State files may have this key under its other name.
+  if (json.contains("round")) json["evaluated_round"] = Json(json["round"]);
+  if (!from_json_value(json, quality))
     return Error{ErrorKind::Corrupt, "the saved quality of the model cannot be read"};
   return quality;
 }

@@ -41,7 +41,7 @@ journal_says() { inside journalctl -u "$1" --no-pager | grep -E "$2" >/dev/null;
 
 # The coordinator's current round. Agents may differ.
 round_now() {
-  inside signet status --json 2>/dev/null | grep -oE '^  "round": *[0-9]+' | grep -oE '[0-9]+' || say 0
+  inside signet status --json 2>/dev/null | grep -oE '"round": *[0-9]+' | grep -oE '[0-9]+' || say 0
 }
 answers() { inside signet status >/dev/null 2>&1; }
 is_past_round() { (($(round_now) > $1)); } # ROUND

@@ -39,6 +39,17 @@ TEST_CASE("the final table has no result of an earlier model", "[coordinator][co
   CHECK(watch.current_quality(fixture.machine()).accuracy == 0.5);
 }
 
+TEST_CASE("a quality has no key round, and is also read with one", "[coordinator][control]") {
+  Quality quality;
+  quality.round = 7;
+  std::string text = to_text(saved_quality(quality));
+  CHECK(text.find("\"round\"") == std::string::npos);
+  text.erase(text.find("evaluated_round"), std::string("evaluated_").size());
+  const auto read = read_quality(view_bytes(text));
+  REQUIRE(read);
+  CHECK(read->round == 7);
+}
+
 TEST_CASE("a damaged saved quality is an error", "[coordinator][control]") {
   CHECK(read_quality({}));
   for (const std::string text : {"{", "[]", R"({"round": "x"})"}) {

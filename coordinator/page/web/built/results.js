@@ -22,7 +22,7 @@ function showQuality(run, boards) {
     }
     const evaluated = q.accuracy !== null || q.loss !== null;
     if (evaluated)
-        facts.push(["Evaluated", `after ${count(q.round, "round")}`]);
+        facts.push(["Evaluated", `after ${count(q.evaluated_round, "round")}`]);
     const figure = q.accuracy === null ? `Loss on ${source(run)}: ${number(q.loss)}` : `Accuracy on ${source(run)}: ${percent(q.accuracy, 1)}`;
     const weak = boards.filter(({ resultMood }) => resultMood === "bad");
     const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";

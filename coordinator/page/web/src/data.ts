@@ -1,7 +1,7 @@
 // The answers of the coordinator: coordinator/page/page_json.hpp. null is "not known".
 
 export interface Quality {
-  round: number;
+  evaluated_round: number;
   accuracy: number | null;
   loss: number | null;
   trivial: string;
