@@ -9,7 +9,7 @@ if(NOT CMAKE_CROSSCOMPILING AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
     add_test(NAME ${name}
       COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/library_page_test.py ${way} ${CMAKE_COMMAND}
               ${PROJECT_BINARY_DIR} $<TARGET_FILE:signet>)
-    set_tests_properties(${name} PROPERTIES TIMEOUT 1200 SKIP_RETURN_CODE 4)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
   endforeach()
 endif()
 

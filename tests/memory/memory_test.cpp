@@ -137,7 +137,7 @@ TEST_CASE("an agent's memory follows from parameters, micro-batch and network", 
       const double steps = vote_plan(job).local_steps > 1 ? 4 : 0;
       check(
           "agent", job, taken,
-          (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + 2.5 * kMebi);
+          (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + 0.75 * kMebi);
     }
   }
 }
@@ -210,7 +210,7 @@ TEST_CASE("a coordinator's memory follows from parameters, agents and an evaluat
     const auto agents = static_cast<double>(job.round.agents);
     const auto evaluation = static_cast<double>(evaluator->working_bytes());
     const double feedback = job.distribution == Distribution::Unequal ? 6 : 0;
-    const double stated = (18 + agents / 4 + feedback) * s.parameters + evaluation + 2 * kMebi;
+    const double stated = (18 + agents / 4 + feedback) * s.parameters + evaluation + 0.25 * kMebi;
     check("coordinator", job, taken, stated);
     // What the guard against floods allows for is more.
     CHECK(taken < memory_allowance(static_cast<std::size_t>(s.parameters), job.round.agents,
