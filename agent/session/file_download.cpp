@@ -4,13 +4,13 @@
 
 #include "core/base/short_number.hpp"
 #include "core/data/media_spec.hpp"
+#include "core/data/media_words.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
 
 namespace {
 
-constexpr std::size_t kFileBytesMax = std::size_t{128} << 20;  // that of a backbone
 constexpr Duration kChunkWaitFirst = std::chrono::seconds(2);
 constexpr Duration kChunkWaitLongest = std::chrono::seconds(30);
 
@@ -45,7 +45,7 @@ Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileCh
   using File = std::shared_ptr<const Bytes>;
   if (!active() || chunk.digest != digest_ || chunk.chunk != next_chunk_) return File();
   if (next_chunk_ == 0) chunks_ = chunk.chunks;
-  if (chunks_ > kFileBytesMax / kChunkBytes)
+  if (chunks_ > kBackboneBytesMax / kChunkBytes)
     return Error{ErrorKind::Corrupt,
                  "the coordinator's backbone is larger than this agent accepts"};
   file_.reserve(chunks_ * kChunkBytes);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/data/sizes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/series_keys.hpp"
 #include "core/job/table_keys.hpp"
@@ -50,13 +51,12 @@ std::string list_text_if_any(const std::vector<std::string>& texts) {
 
 /// A number of classes, their names, or the word that requests the names of the agents.
 void read_classes(Job& job, const Value& value, const Place& place) {
-  constexpr std::size_t classes_max = 65536;
   if (std::holds_alternative<config::List>(value.data)) {
     auto names = config::read_texts(value, class_rule(), place);
     if (!names) return;
-    if (names->size() < 2 || names->size() > classes_max)
+    if (names->size() < 2 || names->size() > kClassesMax)
       return place.refuse("names " + std::to_string(names->size()) + " classes; allowed: 2 to " +
-                          std::to_string(classes_max));
+                          std::to_string(kClassesMax));
     job.data.classes = names->size();
     job.data.class_names = std::move(*names);
   } else if (const auto* word = std::get_if<std::string>(&value.data); word != nullptr) {
@@ -65,7 +65,7 @@ void read_classes(Job& job, const Value& value, const Place& place) {
                           "; allowed: the number of classes, a list of their names such as "
                           "[\"off\", \"on\"], or \"gather\"");
     job.data.gathers_classes = true;
-  } else if (const auto count = config::read_integer(value, {0, classes_max, "classes"}, place)) {
+  } else if (const auto count = config::read_integer(value, {0, kClassesMax, "classes"}, place)) {
     job.data.classes = static_cast<std::size_t>(*count);
   }
 }
