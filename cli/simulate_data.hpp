@@ -36,7 +36,7 @@ Result<std::string> data_folder(const SimulateCommand& command, const Job& job);
 /// The boards of --boards, or else the one path that is dealt out, without a name.
 Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, const Job& job);
 
-/// What the data of each path, and the test data, say about the sizes that a job leaves open.
+/// The sizes of each board's data and of the test data, for a job that leaves them open.
 struct FleetSizes {
   std::vector<DataSizes> boards;
   DataSizes test;

@@ -18,7 +18,7 @@ struct ComparedScores {
   SampleScore trivial, alone, federated, pooled;
 };
 
-/// Whether federating pays. The lists have the order of the boards.
+/// The results of the fleet and of its alternatives. The lists have the order of the boards.
 struct Comparison {
   std::vector<std::string> boards;
   double adam_rate = 0;

@@ -39,13 +39,13 @@ class Scorer {
   explicit Scorer(const Job& job);
 
   SampleScore score(std::span<const float> parameters, const ScoredSamples& samples);
-  /// Of each board's own model on its held-out samples, summed.
+  /// Scores each board's own model on its held-out samples, and adds the scores.
   SampleScore score_held_out(const FinalModel& model, const ReadyFleet& fleet);
   /// `test` must have the order of the model's columns and classes.
   SampleScore score_test(const FinalModel& model, const Dataset& test);
 
-  /// Of the best answer without a model: the most frequent class among the samples, the answer of
-  /// trivial_regression(), or the mean of the normalisation as a reconstruction.
+  /// Scores the best answer without a model: the most frequent class among the samples, the answer
+  /// of trivial_regression(), or the mean of the normalisation as a reconstruction.
   SampleScore score_trivial(const ScoredSamples& samples);
   SampleScore score_trivial_test(const Dataset& test, const Normalisation& run);
 

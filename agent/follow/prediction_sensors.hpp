@@ -20,7 +20,7 @@ class PredictionSensors {
 
   PredictionSensors(std::string board, std::string job);
 
-  /// Of the predictions without a group.
+  /// The topic of predictions that have no group.
   std::string topic() const { return prefix_ + "/prediction"; }
   std::string availability_topic() const { return prefix_ + "/availability"; }
 

@@ -15,7 +15,7 @@
 
 namespace signet {
 
-/// What following a log, a folder and a pipe have in common: the model, the outputs, and waiting.
+/// Holds the model, writes predictions and waits for changes, for logs, folders and pipes.
 class PredictionService {
  public:
   explicit PredictionService(FollowSetup setup);

@@ -13,7 +13,7 @@ namespace signet {
 
 enum class ColumnUse { Label, Target, Feature, Category, Time, Group, LeftOut };
 
-/// What a job does with the columns of a survey.
+/// The roles of the surveyed columns in a job.
 struct ColumnUses {
   std::vector<ColumnUse> uses;       ///< for each column
   std::vector<std::string> reasons;  ///< why a column is left out; "" for others

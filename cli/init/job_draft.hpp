@@ -29,7 +29,7 @@ struct JobDraft {
   std::size_t samples = 0;  ///< independent ones of this board, about; they decide the holdout
 };
 
-/// What `signet init` has understood, as printable lines.
+/// The report of `signet init`, as printable lines.
 struct Findings {
   std::vector<std::string> lines, warnings;
 };

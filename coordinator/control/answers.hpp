@@ -116,7 +116,7 @@ struct AgentAnswer {
   bool failed = false;  ///< it has left with an error, or its data were refused
 };
 
-/// What a run keeps of a board.
+/// The saved result of one board.
 struct BoardResult {
   std::string name;
   std::uint64_t samples = 0, holdout_samples = 0;

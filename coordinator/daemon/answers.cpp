@@ -1,4 +1,4 @@
-// What operators and the page learn about an open run, and what its state file keeps of that.
+// Describes an open run to operators and the page, and saves its results.
 #include <utility>
 
 #include "coordinator/control/answer_saved.hpp"

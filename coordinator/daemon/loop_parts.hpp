@@ -10,7 +10,7 @@
 
 namespace signet {
 
-/// What both event loops use: CoordinatorDaemon during a run, and IdleDaemon without one.
+/// The parts that both event loops use: CoordinatorDaemon during a run, and IdleDaemon without one.
 struct LoopParts {
   CoordinatorTransport& transport;
   Operators& operators;

@@ -16,7 +16,7 @@
 
 namespace signet {
 
-/// What operators need from an event loop, with or without an open run.
+/// The interface of an event loop for operators, with or without an open run.
 class RunView {
  public:
   virtual ~RunView() = default;

@@ -35,7 +35,7 @@ class Evaluator {
   /// The result of the last judge(), with the trivial answer and rare classes. `classes` are the
   /// names of the labels, if they have some.
   Quality quality(const std::vector<std::string>& classes) const;
-  /// Of the last judge(); empty without labels.
+  /// The counts of each class in the last judge(); empty without labels.
   const std::vector<ClassCounts>& classes() const { return classes_; }
   /// [label][found], of the last judge(); empty with more than kConfusedClassesMax classes.
   const std::vector<std::vector<std::uint64_t>>& confusion() const { return confusion_; }

@@ -418,7 +418,7 @@ Result<BackboneGraph> read_backbone_graph(ByteView file) {
 }
 
 PixelMap pixel_map(PixelScale scale, std::size_t channel, std::size_t channels) {
-  // Of red, green and blue, and their means for grey.
+  // The values for red, green and blue; the fourth, for grey, is their mean.
   constexpr std::array means{0.485F, 0.456F, 0.406F, 0.449F};
   constexpr std::array deviations{0.229F, 0.224F, 0.225F, 0.226F};
   const std::size_t colour = channels == 3 ? channel : 3;

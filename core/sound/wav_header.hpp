@@ -11,7 +11,7 @@ namespace signet {
 /// The start of a WAV file. libsndfile needs a file's length and seeks in it, which a recorder's
 /// pipe does not allow.
 struct WavHeader {
-  /// Of the format chunk: 1 for integers, 3 for floats, 6 for A-law, 7 for u-law.
+  /// The code in the format chunk: 1 for integers, 3 for floats, 6 for A-law, 7 for u-law.
   std::uint16_t encoding = 0;
   std::size_t channels = 0, rate = 0, bits = 0, frame_bytes = 0;
   std::size_t data_offset = 0;

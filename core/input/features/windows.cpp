@@ -186,7 +186,7 @@ class WindowStep final : public RowFilter {
   }
 
   const SeriesSpec& series_ = spec().series;
-  // Of the current file, or for a forecast of its logger:
+  // The state of the current file; a forecast keeps it over all files of one logger:
   std::string file_, logger_;
   std::map<std::string, Group, std::less<>> groups_;
   std::vector<Held> held_;

@@ -8,7 +8,7 @@
 
 namespace signet {
 
-/// What the headers of sound files say. Rates and lengths are those of the readable ones.
+/// A summary of the headers of sound files. Rates and lengths are those of the readable ones.
 struct SoundSurvey {
   std::size_t files = 0, unreadable = 0;
   std::size_t rate_min = 0, rate_max = 0;  ///< in Hz

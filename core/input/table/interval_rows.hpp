@@ -36,7 +36,7 @@ struct IntervalEnd {
   std::map<std::string, std::string> held = {};  ///< last reading of each sensor
 };
 
-/// What a file leaves to the next one of the same logger.
+/// The state that continues in the next file of the same logger.
 struct IntervalState {
   std::string series;  ///< see series_of_name()
   std::map<std::string, IntervalEnd> groups = {};
