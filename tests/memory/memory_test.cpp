@@ -135,9 +135,8 @@ TEST_CASE("an agent's memory follows from parameters, micro-batch and network", 
       const double thread = drawn * s.sample + s.flow + 1.5 * kMebi;
       const auto more = static_cast<double>(threads - 1);
       const double steps = vote_plan(job).local_steps > 1 ? 4 : 0;
-      check(
-          "agent", job, taken,
-          (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + 0.75 * kMebi);
+      check("agent", job, taken,
+            (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + kMebi);
     }
   }
 }
@@ -210,7 +209,7 @@ TEST_CASE("a coordinator's memory follows from parameters, agents and an evaluat
     const auto agents = static_cast<double>(job.round.agents);
     const auto evaluation = static_cast<double>(evaluator->working_bytes());
     const double feedback = job.distribution == Distribution::Unequal ? 6 : 0;
-    const double stated = (18 + agents / 4 + feedback) * s.parameters + evaluation + 0.25 * kMebi;
+    const double stated = (18 + agents / 4 + feedback) * s.parameters + evaluation + 0.5 * kMebi;
     check("coordinator", job, taken, stated);
     // What the guard against floods allows for is more.
     CHECK(taken < memory_allowance(static_cast<std::size_t>(s.parameters), job.round.agents,
