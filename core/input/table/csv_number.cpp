@@ -154,7 +154,8 @@ std::optional<Quantity> split_unit(std::string_view text) {
   const Quantity quantity{text.substr(0, end), trimmed(text.substr(end))};
   const std::string_view unit = quantity.unit;
   if (end == 0 || unit.empty() || unit.size() > unit_bytes_max) return std::nullopt;
-  const char first = lower(unit[0]);
+  // Loggers without a degree sign write *C.
+  const char first = lower(unit[unit.size() > 1 && unit[0] == '*' ? 1 : 0]);
   const bool begins =
       (first >= 'a' && first <= 'z') || first == '%' || static_cast<unsigned char>(first) > 127;
   const bool is_exponent = equals_any_case(unit, "e") || (first == 'e' && parse_plain(text));

@@ -1,6 +1,7 @@
 // Tables as loggers write them: JSON lines, spaces, units, no header, and labels in paths.
 #include <cmath>
 
+#include "core/input/table/csv_number.hpp"
 #include "core/input/table/json_lines.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
@@ -36,6 +37,15 @@ Floats piped(const DataSpec& spec, const std::string& text) {
   const Streamed streamed(spec, "-", text_files({{"-", text}}, 1, true));
   CHECK(streamed.error == "");
   return streamed.values;
+}
+
+TEST_CASE("a unit may have a star in place of a degree sign", "[core][input]") {
+  const auto quantity = split_unit("20.5*C");
+  REQUIRE(quantity);
+  CHECK(quantity->number == "20.5");
+  CHECK(quantity->unit == "*C");
+  CHECK_FALSE(split_unit("20.5*"));
+  CHECK_FALSE(split_unit("2*5"));
 }
 
 TEST_CASE("JSON lines have a column for each value, also for nested ones", "[input][json]") {
