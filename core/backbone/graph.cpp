@@ -12,6 +12,7 @@
 
 #include "core/backbone/needed_nodes.hpp"
 #include "core/backbone/onnx_file.hpp"
+#include "core/base/check.hpp"
 #include "core/data/array.hpp"
 #include "core/data/media_words.hpp"
 
@@ -45,7 +46,9 @@ class GraphReader {
     for (const Node* node : needed.nodes) {
       node_ = node;
       is_last_ = node == needed.nodes.back();
-      (this->*find_operator(*node))();
+      const Convert convert = find_operator(*node);
+      SIGNET_CHECK(convert != nullptr, "the operators have been checked");
+      (this->*convert)();
       if (error_) return *error_;
     }
     const auto result = values_.find(needed.result);
