@@ -41,6 +41,15 @@ struct KeepRules {
   bool operator==(const KeepRules&) const = default;
 };
 
+/// The privacy budget of a board over all runs.
+struct PrivacyRules {
+  std::optional<double> epsilon_max = {};  ///< none: no limit, and jobs need not be private
+  double delta = 1e-5;
+  std::string ledger = {};  ///< "": in the state folder of the service
+
+  bool operator==(const PrivacyRules&) const = default;
+};
+
 /// The configuration of a board. All other settings come from the coordinator.
 struct AgentConfig {
   std::string name;  ///< "": that of the key, or without a key that of the host
@@ -61,6 +70,7 @@ struct AgentConfig {
   std::string board_root = {};  ///< folder with /sys and /proc of the board; not a key of the file
   /// Columns of this board's tables, with the names that the job has for them.
   std::map<std::string, std::string> renamed = {};
+  PrivacyRules privacy = {};
 
   bool operator==(const AgentConfig&) const = default;
 };

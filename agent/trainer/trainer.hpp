@@ -26,6 +26,9 @@ struct Contribution : EncodedVote {
   bool finite = true;  ///< false if the loss or gradient is not finite; there are no signs then
   std::string reason;  ///< reason of an abstention
   bool retry = false;  ///< whether another attempt in the same round may succeed
+  // For private jobs:
+  std::optional<double> epsilon = {};  ///< spent in this run, including this vote
+  bool budget_spent = false;           ///< the reason of an abstention
 };
 
 /// Computes votes from parameters: the Learner, or a replacement in tests and benchmarks. May be
@@ -49,6 +52,8 @@ class Trainer {
     return std::string();
   }
   virtual void set_normalisation(Normalisation normalisation) = 0;
+  /// The run that the following votes belong to.
+  virtual void use_run(RunId /*run*/) {}
   /// For the following votes: what the coordinator has said about them, and its number of this
   /// agent. Replacements may ignore it.
   virtual void use_terms(const VoteTerms& /*terms*/, AgentId /*agent*/) {}

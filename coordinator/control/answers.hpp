@@ -82,6 +82,8 @@ struct StatusAnswer {
   std::vector<ColumnDifference> differences;  ///< the largest first
   std::string best_model;  ///< path of an earlier model with a better result than `model`, or ""
   std::optional<double> best_accuracy, best_loss;  ///< of best_model
+  /// Of a private job: its limits, and the largest epsilon that a board has spent in this run.
+  std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
@@ -114,6 +116,7 @@ struct AgentAnswer {
   std::optional<double> load;    ///< share of its processors in use
   bool paused = false;  ///< it leaves the board to other work: by its hours, heat, load or battery
   bool failed = false;  ///< it has left with an error, or its data were refused
+  std::optional<double> epsilon_spent;  ///< in this run, if the job is private
 };
 
 /// The saved result of one board.

@@ -39,6 +39,9 @@ struct Batch {
   RowBuffer raw = {};                     ///< buffer for samples from a file
   std::string problem = {};               ///< why that file could not be read; "" if it could
   std::vector<float> class_offsets = {};  ///< not changed by Dataset::gather()
+  /// Dataset::gather() replaces missing values by the means of the normalisation, so that no sample
+  /// depends on the others.
+  bool fills_from_normalisation = false;
 
   BatchView view() const {
     return {size, features, labels, targets, target_deviation, class_offsets};

@@ -177,8 +177,9 @@ VotePlan vote_plan(const Job& job) {
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, distribution_follows, model,
                start, training, tie, weights, feedback, feedback_follows, local_rate_follows, rate,
-               round, stop, state, evaluate] = a;
-  return data == b.data && job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
+               round, stop, state, evaluate, privacy] = a;
+  return data == b.data && privacy == b.privacy &&
+         job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
                   stop, state, evaluate) == std::tie(b.name, b.seed, b.normalise, b.distribution,
                                                      b.start, b.training, b.tie, b.weights, b.rate,

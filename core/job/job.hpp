@@ -114,6 +114,25 @@ struct EvaluateSpec {
   bool operator==(const EvaluateSpec&) const = default;
 };
 
+/// The values that a column can be expected to have.
+struct ColumnRange {
+  std::string column;  ///< "": all inputs
+  double low = 0, high = 1;
+
+  bool operator==(const ColumnRange&) const = default;
+};
+
+/// Differential privacy for each sample of a board (docs/privacy.md).
+struct PrivacySpec {
+  std::optional<double> epsilon = {};      ///< of the whole run; none: the job is not private
+  std::optional<double> delta = {};        ///< see privacy_plan() for both defaults
+  std::optional<double> sample_rate = {};  ///< probability of a sample to be in a batch
+  std::vector<ColumnRange> ranges = {};    ///< sorted by column
+
+  bool enabled() const { return epsilon.has_value(); }
+  bool operator==(const PrivacySpec&) const = default;
+};
+
 /// The training job as defined in the job file, equal for all agents.
 struct Job {
   std::string name;
@@ -144,6 +163,7 @@ struct Job {
   StopSpec stop;
   StateSpec state;
   EvaluateSpec evaluate;
+  PrivacySpec privacy = {};
 };
 
 /// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version keep

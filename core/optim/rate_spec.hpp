@@ -29,6 +29,8 @@ struct RunFacts {
   std::size_t agents = 1;
   /// True if x_0 comes from a model file, and may be trained already.
   bool given_start = false;
+  /// True if agents add noise to their gradients for privacy.
+  bool noised = false;
 
   bool operator==(const RunFacts&) const = default;
 };

@@ -39,8 +39,9 @@ const char* to_string(RefusalReason reason);
 /// Reason of an answer without signs. These numbers are part of the protocol and never change.
 enum class Abstention : std::uint8_t {
   None = 0,
-  NotFinite = 1,  ///< loss or gradient is NaN or infinite
-  Paused = 2,     ///< the board needs its resources for other work (temperature, battery, load)
+  NotFinite = 1,    ///< loss or gradient is NaN or infinite
+  Paused = 2,       ///< the board needs its resources for other work (temperature, battery, load)
+  BudgetSpent = 3,  ///< another vote would exceed the privacy budget of the run or of the board
 };
 
 /// Current activity of the sender. These numbers are part of the protocol and never change.
@@ -79,7 +80,7 @@ struct VoteTerms {
 };
 
 /// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 2;
+inline constexpr std::uint16_t kJobVersion = 3;
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
@@ -141,6 +142,7 @@ struct Vote {
   std::optional<float> agreement = {};       ///< see OwnAgreement
   std::vector<std::uint8_t> overflows = {};  ///< see Overflows; empty if the terms had no units
   std::uint32_t pattern = 0;                 ///< key of Carry::vote(); 0: the signs have no carry
+  std::optional<float> epsilon = {};  ///< that the board has spent in this run, if that is private
 };
 
 struct Update {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,13 @@ struct InputRange {
   std::vector<float> low, high;
 
   bool operator==(const InputRange&) const = default;
+};
+
+/// The training was (epsilon, delta)-private for each sample.
+struct ModelPrivacy {
+  double epsilon = 0, delta = 0;
+
+  bool operator==(const ModelPrivacy&) const = default;
 };
 
 /// Everything besides the parameters that is needed to use a trained model.
@@ -57,6 +65,7 @@ struct ModelCard {
   /// which earlier versions refuse as well.
   bool scales_on_boards = false;
   SharedTensors tensors = {};  ///< names and buffers for the file of an external model; may be null
+  std::optional<ModelPrivacy> privacy = {};
 
   std::size_t inputs_count() const;
   /// Number of inputs of one row if samples are windows, else of all inputs.
