@@ -127,19 +127,6 @@ struct BoardResult {
   std::string remark;
 };
 
-/// An unused join token.
-struct TokenAnswer {
-  std::uint64_t number = 0;
-  std::string name;  ///< name for the board; "": any
-};
-
-/// A new join token.
-struct NewTokenAnswer {
-  std::string token;  ///< the token, which is a secret
-  std::uint64_t number = 0;
-  std::vector<std::string> addresses;  ///< addresses in the token
-};
-
 /// Agents sorted by name.
 struct AgentsAnswer {
   std::vector<AgentAnswer> agents;

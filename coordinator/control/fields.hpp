@@ -141,10 +141,4 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit("remark", a.remark);
 }
 
-template <typename Answer, typename Visit>
-void each_token_field(Answer& a, Visit&& visit) {
-  visit("number", a.number);
-  visit("name", a.name);
-}
-
 }  // namespace signet

@@ -75,6 +75,12 @@ Result<Order> read_make_token(const Json& json) {
   return read;
 }
 
+template <typename Answer, typename Visit>
+void each_token_field(Answer& a, Visit&& visit) {
+  visit("number", a.number);
+  visit("name", a.name);
+}
+
 Json token_json(const TokenAnswer& token) {
   Json json = Json::object();
   each_token_field(token, FieldWriter{json});

@@ -37,6 +37,19 @@ struct RenameAgent {
 };
 using Order = std::variant<MakeToken, ListTokens, WithdrawToken, RevokeAgent, RenameAgent>;
 
+/// An unused join token.
+struct TokenAnswer {
+  std::uint64_t number = 0;
+  std::string name;  ///< name for the board; "": any
+};
+
+/// A new join token.
+struct NewTokenAnswer {
+  std::string token;  ///< the token, which is a secret
+  std::uint64_t number = 0;
+  std::vector<std::string> addresses;  ///< addresses in the token
+};
+
 std::string order_text(const Order& order);
 
 /// For the coordinator. Returns nothing if the text is not an order; use answer_question() then.
