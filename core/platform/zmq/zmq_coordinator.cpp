@@ -20,6 +20,7 @@ namespace zeromq {
 
 constexpr int kControlQueue = 16;       // queued questions or answers per client
 constexpr int kEnrolmentQueue = 4;      // queued messages per board
+constexpr int kWaitingRequests = 64;    // for enrolment, of all boards
 constexpr int kSubscriptionMax = 4096;  // bytes; ours have 1, handshakes fewer than 1000
 
 /// libzmq deletes any file at the path before it listens there.
@@ -66,7 +67,7 @@ class Coordinator final : public CoordinatorTransport {
   bool wait(const Waker& waker, Duration timeout) override {
     const std::array sockets{&router_, &updates_, &control_socket_, &enrolment_socket_,
                              &authenticator_.socket()};
-    const bool any = wait_for(sockets, waker, timeout);
+    const bool any = wait_for(sockets, waker, requests_.empty() ? timeout : Duration::zero());
     if (look_anyway_.due())
       for (WatchedSocket* socket : {&authenticator_.socket(), &control_socket_, &enrolment_socket_})
         socket->changed();
@@ -252,7 +253,7 @@ class Coordinator final : public CoordinatorTransport {
     const bool fits =
         message.frames.size() == 1 && message.frames.front()->bytes().size() <= kEnrolmentMax;
     message.wants_enrolment = true;
-    if (fits && requests_.size() < kEnrolmentQueue)
+    if (fits && requests_.size() < kWaitingRequests)
       requests_.push_back(std::exchange(message, Received{}));
     return true;
   }
