@@ -9,7 +9,7 @@ namespace signet {
 /// The exact Content-Type that Prometheus expects.
 inline constexpr const char* kMetricsType = "text/plain; version=0.0.4";
 
-/// The state of the run in Prometheus' text format; docs/page.md lists the metrics. Omits unknown
+/// The state of the run in Prometheus' text format; docs/monitoring.md lists the metrics. Omits unknown
 /// values.
 std::string metrics_text(const PageSnapshot& snapshot);
 

@@ -34,7 +34,7 @@ struct RareClass {
 };
 
 /// The result of a model, and the figures that show whether it is any good. Fields are keys of JSON
-/// objects (docs/configuration.md); nullopt and "" mean unknown. Texts are printable.
+/// objects (docs/json.md); nullopt and "" mean unknown. Texts are printable.
 struct Quality {
   std::uint64_t round = 0;  ///< of the evaluated model
   std::optional<double> accuracy, loss;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The commands of README.md and docs/boards.md are those that ./dev device-test and ./dev image --test run: each block has
+# The commands of the guides below are those that ./dev device-test and ./dev image --test run: each block has
 # a mark, <!-- device-test: NAME -->, and each mark is used.
 set -euo pipefail
 
@@ -25,7 +25,7 @@ expect() { # TEXT EXPECTED ACTUAL
   [[ $2 == "$3" ]] || { printf '%s: %s\n' "$1" "${3:-nothing}" && exit 1; }
 }
 
-for guide in README.md docs/boards.md; do
+for guide in README.md docs/boards.md docs/upgrading.md; do
   expect "commands that no test runs" "" "$(blocks_without_mark "$source_folder/$guide")"
   expect "marks that no test uses" "" "$(unused_marks "$source_folder/$guide")"
 done

@@ -43,8 +43,8 @@ step_upgrade_earlier() { # TREE
   round=$(round_now)
   agent=$(property signet-agent MainPID)
   run_guide source
-  run_guide fleet
-  run_guide upgrade
+  run_guide fleet "$root" docs/upgrading.md
+  run_guide upgrade "$root" docs/upgrading.md
   expect "the agent was not upgraded" is_present signet-agent
   expect "the coordinator was not upgraded" is_present signet-coordinator
   expect "dpkg has work left" [ -z "$(inside dpkg --audit)" ]
