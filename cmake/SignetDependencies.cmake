@@ -17,17 +17,27 @@ find_path(PROTOZERO_INCLUDE protozero/pbf_writer.hpp REQUIRED)
 find_path(CIVETWEB_INCLUDE civetweb.h REQUIRED)
 find_library(CIVETWEB_LIBRARY civetweb REQUIRED)
 
-# signet::jpeg and signet::png. libpng is linked statically, because the package of the shared library has a different
-# name in each release.
+# The packages of some shared libraries have other names in each release of Debian, or in Ubuntu. A package of ours that
+# linked them could be installed on one of these alone.
+option(SIGNET_BUNDLED "Put libjpeg, libpng, spdlog, fmt and toml++ into the programs, as packages need" OFF)
+
+# signet::jpeg and signet::png.
 add_library(signet_jpeg INTERFACE)
 add_library(signet::jpeg ALIAS signet_jpeg)
-target_link_libraries(signet_jpeg INTERFACE PkgConfig::JPEG)
 find_path(PNG_INCLUDE png.h REQUIRED)
-find_library(PNG_STATIC_LIBRARY libpng16.a REQUIRED)
 add_library(signet_png INTERFACE)
 add_library(signet::png ALIAS signet_png)
 target_include_directories(signet_png SYSTEM INTERFACE ${PNG_INCLUDE})
-target_link_libraries(signet_png INTERFACE ${PNG_STATIC_LIBRARY} ZLIB::ZLIB m)
+if(SIGNET_BUNDLED)
+  find_library(JPEG_STATIC_LIBRARY libjpeg.a REQUIRED)
+  find_library(PNG_STATIC_LIBRARY libpng16.a REQUIRED)
+  target_link_libraries(signet_jpeg INTERFACE ${JPEG_STATIC_LIBRARY})
+  target_link_libraries(signet_png INTERFACE ${PNG_STATIC_LIBRARY} ZLIB::ZLIB m)
+else()
+  find_library(PNG_SHARED_LIBRARY png16 REQUIRED)
+  target_link_libraries(signet_jpeg INTERFACE PkgConfig::JPEG)
+  target_link_libraries(signet_png INTERFACE ${PNG_SHARED_LIBRARY} ZLIB::ZLIB)
+endif()
 
 # signet::sndfile and signet::soxr.
 foreach(name sndfile soxr)
@@ -43,9 +53,7 @@ endforeach()
 find_path(FLATBUFFERS_INCLUDE flatbuffers/flatbuffers.h REQUIRED)
 find_program(FLATC flatc REQUIRED)
 
-# signet::spdlog (with fmt) and signet::toml. Debian renames these shared libraries from release to release, so
-# that a package which links them can be installed on one release alone.
-option(SIGNET_BUNDLED "Compile spdlog, fmt and toml++ into the programs, as packages for several releases need" OFF)
+# signet::spdlog (with fmt) and signet::toml.
 add_library(signet_spdlog INTERFACE)
 add_library(signet::spdlog ALIAS signet_spdlog)
 add_library(signet_toml INTERFACE)

@@ -9,8 +9,13 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
-# The presets turn it on. With other compilers and flags, a new warning must not stop a user's build.
-option(SIGNET_WERROR "Warnings of our own code are errors" OFF)
+# The presets for development use AUTO: a new warning of another compiler must not stop a user's build.
+set(SIGNET_WERROR OFF CACHE STRING
+    "Warnings of our own code are errors: ON, OFF, or AUTO for the compilers of Debian 12 (gcc 12, clang 14) only")
+set(signet_werror ${SIGNET_WERROR})
+if(SIGNET_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 14)[.]")
+  set(signet_werror OFF)
+endif()
 set(SIGNET_CPU "baseline" CACHE STRING
     "x86-64 only: 'baseline' runs anywhere (what packages use); 'host' uses the level this machine has")
 
@@ -84,4 +89,4 @@ target_compile_options(signet_warnings INTERFACE
   $<${signet_old_gcc}:-Wno-restrict>
   # gcc 14 takes what another alternative of a variant holds for uninitialised.
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,13>>:-Wno-maybe-uninitialized>
-  $<$<BOOL:${SIGNET_WERROR}>:-Werror>)
+  $<$<BOOL:${signet_werror}>:-Werror>)

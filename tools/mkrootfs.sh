@@ -1,13 +1,16 @@
 #!/bin/sh
 # mkrootfs.sh ARCH DIR PACKAGE...
 #
-# Makes a small Debian with systemd in DIR, with the packages given: what ./dev device-test boots, and
-# ./dev trixie builds in. SIGNET_SUITE names another suite than bookworm. Needs root, mmdebstrap and, for a foreign
-# architecture, qemu-user registered with the kernel (binfmt_misc). It takes the machine's own package sources; nothing
-# outside DIR is changed.
+# Makes a small Debian with systemd in DIR, with the packages given: what ./dev device-test boots, and ./dev cross and
+# ./dev trixie build in. SIGNET_SUITE names another suite than bookworm, and SIGNET_SECURITY=yes adds its security updates.
+# Needs root, mmdebstrap and, for a foreign architecture, qemu-user registered with the kernel (binfmt_misc).
+#
+# It takes the machine's own servers of Debian. A machine without any, such as Ubuntu, needs debian-archive-keyring for
+# the default ones. Nothing outside DIR is changed.
 #
 # A second run finds its packages installed and does nothing.
 set -eu
+umask 022
 
 if [ $# -lt 2 ]; then
   echo "usage: $0 ARCH DIR PACKAGE...   (ARCH is a Debian architecture: amd64, arm64, armhf)" >&2
@@ -33,8 +36,12 @@ if has_all systemd dbus "$@"; then
   echo "mkrootfs: $arch: $dir is up to date"
   exit 0
 fi
-# Without security updates: their index may lack an architecture, and what is thrown away after a test needs none.
-list=$("$(dirname "$0")/debian-sources.sh" "$suite")
+# The index of security updates may lack an architecture, and a system that is thrown away after a test needs none.
+# Addresses of local files, such as a list of mirrors, would not work in the new system.
+if ! list=$("$(dirname "$0")/debian-sources.sh" "$suite" ${SIGNET_SECURITY:+--security} | grep -E '^deb https?:'); then
+  echo "mkrootfs: using the default servers of mmdebstrap"
+  list=--keyring=/usr/share/keyrings/debian-archive-keyring.gpg
+fi
 packages=$(printf '%s,' systemd systemd-sysv dbus procps "$@")
 rm -rf "$fresh"
 IFS='

@@ -7,6 +7,8 @@ if(NOT CMAKE_CROSSCOMPILING)
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/sim_test.sh)
   add_test(NAME "tidy: programs that passed their tests under qemu are tested again when they change, not when packed"
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/cross_test.sh)
+  add_test(NAME "tidy: packages are built on Debian 12 from any Debian or Ubuntu, and other systems are refused at once"
+    COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/systems_test.sh)
   add_test(NAME "tidy: each command of README.md and docs/boards.md is one that the tests of packages and images run"
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/guides_test.sh)
   add_test(NAME "tidy: purging a package deletes the files that its service made, and no others"

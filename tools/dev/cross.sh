@@ -45,8 +45,11 @@ test_once() { # ARCH [CTEST ARGUMENT...]
 run_neon() { # [ARCH]
   local arch=${1:-arm64}
   if (($# > 1)) || [[ ! $arch =~ ^(arm64|armhf)$ ]]; then fail_usage "./dev neon takes arm64 or armhf"; fi
-  if [[ $(dpkg --print-architecture) == arm* ]]; then
+  if [[ $(uname -m) =~ ^(aarch64|arm) ]]; then
     arch=dev # The kernels of this machine are the NEON ones.
+  elif ! is_bookworm; then
+    dev_in_bookworm "$(groups_of_preset "$arch")" neon "$arch"
+    return
   fi
   need_packages_of_preset "$arch"
   if [[ $arch != dev ]]; then make_sysroot "$arch"; fi
@@ -54,15 +57,27 @@ run_neon() { # [ARCH]
   run_ctest "$arch" -R '^kernels:'
 }
 
+build_packages() { # ARCH TESTS [CTEST ARGUMENT...]
+  local arch=$1 tests=$2
+  shift 2
+  need_packages_of_preset "$arch"
+  need_packages package
+  if [[ $arch != amd64 ]]; then make_sysroot "$arch"; fi
+  if [[ $tests == yes ]]; then
+    build_preset "$arch"
+    test_once "$arch" "$@"
+  else
+    build_preset "$arch" signet_packages
+  fi
+  package "$arch"
+}
+
 run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
-  local arch=${1:-} tests=yes repository='' key=''
+  local arch=${1:-} tests=yes repository='' key='' options=()
   case $arch in
     amd64 | arm64 | armhf) ;;
     *) fail_usage "./dev cross takes amd64, arm64 or armhf" ;;
   esac
-  if [[ $(dpkg --print-architecture) != amd64 ]]; then
-    fail "./dev cross $arch wants an x86-64 machine; on this one, ./dev build makes programs for it"
-  fi
   shift
   while (($# > 0)); do
     case $1 in
@@ -81,15 +96,12 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
     shift
   done
   [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
-  need_packages_of_preset "$arch"
-  need_packages package
-  if [[ $arch != amd64 ]]; then make_sysroot "$arch"; fi
-  if [[ $tests == yes ]]; then
-    build_preset "$arch"
-    test_once "$arch" "$@"
+  require_packaging_system
+  if is_bookworm; then
+    build_packages "$arch" "$tests" "$@"
   else
-    build_preset "$arch" signet_packages
+    [[ $tests == yes ]] || options=(--no-tests)
+    dev_in_bookworm "$(groups_of_preset "$arch") package" cross "$arch" "${options[@]}" -- "$@"
   fi
-  package "$arch"
   if [[ -n $repository ]]; then add_to_repository "$arch" "$repository" "$key"; fi
 }

@@ -167,6 +167,9 @@ read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
 
 run_device_test() { # see read_device_options()
   read_device_options "$@"
+  require_packaging_system
+  [[ $(system_field ID) == debian ]] ||
+    fail "./dev device-test takes the container's packages from this system's sources, which must be Debian's"
   ((EUID == 0)) || fail "./dev device-test boots a container, which needs root: sudo ./dev device-test"
   need_packages device
   run_cross "$device_arch" --no-tests

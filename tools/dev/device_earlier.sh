@@ -13,7 +13,8 @@ make_earlier_packages() {
     mkdir -p "$tree"
     git -C "$root" archive "$device_from" | tar -x -C "$tree" || fail "there is no revision $device_from here"
   fi
-  quietly "packages of $device_from" "$root/build/earlier/$device_from.log" "$tree/dev" cross "$device_arch" --no-tests
+  quietly "packages of $device_from" "$root/build/earlier/$device_from.log" \
+    on_bookworm "$tree/dev" cross "$device_arch" --no-tests
 }
 
 # The release of Debian where a board has these packages: a later one may lack their libraries.

@@ -12,7 +12,8 @@ emulator_entry= # name of this test's registration; "" without one
 register_emulator() { # ARCH
   local name=qemu-arm magic mask
   [[ $1 == arm64 ]] && name=qemu-aarch64
-  quietly "emulator for $1" "$root/build/emulator.log" "$root/tools/mkemulator.sh" "$emulator_folder"
+  need_packages emulator
+  quietly "emulator for $1" "$root/build/emulator.log" on_bookworm "$root/tools/mkemulator.sh" "$emulator_folder"
   mountpoint -q "$emulator_register" || mount -t binfmt_misc binfmt_misc "$emulator_register"
   IFS=: read -r _ _ _ _ magic mask _ <"$emulator_folder/usr/share/qemu/binfmt.d/$name.conf"
   emulator_entry=signet-$name-$$

@@ -97,6 +97,11 @@ digest_of() { cat "$root/$federation_folder/$1/digest"; }
 run_federation() {
   local arch mixed
   (($# == 0)) || fail_usage "./dev federation takes no arguments"
+  require_packaging_system
+  if ! is_bookworm; then
+    dev_in_bookworm 'build test arm64 armhf qemu package' federation
+    return
+  fi
   need_packages build test arm64 armhf qemu package
   make_sysroot arm64
   make_sysroot armhf

@@ -8,7 +8,7 @@ make_image() { # NAME ARCH
   if [[ $1 == signet-coordinator ]]; then debs+=("$(package_file "$2" signet)"); fi
   libraries=$(dependencies_of_packages "${debs[@]}" | grep -v '^systemd$' | paste -sd ,)
   quietly "image of $1 for $2" "$root/build/images/$1-$2.log" \
-    "$root/tools/mkimage.sh" "$2" "$file" "$libraries" "${debs[@]}"
+    on_bookworm "$root/tools/mkimage.sh" "$2" "$file" "$libraries" "${debs[@]}"
   tail -n 1 "$root/build/images/$1-$2.log"
 }
 
@@ -22,8 +22,9 @@ run_image() { # [--test] [ARCH...]
   for arch in "$@"; do
     [[ $arch =~ ^(amd64|arm64)$ ]] || fail_usage "./dev image takes --test, amd64 and arm64, not '$arch'"
   done
+  require_packaging_system
   ((EUID == 0)) || fail "./dev image makes files of other users, which needs root: sudo ./dev image"
-  need_packages image
+  need_packages_on_bookworm image
   mkdir -p "$root/build/images"
   for arch in "$@"; do
     run_cross "$arch" --no-tests

@@ -8,13 +8,12 @@ readonly agent_bytes_max_board=5000000 agent_bytes_max_amd64=6300000
 # Limit of the rating by systemd-analyze security, times ten: 0 is best, 100 worst.
 readonly exposure_max=15
 
-# Libraries that packages may depend on: their names are the same in every release of Debian named in docs/boards.md, and
-# their versions are those of the oldest. dpkg-shlibdeps names the version that a program needs.
+# Libraries that packages may depend on: their names are the same in Ubuntu and in every release of Debian named in
+# docs/boards.md, and their versions are those of bookworm. dpkg-shlibdeps names the version that a program needs.
 readonly allowed_libraries='
 libc6        2.36
 libcivetweb1 1.15
 libgcc-s1    12.2.0
-libjpeg62-turbo 1:2.1.5
 libmosquitto1 2.0.11
 libqrencode4 4.1.1
 libsndfile1  1.2.0

@@ -21,7 +21,7 @@ build libtomlplusplus-dev      job files and configuration
 build libsodium-dev            hashes of the secrets in join tokens
 build libsqlite3-dev           the state of a run
 build zlib1g-dev               compressed data sets
-build libjpeg62-turbo-dev      pictures: JPEG
+build libjpeg-dev              pictures: JPEG
 build libpng-dev               pictures: PNG
 build libsndfile1-dev          sound files
 build libsoxr-dev              their sample rates
@@ -78,18 +78,23 @@ asan  libclang-rt-dev          the sanitizers themselves
 arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
 armhf g++-arm-linux-gnueabihf  compiler for 32-bit boards
 qemu  qemu-user-static         runs the programs of the boards here
-device mmdebstrap              makes the system that the device test boots
+device mmdebstrap              makes small Debian systems for builds and tests
 device systemd-container       boots it
 device python3                 serves the packages that it installs
 image mmdebstrap               fetches the libraries of the images
 image umoci                    puts them into layers
 image jq                       names the images
 podman podman                  runs the images
+podman jq                      reads the status of their coordinator
 podman podman-compose          runs them as compose.yaml says
 podman runc                    starts containers also where control groups are of both versions
 podman netavark                the network between them
 podman aardvark-dns            their names in it
 podman iptables                the port that leads to one
+bookworm mmdebstrap            makes the Debian 12 in which packages are built
+bookworm debian-archive-keyring  verifies packages from Debian
+bookworm gpg                   reads the keyring of Debian
+trixie debian-archive-keyring  verifies packages from Debian
 trixie mmdebstrap              makes the system that trixie is
 trixie util-linux              unshare: enters it
 package lintian                checks the packages
@@ -97,7 +102,7 @@ package systemd                checks the units
 repository apt-utils           lists packages as apt reads them
 repository gpg                 signs the lists
 repository gpg-agent           keeps the key for gpg
-qemu  arch-test                tells whether foreign programs start like native ones
+emulator arch-test             tells whether foreign programs start like native ones
 mca   g++-aarch64-linux-gnu    compiler for 64-bit boards
 mca   llvm-19                  llvm-mca, which counts cycles of the boards
 '
@@ -112,6 +117,13 @@ reason_for() { # PACKAGE
   awk -v package="$1" '$2 == package { $1 = $2 = ""; sub(/^ +/, ""); print; exit }' \
     <<<"$package_table"
 }
+
+system_field() { # NAME, of os-release(5)
+  local value
+  value=$(sed -n "s/^$1=//p" /etc/os-release 2>/dev/null || true)
+  say "${value//\"/}"
+}
+has_apt() { command -v dpkg-query >/dev/null && command -v apt-get >/dev/null; }
 
 missing_of() { # PACKAGE... -> those that are not installed, one a line
   local installed package
@@ -140,28 +152,39 @@ install_packages() {
   as_root apt-get -q -y --no-install-recommends -o DPkg::Lock::Timeout=300 install "$@"
 }
 
+# The version of the C library tells the age of all derived systems, whatever their names: Debian 12 has 2.36, Ubuntu
+# 22.04 has 2.35. Older systems lack gcc 12, CMake 3.25 and some libraries.
+require_recent_system() {
+  local library
+  library=$(getconf GNU_LIBC_VERSION)
+  dpkg --compare-versions "${library#glibc }" ge 2.36 ||
+    fail "$(system_field PRETTY_NAME) is too old to build Signet, which needs Debian 12, Ubuntu 24.04 or later." \
+      "'./dev cross amd64 --no-tests' makes packages in a Debian 12 of its own: see docs/building.md, Supported systems."
+}
+
+# Asks for the password now, because quietly() would hide the question.
+require_sudo() { # REMEDY
+  ((EUID != 0)) || return 0
+  command -v sudo >/dev/null || fail "you are not root and there is no sudo; $1"
+  sudo true || fail "sudo was refused; $1"
+}
+
 # Makes sure that the packages of these groups are there. Touches the network only if one is not.
 need_packages() { # GROUP...
   local packages missing package
   [[ ${SIGNET_PACKAGES:-} == skip ]] && return
   mapfile -t packages < <(packages_of "$@")
-  if ! command -v dpkg-query >/dev/null; then
-    fail "this is not Debian or a system derived from it. Install what these Debian packages" \
-      "hold, then run again with SIGNET_PACKAGES=skip: ${packages[*]}"
+  if ! has_apt; then
+    fail "$(system_field PRETTY_NAME) is not Debian, Ubuntu or a system derived from them. Install the equivalents of" \
+      "these Debian packages, then run again with SIGNET_PACKAGES=skip: ${packages[*]}"
   fi
+  if [[ " $* " == *" build "* ]]; then require_recent_system; fi
   mapfile -t missing < <(missing_of "${packages[@]}")
   ((${#missing[@]} == 0)) && return
 
   say "./dev needs ${#missing[@]} Debian package$( ((${#missing[@]} == 1)) || printf s):"
   for package in "${missing[@]}"; do printf '  %-24s %s\n' "$package" "$(reason_for "$package")"; done
-  if ! command -v apt-get >/dev/null; then
-    fail "there is no apt-get here; install them by hand: ${missing[*]}"
-  fi
-  if ((EUID != 0)); then
-    command -v sudo >/dev/null ||
-      fail "you are not root and there is no sudo; as root: apt-get install ${missing[*]}"
-    sudo -v || fail "sudo did not let us; as root: apt-get install ${missing[*]}"
-  fi
+  require_sudo "as root: apt-get install ${missing[*]}"
   quietly "installing them" "$root/build/packages.log" \
     install_packages "${missing[@]}"
 }

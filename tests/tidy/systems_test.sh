@@ -1,0 +1,111 @@
+#!/usr/bin/env bash
+# What ./dev does on each system before it builds. The system's commands are replaced, so nothing is installed.
+set -euo pipefail
+
+tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(mktemp -d)
+caller_folder=$root
+trap 'rm -rf "$root"' EXIT
+unset SIGNET_PACKAGES
+# shellcheck source=tools/dev/common.sh
+source "$tree/tools/dev/common.sh"
+# shellcheck source=tools/dev/packages.sh
+source "$tree/tools/dev/packages.sh"
+# shellcheck source=tools/dev/bookworm.sh
+source "$tree/tools/dev/bookworm.sh"
+# shellcheck source=tools/dev/build.sh
+source "$tree/tools/dev/build.sh"
+# shellcheck source=tools/dev/cross.sh
+source "$tree/tools/dev/cross.sh"
+
+declare -A system
+use_system() { # ID CODENAME GLIBC [ARCH]
+  system=([ID]=$1 [VERSION_CODENAME]=$2 [PRETTY_NAME]="$1 $2" [glibc]=$3 [arch]=${4:-amd64})
+}
+system_field() { say "${system[$1]}"; }
+has_apt() { [[ ${system[ID]} != fedora ]]; }
+getconf() { say "glibc ${system[glibc]}"; }
+dpkg() { if [[ $1 == --print-architecture ]]; then say "${system[arch]}"; else command dpkg "$@"; fi; }
+missing_of() { printf '%s\n' "$@"; }
+require_sudo() { :; }
+quietly() { "${@:3}"; }
+
+install_packages() { say "step: install here $*"; }
+as_root() { say "step: as root $*"; }
+enter_bookworm() { say "step: in bookworm as $*"; }
+make_sysroot() { say "step: sysroot $*"; }
+build_preset() { say "step: build $*"; }
+package() { say "step: package $*"; }
+add_to_repository() { say "step: repository $*"; }
+
+expect_lines() { # TEXT PATTERN...: lines match in this order
+  local rest=$1 pattern line
+  for pattern in "${@:2}"; do
+    line=$(grep -nE -m 1 -e "$pattern" <<<"$rest") || fail "no line '$pattern' in its place: $1"
+    rest=$(tail -n "+$((${line%%:*} + 1))" <<<"$rest")
+  done
+}
+expect_refusal() { # PATTERN COMMAND...
+  local said
+  if said=$("${@:2}" 2>&1); then fail "'${*:2}' was not refused: $said"; fi
+  expect_lines "$said" "$1"
+  [[ $said != *step:* ]] || fail "'${*:2}' was refused too late: $said"
+}
+
+use_system debian bookworm 2.36
+said=$(run_cross arm64 --no-tests)
+expect_lines "$said" 'install here .*g\+\+-aarch64' 'sysroot arm64' 'build arm64 signet_packages' 'package arm64'
+[[ $said != *bookworm* ]] || fail "Debian 12 builds in another Debian 12: $said"
+
+# Only the installation runs as root, and the repository is signed outside, where the user's keys are.
+for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'ubuntu jammy 2.35' 'raspbian bookworm 2.36'; do
+  read -ra words <<<"$other"
+  use_system "${words[@]}"
+  said=$(run_cross armhf --no-tests --repository packages)
+  expect_lines "$said" 'install here mmdebstrap debian-archive-keyring gpg$' 'as root .*mkrootfs.sh amd64 ' \
+    'in bookworm as 0:0 .* install .*g\+\+-arm-linux-gnueabihf.* lintian' \
+    "in bookworm as $EUID:$(id -g) ./dev cross armhf --no-tests --\$" "repository armhf $root/packages"
+  [[ $said != *'step: build'* ]] || fail "$other builds packages with its own compiler: $said"
+done
+expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 -- -R vote$'
+
+use_system ubuntu noble 2.39
+expect_lines "$(run_build release)" 'install here .* libjpeg-dev ' 'build release'
+use_system ubuntu jammy 2.35
+expect_refusal 'ubuntu jammy is too old .* Ubuntu 24.04' run_build release
+use_system fedora 42 2.41
+expect_refusal 'fedora 42 is not Debian.*SIGNET_PACKAGES=skip: g\+\+ cmake' run_build release
+expect_refusal 'this is fedora 42' run_cross arm64
+expect_lines "$(SIGNET_PACKAGES=skip run_build release)" 'build release'
+use_system debian trixie 2.41 arm64
+expect_refusal 'x86-64 machine, and this one is arm64' run_cross arm64
+
+put_command() { # NAME TEXT
+  mkdir -p "$root/bin"
+  printf '#!/bin/sh\n%s\n' "$2" >"$root/bin/$1"
+  chmod +x "$root/bin/$1"
+}
+put_command uname 'echo Darwin'
+expect_refusal 'this is Darwin .* on macOS a container' env PATH="$root/bin:$PATH" "$tree/dev" demo
+
+# The real apt lists a repository of Debian and one of another vendor with the same code name.
+codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+mkdir -p "$root"/apt/{lists/partial,apt.conf.d}
+printf 'Dir::State "%s"; Dir::Cache "%s"; Dir::Etc "%s"; APT::Sandbox::User "root";\n' \
+  "$root/apt" "$root/apt" "$root/apt" >"$root/apt.conf"
+add_source() { # VENDOR
+  local suite=$root/$1/dists/$codename index
+  index=main/binary-$(command dpkg --print-architecture)/Packages
+  mkdir -p "$(dirname "$suite/$index")"
+  printf 'Package: a\nVersion: 1\nArchitecture: all\n' >"$suite/$index"
+  printf 'Origin: %s\nCodename: %s\nComponents: main\nSHA256:\n %s %s %s\n' "$1" "$codename" \
+    "$(sha256sum <"$suite/$index" | cut -d ' ' -f 1)" "$(stat -c %s "$suite/$index")" "$index" >"$suite/Release"
+  say "deb [trusted=yes] file:$root/$1 $codename main" >>"$root/apt/sources.list"
+  apt-get -qq update 2>"$root/apt.log" || fail "$(<"$root/apt.log")"
+}
+export APT_CONFIG=$root/apt.conf
+add_source Other
+expect_refusal 'apt knows no server of Debian' "$tree/tools/debian-sources.sh" sid
+add_source Debian
+said=$("$tree/tools/debian-sources.sh" sid)
+[[ $said == "deb file:$root/Debian/ sid main" ]] || fail "the sources of sid are: $said"
