@@ -63,22 +63,21 @@ std::string last_served(const std::string& folder) {
 }  // namespace
 
 void add_asking_options(CLI::App& command, Asked& into, std::optional<std::string>& timeout) {
-  command.add_option("--state", into.state_file, "The run's state file")->type_name("FILE");
+  command.add_option("--state", into.state_file, "State file of the run")->type_name("FILE");
   command
       .add_option("--control", into.control_path,
-                  "The coordinator's control socket; default: that of --state, else the only "
-                  "*.signet.control in the working folder, else the service's")
+                  "Control socket of the coordinator; default: the socket for --state, the only "
+                  "*.signet.control in the current folder, or the service's socket")
       ->type_name("PATH");
-  command.add_flag("--json", into.json, "Answer as JSON, for programs");
-  command.add_option("--timeout-s", timeout, "Wait so many seconds for an answer; default: 5")
-      ->type_name("S");
+  command.add_flag("--json", into.json, "Print the result as JSON");
+  command.add_option("--timeout-s", timeout, "Timeout in seconds; default: 5")->type_name("S");
   command.set_version_flag("--version", std::string("signet ") + kVersion);
 }
 
 void check_asking_options(const std::optional<std::string>& timeout, Asked& into,
                           std::string& message) {
   if (into.state_file && into.control_path)
-    append_line(message, "--state and --control: give one of them");
+    append_line(message, "--state and --control cannot be used together");
   std::optional<double> seconds;
   parse_number("--timeout-s", timeout, seconds, message);
   if (!seconds) return;
@@ -92,14 +91,13 @@ Result<std::string> only_socket(const std::vector<std::string>& found) {
   if (found.empty())
     return Error{
         ErrorKind::Missing,
-        "no coordinator runs that has its control socket (*.signet.control) in this folder "
-        "or in " +
+        "no coordinator found: there is no control socket (*.signet.control) in this folder or "
+        "in " +
             std::string(kServiceFolder) +
             "; start one (signet-coordinator serve), go to the folder of the run, or name its "
             "state file with --state FILE"};
   return Error{ErrorKind::Malformed,
-               "several coordinators have their control sockets in one folder; choose one with "
-               "--control: " +
+               "found the control sockets of several coordinators; choose one with --control: " +
                    config::join(found)};
 }
 
@@ -123,8 +121,8 @@ Result<std::string> state_file_of(const Asked& asked) {
     if (found->size() == 1) return found->front();
     if (!found->empty())
       return Error{ErrorKind::Malformed,
-                   "no coordinator runs, and several runs are saved in one folder; choose one with "
-                   "--state: " +
+                   "no coordinator is running, and the folder has several saved runs; choose one "
+                   "with --state: " +
                        config::join(*found)};
   }
   return std::string();

@@ -63,7 +63,7 @@ std::string classes_table(const ModelCard& card, const Evaluation& e) {
 }
 
 std::string confusion_table(const ModelCard& card, const Evaluation& e) {
-  std::vector<Row> rows{{"IS \\ PREDICTED"}};
+  std::vector<Row> rows{{"TRUE \\ PREDICTED"}};
   for (std::size_t i = 0; i < e.classes.size(); ++i) rows[0].push_back(class_name(card, i));
   for (std::size_t label = 0; label < e.classes.size(); ++label) {
     rows.push_back({class_name(card, label)});

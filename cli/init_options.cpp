@@ -54,29 +54,29 @@ void read_label_from(const std::string& text, InitCommand& command, std::string&
 
 InitOptions::InitOptions(CLI::App& app) : raw_(std::make_unique<Raw>()) {
   InitCommand& command = raw_->command;
-  auto* init = app.add_subcommand("init", "Print a job for one board's tables, sounds or photos.");
+  auto* init =
+      app.add_subcommand("init", "Generate a job file from one board's tables, sounds or photos.");
   const auto add = [init](const char* name, auto& into, const char* type, const char* help) {
     return init->add_option(name, into, help)->type_name(type)->allow_extra_args(false);
   };
   add("data", command.data, "DATA", "A table, a pattern, or a folder of tables, sounds or photos")
       ->required();
-  add("--label", command.label, "COLUMN", "Learn the classes in this column");
+  add("--label", command.label, "COLUMN", "Train a classifier on the labels in this column");
   add("--label-from", raw_->label_from, "WHERE",
-      "Learn classes from the name of each table's file or folder: file, folder");
-  add("--target", command.targets, "COLUMN", "Learn the number in this column; may be repeated");
-  add("--forecast", raw_->forecast, "COLUMN", "Learn later values of this column; may be repeated");
-  add("--ahead", raw_->ahead, "TIME", "How much later: a time such as 24h, or a number of rows");
-  init->add_flag("--anomalies", command.anomalies, "Learn what is normal, without labels");
-  add("--ignore", command.ignored, "COLUMN", "Do not learn from this column; may be repeated");
-  add("--group", command.group, "COLUMN", "Each value of this column is a series of its own");
-  add("--window", raw_->window, "ROWS", "Consecutive rows of one sample, as for vibrations");
+      "Take each table's label from its file name or folder name: file or folder");
+  add("--target", command.targets, "COLUMN", "Predict the number in this column; may be repeated");
+  add("--forecast", raw_->forecast, "COLUMN", "Forecast this column; may be repeated");
+  add("--ahead", raw_->ahead, "TIME",
+      "Forecast horizon: a duration such as 24h, or a number of rows");
+  init->add_flag("--anomalies", command.anomalies,
+                 "Train an anomaly detector on normal data, without labels");
+  add("--ignore", command.ignored, "COLUMN", "Ignore this column; may be repeated");
+  add("--group", command.group, "COLUMN",
+      "Split the rows into one time series per value of this column");
+  add("--window", raw_->window, "ROWS",
+      "Number of consecutive rows per sample, such as for vibration data");
   add("--backbone", command.backbone, "FILE", "Pretrained network for photos (.onnx)");
-  add("--agents", raw_->agents, "N", "Number of boards, for the job's round.agents");
-  init->footer(
-      "Examples:\n"
-      "  signet init cellar.csv --label state > job.toml\n"
-      "  signet init cellar.csv --forecast celsius --ahead 24h > job.toml\n"
-      "  signet init recordings > job.toml");
+  add("--agents", raw_->agents, "N", "Number of boards (sets round.agents)");
   raw_->app = init;
 }
 
@@ -98,7 +98,8 @@ std::variant<InitCommand, ExitNow> InitOptions::command() const {
                 "a model has one task: give one of --label, --label-from, --target, --forecast and "
                 "--anomalies");
   if (forecasts != raw_->ahead.has_value())
-    append_line(message, "--forecast and --ahead need each other: --forecast COLUMN --ahead 24h");
+    append_line(message,
+                "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
   if (forecasts) command.targets = raw_->forecast;
   if (raw_->ahead) read_ahead(*raw_->ahead, command, message);
   if (raw_->label_from) read_label_from(*raw_->label_from, command, message);

@@ -24,8 +24,7 @@ void add_model(CLI::App& command, std::string& model, std::optional<std::string>
   command.add_option("model", model, "Trained model (.safetensors)")
       ->required()
       ->type_name("MODEL");
-  command.add_option("--job", job, "Job file of a model that does not say which layers it has")
-      ->type_name("JOB");
+  command.add_option("--job", job, "Job file, for models without layer metadata")->type_name("JOB");
 }
 
 }  // namespace model_options_detail
@@ -34,28 +33,26 @@ ModelOptions::ModelOptions(CLI::App& app) : raw_(std::make_unique<Raw>()) {
   using model_options_detail::add_model;
   raw_->predicts = add_predict(app, raw_->predict);
 
-  auto* evaluate =
-      app.add_subcommand("evaluate", "Compare a trained model with data that have the answers.");
+  auto* evaluate = app.add_subcommand("evaluate", "Evaluate a model on labelled data.");
   add_model(*evaluate, raw_->evaluate.model, raw_->evaluate.job);
   evaluate
       ->add_option("data", raw_->evaluate.data,
-                   "A file, a pattern, or a folder, of which the test files are used")
+                   "A file, a pattern or a folder; in a folder, only the test files are used")
       ->required()
       ->type_name("DATA");
-  evaluate->add_flag("--json", raw_->evaluate.json, "Print the figures as JSON");
+  evaluate->add_flag("--json", raw_->evaluate.json, "Print the metrics as JSON");
   raw_->evaluates = evaluate;
 
-  auto* to_file =
-      app.add_subcommand("export", "Write a trained model in a format of other programs.");
+  auto* to_file = app.add_subcommand("export", "Export a model for other programs.");
   add_model(*to_file, raw_->to_file.model, raw_->to_file.job);
   to_file
       ->add_option("--to", raw_->to_file.to,
-                   "File to write: .onnx, or .safetensors as the library transformers takes it")
+                   "Output file: .onnx, or .safetensors (readable by Hugging Face Transformers)")
       ->required()
       ->type_name("FILE");
   to_file->add_flag("--no-missing", raw_->no_missing,
-                    "ONNX without the operators that replace missing values, which some programs "
-                    "lack: every value must then be there");
+                    "Omit the ONNX operators that fill in missing values, for runtimes that lack "
+                    "them; inputs must then be complete");
   raw_->exports = to_file;
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
+#include "core/config/help_examples.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 
@@ -33,101 +34,98 @@ struct Raw {
 void add_study_options(CLI::App& simulate, Raw& raw) {
   simulate
       .add_option("--split", raw.split,
-                  "How samples are dealt out: equal, dirichlet:ALPHA or "
-                  "classes:COUNT a board; default: equal")
+                  "How to split the samples among boards: equal, dirichlet:ALPHA or classes:COUNT "
+                  "(classes per board); default: equal")
       ->type_name("SPEC");
   simulate
-      .add_option(
-          "--method", raw.command.method,
-          "vote, or what it is compared with: " + config::join(method_names()) + "; default: vote")
+      .add_option("--method", raw.command.method,
+                  "Training method: vote, or one of the baselines " + config::join(method_names()) +
+                      "; default: vote")
       ->type_name("NAME");
   simulate
       .add_option("--rate", raw.rate,
-                  "A fixed rate in place of the job's controller (vote), or of the method's "
-                  "usual rate")
+                  "Learning rate; overrides the job's rate controller, or the baseline's default")
       ->type_name("X");
   simulate
       .add_option("--schedule", raw.schedule,
-                  "How --rate changes: constant, cosine or inverse_sqrt")
+                  "Schedule for --rate: constant, cosine or inverse_sqrt")
       ->type_name("NAME");
   simulate
       .add_option("--momentum", raw.momentum,
-                  "In place of the job's training.momentum (vote), or of the method's usual one")
+                  "Momentum; overrides the job's training.momentum, or the baseline's default")
       ->type_name("X");
   simulate
       .add_option("--local-steps", raw.local_steps,
-                  "Batches an agent and round: fedavg and its variants, scaffold; default: 10")
+                  "Local steps per round, for fedavg, its variants and scaffold; default: 10")
       ->type_name("H");
-  simulate.add_option("--mu", raw.mu, "Of fedprox; default: 0.01")->type_name("X");
+  simulate.add_option("--mu", raw.mu, "Weight of FedProx's proximal term; default: 0.01")
+      ->type_name("X");
   simulate
       .add_option("--liars", raw.liars,
-                  "SHARE:KIND of the agents that vote falsely: 0.33:flip, random, constant, "
-                  "collude, bias or reverse; or boast of the model with boast. Agents of fedavg, "
-                  "its variants and "
-                  "scaffold falsify their changes (not boast)")
+                  "Simulate malicious agents: SHARE:KIND, such as 0.33:flip. The kinds flip, "
+                  "random, constant, collude, bias and reverse falsify votes or model updates; "
+                  "boast reports false held-out results (vote only)")
       ->type_name("SPEC");
   simulate
-      .add_option(
-          "--combine", raw.combine,
-          "How fedavg, its variants and scaffold combine the agents' changes: mean, median or "
-          "trimmed (the mean without the highest and the lowest fifth); default: mean")
+      .add_option("--combine", raw.combine,
+                  "How fedavg, its variants and scaffold aggregate model updates: mean, median or "
+                  "trimmed (the mean without the top and bottom 20%); default: mean")
       ->type_name("NAME");
   simulate
       .add_option("--presence", raw.presence,
-                  "Share of the rounds in which each agent takes part, such as 0.33: 5 rounds "
-                  "there, 10 away; vote, fedavg and its variants, scaffold")
+                  "Fraction of rounds in which each agent takes part; 0.33 means 5 rounds online, "
+                  "then 10 offline. For vote, fedavg, its variants and scaffold")
       ->type_name("SHARE");
   simulate
       .add_option("--away", raw.away,
-                  "Rounds without the first agent, counted from 0: 17-51; for the same methods")
+                  "Rounds in which the first agent is offline, such as 17-51 (counted from 0). For "
+                  "the same methods as --presence")
       ->type_name("FROM-TO");
   simulate
       .add_option("--batches", raw.batches,
-                  "Samples for a vote, from the weakest board to the strongest: 8-256")
+                  "Range of batch sizes, from the slowest board to the fastest, such as 8-256")
       ->type_name("LOW-HIGH");
 }
 
 void add_board_options(CLI::App& simulate, SimulateCommand& command) {
   simulate
       .add_option("--boards", command.boards_folder,
-                  "Folder with a file or folder for each board, which is named after it")
+                  "Folder with one file or subfolder per board; their names become the board names")
       ->type_name("DIR");
   simulate.add_option("--test", command.test_path, "Folder, file or pattern of the test data")
       ->type_name("PATH");
   simulate
       .add_option("--export", command.export_path,
-                  "Write the model there: NAME.safetensors, or NAME.onnx for both")
+                  "Save the model as NAME.safetensors; NAME.onnx saves both formats")
       ->type_name("FILE");
-  simulate.add_flag("--compare", command.compare,
-                    "Also show the trivial answer, each board alone, and Adam on all data");
-  simulate.footer(
-      "Example:\n  signet simulate job.toml --boards logs --compare --export model.safetensors");
+  simulate.add_flag(
+      "--compare", command.compare,
+      "Compare with baselines: the trivial answer, each board alone, and Adam on the pooled data");
 }
 
 CLI::App* add_simulate(CLI::App& app, Raw& raw) {
-  auto* simulate = app.add_subcommand(
-      "simulate", "Train with a whole fleet in this process, on a virtual clock.");
+  auto* simulate =
+      app.add_subcommand("simulate", "Simulate a training run with a whole fleet on this machine.");
   simulate->add_option("job", raw.command.job_file, "Job file (signet init writes one)")
       ->required()
       ->type_name("JOB");
   add_board_options(*simulate, raw.command);
   simulate
-      ->add_option(
-          "--data", raw.command.data_path,
-          "Folder, file or pattern of data that are dealt out; default for a job with format idx: "
-          "where Debian puts Fashion-MNIST")
+      ->add_option("--data", raw.command.data_path,
+                   "Folder, file or pattern of the data to split among the boards; default for "
+                   "format idx: Debian's Fashion-MNIST")
       ->type_name("DIR");
-  simulate->add_option("--agents", raw.agents, "In place of the job's round.agents")
-      ->type_name("N");
-  simulate->add_option("--seed", raw.seed, "In place of the job's seed")->type_name("S");
-  simulate->add_option("--rounds", raw.rounds, "In place of the job's stop.rounds")->type_name("R");
-  simulate->add_option("--json", raw.command.json_file, "Write the run's figures there at the end")
+  simulate->add_option("--agents", raw.agents, "Override the job's round.agents")->type_name("N");
+  simulate->add_option("--seed", raw.seed, "Override the job's seed")->type_name("S");
+  simulate->add_option("--rounds", raw.rounds, "Override the job's stop.rounds")->type_name("R");
+  simulate->add_option("--json", raw.command.json_file, "Write the final metrics to FILE as JSON")
       ->type_name("FILE");
-  simulate->add_flag("--rows", raw.command.rows, "With --json: each round's figures as well");
+  simulate->add_flag("--rows", raw.command.rows,
+                     "Include the metrics of each round in the --json file");
   simulate
-      ->add_option("--threads", raw.threads,
-                   "Threads that compute gradients; default: all cores. The result does not "
-                   "depend on it")
+      ->add_option(
+          "--threads", raw.threads,
+          "Number of threads for gradients (does not affect the result); default: all cores")
       ->type_name("T");
   simulate
       ->add_option("--trainer", raw.command.trainer,
@@ -137,7 +135,7 @@ CLI::App* add_simulate(CLI::App& app, Raw& raw) {
   add_study_options(*simulate, raw);
   simulate
       ->add_option("--progress", raw.progress,
-                   "auto (line on a terminal, else log), line, log or none")
+                   "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
       ->type_name("HOW");
   simulate->set_version_flag("--version", std::string("signet ") + kVersion);
   return simulate;
@@ -228,11 +226,9 @@ void check_threads(const std::optional<std::string>& text, SimulateOptions& opti
 void check_board_options(const Raw& raw, std::string& message) {
   const SimulateCommand& command = raw.command;
   refuse(command.boards_folder && (command.data_path || raw.split || raw.agents), "--boards",
-         "the folder has the boards and their data: leave out --data, --split and --agents",
-         message);
+         "cannot be combined with --data, --split and --agents", message);
   refuse(command.trainer && (command.boards_folder || command.test_path || command.compare),
-         "--trainer",
-         "only the command can read its data: leave out --boards, --test and --compare", message);
+         "--trainer", "cannot be combined with --boards, --test and --compare", message);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
          "is " + config::quoted(file) + "; allowed: a file that ends in .safetensors or .onnx",
@@ -256,11 +252,9 @@ std::string check(Raw& raw) {
   read("--away", raw.away, parse_away, command.options.presence.away, message);
   read("--batches", raw.batches, parse_batches, command.options.batches, message);
   refuse(command.rows && !command.json_file, "--rows", "needs --json", message);
-  refuse(
-      command.trainer && (command.data_path || raw.split || raw.batches), "--trainer",
-      "the command has the data, and decides on each board's part: leave out --data, --split and "
-      "--batches",
-      message);
+  refuse(command.trainer && (command.data_path || raw.split || raw.batches), "--trainer",
+         "the command loads and splits the data itself; leave out --data, --split and --batches",
+         message);
   refuse(command.trainer && command.method != "vote", "--trainer", "is for --method vote", message);
   check_board_options(raw, message);
   Settings settings;
@@ -284,7 +278,7 @@ parse_signet_options(const std::vector<std::string>& arguments) {
   const auto widened = [](auto&& way) -> Parsed { return std::forward<decltype(way)>(way); };
   if (const auto help = help_arguments(arguments)) return parse_signet_options(*help);
   signet_options_detail::Raw raw;
-  CLI::App app("Signet for operators and researchers.", "signet");
+  CLI::App app("Manage Signet training runs, use trained models, and simulate fleets.", "signet");
   app.set_version_flag("--version", std::string("signet ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
@@ -300,6 +294,31 @@ parse_signet_options(const std::vector<std::string>& arguments) {
   FleetCommandOptions fleet(app);
   ModelOptions model(app);
   ServeOptions serve(app);
+  add_examples(app,
+               {
+                   "signet init cellar.csv --label state > job.toml",
+                   "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
+                   "signet init recordings > job.toml",
+                   "signet simulate job.toml --boards logs --compare --export model.safetensors",
+                   "signet status",
+                   "signet status --state rooms.signet --json",
+                   "signet agents --state rooms.signet",
+                   "sudo signet page",
+                   "signet rounds --last 10",
+                   "signet rounds --csv > rounds.csv",
+                   "sudo signet token --name cellar",
+                   "sudo signet token --list",
+                   "sudo signet revoke cellar",
+                   "sudo signet rename cellar basement",
+                   "signet predict model.safetensors readings.csv --json",
+                   "signet evaluate model.safetensors test.csv",
+                   "signet export model.safetensors --to model.onnx",
+                   "sudo signet start job.toml --agents 3",
+                   "sudo signet stop",
+                   "sudo signet resume 2 --rounds 5000",
+                   "sudo signet runs",
+                   "sudo signet runs 1 2",
+               });
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Error& error) {

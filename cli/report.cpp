@@ -74,7 +74,7 @@ std::string simulate_table(const SimulateReport& r) {
                    fmt::format("{}, {} agents, {} parameters", r.method, r.agents, r.dimension)) +
          judged_rows(r) +
          table_row("train loss", human_loss(t.train_loss) + (t.diverged ? "  (DIVERGED)" : "")) +
-         table_row("rounds", fmt::format("{} in {}  ({:.1f} a second)", t.rounds,
+         table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", t.rounds,
                                          human_time(r.seconds), r.rounds_per_second())) +
          (t.carry_from
               ? table_row("votes with a carry", fmt::format("from round {}", *t.carry_from))
@@ -83,7 +83,7 @@ std::string simulate_table(const SimulateReport& r) {
          table_row("each agent sent", human_bytes(static_cast<double>(t.bytes_up_per_agent))) +
          table_row("each agent received",
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
-         table_row("memory at most", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
+         table_row("peak memory", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
          table_row("digest", to_hex(t.digest)) + model_rows(r) +
          (r.comparison ? comparison_tables(*r.comparison) : "");
 }

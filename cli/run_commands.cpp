@@ -131,8 +131,8 @@ std::string page_text(const std::vector<std::string>& links) {
   const bool others_reach_it = links.front().find("?key=") != std::string::npos;
   if (!others_reach_it) {
     log_info(
-        "only this machine reaches it; for a phone start the coordinator with page = "
-        "\"http://0.0.0.0:7380\" in its configuration");
+        "the page is only reachable from this machine; for other devices, start the coordinator "
+        "with page = \"http://0.0.0.0:7380\" in its configuration");
   } else if (stdout_is_terminal()) {
     text += qr_code(links.front());
   }
@@ -153,8 +153,8 @@ ExitCode run_page(const PageCommand& command) {
   }
   if (links->empty()) {
     log_error(
-        "this coordinator has no page: its log says why, or page = \"\" stands in its "
-        "configuration");
+        "this coordinator serves no page; check its log, and whether its configuration has page = "
+        "\"\"");
     return ExitCode::Other;
   }
   return show_answer(command.asked.json ? links_json(*links) : page_text(*links));

@@ -17,12 +17,14 @@ struct RunOptions::Raw {
 };
 
 RunOptions::RunOptions(CLI::App& app) : raw_(std::make_unique<Raw>()) {
-  auto* page = app.add_subcommand("page", "Print the link that shows a run in a browser.");
+  auto* page = app.add_subcommand("page", "Print the link to the status page.");
   add_asking_options(*page, raw_->page.asked, raw_->page_timeout);
-  auto* rounds = app.add_subcommand("rounds", "Print the figures of a run's rounds.");
+  auto* rounds = app.add_subcommand("rounds", "Show the metrics of each round.");
   add_asking_options(*rounds, raw_->rounds.asked, raw_->rounds_timeout);
-  rounds->add_flag("--csv", raw_->rounds.csv, "All rounds as CSV, for spreadsheets");
-  rounds->add_option("--last", raw_->last, "So many of the newest rounds; default: 20 in a table")
+  rounds->add_flag("--csv", raw_->rounds.csv, "Print all rounds as CSV");
+  rounds
+      ->add_option("--last", raw_->last,
+                   "Show only the last N rounds; default: 20, or all with --csv or --json")
       ->type_name("N");
   raw_->page_command = page;
   raw_->rounds_command = rounds;
@@ -44,7 +46,8 @@ std::variant<PageCommand, RoundsCommand, ExitNow> RunOptions::command() const {
   }
   RoundsCommand command = raw_->rounds;
   check_asking_options(raw_->rounds_timeout, command.asked, message);
-  if (command.csv && command.asked.json) append_line(message, "--csv and --json: give one of them");
+  if (command.csv && command.asked.json)
+    append_line(message, "--csv and --json cannot be used together");
   std::optional<std::int64_t> last;
   parse_integer("--last", raw_->last, last, message);
   if (last && *last < 1) append_line(message, "--last: is " + *raw_->last + "; must be 1 or more");

@@ -199,13 +199,10 @@ ExitCode train_externally(SimulateCommand command, const Job& job, const Network
 Status check_judging(const SimulateCommand& command, const Job& job, bool has_test) {
   if (has_test && has_local_layers(job.model))
     return Error{ErrorKind::Mismatch,
-                 "each board has layers of its own (trainable = \"local\"), so that test data "
-                 "cannot show how good its model is; leave them out, and have each board hold out "
-                 "samples with evaluate.holdout = 0.1"};
+                 "test data cannot evaluate a model with per-board layers (trainable = \"local\"); "
+                 "leave them out, and set evaluate.holdout = 0.1"};
   if (has_test || job.evaluate.holdout) return {};
-  const std::string remedy =
-      "give --test, or have each board hold out samples with "
-      "evaluate.holdout = 0.1 in the job";
+  const std::string remedy = "give --test, or set evaluate.holdout = 0.1 in the job";
   if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
   if (job.stop.target_accuracy || job.stop.patience)
     return Error{ErrorKind::Mismatch,

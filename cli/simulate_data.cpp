@@ -134,7 +134,7 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
                                          " has no boards; put the data of each board into a " +
                                          (known.file_is_sample ? "" : "file or ") + "folder there"};
   if (!others.empty())
-    remarks.push_back("--boards: these files are not taken for boards: " + names_text(others));
+    remarks.push_back("--boards: these files are ignored: " + names_text(others));
   return boards;
 }
 
@@ -147,12 +147,11 @@ Result<std::string> data_folder(const SimulateCommand& command, const Job& job) 
   }
   if (job.data.format != "idx")
     return Error{ErrorKind::Missing,
-                 "--data is needed, or --boards with a file or folder for each board, as the job's "
-                 "format is not idx"};
+                 "--data or --boards is needed; only jobs with format idx have default data"};
   if (exists(kFashionMnist)) return std::string(kFashionMnist);
   return Error{ErrorKind::Missing, std::string("there is no ") + kFashionMnist +
-                                       ", where Debian's package dataset-fashion-mnist puts it; "
-                                       "install that, or give another folder with --data DIR"};
+                                       "; install Debian's package dataset-fashion-mnist, or give "
+                                       "another folder with --data DIR"};
 }
 
 Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, const Job& job) {

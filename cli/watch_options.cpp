@@ -17,8 +17,8 @@ struct WatchOptions::Raw {
 };
 
 WatchOptions::WatchOptions(CLI::App& app) : raw_(std::make_unique<Raw>()) {
-  auto* status = app.add_subcommand("status", "Ask a running coordinator how its run stands.");
-  auto* agents = app.add_subcommand("agents", "Ask a running coordinator about its agents.");
+  auto* status = app.add_subcommand("status", "Show the status of a run.");
+  auto* agents = app.add_subcommand("agents", "List the agents and their status.");
   for (auto* command : {status, agents}) add_asking_options(*command, raw_->command, raw_->timeout);
   raw_->status = status;
   raw_->agents = agents;

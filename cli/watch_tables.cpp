@@ -34,13 +34,13 @@ std::string shown_votes(const StatusAnswer& s) {
 std::string shown_ratio(const std::optional<double>& ratio) {
   if (!ratio) return "-";
   return fmt::format("{:.1f}: the agents' data seem {}", *ratio,
-                     *ratio < DataLikeness::kUnequal ? "alike" : "to differ in kind");
+                     *ratio < DataLikeness::kUnequal ? "alike" : "to differ");
 }
 
 std::string shown_state(const StatusAnswer& s) {
   if (!is_open_state(s.state))
     return s.state + (s.ended.empty() || s.ended == s.state ? "" : ": " + s.ended) +
-           (s.serving ? " (the coordinator is idle)" : " (no coordinator runs)");
+           (s.serving ? " (the coordinator is idle)" : " (no coordinator is running)");
   if (!s.ended.empty()) return s.state + ": " + s.ended;
   return s.state == "waiting" ? "waiting for agents" : s.state;
 }

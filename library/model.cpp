@@ -30,12 +30,13 @@ TrainedModel load(const std::string& path) {
   const auto metadata = metadata_from_safetensors(file);
   if (metadata && !describes_model(*metadata))
     throw SignetError(path +
-                      ": does not say which layers it has, as files of signet 0.1.0; convert it "
-                      "with `signet export MODEL --job FILE --to NEW.safetensors`");
+                      ": has no layer metadata (as in signet 0.1.0); convert it with `signet "
+                      "export MODEL --job FILE --to NEW.safetensors`");
   auto model = read_model_file(file);
   if (!model) throw SignetError(path + ": " + model.error().message);
   if (external_parameters(model->card.model) > 0)
-    throw SignetError(path + ": an external program trained this model, and computes its outputs");
+    throw SignetError(path +
+                      ": an external program trained this model, and only that program can run it");
   return *std::move(model);
 }
 
@@ -69,7 +70,7 @@ std::vector<float> Model::predict(std::span<const float> inputs) {
   const std::size_t width = inputs_count();
   if (inputs.size() % width != 0)
     throw SignetError("samples of this model have " + std::to_string(width) + " values, and " +
-                      std::to_string(inputs.size()) + " are no multiple of that");
+                      std::to_string(inputs.size()) + " is not a multiple of that");
   std::vector<float> outputs;
   outputs.reserve(inputs.size() / width * outputs_count());
   while (!inputs.empty()) {

@@ -109,7 +109,7 @@ Status Session::greet() {
   const bool complete = about_.batch > 0 && about_.micro_batches > 0 && about_.local_steps > 0 &&
                         about_.local_rate >= 0;
   if (welcome->type == TrainerMessageType::Welcome && complete) return {};
-  return Error{ErrorKind::Malformed, "the agent sent no valid welcome (docs/trainer.md)"};
+  return Error{ErrorKind::Malformed, "invalid welcome from the agent (docs/trainer.md)"};
 }
 
 Result<bool> Session::answer() {
@@ -118,7 +118,7 @@ Result<bool> Session::answer() {
   const bool train = request->type == TrainerMessageType::Train;
   const auto bytes = std::as_writable_bytes(std::span(parameters_));
   if ((!train && request->type != TrainerMessageType::Evaluate) || request->bytes != bytes.size())
-    return Error{ErrorKind::Malformed, "the agent sent no valid request (docs/trainer.md)"};
+    return Error{ErrorKind::Malformed, "invalid request from the agent (docs/trainer.md)"};
   if (!connection_.receive(bytes, steady_now() + kMessageMost)) return closed();
   if (auto sent = train ? send_parts(*request) : send_result(); !sent) return sent.error();
   return train;
@@ -181,7 +181,7 @@ Trainer::Trainer(TrainerSettings settings) : settings_(std::move(settings)) {
     throw SignetError("a trainer needs parameters, samples and gradient");
   if ((settings_.evaluate == nullptr) != (settings_.held_out == 0))
     throw SignetError(
-        "give both evaluate and held_out, the number of its samples, or neither of them");
+        "set both evaluate and held_out (the number of held-out samples), or neither");
   settings_.socket = library_trainer_detail::socket_path(settings_.socket);
 }
 
@@ -206,9 +206,9 @@ std::uint64_t Trainer::run(std::uint64_t rounds) {
     const Status served = serve();
     if (served || stopped_) break;
     if (served.error().kind == ErrorKind::Denied)
-      throw SignetError(served.error().message +
-                        "; the user must be in the group of the socket (of the agent's service: "
-                        "signet-agent)");
+      throw SignetError(
+          served.error().message +
+          "; the user must be in the group of the socket (signet-agent for the agent's service)");
     if (!detail::is_absent(served.error())) throw SignetError(served.error().message);
     if (!waits && settings_.on_wait) settings_.on_wait(served.error().message);
     waits = true;

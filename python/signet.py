@@ -85,7 +85,7 @@ class Trainer:
                  evaluate: Optional[Evaluate] = None, held_out: int = 0,
                  path: Optional[str] = None) -> None:
         if (evaluate is None) != (held_out == 0):
-            _refuse("give both evaluate and held_out, the number of its samples, or neither")
+            _refuse("give both evaluate and held_out (the number of held-out samples), or neither")
         self._gradient, self._evaluate, self._held_out = gradient, evaluate, held_out
         self._parameters, self._samples, self._job = parameters, samples, job
         self._path: str = path or os.environ.get("SIGNET_TRAINER") or DEFAULT_SOCKET
@@ -106,7 +106,7 @@ class Trainer:
                     self._finish(agent, about)
             except _Gone as error:
                 if not waits:
-                    print(f"signet: waits for an agent at {self._path} ({error})", flush=True)
+                    print(f"signet: waiting for an agent at {self._path} ({error})", flush=True)
                 waits = True
                 time.sleep(0.5)
         return done
@@ -228,7 +228,7 @@ class _Agent:
         except PermissionError as error:
             self._socket.close()
             raise SignetError(f"{path}: this user may not connect; put it into the group that the "
-                              "socket belongs to (of the agent's service: signet-agent)") from error
+                              "socket belongs to (signet-agent for the agent's service)") from error
         except OSError as error:
             self._socket.close()
             raise _Gone(error.strerror) from error
@@ -796,7 +796,7 @@ class _Samples:
         if isinstance(batch, Mapping):
             keys = [key for key in ([self._target] if self._target else _TARGET_KEYS) if key in batch]
             if len(keys) != 1:
-                _refuse(f"a batch has the keys {list(batch)}; name that of the targets with target=")
+                _refuse(f"a batch has the keys {list(batch)}; choose the target key with target=")
             return {key: batch[key] for key in batch if key != keys[0]}, batch[keys[0]]
         if not isinstance(batch, (tuple, list)) or len(batch) < 2:
             _refuse("a sample must be (input, target), (input, ..., target) or a dict; "

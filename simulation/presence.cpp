@@ -82,8 +82,8 @@ Status Presence::check(std::size_t least, std::uint64_t rounds) const {
   if (at_most >= least) return {};
   return Error{ErrorKind::Mismatch,
                "in round " + std::to_string(fewest) + " " + std::to_string(at_most) + " of " +
-                   std::to_string(offsets_.size()) + " boards are there, and it needs " +
-                   std::to_string(least) + "; let the boards be away less, or take more of them"};
+                   std::to_string(offsets_.size()) + " boards are online, but the round needs " +
+                   std::to_string(least) + "; reduce the absences, or use more boards"};
 }
 
 }  // namespace signet

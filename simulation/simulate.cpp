@@ -153,15 +153,13 @@ Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<
   if (!result.gave_up.empty()) return Error{ErrorKind::Mismatch, result.gave_up};
   if (!result.violations.empty())
     return Error{ErrorKind::Corrupt,
-                 "the simulation broke a promise of the protocol, which is an "
-                 "error of this program: " +
+                 "the simulation violated a protocol guarantee; this is a bug in Signet: " +
                      result.violations.front()};
   if (!result.summary && !presence.always())
-    return Error{
-        ErrorKind::Unavailable,
-        "round " + std::to_string(result.rounds) +
-            " does not end: the agents that are there cannot decide it, because their votes "
-            "have no weight or their loss is not finite"};
+    return Error{ErrorKind::Unavailable,
+                 "round " + std::to_string(result.rounds) +
+                     " cannot finish: the agents that are online cannot decide it, because their "
+                     "votes have no weight or their loss is not finite"};
   if (!result.summary) return Error{ErrorKind::Unavailable, "the simulated run did not end"};
   return tracer.take(result, agents);
 }

@@ -23,12 +23,10 @@ constexpr std::size_t kFewestSamples = 10;  // minimum for an agent with the kin
 using Indices = std::vector<std::size_t>;
 
 Error refuse_split(std::string_view text) {
-  return {
-      ErrorKind::Malformed,
-      "is " + config::quoted(text) +
-          "; allowed: equal, dirichlet:ALPHA with ALPHA from 1e-6 to 1e6 (small is unequal, for "
-          "example dirichlet:0.1), classes:COUNT with 1 to 65536 classes an agent (for example "
-          "classes:1)"};
+  return {ErrorKind::Malformed, "is " + config::quoted(text) +
+                                    "; allowed: equal, dirichlet:ALPHA with ALPHA from 1e-6 to 1e6 "
+                                    "(small is unequal, for example dirichlet:0.1), classes:COUNT "
+                                    "with 1 to 65536 classes per agent (for example classes:1)"};
 }
 
 /// The numbers below `count` in random order.
@@ -123,12 +121,12 @@ Result<std::vector<Indices>> deal_classes(const std::vector<Indices>& classes,
                            std::to_string(per_agent) + " of " + std::to_string(classes.size()) +
                            " classes each";
   if (per_agent > classes.size())
-    return Error{ErrorKind::Mismatch, said + ": there are not so many classes"};
+    return Error{ErrorKind::Mismatch, said + ": there are not enough classes"};
   // The division avoids an overflow of the product on 32-bit boards.
   if ((classes.size() + per_agent - 1) / per_agent > agents_count)
-    return Error{ErrorKind::Mismatch, said +
-                                          ": some class would be nobody's; take more agents, or "
-                                          "more classes for each"};
+    return Error{
+        ErrorKind::Mismatch,
+        said + ": some class would have no agent; use more agents, or more classes per agent"};
   const Indices order = shuffled(classes.size(), mix(seed, kSplitShares));
   std::vector<Indices> owners(classes.size()), agents(agents_count);
   std::size_t next = 0;
@@ -139,7 +137,7 @@ Result<std::vector<Indices>> deal_classes(const std::vector<Indices>& classes,
     for (std::size_t i = 0; i < classes[c].size(); ++i)
       agents[owners[c][i % owners[c].size()]].push_back(classes[c][i]);
   for (const Indices& agent : agents)
-    if (agent.empty()) return Error{ErrorKind::Mismatch, said + ": one would have no sample"};
+    if (agent.empty()) return Error{ErrorKind::Mismatch, said + ": an agent would have no samples"};
   return agents;
 }
 
@@ -181,7 +179,7 @@ Result<std::vector<Dataset>> split(const Dataset& all, const SplitSpec& spec, st
   if (all.size() < agents)
     return Error{ErrorKind::Mismatch, std::to_string(all.size()) + " samples for " +
                                           std::to_string(agents) +
-                                          " agents; every agent needs one at least"};
+                                          " agents; every agent needs at least one"};
   std::vector<Dataset> shards;
   if (spec.kind == SplitKind::Equal) {
     for (std::size_t i = 0; i < agents; ++i) shards.push_back(all.shard(i, agents));

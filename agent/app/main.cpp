@@ -129,7 +129,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
 Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& config) {
   using Encryption = std::optional<AgentTransport::Encryption>;
   const bool off = config.encryption == config::EncryptionMode::Off;
-  if (off) log_warning("encryption is off: others on the network can read along, and vote");
+  if (off) log_warning("encryption is off: anyone on the network can read the traffic and vote");
   if (off || config.key_file.empty()) return Encryption();
   auto keys = read_key_file(config.key_file);
   if (!keys) return keys.error();

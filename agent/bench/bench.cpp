@@ -63,7 +63,7 @@ ExitCode run_bench(const BenchOptions& options) {
   if (options.json_file)
     if (auto writable = check_writable(*options.json_file); !writable)
       return bench_failed(ExitCode::Configuration, writable.error());
-  log_info("measuring for about {:.0f} s; other programs, a running agent too, spoil it",
+  log_info("measuring for about {:.0f} s; stop the agent and other programs for accurate results",
            options.seconds);
   const auto figures = measure(options.seconds);
   if (!figures) return bench_failed(ExitCode::Other, figures.error());

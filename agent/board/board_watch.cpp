@@ -44,7 +44,7 @@ void BoardWatch::look(Instant now) {
 std::optional<Allowance> BoardWatch::change(Instant now) {
   if (!seen_) return std::nullopt;
   if (!std::exchange(described_, true))
-    log_debug("watches the board: {}", describe(guest_.rules(), *seen_));
+    log_debug("monitoring the board: {}", describe(guest_.rules(), *seen_));
   health_ = health_of(guest_.rules(), *seen_);
   Allowance allowance = guest_.judge(now, *std::exchange(seen_, std::nullopt));
   if (allowance == last_) return std::nullopt;

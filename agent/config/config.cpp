@@ -37,7 +37,7 @@ config::TextRule server_key_rule() {
 
 config::TextRule coordinator_rule() {
   return {
-      "tcp://HOST:PORT or mdns, or several with commas between, such as "
+      "tcp://HOST:PORT or mdns, or a comma-separated list of these, such as "
       "tcp://laptop.local:7300,tcp://192.168.1.10:7300",
       [](std::string_view text) {
         const auto parts = config::split_addresses(text);
@@ -54,20 +54,21 @@ Keys make_keys() {
              {"data", "The data of this board, which never leave it."},
              {"training", "Settings for the speed of this board."},
              {"guest",
-              "When to pause training for other work of the board. `signet agents` shows the "
-              "reason for a missing vote."},
+              "When to pause training, to protect the board and its other work. `signet agents` "
+              "shows the reason for a missing vote."},
              {"model", "The current model in a file, for use on this board."},
              {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
              {"log", ""}});
   keys.text(
       {"name",
-       "Name of this board; \"\" is the name of its key, or without a key that of the host.",
+       "Name of this board. If empty, the name it was enrolled with is used, or the host name if "
+       "it has no key.",
        "\"kitchen-pi\""},
       config::optional_name_rule(), [](auto& c) -> auto& { return c.name; });
   keys.text(
       {"coordinator",
-       "Address of the coordinator; of several, each is tried. mdns finds the coordinator with "
-       "server_key in the local network."},
+       "Address of the coordinator, or several to try in turn. mdns searches the local network for "
+       "the coordinator that has server_key."},
       coordinator_rule(), [](auto& c) -> auto& { return c.coordinator; });
   keys.text(
       {"server_key", "Public key of the coordinator."}, server_key_rule(),
@@ -78,8 +79,8 @@ Keys make_keys() {
       config::path_rule(), [](auto& c) -> auto& { return c.key_file; });
   keys.word<config::EncryptionMode>(
       {"encryption",
-       "auto encrypts if there are keys, and otherwise only connects to a coordinator on this "
-       "machine; off is for networks in which you trust every machine."},
+       "With auto, the agent encrypts if it has keys; without keys, it only connects to a "
+       "coordinator on this machine. Use off only in a trusted network."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"data.path",
@@ -88,27 +89,27 @@ Keys make_keys() {
        "\"/var/lib/signet-agent/data\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
   keys.text(
-      {"data.shard", "Part of the data to use, for boards with equal copies.", "\"0/4\""},
+      {"data.shard", "Shard of the data to use, if several boards have the same data set.",
+       "\"0/4\""},
       shard_rule(), [](auto& c) -> auto& { return c.shard; });
   add_memory_key(keys);
   add_keep_keys(keys);
   add_rename_key(keys);
   keys.integer(
       {"training.batch",
-       "Samples per vote, to let a slow board keep up; 0 is the number of the job."},
+       "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},
       {0, 65536, "samples"}, [](auto& c) -> auto& { return c.batch; });
   keys.integer(
       {"training.threads",
-       "Threads that share the micro-batches of a vote; 0 is the number of processors minus one. "
-       "Votes do not depend on it."},
+       "Number of threads for gradients; 0 uses all processors but one. It does not affect the "
+       "votes."},
       {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
   add_guest_keys(keys);
   add_model_keys(keys);
   keys.text(
       {"trainer.socket",
-       "Unix socket for the trainer of jobs with model.type = \"external\"; \"\" is trainer.sock "
-       "in "
-       "the service's runtime folder.",
+       "Unix socket for the trainer of jobs with model.type = \"external\". If empty, trainer.sock "
+       "in the service's runtime folder is used.",
        "\"/run/signet-agent/trainer.sock\""},
       config::path_rule(), [](auto& c) -> auto& { return c.trainer_socket; });
   config::add_log_level(keys);
@@ -157,22 +158,22 @@ Status check_encryption(const AgentConfig& config) {
   if (looks_for_coordinator(config.coordinator) &&
       (config.server_key.empty() || config.encryption == EncryptionMode::Off))
     return mismatch(
-        "coordinator: mdns finds the machine that has server_key, and there are no keys; get them "
-        "with `signet-agent join TOKEN`, or give an address");
+        "coordinator: mdns needs server_key, but there are no keys; get them with `signet-agent "
+        "join TOKEN`, or give an address");
   if (config.encryption == EncryptionMode::Off) return {};
   if (config.server_key.empty() != config.key_file.empty())
     return mismatch(
-        "server_key and key_file: are needed together; `signet-agent join TOKEN` sets both");
+        "server_key and key_file: must be set together; `signet-agent join TOKEN` sets both");
   if (!config.server_key.empty()) return {};
   if (config.encryption == EncryptionMode::On)
     return mismatch(
-        "encryption: is on, and there are no keys; get them with `signet-agent join TOKEN`");
+        "encryption: is on, but there are no keys; get them with `signet-agent join TOKEN`");
   for (const auto address : config::split_addresses(config.coordinator))
     if (!config::is_loopback(address))
-      return mismatch("coordinator: " + std::string(address) +
-                      " is another machine, and there are no keys; get them with `signet-agent "
-                      "join TOKEN`, or set encryption = \"off\" (--encryption off) in a network "
-                      "whose every machine you trust");
+      return mismatch(
+          "coordinator: " + std::string(address) +
+          " is another machine, but there are no keys; get them with `signet-agent join TOKEN`, or "
+          "set encryption = \"off\" (--encryption off) in a trusted network");
   return {};
 }
 

@@ -65,7 +65,7 @@ std::string keep_text(const AgentConfig& config) {
 
 void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
   config::KeyInfo info{"data.keep",
-                       "Maximum age or number of the samples to use from tables that grow. "
+                       "Use only recent samples of growing tables: a maximum age or number. "
                        "Includes files that logrotate has renamed.",
                        "\"90 days\""};
   info.type = "text or integer";
@@ -73,7 +73,7 @@ void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
   keys.custom({info, agent_keep_keys::read_keep, agent_keep_keys::keep_text});
   keys.word<bool>(
       {"data.delete_old",
-       "Delete files without any data that data.keep selects, to free space. The newest file is "
+       "Delete files whose rows are all outside data.keep, to free space. The newest file is "
        "always kept."},
       {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.keep.deletes; });
 }

@@ -49,8 +49,8 @@ std::optional<std::uint64_t> parse_memory(std::string_view text) {
 void add_memory_key(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"data.memory",
-       "Memory for the data; larger data are kept in a file in the service's state folder. \"\" is "
-       "a quarter of the board's memory.",
+       "Memory limit for the data; larger data are kept in a file in the service's state folder. "
+       "If empty, the limit is a quarter of the board's memory.",
        "\"128 MB\""},
       {"\"\" or at least 1 MB, such as 128 MB or 1.5 GB",
        [](std::string_view text) { return parse_memory(text).has_value(); }},

@@ -16,15 +16,15 @@ config::TextRule file_rule() {
 void add_model_keys(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"model.file",
-       "File for the newest model, for `signet-agent predict`; that of each job is beside it, as "
-       "NAME.JOB.safetensors. \"\" is model.safetensors in the service's state folder, or "
-       "AGENT.JOB.safetensors in the working folder without a service.",
+       "Where to save the latest model for `signet-agent predict`. Each job's model is also saved "
+       "next to it as NAME.JOB.safetensors. If empty, the service uses model.safetensors in its "
+       "state folder, and other agents use AGENT.JOB.safetensors in the current folder.",
        "\"/var/lib/signet-agent/model.safetensors\""},
       agent_model_keys::file_rule(), [](auto& c) -> auto& { return c.model.file; });
   keys.number(
       {"model.every_s",
-       "Shortest time between two versions of the file, to protect memory cards; it is also "
-       "written when the run ends. 0 is never."},
+       "Minimum time between writes of the model file, to protect SD cards; it is also written "
+       "when the run ends. 0 disables the file."},
       {0, 1e9, "s"}, [](auto& c) -> auto& { return c.model.every; });
   keys.word<bool>(
       {"model.onnx", "Also write the model as .onnx, for other programs."},

@@ -21,7 +21,7 @@ void read_renamed(AgentConfig& config, const Value& value, const Place& place) {
   for (const config::Entry& entry : *table) {
     const Place inside{place.problems, place.path + "." + config::printable(entry.key), entry.line};
     if (std::holds_alternative<config::Table>(entry.value.data)) {
-      inside.refuse(R"(is a table; write a name with points in quotes: { "sensor.co2" = "co2" })");
+      inside.refuse(R"(is a table; quote names that contain dots: { "sensor.co2" = "co2" })");
     } else if (const auto name = config::read_text(entry.value, rule, inside)) {
       config.renamed[entry.key] = *name;
     }
@@ -40,8 +40,7 @@ std::string renamed_text(const AgentConfig& config) {
 
 void add_rename_key(config::KeyTable<AgentConfig>& keys) {
   config::KeyInfo info{"data.rename",
-                       "Columns or sensors in this board's tables, with the names that the job has "
-                       "for them.",
+                       "Maps the column or sensor names of this board to the names in the job.",
                        "{ CO2_ppm = \"co2\" }"};
   info.type = "table";
   info.allowed = "names of 1 to 256 bytes";

@@ -10,6 +10,7 @@
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/daemon_keys.hpp"
+#include "core/config/help_examples.hpp"
 #include "core/mqtt/broker_address.hpp"
 #include "core/predict/predict_options.hpp"
 
@@ -30,28 +31,29 @@ Status apply(const AgentOptions& options, AgentConfig& into) {
 }
 
 CLI::App* add_run(CLI::App& app, AgentOptions& options) {
-  auto* run = app.add_subcommand("run", "Train: join the coordinator and vote until it is done.");
+  auto* run =
+      app.add_subcommand("run", "Connect to the coordinator and train on this board's data.");
   run->add_option("--config", options.config_file, "Configuration file (see sample-config)")
       ->type_name("FILE");
   run->add_option("--name", options.name,
-                  "Name in the fleet; default: what its key is enrolled as, or, without a key, the "
-                  "host's name")
+                  "Name of this board; default: the name it was enrolled with, or the host name")
       ->type_name("NAME");
-  run->add_option(
-         "--coordinator", options.coordinator,
-         "Where the coordinator listens: tcp://HOST:PORT, mdns, or several with commas between")
+  run->add_option("--coordinator", options.coordinator,
+                  "Address of the coordinator: tcp://HOST:PORT, mdns, or a comma-separated list")
       ->type_name("ADDR");
   run->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
       ->type_name("DIR");
-  run->add_option("--shard", options.shard, "Part of the data to use: i/n, i from 0 to n - 1")
+  run->add_option("--shard", options.shard, "Use only shard i of n of the data (i from 0 to n - 1)")
       ->type_name("i/n");
-  run->add_option("--encryption", options.encryption,
-                  "auto (keys are needed for another machine), on, or off")
+  run->add_option(
+         "--encryption", options.encryption,
+         "Encryption: on, off, or auto (required unless the coordinator is on this machine)")
       ->type_name("WHEN");
-  run->add_option("--log-level", options.log_level, "debug, info, warning or error")
+  run->add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
       ->type_name("LEVEL");
-  run->add_option("--board-root", options.board_root,
-                  "Where the board's /sys and /proc are seen, for a container; default: /")
+  run->add_option(
+         "--board-root", options.board_root,
+         "Folder that contains the host's /sys and /proc, for use in a container; default: /")
       ->type_name("DIR");
   run->add_option("--trainer", options.trainer_command,
                   "Program that computes the gradients of an external model; the agent starts it, "
@@ -59,8 +61,7 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
       ->type_name("COMMAND");
   run->add_flag(
       "--check", options.check,
-      "Check the configuration and the key, and that the data are there, then stop; doctor "
-      "also reads them");
+      "Check the configuration, the key and the data path, then exit (doctor also reads the data)");
   run->set_version_flag("--version", std::string("signet-agent ") + kVersion);
   return run;
 }
@@ -93,14 +94,14 @@ CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
 
 CLI::App* add_doctor(CLI::App& app, DoctorOptions& options) {
   auto* doctor = app.add_subcommand(
-      "doctor", "Look at all that this board's votes need, and say what to do; changes nothing.");
+      "doctor", "Check this board's setup and suggest fixes, without changing anything.");
   doctor
       ->add_option("--config", options.config_file,
-                   "Configuration file to look at; default: /etc/signet/agent.toml")
+                   "Configuration file to check; default: /etc/signet/agent.toml")
       ->type_name("FILE");
   doctor
       ->add_option("--timeout-s", options.timeout_s,
-                   "Wait so many seconds for each address of the coordinator; default: 5")
+                   "Timeout in seconds for each coordinator address; default: 5")
       ->type_name("S")
       ->check(CLI::Range(0.1, 3600.0));
   doctor->add_flag("--json", options.json, "Print the findings as JSON");
@@ -110,11 +111,11 @@ CLI::App* add_doctor(CLI::App& app, DoctorOptions& options) {
 
 CLI::App* add_bench(CLI::App& app, BenchOptions& options) {
   auto* bench =
-      app.add_subcommand("bench", "Measure what a round costs this board, as a table to pass on.");
-  bench->add_option("--seconds", options.seconds, "About how long to take; default: 20")
+      app.add_subcommand("bench", "Benchmark this board and print the results as Markdown tables.");
+  bench->add_option("--seconds", options.seconds, "Approximate duration in seconds; default: 20")
       ->type_name("S")
       ->check(CLI::Range(0.1, 3600.0));
-  bench->add_option("--json", options.json_file, "Write the figures there as well")
+  bench->add_option("--json", options.json_file, "Also write the results to FILE as JSON")
       ->type_name("FILE");
   bench->set_version_flag("--version", std::string("signet-agent ") + kVersion);
   return bench;
@@ -128,17 +129,17 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
       ->type_name("PATH");
   predict
       .add_option("--config", options.config_file,
-                  "Read tables with the column names of this agent configuration; without DATA or "
-                  "--follow, follow its data")
+                  "Agent configuration whose data.rename applies; without DATA or --follow, its "
+                  "data.path is followed")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,
-                  "Publish the predictions at this broker, as sensors for Home Assistant: "
-                  "mqtt://USER:PASSWORD@HOST:PORT; default: the variable SIGNET_MQTT")
+                  "Publish the predictions to this MQTT broker as Home Assistant sensors: "
+                  "mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
       ->type_name("URL");
   predict
       .add_option("--name", options.name,
-                  "Name of this board in MQTT topics; default: the host's name")
+                  "Name of this board in MQTT topics; default: the host name")
       ->type_name("NAME");
 }
 
@@ -185,7 +186,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   DoctorOptions doctor_options;
   BenchOptions bench_options;
   bool do_not_start = false;
-  CLI::App app("The learner of Signet: one on each board.", "signet-agent");
+  CLI::App app("The Signet agent: trains on the data of one board.", "signet-agent");
   app.set_version_flag("--version", std::string("signet-agent ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
@@ -202,6 +203,19 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   agent_options_detail::add_follow(*predict, follow_options);
   const auto* sample =
       app.add_subcommand("sample-config", "Print a configuration file with every key.");
+  add_examples(
+      app,
+      {
+          "signet-agent run --config agent.toml",
+          "signet-agent run --name cellar --coordinator tcp://127.0.0.1:7300 --data cellar.csv",
+          "sudo signet-agent join TOKEN --data /var/lib/signet-agent/data",
+          "sudo signet-agent doctor",
+          "signet-agent doctor --config agent.toml --json",
+          "signet-agent bench --seconds 60",
+          "signet-agent predict model.safetensors readings.csv",
+          "signet-agent predict model.safetensors --follow log.csv --mqtt mqtt://broker.local",
+          "signet-agent sample-config > agent.toml",
+      });
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Error& error) {

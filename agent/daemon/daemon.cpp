@@ -203,8 +203,8 @@ void AgentDaemon::look_for_trouble() {
         "another program has its port",
         config_.coordinator, times);
   log_warning(
-      "each connection to {} is closed at once{}: the coordinator there has another key than "
-      "server_key, or only one side uses encryption",
+      "each connection to {} is closed at once{}: the coordinator's key does not match server_key, "
+      "or only one side uses encryption",
       config_.coordinator, times);
 }
 
@@ -226,7 +226,7 @@ void AgentDaemon::found(const Result<std::vector<std::string>>& addresses) {
   if (!addresses) return;
   for (const std::string& address : *addresses) log_debug("announced: {}", address);
   if (auto used = transport_.use_found(*addresses); !used)
-    log_warning("what was found is of no use: {}", used.error().message);
+    log_warning("cannot use the discovered address: {}", used.error().message);
 }
 
 void AgentDaemon::step(const AgentEvent& event) {

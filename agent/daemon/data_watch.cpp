@@ -50,7 +50,7 @@ void DataWatch::take(const Found& found, const Tell& tell) {
     if (found.changed)
       log_warning("new data: {}", found.remark);
     else
-      log_warning("new data are not used, and the training goes on with those of before: {}",
+      log_warning("new data are not used; training continues with the previous data: {}",
                   found.remark);
   }
   if (found.changed || !found.remark.empty()) remark_ = found.remark;

@@ -143,8 +143,8 @@ Result<std::shared_ptr<const Dataset>> BoardData::renew() {
   log_growth(path_, before, data_->size());
   if (data_->size() < before / 2 && !keep_.any())
     log_warning(
-        "{}: fewer than half of the samples are left; where files are renamed or emptied, "
-        "as by logrotate, set data.keep, and the older ones count as well",
+        "{}: fewer than half of the samples are left; if the files are rotated, as by logrotate, "
+        "set data.keep to include the rotated files",
         path_);
   return data_;
 }

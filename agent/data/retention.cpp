@@ -103,15 +103,15 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
   return Error{
       ErrorKind::Missing,
       files_.back().stamp.path +
-          ": even this newest file is older than data.keep allows; check the logger and the clock"};
+          ": even the newest file is older than data.keep allows; check the logger and the clock"};
 }
 
 std::string Retention::doubt_of_contents(const File& file,
                                          const std::vector<std::string>& columns) {
   if (lower_case(name_part(file.stamp.path)).starts_with("test"))
-    return "it has the name of test data";
+    return "its name marks it as test data";
   const auto& survey = survey_of(file);
-  if (!survey) return "it is no table of this job: " + survey.error().message;
+  if (!survey) return "this job cannot read it: " + survey.error().message;
   if (survey->answered == 0) return "it has no row that this job can use";
   if (!order_of(columns, survey->columns, "columns"))
     return "it has other columns than the data in use";
@@ -129,7 +129,7 @@ std::string Retention::doubt_of_age(const File& file) {
   // This does not depend on the clock, which may be wrong.
   return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
              ? ""
-             : "it is not older than the newest file by data.keep";
+             : "its age is within data.keep of the newest file";
 }
 
 /// The times of the rows, or else the names, must agree with the times of the last changes.

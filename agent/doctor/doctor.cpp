@@ -50,7 +50,8 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
   if (!text) {
     Finding finding = problem_of("configuration", text.error(), ExitCode::Configuration);
     if (text.error().kind == ErrorKind::Missing)
-      finding.advice = "join a fleet: sudo signet-agent join TOKEN; or name another with --config";
+      finding.advice =
+          "join a fleet: sudo signet-agent join TOKEN; or give another file with --config";
     findings.push_back(finding);
     return;
   }
@@ -68,17 +69,17 @@ Finding look_at_keys(CheckContext& context) {
   const AgentConfig& config = context.config;
   if (config.encryption == config::EncryptionMode::Off)
     return {"keys", Level::Warning,
-            "encryption is off: others on the network can read along, and vote",
+            "encryption is off: anyone on the network can read the traffic and vote",
             "set encryption = \"auto\", and join with a token"};
   if (config.key_file.empty())
-    return {"keys", Level::Ok, "none: only this machine's own coordinator is spoken to"};
+    return {"keys", Level::Ok, "none; the agent can only connect to a coordinator on this machine"};
   context.key_seen = !is_private_to_another(config.key_file);
   if (!context.key_seen)
-    return {"keys", Level::Unseen, config.key_file + " is for another user alone, as it should be"};
+    return {"keys", Level::Unseen, config.key_file + " is private to another user, as expected"};
   auto keys = read_key_file(config.key_file);
   if (!keys) return problem_of("keys", keys.error(), ExitCode::Configuration);
   Finding finding{"keys", Level::Ok,
-                  config.key_file + " is for its owner alone; public key " + keys->public_key};
+                  config.key_file + " is private to its owner; public key " + keys->public_key};
   context.encryption = AgentTransport::Encryption{std::move(*keys), config.server_key};
   return finding;
 }
@@ -95,12 +96,12 @@ Finding look_at_kernels() {
     }
     const std::string text = std::string(table.name) + "; self-test passed";
     if (wrong.empty()) return {"kernels", Level::Ok, text};
-    return {"kernels", Level::Warning, text + "; wrong answers from" + wrong,
+    return {"kernels", Level::Warning, text + "; self-test failed for" + wrong,
             "the processor or its memory may be failing: test it before trusting this board"};
   }
   return {"kernels", Level::Problem,
-          wrong.empty() ? "SIGNET_KERNELS names none that this machine can run"
-                        : "wrong answers from" + wrong,
+          wrong.empty() ? "SIGNET_KERNELS names no kernels that this machine supports"
+                        : "self-test failed for" + wrong,
           wrong.empty() ? "unset SIGNET_KERNELS" : "the processor or its memory is failing",
           ExitCode::Other};
 }
@@ -119,7 +120,7 @@ Finding look_at_own_data(const CheckContext& context) {
   files.renamed = context.config.renamed;
   Finding finding = look_at_data(context.config.data_path, files, context.config.keep.any());
   if (!denied || !context.limited) return finding;
-  return {"data", Level::Unseen, context.config.data_path + " may not be read by this user"};
+  return {"data", Level::Unseen, context.config.data_path + " is not readable by this user"};
 }
 
 Finding look_at_disk(const CheckContext& context) {
@@ -157,7 +158,8 @@ void check_addresses(const CheckContext& context, Duration patience, Findings& f
 
 Finding look_at_service(const AgentConfig& config) {
   if (!exists("/run/systemd/system"))
-    return {"service", Level::Ok, "this system has no systemd; signet-agent run serves as well"};
+    return {"service", Level::Ok,
+            "this system has no systemd; start the agent with signet-agent run"};
   const auto shown = output_of_program(
       {"systemctl", "show", "-p", "LoadState,ActiveState,UnitFileState,ExecMainStatus,ProtectHome",
        "signet-agent.service"},

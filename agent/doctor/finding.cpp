@@ -42,8 +42,7 @@ std::string last_line(const Findings& findings) {
     return "this board cannot vote: " + std::to_string(problems) +
            (problems == 1 ? " problem" : " problems");
   if (count_of(findings, Level::Unseen) > 0)
-    return "this user cannot tell whether the board can vote; ask as root: sudo signet-agent "
-           "doctor";
+    return "some checks need root; run: sudo signet-agent doctor";
   return "this board can vote";
 }
 

@@ -33,29 +33,29 @@ bool below_home(const std::string& path) {
 }
 
 Finding judge_handshake(const AddressCheck& seen, Handshake handshake) {
-  const std::string at = seen.address + ", which is " + seen.reached->host + ", ";
+  const std::string at = seen.address + " (" + seen.reached->host + ") ";
   switch (handshake) {
     case Handshake::Opened:
       return {"coordinator", Level::Ok,
-              at + (seen.encrypted ? "has the coordinator's key and accepts this board's"
-                                   : "answers, not encrypted")};
+              at + (seen.encrypted ? "is authenticated and accepts this board's key"
+                                   : "responds (not encrypted)")};
     case Handshake::KeyDenied:
       return {"coordinator", Level::Problem, at + "rejects this board's key",
-              "it was revoked, or the coordinator has another fleet file; join anew with a new "
-              "token",
+              "the key was revoked, or the coordinator uses a different fleet file; join again "
+              "with a new token",
               ExitCode::Refused};
     case Handshake::NoCommonGround:
       return {"coordinator", Level::Problem,
-              at + (seen.encrypted ? "does not have the key that server_key names"
+              at + (seen.encrypted ? "has a key that does not match server_key"
                                    : "closes the connection: it requires keys"),
-              seen.encrypted ? "is it another coordinator, or one that has made new keys? join "
-                               "anew with a token of it"
+              seen.encrypted ? "this is a different coordinator, or its keys have changed; join "
+                               "again with a new token"
                              : "join its fleet: signet-agent join TOKEN",
               ExitCode::Network};
     case Handshake::NoAnswer: break;
   }
   return {"coordinator", Level::Problem, at + "accepts the connection, but does not answer",
-          "is this the coordinator's port? another program may have it, or the coordinator hangs",
+          "check the port: another program may be using it, or the coordinator hangs",
           ExitCode::Network};
 }
 
@@ -77,37 +77,38 @@ Finding judge_memory(const Result<std::uint64_t>& available) {
   if (!available) return {"memory", Level::Warning, available.error().message};
   const std::string millions =
       std::to_string(*available / kBytesPerParameter / 1'000'000) + " million parameters";
-  const std::string text = bytes_text(*available) + " available: a model of " + millions + ", at " +
+  const std::string text = bytes_text(*available) + " available: enough for " + millions + " (" +
                            std::to_string(kBytesPerParameter) +
-                           " bytes each, less what the data take";
+                           " bytes each), not counting the data";
   if (*available >= judgements_detail::kLittleMemory) return {"memory", Level::Ok, text};
-  return {"memory", Level::Warning, text, "end other programs, or use a board with more"};
+  return {"memory", Level::Warning, text, "stop other programs, or use a board with more memory"};
 }
 
 Finding judge_disk(const std::string& folder, const Result<std::uint64_t>& left,
                    const Status& writable) {
   using judgements_detail::Level;
-  const std::string harmless = "; an agent keeps nothing, so that it votes all the same";
+  const std::string harmless = "; the agent can still vote, but cannot save its model";
   if (!left)
-    return {"disk", Level::Warning, left.error().message, "the package makes it: install it again"};
+    return {"disk", Level::Warning, left.error().message,
+            "reinstall the package, which creates this folder"};
   if (!writable)
     return {"disk", Level::Warning, folder + " cannot be written to" + harmless,
-            "is the disk mounted read-only? then it may be failing: look with dmesg"};
+            "if the disk is mounted read-only, it may be failing: check dmesg"};
   const std::string text = folder + ": " + bytes_text(*left) + " left";
   if (*left >= judgements_detail::kLittleSpace) return {"disk", Level::Ok, text};
-  return {"disk", Level::Warning, text + harmless, "make room: other programs may need it"};
+  return {"disk", Level::Warning, text + harmless, "free some disk space"};
 }
 
 Finding judge_clock(std::int64_t now, bool data_have_age) {
   const bool wrong = now < judgements_detail::kProgramWritten;
   if (data_have_age && wrong)
     return {"clock", Finding::Level::Warning,
-            "is years off, so that data.keep finds no data too old",
-            "let the board get its time from the network (timedatectl set-ntp true)"};
-  if (data_have_age) return {"clock", Finding::Level::Ok, "is right enough for data.keep"};
+            "is years behind, so data.keep will not drop old data",
+            "enable network time: timedatectl set-ntp true"};
+  if (data_have_age) return {"clock", Finding::Level::Ok, "is accurate enough for data.keep"};
   return {"clock", Finding::Level::Ok,
-          std::string(wrong ? "is years off, which is harmless" : "need not be right") +
-              ": no key has a date, and no wait uses the time of day"};
+          std::string(wrong ? "is years off, which is harmless" : "does not need to be accurate") +
+              ": keys and timeouts do not depend on it"};
 }
 
 Finding judge_address(const AddressCheck& seen) {
@@ -120,8 +121,8 @@ Finding judge_address(const AddressCheck& seen) {
     return at_address(problem_of("coordinator", seen.reached.error(), ExitCode::Network));
   if (!seen.handshake)
     return {"coordinator", Level::Unseen,
-            seen.address + ", which is " + seen.reached->host +
-                ", takes connections; without the key " + "nobody can tell who it is"};
+            seen.address + " (" + seen.reached->host +
+                ") accepts connections; its identity cannot be checked without the board's key"};
   if (!*seen.handshake)
     return problem_of("coordinator", seen.handshake->error(), ExitCode::Network);
   return judgements_detail::judge_handshake(seen, **seen.handshake);
@@ -141,22 +142,22 @@ Finding judge_service(std::string_view shown, const std::string& data_path) {
   const std::string state = value_of(shown, "ActiveState"),
                     at_boot = value_of(shown, "UnitFileState");
   if (value_of(shown, "LoadState") != "loaded")
-    return {"service", Level::Ok, "is not installed; signet-agent run serves as well"};
+    return {"service", Level::Ok, "is not installed; start the agent with signet-agent run"};
   if (value_of(shown, "ProtectHome") == "yes" && judgements_detail::below_home(data_path))
     return {"service", Level::Problem, "cannot see " + data_path,
-            "put the data elsewhere, or set ProtectHome=read-only with systemctl edit signet-agent",
+            "move the data, or set ProtectHome=read-only with systemctl edit signet-agent",
             ExitCode::Data};
   if (state == "failed")
-    return {"service", Level::Warning,
-            "has failed with exit code " + value_of(shown, "ExecMainStatus"),
-            "see journalctl -u signet-agent, mend it, then: sudo systemctl restart signet-agent"};
+    return {
+        "service", Level::Warning, "has failed with exit code " + value_of(shown, "ExecMainStatus"),
+        "see journalctl -u signet-agent, fix the cause, then: sudo systemctl restart signet-agent"};
   if (state != "active" && state != "activating")
     return {"service", Level::Warning, "is " + state + ", and " + at_boot,
             "start it: sudo systemctl enable --now signet-agent"};
   if (at_boot != "enabled")
-    return {"service", Level::Warning, "runs, but does not start with the board",
+    return {"service", Level::Warning, "is running, but does not start at boot",
             "sudo systemctl enable signet-agent"};
-  return {"service", Level::Ok, "runs, and starts with the board"};
+  return {"service", Level::Ok, "is running and starts at boot"};
 }
 
 }  // namespace signet

@@ -17,8 +17,8 @@ Error cannot_browse(const Error& why) {
             "coordinator = \"mdns\" needs Avahi's command avahi-browse; install it with: sudo apt "
             "install avahi-daemon avahi-utils"};
   return {why.kind, why.message +
-                        "; does Avahi run? systemctl status avahi-daemon (or install it with: sudo "
-                        "apt install avahi-daemon avahi-utils)"};
+                        "; check that Avahi is running: systemctl status avahi-daemon (or install "
+                        "it with: sudo apt install avahi-daemon avahi-utils)"};
 }
 
 }  // namespace
@@ -31,9 +31,8 @@ Result<std::vector<std::string>> find_coordinator(const std::string& server_key)
   auto found = announced_addresses(*browsed, server_key);
   if (!found.empty()) return found;
   return Error{ErrorKind::Missing,
-               "no coordinator with the key that server_key names is announced in this network; on "
-               "its machine see `signet-coordinator announce`, or give its address in place of "
-               "mdns"};
+               "no coordinator with this server_key was found by mDNS; set up `signet-coordinator "
+               "announce` on its machine, or give its address instead of mdns"};
 }
 
 }  // namespace signet

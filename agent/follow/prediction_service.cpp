@@ -90,7 +90,7 @@ bool PredictionService::renew_model(bool may_restart) {
   const bool restarts = !reads_alike(next->predictor.card(), card());
   std::string objection = objection_to_model(next->predictor.card(), card());
   if (objection.empty() && restarts && !may_restart)
-    objection = "it reads its data in another way, and a pipe cannot be read again";
+    objection = "it has different data settings, and a pipe cannot be read again";
   if (!objection.empty()) {
     log_warning(
         "{}: the new model is refused, because {}; the previous one stays in use until this "
@@ -183,7 +183,7 @@ void PredictionService::print(const std::string& text) {
 void PredictionService::note_outside(std::uint64_t count) {
   const std::uint64_t before = std::exchange(outside_, outside_ + count);
   if (std::bit_width(outside_) > std::bit_width(before))
-    warn("values outside the range that the model knows make predictions unreliable (" +
+    warn("values outside the model's training range make predictions unreliable (" +
          std::to_string(outside_) + " so far); check the sensors and their units, or train again");
 }
 

@@ -40,15 +40,15 @@ void add(std::string& list, const std::string& item) {
 std::string heat_seen(const GuestRules& rules, const BoardState& board) {
   if (limit_of(rules) >= Guest::kNeverTooHot) return "";
   const ThermalZone* zone = hottest(rules, board);
-  return zone == nullptr ? "no thermal zone of a board"
+  return zone == nullptr ? "no temperature sensor"
                          : zone->type + " " + rounded(zone->celsius) + " C";
 }
 
 std::string power_seen(const BoardState& board) {
-  if (!board.power) return "no sensor of throttling or under-voltage";
+  if (!board.power) return "no throttling or under-voltage sensor";
   return board.power->under_voltage ? "under-voltage"
          : board.power->throttled   ? "throttled"
-                                    : "neither throttled nor under-voltage";
+                                    : "no throttling or under-voltage";
 }
 
 }  // namespace
@@ -119,7 +119,7 @@ std::string Guest::hours(const BoardState& board) const {
   if (spans_.empty()) return "";
   for (const auto& span : spans_)
     if (span.holds(board.minute)) return "";
-  return "not its hours (" + rules_.hours + ")";
+  return "outside its training hours (" + rules_.hours + ")";
 }
 
 BoardHealth health_of(const GuestRules& rules, const BoardState& board) {
@@ -139,7 +139,7 @@ std::string describe(const GuestRules& rules, const BoardState& board) {
   if (rules.battery_percent > 0)
     add(all, board.battery ? "battery at " + rounded(board.battery->percent) + " %" : "no battery");
   if (rules.metered == WhenMetered::Pause)
-    add(all, !board.metered   ? "nobody who knows whether the connection is metered"
+    add(all, !board.metered   ? "unknown whether the connection is metered"
              : *board.metered ? "a metered connection"
                               : "a connection that is not metered");
   if (rules.load < 1) add(all, "the load of other processes");

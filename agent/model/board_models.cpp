@@ -31,7 +31,7 @@ void report_failure(const std::string& path, const Error& error) {
       : in_sandbox ? "; a service may only write there after `systemctl edit signet-agent` with "
                      "ReadWritePaths=" +
                          folder_of(path)
-                   : "; model.file in the agent's configuration chooses another place";
+                   : "; set model.file in the agent's configuration to use another path";
   log_warning("the model was not written: {}{}", error.message, remedy);
 }
 

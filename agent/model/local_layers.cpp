@@ -31,7 +31,7 @@ std::optional<std::vector<float>> read_parameters(const std::string& path, std::
   auto model = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
   if (model && model->parameters.size() == dimension) return std::move(model->parameters);
   log_warning("{}: its local layers are not used: {}", path,
-              model ? "it has another model" : model.error().message);
+              model ? "it contains a different model" : model.error().message);
   return std::nullopt;
 }
 
@@ -87,9 +87,10 @@ std::vector<float> nearest_of(const std::vector<ModelLabels>& files,
     path = file.path;
   }
   if (path.empty()) {
-    log_info("the local layers begin with those of model.start: no file of this board fits it");
+    log_info(
+        "the local layers are initialised from model.start: this board has no matching model file");
   } else {
-    log_info("the local layers begin with those in {}", path);
+    log_info("the local layers are initialised from {}", path);
   }
   return nearest;
 }

@@ -119,9 +119,10 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   if (has_unfit_name(column)) return std::string("it ") + kUnfitName;
   if (column.content.kind == CellKind::Words) {
     const std::size_t words = column.words.size();
-    if (command.anomalies) return "words are not used for anomalies";
-    if (words > kWordsMax) return "too many words for a category";
-    if (words > 2 && kRowsPerWord * words > rows) return "too many words for so few examples";
+    if (command.anomalies) return "text is not used for anomaly detection";
+    if (words > kWordsMax) return "too many different values for a category";
+    if (words > 2 && kRowsPerWord * words > rows)
+      return "too many different values for so few examples";
     return "";
   }
   if (!column.has_numbers()) return "it holds times";

@@ -55,16 +55,18 @@ Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& fi
   if (best.format != nullptr) return best;
   return Error{ErrorKind::Missing,
                command.data +
-                   ": has no tables, sounds or photos; give one board's data, and for tables with "
-                   "an unusual ending a file, or a pattern such as 'logs/*.txt'"};
+                   ": contains no tables, sounds or photos; give the data of one board. For tables "
+                   "with an unusual extension, give a file or a pattern such as 'logs/*.txt'"};
 }
 
 Result<FoundData> find_data(const InitCommand& command, const DataFiles& files) {
   std::error_code missing;
   const auto status = std::filesystem::status(command.data, missing);
   if (command.data == "-" || std::filesystem::is_other(status))
-    return Error{ErrorKind::Mismatch,
-                 command.data + ": is no file, and can be read only once; save the data first"};
+    return Error{
+        ErrorKind::Mismatch,
+        command.data +
+            ": is not a regular file and can be read only once; save the data to a file first"};
   if (std::filesystem::is_directory(status)) return find_in_folder(command, files);
   auto sources = sources_of(command, text_format(), files);
   if (!sources) return sources.error();
@@ -95,10 +97,9 @@ Result<JobDraft> draft_job(const InitCommand& command, const FoundData& found,
   if (format.has_columns()) return draft_table_job(command, found.sources, files, findings);
   if (format.name == kAudioFormat) return draft_sound_job(command, found.sources, files, findings);
   if (format.name == "images") return draft_photo_job(command, found.sources, files, findings);
-  return Error{ErrorKind::Mismatch,
-               command.data + ": has arrays (" + std::string(format.name) +
-                   "), but init is for tables, sounds and photos; begin with the job of "
-                   "`signet-coordinator sample-job`"};
+  return Error{ErrorKind::Mismatch, command.data + ": has arrays (" + std::string(format.name) +
+                                        "), but init is for tables, sounds and photos; start from "
+                                        "the output of `signet-coordinator sample-job`"};
 }
 
 void note_rare_class(const Dataset& data, Findings& findings) {
@@ -145,7 +146,7 @@ Status try_job(const InitCommand& command, const std::string& text, const DataFi
   if (job->data.gathers_classes && sizes->classes.size() == 1) {
     findings.warnings.push_back("these data have only the class " +
                                 config::quoted(sizes->classes[0]) +
-                                "; a run needs boards with others");
+                                "; other boards must provide the other classes");
     others.classes = {sizes->classes[0] + " and another"};
   }
   const auto sized = with_sizes(*job, {&*sizes, 1}, others);

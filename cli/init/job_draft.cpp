@@ -39,8 +39,8 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
   std::vector<DraftKey> keys = draft.model;
   if (draft.loss == LossKind::MeanSquaredError) keys.push_back({"loss", R"("mean_squared_error")"});
   if (draft.loss == LossKind::Reconstruction)
-    keys.push_back(
-        {"loss", R"("reconstruction")", "a sample that is hard to rebuild is an anomaly"});
+    keys.push_back({"loss", R"("reconstruction")",
+                    "a sample with a large reconstruction error is an anomaly"});
   std::string layers = "[\n";
   for (const std::string& line : draft.layers) layers += "  " + line + ",\n";
   keys.push_back({"layers", layers + "  { type = \"dense\" },  # the data determine its size\n]"});
@@ -52,11 +52,9 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
 std::string job_text(const JobDraft& draft, std::size_t agents) {
   using namespace job_draft_detail;
   return fmt::format(
-             "# `signet-coordinator sample-job` explains all keys.\n"
-             "name = \"{}\"\n"
-             "round.agents = {}  # boards that a run waits for\n"
-             "stop.rounds = {}\n"
-             "evaluate.holdout = {}  # share of each board's samples that judge the model\n",
+             "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
+             "{}  # boards that a run waits for\nstop.rounds = {}\nevaluate.holdout = {}  # "
+             "fraction of each board's samples held out for evaluation\n",
              job_name(draft.name), agents > 0 ? agents : RoundSpec().agents, draft.rounds,
              draft.samples < kFewSamples ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +

@@ -38,13 +38,13 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   constexpr std::size_t kShown = 40;
   findings.warnings = sources.remarks;
   if (!classes) {
-    findings.lines.emplace_back("  all count as normal, for a model that finds anomalies");
+    findings.lines.emplace_back("  all files are treated as normal, to train an anomaly detector");
     return;
   }
   std::map<std::string, std::size_t> counts;
   for (const Source& file : sources.files) ++counts[file.label];
   if (const auto loose = counts.extract(""))
-    findings.warnings.push_back("left out, because they are in no folder of a class: " +
+    findings.warnings.push_back("ignored, because they are not in a class folder: " +
                                 counted(loose.mapped(), "file"));
   std::size_t shown = 0;
   for (const auto& [label, count] : counts)
@@ -75,8 +75,8 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
                   R"(as in its training: "imagenet", "-1 to 1", "0 to 1" or "0 to 255")"}};
   draft.layers = draft.loss == LossKind::Reconstruction ? autoencoder(*features) : backbone_head();
   findings.lines.push_back(
-      fmt::format("the backbone gives {}; check that model.backbone_pixels = \"{}\" is the scale "
-                  "of its training",
+      fmt::format("the backbone gives {}; check that model.backbone_pixels = \"{}\" matches the "
+                  "pixel range it was trained with",
                   counted(*features, "feature"), pixels));
   return {};
 }
@@ -92,8 +92,9 @@ Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sour
   findings.lines.push_back(describe_sounds(*survey));
   describe_folders(classes, sources, findings);
   if (survey->unreadable > 0)
-    findings.warnings.push_back(fmt::format("{} of {} files cannot be read; training names them",
-                                            survey->unreadable, survey->files));
+    findings.warnings.push_back(
+        fmt::format("{} of {} files cannot be read; the agent's log lists them during training",
+                    survey->unreadable, survey->files));
   const SoundSpec sound = suggested_sound(*survey, !classes);
   const std::vector<std::size_t> shape = sound_shape(sound);
   JobDraft draft = begin_draft("sounds", "audio", classes, sources);
@@ -118,8 +119,8 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
   }
   if (!classes)
     return Error{ErrorKind::Mismatch,
-                 "anomalies in photos need --backbone FILE.onnx; for classes, put the photos of "
-                 "each into a folder with its name"};
+                 "anomaly detection in photos needs --backbone FILE.onnx; for classification, use "
+                 "one folder per class"};
   draft.model.push_back({"input", fmt::format("[3, {0}, {0}]", kPictureSide),
                          "colours, height, width; photos are cropped and scaled"});
   draft.layers = picture_network();

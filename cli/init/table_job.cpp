@@ -66,12 +66,12 @@ class TableDrafter {
 
   void add_layout() {
     if (!survey_.table.header.empty())
-      add("header", toml_list(survey_.table.header), "the files have none");
+      add("header", toml_list(survey_.table.header), "the files have no header");
     if (survey_.table.interval_ms > 0)
       add("interval", config::toml_text(time_span_text(survey_.table.interval_ms)),
-          "the readings of all sensors in this time become one row");
+          "the readings in each interval are combined into one row");
     if (!survey_.missing_codes.empty())
-      add("missing", toml_list(survey_.missing_codes), "values that are no measurements");
+      add("missing", toml_list(survey_.missing_codes), "values that mean missing");
   }
 
   void add_task() {
@@ -80,7 +80,7 @@ class TableDrafter {
       if (command_.label) add("label", config::toml_text(draft_.name));
       if (!command_.label)
         add("label_from", command_.label_from == LabelSource::File ? R"("file")" : R"("folder")");
-      add("classes", R"("gather")", "those of all boards");
+      add("classes", R"("gather")", "collect the classes from all boards");
     } else if (command_.targets.empty()) {
       draft_.name = "anomalies";
       draft_.loss = LossKind::Reconstruction;
@@ -122,7 +122,7 @@ class TableDrafter {
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
     if (const auto group = names(ColumnUse::Group); !group.empty())
-      add("group", config::toml_text(group.front()), "each value is a series of its own");
+      add("group", config::toml_text(group.front()), "one time series per value");
   }
 
   /// Only for targets, and for periods that the data cover several times.
@@ -171,7 +171,7 @@ std::string summary_of(const TableSurvey& survey, const Sources& sources) {
                      counted(sources.files.size(), "file");
   if (!survey.table.header.empty()) text += " without a header, whose columns are numbered";
   if (survey.table.interval_ms > 0)
-    text += ", combined from a line for each reading to a row for each " +
+    text += ", converted from one line per reading to one row per " +
             time_span_text(survey.table.interval_ms);
   return text + ":";
 }
@@ -182,7 +182,7 @@ Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
                  "--ahead is a time, but no column holds times; give it as a number of rows"};
   if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
   return Error{ErrorKind::Mismatch,
-               std::string("no column of numbers is left to learn from; ") +
+               std::string("no numeric column is left to learn from; ") +
                    (command.targets.empty()
                         ? "give a table with measurements"
                         : "to predict a column from its own past, use --forecast and --ahead")};

@@ -47,7 +47,7 @@ void save_ending(Run& run, const FinalReport& report) {
   if (!report.model_path.empty()) model = std::filesystem::absolute(report.model_path);
   if (model.empty() && before && *before) model = (*before)->model;
   if (auto saved = run.store->save_ending({how, summary.why, summary.next_round, model}); !saved)
-    log_warning("how the run ended was not saved: {}", saved.error().message);
+    log_warning("the final status of the run was not saved: {}", saved.error().message);
 }
 
 /// The report of another run is renamed instead of overwritten. One of this run stays unless the

@@ -17,7 +17,7 @@ namespace {
 /// The coordinator's key pair, which is created at the first start.
 Result<KeyPair> own_keys(const std::string& path) {
   if (exists(path)) return read_key_file(path);
-  log_info("first start with keys: the coordinator's own go to {}", path);
+  log_info("first start with encryption: saving the coordinator's keys to {}", path);
   return create_key_file(path);
 }
 
@@ -32,7 +32,7 @@ Result<OpenedFleet> open_fleet(const std::string& path, const std::string& liste
       {**store, keys->public_key, [] { return random_bytes(kSecretBytes); }}, steady_now());
   if (!registrar) return registrar.error();
   const Enrolment& members = (*registrar)->fleet();
-  log_info("encrypted; the fleet of {} has {}", path, counted(members.names().size(), "agent"));
+  log_info("encrypted; the fleet in {} has {}", path, counted(members.names().size(), "agent"));
   const Gate gate = [&members](const std::string& key) { return members.name_of(key) != nullptr; };
   const Gate may_enrol = [&members](const std::string& key) { return members.may_enrol(key); };
   return OpenedFleet{std::move(*store),

@@ -50,7 +50,7 @@ Result<std::string> page_key(const std::string& path) {
   while (key.ends_with('\n') || key.ends_with('\r') || key.ends_with(' ')) key.pop_back();
   if (!is_page_key(key))
     return Error{ErrorKind::Malformed,
-                 path + " is no key of a page; delete it, and the next start makes a new one"};
+                 path + " is not a valid page key; delete it and restart to create a new one"};
   return key;
 }
 
@@ -143,8 +143,8 @@ std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
   const Status opened = config.page.empty() ? Status() : serve_browsers(config, fleet_file, *page);
   if (!opened)
     log_warning(
-        "no browser can show this run: {}; choose another address with page = "
-        "\"http://HOST:PORT\" (--page), or \"\" for no page",
+        "cannot serve the status page: {}; choose another address with page = \"http://HOST:PORT\" "
+        "(--page), or \"\" for no page",
         opened.error().message);
   if (page->server == nullptr && config.mqtt.empty()) return nullptr;
   return page;

@@ -46,12 +46,12 @@ Status explain_board_scales(const Run& run) {
                  "with data.normalise = \"board\", only boards have a complete model to write as "
                  ".onnx; set model.onnx in an agent's configuration"};
   log_info(
-      "each board normalises by its own figures, and stores its complete model; the coordinator's "
-      "file has none, and is for another training to begin with");
+      "each board normalises with its own statistics and stores its complete model; the "
+      "coordinator's file has no normalisation, and is only useful as model.start");
   if (run.evaluator)
     log_info(
-        "the test data are normalised by their own figures, like one more board; to judge several "
-        "places, use evaluate.holdout");
+        "the test data are normalised with their own statistics, like an extra board; to evaluate "
+        "on each board, use evaluate.holdout");
   return {};
 }
 
@@ -81,7 +81,7 @@ void warn_of_little_room(const Run& run) {
   const auto room = room_for(state);
   const std::uint64_t needed = room_needed(run);
   if (room && *room < needed)
-    log_warning("{} MB are free in {}, and this run may need {}: make room before it is full",
+    log_warning("{} MB are free in {}, and this run may need {}: free some disk space",
                 *room / 1'000'000, folder_of(state), needed / 1'000'000);
 }
 
@@ -309,23 +309,21 @@ std::optional<Failure> prepare_run(Run& run) {
                    {enough.error().kind, run.options.job_file + ": " + enough.error().message}};
   if (has_local_layers(run.job.model)) {
     if (exports_onnx(run.config))
-      return Failure{
-          ExitCode::Configuration,
-          {ErrorKind::Mismatch,
-           "each board has layers of its own (trainable = \"local\"), so that there is no "
-           "complete model here to write as .onnx; model.onnx in an agent's configuration "
-           "writes that of a board"}};
+      return Failure{ExitCode::Configuration,
+                     {ErrorKind::Mismatch,
+                      "with per-board layers (trainable = \"local\"), only boards have a complete "
+                      "model to write as .onnx; set model.onnx in an agent's configuration"}};
     log_info(
-        "each board has layers of its own, and stores its complete model; the coordinator's file "
-        "has the shared layers, for another training to begin with");
+        "each board has its own layers and stores its complete model; the coordinator's file has "
+        "only the shared layers, for use as model.start");
   }
   if (run.job.normalise == Normalise::Board)
     if (const auto possible = explain_board_scales(run); !possible)
       return Failure{ExitCode::Configuration, possible.error()};
   if (!run.evaluator && !run.job.evaluate.holdout)
     log_info(
-        "there are no test data, and nothing will tell how good the model is: {}have each board "
-        "hold out samples with evaluate.holdout = 0.1 in the job",
+        "there are no test data, so the model will not be evaluated: {}set evaluate.holdout = 0.1 "
+        "in the job",
         external_parameters(run.job.model) > 0 ? "" : "give some with --data, or ");
   if (!run.evaluator && !run.job.evaluate.holdout && run.job.model.loss == LossKind::Reconstruction)
     log_warning(

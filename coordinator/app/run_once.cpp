@@ -15,7 +15,7 @@ std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) 
     return order_failed({ErrorKind::Denied,
                          "it was started with `run`, and trains only that job; `signet-coordinator "
                          "serve` takes one job after another"});
-  log_info("an operator stops the run; the same command continues it");
+  log_info("stopping the run on request; the same command continues it");
   service.order_stop(true);
   return std::nullopt;
 }
@@ -23,7 +23,7 @@ std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) 
 /// If the control socket cannot be opened, the run continues without answering questions.
 void open_for_operators(Service& service, const Run& run) {
   if (auto opened = service.open_control(); !opened)
-    log_warning("signet status and agents cannot ask: {}", opened.error().message);
+    log_warning("the control socket is not available: {}", opened.error().message);
   service.open_page();
   service.set_runs({entry_of(run)});
 }

@@ -230,8 +230,8 @@ void Server::conduct() {
     outcome = service_.train(*run, [] {});
   }
   if (outcome.code == ExitCode::Network)
-    failure_ =
-        Failure{outcome.code, {ErrorKind::Unavailable, "the coordinator has lost its ports"}};
+    failure_ = Failure{outcome.code,
+                       {ErrorKind::Unavailable, "the coordinator could not reopen its ports"}};
   run.reset();
   return_freed_memory();
   keep_freed_memory();
@@ -321,8 +321,8 @@ std::optional<std::string> Server::obey(const RunOrder& order) {
     return refusal("another run is being opened; `signet status` shows when that is done");
   if (task_ && !std::holds_alternative<StopRun>(order))
     return refusal(run_name(task_->number) +
-                   " is in progress, and there is one run at a time; wait for its end, or stop it "
-                   "with `signet stop`");
+                   " is in progress, and only one run is possible at a time; wait for it to end, "
+                   "or stop it with `signet stop`");
   return std::visit([this](const auto& one) { return carry_out(one); }, order);
 }
 
@@ -359,7 +359,7 @@ std::optional<std::string> Server::carry_out(const StopRun& /*order*/) {
   // First, so that the run is not continued if the coordinator is killed meanwhile.
   if (auto saved = folders_.set_active(0); !saved) return order_failed(saved.error());
   if (task_) {
-    log_info("an operator stops {}", run_name(task_->number));
+    log_info("stopping {} on request", run_name(task_->number));
     service_.order_stop(true);
     return std::nullopt;
   }

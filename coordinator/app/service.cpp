@@ -20,10 +20,10 @@ namespace {
 void warn_of_plain_network(const CoordinatorConfig& config) {
   if (config.encryption == config::EncryptionMode::Off)
     return log_warning(
-        "encryption is off: any machine that reaches {} can vote and read the traffic; use it "
-        "where you trust every machine",
+        "encryption is off: any machine that reaches {} can vote and read the traffic; use this "
+        "only in a trusted network",
         config.listen);
-  log_info("not encrypted: {} is open to this machine alone", config.listen);
+  log_info("not encrypted: {} only accepts connections from this machine", config.listen);
 }
 
 CoordinatorConfig with_state(CoordinatorConfig config, std::string state) {

@@ -29,11 +29,11 @@ Result<std::string> announcement(const CoordinatorConfig& config, const std::str
   SIGNET_CHECK(listen, "listen was checked by its key");
   if (config::is_loopback(config.listen))
     return Error{ErrorKind::Mismatch, "listen: " + config.listen +
-                                          " is for this machine alone; announce an address that "
-                                          "others reach, such as tcp://0.0.0.0:7300"};
+                                          " is only reachable from this machine; use an address "
+                                          "that others can reach, such as tcp://0.0.0.0:7300"};
   if (listen->port == 0)
     return Error{ErrorKind::Mismatch,
-                 "listen: is port 0, which is another at each start; choose one to announce"};
+                 "listen: is port 0, which picks a new port at each start; choose a fixed port"};
   return "<?xml version=\"1.0\" standalone=\"no\"?>\n"
          "<!DOCTYPE service-group SYSTEM \"avahi-service.dtd\">\n"
          "<service-group>\n"

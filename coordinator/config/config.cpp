@@ -44,56 +44,57 @@ config::TextRule mqtt_rule() {
 Keys make_keys() {
   Keys keys("Configuration of a Signet coordinator. The job file defines the training.",
             "`signet-coordinator sample-config` shows every key",
-            {{"", ""}, {"data", "The test data, to measure the accuracy on."}, {"log", ""}});
+            {{"", ""}, {"data", "Test data for evaluating the model."}, {"log", ""}});
   keys.text(
       {"listen",
-       "Address for agents; 0.0.0.0 instead of 127.0.0.1 accepts other machines, port 0 lets the "
-       "system choose."},
+       "Address to listen on for agents. Use 0.0.0.0 instead of 127.0.0.1 to accept other "
+       "machines. Port 0 picks a free port."},
       config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
   keys.text(
       {"listen_updates",
-       "Address for updates to agents of version 0.1.0, at the host of listen or at *; \"\" is "
-       "that host with the next port.",
+       "Address for updates to agents of version 0.1.0. Its host must be the host of listen, or *. "
+       "If empty, the port of listen + 1 is used.",
        "\"tcp://*:7301\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_updates; });
   keys.text(
-      {"state", "State file of the run; \"\" is the job's name with .signet in the working folder.",
+      {"state",
+       "State file of the run. If empty, NAME.signet in the current folder is used, where NAME is "
+       "the job's name.",
        "\"/var/lib/signet-coordinator/run.signet\""},
       config::path_rule(), [](auto& c) -> auto& { return c.state; });
   keys.text(
       {"export",
-       "File for the trained model; \"\" is beside the state file. If the name ends in .onnx, the "
-       "file is for other programs, and a .safetensors file for signet is written beside it.",
+       "File for the trained model. If empty, it is saved next to the state file. A name that ends "
+       "in .onnx saves both an ONNX and a .safetensors file.",
        "\"model.safetensors\""},
       export_rule(), [](auto& c) -> auto& { return c.export_path; });
   keys.text(
       {"control",
-       "Unix socket for `signet status`, `agents`, `token` and others, for the coordinator's user "
-       "and root; \"\" is the state file with .control appended.",
+       "Unix socket for `signet status` and other commands; only the coordinator's user and root "
+       "can use it. If empty, the state file's path plus .control is used.",
        "\"/var/lib/signet-coordinator/run.signet.control\""},
       config::path_rule(), [](auto& c) -> auto& { return c.control; });
   keys.word<config::EncryptionMode>(
       {"encryption",
-       "Encrypt all traffic, and require keys of agents: auto is on unless the coordinator only "
-       "listens on the loopback address; off is for networks in which you trust every machine."},
+       "Encrypt all traffic and authenticate agents. auto means on, unless the coordinator only "
+       "listens on a loopback address. Use off only in a trusted network."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"listen_enrolment",
-       "Address for enrolling boards with version 0.1.0, at the host of listen or at *; \"\" is "
-       "that host with the port + 2.",
+       "Address for enrolling boards with version 0.1.0. Its host must be the host of listen, or "
+       "*. If empty, the port of listen + 2 is used.",
        "\"tcp://*:7302\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_enrolment; });
   keys.text(
       {"fleet",
-       "File with the members of the fleet, for all runs; \"\" is signet.fleet beside the state "
-       "file. The coordinator's secret key is beside it, with .key appended.",
+       "File that lists the enrolled boards, for all runs. If empty, signet.fleet next to the "
+       "state file is used. The coordinator's secret key is at the same path plus .key.",
        "\"/var/lib/signet-coordinator/signet.fleet\""},
       config::path_rule(), [](auto& c) -> auto& { return c.fleet; });
   keys.word<ChangedJob>(
       {"changed_job",
-       "Action when the job differs from that of the saved run: refuse ends with an error; "
-       "begin_anew "
-       "begins a new run, and keeps the saved one beside it with its date in its name."},
+       "What to do if the job has changed since the run was saved: refuse exits with an error; "
+       "begin_anew starts a new run and keeps the old one under a dated name."},
       {{"refuse", ChangedJob::Refuse}, {"begin_anew", ChangedJob::BeginAnew}},
       [](auto& c) -> auto& { return c.changed_job; });
   keys.number(
@@ -104,14 +105,13 @@ Keys make_keys() {
       {0.1, 1e6, "GB"}, [](auto& c) -> auto& { return c.writes_gb_per_day; });
   keys.text(
       {"page",
-       "Address of the page for browsers, and of /metrics for Prometheus; \"\" is none. With "
-       "0.0.0.0 instead of 127.0.0.1, other machines have access with the link that `signet page` "
-       "prints.",
+       "Address of the status page and of /metrics for Prometheus; \"\" disables both. With "
+       "0.0.0.0 instead of 127.0.0.1, other machines can open the link that `signet page` prints.",
        "\"http://0.0.0.0:7380\""},
       page_rule(), [](auto& c) -> auto& { return c.page; });
   keys.text(
       {"mqtt",
-       "MQTT broker of Home Assistant, which then shows the run and its boards; \"\" is none. "
+       "MQTT broker for reporting the run and its boards to Home Assistant; \"\" disables it. "
        "mqtts:// uses TLS.",
        "\"mqtt://signet:password@homeassistant.local:1883\""},
       mqtt_rule(), [](auto& c) -> auto& { return c.mqtt; });

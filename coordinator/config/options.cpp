@@ -12,6 +12,7 @@
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/daemon_keys.hpp"
+#include "core/config/help_examples.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/rules.hpp"
 #include "core/config/text.hpp"
@@ -45,77 +46,84 @@ Status apply(const CoordinatorOptions& options, CoordinatorConfig& into) {
 void add_machine_options(CLI::App& run, CoordinatorOptions& options) {
   run.add_option("--config", options.config_file, "Configuration file (see sample-config)")
       ->type_name("FILE");
-  run.add_option("--listen", options.listen, "Where agents connect: tcp://HOST:PORT")
+  run.add_option("--listen", options.listen, "Address to listen on for agents: tcp://HOST:PORT")
       ->type_name("ADDR");
-  run.add_option("--state", options.state, "State file; default: NAME.signet, NAME from the job")
+  run.add_option("--state", options.state,
+                 "State file; default: NAME.signet, where NAME is the job's name")
       ->type_name("FILE");
-  run.add_option("--control", options.control,
-                 "Socket for signet status and the like; default: the state file with .control")
+  run.add_option(
+         "--control", options.control,
+         "Control socket for the signet command; default: the state file's path plus .control")
       ->type_name("PATH");
   run.add_option("--encryption", options.encryption,
-                 "auto (keys are needed unless --listen is loopback), on, or off")
+                 "Encryption: on, off, or auto (on unless --listen is a loopback address)")
       ->type_name("WHEN");
-  run.add_option("--fleet", options.fleet,
-                 "Who belongs to the fleet; default: signet.fleet beside the state file")
+  run.add_option(
+         "--fleet", options.fleet,
+         "File that lists the enrolled boards; default: signet.fleet next to the state file")
       ->type_name("FILE");
   run.add_option("--page", options.page,
-                 "Where a browser shows the run: http://HOST:PORT; \"\": nowhere")
+                 "Address of the status page: http://HOST:PORT, or \"\" to disable it")
       ->type_name("ADDR");
   run.add_option("--data", options.data_path, "Folder of the test data; default: no evaluation")
       ->type_name("DIR");
-  run.add_option("--export", options.export_path,
-                 "Where the model goes (.safetensors or .onnx); default: beside the state file")
+  run.add_option(
+         "--export", options.export_path,
+         "Output file for the model (.safetensors or .onnx); default: next to the state file")
       ->type_name("FILE");
-  run.add_option("--log-level", options.log_level, "debug, info, warning or error")
+  run.add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
       ->type_name("LEVEL");
 }
 
 void add_run(CLI::App& app, Raw& raw) {
-  auto* run = app.add_subcommand("run", "Train: hand out the job, count votes, save and publish.");
+  auto* run = app.add_subcommand("run", "Coordinate one training run, then exit.");
   run->add_option("job", raw.options.job_file, "Job file (see sample-job)")
       ->required()
       ->type_name("JOB");
   add_machine_options(*run, raw.options);
-  run->add_option("--agents", raw.agents, "In place of the job's round.agents")->type_name("N");
-  run->add_option("--seed", raw.seed, "In place of the job's seed")->type_name("S");
-  run->add_option("--rounds", raw.rounds, "In place of the job's stop.rounds")->type_name("R");
-  run->add_option("--json", raw.options.json_file, "Write the run's figures there at the end")
+  run->add_option("--agents", raw.agents, "Override the job's round.agents")->type_name("N");
+  run->add_option("--seed", raw.seed, "Override the job's seed")->type_name("S");
+  run->add_option("--rounds", raw.rounds, "Override the job's stop.rounds")->type_name("R");
+  run->add_option("--json", raw.options.json_file, "Write the final metrics to FILE as JSON")
       ->type_name("FILE");
-  run->add_flag("--fresh", raw.options.fresh, "Begin anew, whatever the state file holds");
+  run->add_flag("--fresh", raw.options.fresh,
+                "Start a new run, even if the state file has a saved run");
   run->add_option("--progress", raw.progress,
-                  "auto (line on a terminal, else log), line, log or none")
+                  "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
       ->type_name("HOW");
-  run->add_flag("--check", raw.options.check, "Check configuration, job and data, then stop");
+  run->add_flag("--check", raw.options.check, "Check the configuration, job and data, then exit");
   run->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
 }
 
 CLI::App* add_serve(CLI::App& app, Raw& raw) {
   auto* serve = app.add_subcommand(
-      "serve", "Stay without a job: boards join, and `signet start JOB` begins a run.");
+      "serve", "Run as a server: boards stay connected, and `signet start JOB` starts a run.");
   add_machine_options(*serve, raw.options);
-  serve->get_option("--state")->description("Only its folder is used; default: the working folder");
+  serve->get_option("--state")->description(
+      "Store the runs in the folder of this file; default: the current folder");
   serve->get_option("--control")
-      ->description("Socket for signet start and the like; default: serve.signet.control");
+      ->description("Control socket for the signet command; default: serve.signet.control");
   serve->get_option("--data")->description("Test data for runs that are started without --data");
   serve
       ->add_option("--progress", raw.progress,
-                   "auto (line on a terminal, else log), line, log or none")
+                   "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
       ->type_name("HOW");
-  serve->add_flag("--check", raw.options.check, "Check the configuration, then stop");
+  serve->add_flag("--check", raw.options.check, "Check the configuration, then exit");
   serve->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   return serve;
 }
 
 CLI::App* add_announce(CLI::App& app, CoordinatorOptions& options) {
   auto* announce = app.add_subcommand(
-      "announce", "Print what Avahi needs to announce this coordinator to agents with mdns.");
+      "announce", "Print an Avahi service file, so that agents can find this coordinator by mDNS.");
   announce->add_option("--config", options.config_file, "The coordinator's configuration file")
       ->type_name("FILE");
-  announce->add_option("--listen", options.listen, "Where agents connect: tcp://HOST:PORT")
+  announce
+      ->add_option("--listen", options.listen, "Address to listen on for agents: tcp://HOST:PORT")
       ->type_name("ADDR");
   announce
       ->add_option("--fleet", options.fleet,
-                   "Who belongs to the fleet; its key is announced; default: signet.fleet")
+                   "Fleet file, whose public key is announced; default: signet.fleet")
       ->type_name("FILE");
   announce->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   return announce;
@@ -127,9 +135,9 @@ Status check_host(const char* key, const std::string& address, const std::string
   if (address.empty() || !own || own->host == host) return {};
   for (const std::string_view any : {"*", "0.0.0.0", "[::]"})
     if (own->host == any) return {};
-  return Error{ErrorKind::Mismatch,
-               std::string(key) + ": has the host " + std::string(own->host) + ", and listen has " +
-                   host + "; boards look for it at the host of listen: use that one, or *"};
+  return Error{ErrorKind::Mismatch, std::string(key) + ": has the host " + std::string(own->host) +
+                                        ", and listen has " + host +
+                                        "; use the same host as listen, or *"};
 }
 
 /// Sockets cannot share an address, and the default port of the second one must exist.
@@ -144,8 +152,8 @@ Status check_addresses(const CoordinatorConfig& config) {
   if (auto same = check_host("listen_enrolment", config.listen_enrolment, host); !same) return same;
   if (listen->port == 65535 && config.listen_updates.empty())
     return Error{ErrorKind::Mismatch,
-                 "listen: is port 65535, which leaves no next port for the updates; choose a lower "
-                 "one or set listen_updates"};
+                 "listen: is port 65535, but the next port is needed for updates; choose a lower "
+                 "port or set listen_updates"};
   return {};
 }
 
@@ -185,7 +193,8 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   if (const auto help = help_arguments(arguments)) return parse_coordinator_options(*help);
   coordinator_options_detail::Raw raw;
   AnnounceOptions announce_options;
-  CLI::App app("The voter of Signet: one per fleet.", "signet-coordinator");
+  CLI::App app("The Signet coordinator: collects the votes of a fleet and updates the model.",
+               "signet-coordinator");
   app.set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
@@ -198,6 +207,13 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   const auto* job = app.add_subcommand("sample-job", "Print a job file with every key.");
   const auto* sample =
       app.add_subcommand("sample-config", "Print a configuration file with every key.");
+  add_examples(app, {
+                        "signet-coordinator run job.toml --agents 3 --listen tcp://0.0.0.0:7300",
+                        "signet-coordinator serve --listen tcp://0.0.0.0:7300",
+                        "signet-coordinator announce --listen tcp://0.0.0.0:7300 > signet.service",
+                        "signet-coordinator sample-job > job.toml",
+                        "signet-coordinator sample-config > coordinator.toml",
+                    });
   try {
     app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Error& error) {

@@ -17,13 +17,13 @@ std::string replicas_equal_text(const FinalReport& r) {
   const RunSummary& s = r.summary;
   if (r.replicas_equal()) return "yes";
   if (s.stopped && s.confirmed + s.different == 0)
-    return "not known: agents are asked at the end of the run";
+    return "not known: only checked at the end of the run";
   return fmt::format("{} ({} of {} agents confirmed the digest, {} differ)",
-                     s.different > 0 ? "NO" : "not shown", s.confirmed, s.agents, s.different);
+                     s.different > 0 ? "NO" : "not confirmed", s.confirmed, s.agents, s.different);
 }
 
 std::string against_float32(const std::optional<double>& bytes, double float32) {
-  if (!bytes) return "not known: no round since this start";
+  if (!bytes) return "not known: no rounds since the restart";
   const double one_way = float32 / 2;
   if (*bytes <= 0 || one_way <= 0) return human_bytes(*bytes);
   return fmt::format("{}  (float32: {}, {:.1f} times as much)", human_bytes(*bytes),
@@ -36,8 +36,8 @@ std::string judged_row(const FinalReport& r) {
                                                : "no test data";
   const std::string by = r.holdout_boards == 0
                              ? ""
-                             : fmt::format("  (on what {} board{} held out)", r.holdout_boards,
-                                           r.holdout_boards == 1 ? "" : "s");
+                             : fmt::format("  (on the held-out samples of {} board{})",
+                                           r.holdout_boards, r.holdout_boards == 1 ? "" : "s");
   // A finished run that is started again has the result of its earlier end.
   const auto loss = r.test_loss ? r.test_loss : r.quality.loss;
   const auto accuracy = r.test_accuracy ? r.test_accuracy : r.quality.accuracy;
@@ -64,7 +64,7 @@ std::string best_row(const FinalReport& r) {
 std::string report_table(const FinalReport& r) {
   const RunSummary& s = r.summary;
   return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality) +
-         table_row("rounds", fmt::format("{} in {}  ({:.1f} a second)", r.rounds,
+         table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +
          table_row("each agent sent",
                    against_float32(r.bytes_up_per_agent, r.float32_bytes_per_agent())) +

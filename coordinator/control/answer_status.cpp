@@ -32,8 +32,8 @@ std::string waiting_for_agents(const StatusAnswer& a) {
   const std::uint64_t missing = a.agents_wanted - std::min(a.agents_wanted, a.agents_ready);
   std::string text = "waiting for " + counted(missing, "more agent");
   if (const std::uint64_t loading = a.agents_live - a.agents_ready; loading > 0)
-    text +=
-        " (" + std::to_string(loading) + (loading == 1 ? " loads its" : " load their") + " data)";
+    text += " (" + std::to_string(loading) +
+            (loading == 1 ? " is loading its" : " are loading their") + " data)";
   return text;
 }
 
@@ -56,8 +56,8 @@ std::string waiting_of_open_round(const StatusAnswer& a, const RoundStatus& stat
            time_text(seconds(status.expected_until - now)) + " at most";
   if (status.held_until > now)
     return "waiting " + time_text(seconds(status.held_until - now)) +
-           " so that the disk lasts: see writes_gb_per_day";
-  if (a.agents_ready == 0) return "nobody is here: waiting for agents to come back";
+           " to limit disk wear: see writes_gb_per_day";
+  if (a.agents_ready == 0) return "no agent is connected: waiting for agents to come back";
   if (a.awaited_count > 0) return waiting_for_votes(a);
   if (a.votes < a.quorum)
     return "waiting for " + counted(a.quorum - a.votes, "more vote") + ": the quorum is " +
@@ -71,7 +71,7 @@ std::string waiting_of(const StatusAnswer& a, const RoundStatus& status, Instant
     case RunPhase::Gathering: return waiting_for_agents(a);
     case RunPhase::Voting: return waiting_of_open_round(a, status, now);
     case RunPhase::Finishing:
-      return "waiting for " + counted(a.agents_live, "agent") + " to say goodbye";
+      return "waiting for " + counted(a.agents_live, "agent") + " to confirm the final model";
     case RunPhase::Done: return "";
   }
   return "";

@@ -15,11 +15,11 @@ std::string objection_to_version(const Json& question) {
   std::uint64_t version = 0;
   const auto given = question.find("version");
   if (given == question.end() || !from_json_value(*given, version))
-    return "a question needs a \"version\", such as " + std::to_string(kControlProtocol);
+    return "a request needs a \"version\", such as " + std::to_string(kControlProtocol);
   if (version == kControlProtocol) return "";
-  return "the question is of version " + std::to_string(version) +
-         ", this coordinator answers version " + std::to_string(kControlProtocol) +
-         "; use the signet of the coordinator's release";
+  return "the request uses control protocol " + std::to_string(version) +
+         ", but this coordinator uses " + std::to_string(kControlProtocol) +
+         "; use the same release of signet as the coordinator";
 }
 
 }  // namespace
@@ -39,20 +39,20 @@ std::string error_answer(const std::string& why) {
 Result<std::pair<std::string, Json>> open_question(std::string_view text) {
   // Limits the depth of the JSON, which is copied by recursion.
   if (text.size() > kQuestionTextMax)
-    return no_question("a question has at most " + std::to_string(kQuestionTextMax) + " bytes");
+    return no_question("a request can have at most " + std::to_string(kQuestionTextMax) + " bytes");
   Json json = Json::parse(text, nullptr, false);
-  if (!json.is_object()) return no_question("a question is a JSON object");
+  if (!json.is_object()) return no_question("a request must be a JSON object");
   if (const auto objection = objection_to_version(json); !objection.empty())
     return no_question(objection);
   std::string ask;
   const auto given = json.find("ask");
   if (given == json.end() || !from_json_value(*given, ask))
-    return no_question("a question needs an \"ask\": status or agents");
+    return no_question("a request needs an \"ask\": status or agents");
   return std::pair{ask, std::move(json)};
 }
 
 Error no_answer(const std::string& why) {
-  return {ErrorKind::Malformed, "what answered is no coordinator of Signet: " + why};
+  return {ErrorKind::Malformed, "the reply is not from a Signet coordinator: " + why};
 }
 
 Result<Json> open_answer(std::string_view text) {
@@ -67,10 +67,10 @@ Result<Json> open_answer(std::string_view text) {
   if (error != json.end() && from_json_value(*error, why))
     return Error{ErrorKind::Denied, "the coordinator answers: " + why};
   if (version != kControlProtocol)
-    return Error{ErrorKind::Mismatch, "the coordinator answers in version " +
-                                          std::to_string(version) + ", this signet reads version " +
+    return Error{ErrorKind::Mismatch, "the coordinator uses control protocol " +
+                                          std::to_string(version) + ", but this signet uses " +
                                           std::to_string(kControlProtocol) +
-                                          "; use the signet of the coordinator's release"};
+                                          "; use the same release of signet as the coordinator"};
   const auto answer = json.find("answer");
   if (answer == json.end() || !answer->is_object())
     return no_answer("\"answer\" is missing or wrong");

@@ -92,10 +92,10 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   const std::optional<double> first = quality.start_train_loss;
   if (first && !quality.start_loss && losses_.size() == kRoundsCompared &&
       std::ranges::min(losses_) > kRiseFactor * *first + (classifies_ ? kRiseOfClassifier : 0))
-    quality.warnings.push_back("The model is worse than its start: the training loss rose from " +
-                               short_number(*first) + " to " + short_number(losses_.back()) +
-                               ". Train again with a smaller rate, and look for remarks in signet "
-                               "agents.");
+    quality.warnings.push_back(
+        "The model is worse than before training: the training loss rose from " +
+        short_number(*first) + " to " + short_number(losses_.back()) +
+        ". Train again with a lower learning rate, and look for remarks in signet agents.");
   const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {
     return rare.recall < kRecallLow && rare.samples >= kGroupMin;
   });

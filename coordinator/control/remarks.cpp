@@ -27,7 +27,7 @@ bool tosses_coins(const FirstVotes::Opinion& opinion) {
 /// observation.
 std::string signs(const Conduct& c) {
   const std::string wrong = percent_text(c.opinion.wrong_share) + " of its signs are wrong)";
-  if (c.opinion.known && tosses_coins(c.opinion)) return "signs are coins (" + wrong;
+  if (c.opinion.known && tosses_coins(c.opinion)) return "votes look random (" + wrong;
   if (c.opinion.known && c.opinion.standing <= kAgainstStanding)
     return "votes against the others (" + wrong;
   if (c.repeats >= kSameVotes && c.dimension >= kSameDimension)
@@ -39,7 +39,7 @@ std::string signs(const Conduct& c) {
 }
 
 std::string counting(const Conduct& c) {
-  if (c.weight < 0) return "its votes count reversed";
+  if (c.weight < 0) return "its votes are counted inverted";
   return c.weight == 0 && c.votes >= kVotesToJudge ? "its votes do not count" : "";
 }
 
@@ -53,12 +53,13 @@ std::string lateness(const Conduct& c) {
   if (c.lateness >= kOftenLate) return "often late";
   const bool hangs = c.state == AgentState::Late && c.answered_s &&
                      *c.answered_s >= kSilentDeadlines * c.deadline_s;
-  return hangs ? "shows itself, but has not voted for " + time_text(*c.answered_s) : "";
+  return hangs ? "is connected, but has not voted for " + time_text(*c.answered_s) : "";
 }
 
 std::string connection(const Conduct& c) {
-  if (c.shares_key) return "another board uses its key, too: join one of them with a new token";
-  if (c.shares_name) return "another board has its name, too, and cannot join: give it another one";
+  if (c.shares_key)
+    return "another board uses the same key: join one of them again with a new token";
+  if (c.shares_name) return "another board has the same name and cannot join: rename one of them";
   if (c.fetched < kFetchedInARow) return "";
   if (c.update_port == 0) return "its connection is too slow for the rounds: it misses updates";
   return "does not receive published updates: open port " + std::to_string(c.update_port);

@@ -93,7 +93,7 @@ void CoordinatorDaemon::report_status() {
 void CoordinatorDaemon::tidy() {
   // Saved rounds are not affected; a full disk is reported when the next round is saved.
   if (auto done = parts_.store.tidy(); !done)
-    log_warning("the state file was not tidied: {}", done.error().message);
+    log_warning("cannot clean up the state file: {}", done.error().message);
 }
 
 void CoordinatorDaemon::guard_memory() {
@@ -133,7 +133,7 @@ bool CoordinatorDaemon::saved(const Status& status) {
 bool CoordinatorDaemon::perform(CoordinatorAction& action) {
   if (auto* to = std::get_if<SendTo>(&action)) {
     const Sent sent = parts_.transport.deliver(to->peer, to->frames);
-    if (sent != Sent::Queued) log_debug("a peer has disconnected or does not read");
+    if (sent != Sent::Queued) log_debug("a peer has disconnected or is not reading its messages");
     if (sent == Sent::NoPeer) gone_.push_back(std::move(to->peer));
   } else if (auto* publish = std::get_if<Publish>(&action)) {
     for (PeerId& peer : parts_.transport.publish(publish->frames, publish->peers))

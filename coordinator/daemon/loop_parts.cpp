@@ -67,7 +67,7 @@ Status MemoryGuard::check(Instant now, std::uint64_t allowance, CoordinatorTrans
   before_log();
   log_warning(
       "{} MB of memory, more than this run can need: a peer may be sending an endless message; "
-      "dropping all connections, agents come back by themselves",
+      "dropping all connections; agents will reconnect",
       memory->now / 1'000'000);
   return_freed_memory();
   Status opened = transport.reopen();

@@ -227,7 +227,7 @@ std::optional<ExportedModel> CoordinatorDaemon::final_model(const std::optional<
       model.tensors->buffers_round != model.round.value) {
     const SharedSnapshot& last = merger.snapshot();
     if (!last) return model_path_.empty() ? std::optional(model) : std::nullopt;
-    log_info("the model file gets round {}, the last one with merged BatchNorm statistics",
+    log_info("the model file is from round {}, the last one with merged BatchNorm statistics",
              last->next_round.value);
     return exported({last, {}, merger.tensors()});
   }
@@ -250,8 +250,8 @@ void CoordinatorDaemon::spare_disk() {
   next_disk_look_ = Instant::min();
   if (!std::exchange(held_logged_, true))
     log_warning(
-        "the disk has taken as much as it may in a day: rounds wait from now on; "
-        "writes_gb_per_day in the coordinator's configuration sets the limit");
+        "the coordinator has written as much as it may in a day, so rounds are delayed; to write "
+        "more, raise writes_gb_per_day in its configuration");
   step(RoundsHeld{full_until});
 }
 

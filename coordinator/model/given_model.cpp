@@ -29,13 +29,13 @@ std::string listed(const std::vector<std::string>& names) {
 std::vector<std::string> describe_start(const StartingPoint& start, const std::string& file) {
   std::vector<std::string> taken;
   for (const auto& [layer, source] : start.taken)
-    taken.push_back(layer == source ? layer : layer + " (there " + source + ")");
-  std::vector<std::string> lines{"starting from " + file + ": took the layers " + listed(taken)};
+    taken.push_back(layer == source ? layer : layer + " (in the file: " + source + ")");
+  std::vector<std::string> lines{"starting from " + file + ": loaded the layers " + listed(taken)};
   if (!start.random.empty())
-    lines.push_back("starting at random: the layers " + listed(start.random) +
+    lines.push_back("initialised at random: the layers " + listed(start.random) +
                     ", because no other layer of the file has their shape");
   if (!start.not_needed.empty())
-    lines.push_back("not used of " + file + ": " + listed(start.not_needed));
+    lines.push_back("unused in " + file + ": " + listed(start.not_needed));
   return lines;
 }
 

@@ -39,8 +39,8 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
                   std::vector<std::string>& warnings) {
   if (!has_same_features(job.data.media, card.data.media))
     warnings.emplace_back(
-        "the starting model was trained with another data.sound or model.backbone: give the job "
-        "its settings, or its layers have to learn anew");
+        "the starting model was trained with a different data.sound or model.backbone: use the "
+        "same settings, or its layers must be retrained");
   const std::size_t columns = card.columns_count();
   const bool same_count = columns == columns_count(job);
   if (!same_count && card.normalisation.mean.size() > 1) return;
@@ -51,8 +51,8 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   terms.keeps_scales = can_keep_scales(job, card);
   if (card.scales_on_boards != (job.normalise == Normalise::Board))
     warnings.emplace_back(
-        "only one of this job and the starting model has data.normalise = \"board\": the inputs "
-        "have other scales than it was trained with, and the first rounds will be worse");
+        "this job and the starting model differ in data.normalise = \"board\": the inputs are "
+        "scaled differently, so the first rounds will be worse");
   if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
         "the starting model needs normalised inputs, but data.normalise is \"none\": leave out "
@@ -100,7 +100,7 @@ std::vector<std::size_t> match_targets(const Job& job, const ModelCard& card, St
   if (std::ranges::count(known, false) > 0)
     warnings.push_back("the starting model predicts " + names_text(of_file) + ", but this run " +
                        names_text(wanted) +
-                       ": give them the same names, or the last layer has to learn anew");
+                       ": give them the same names, or the last layer must be retrained");
   if (can_keep_scales(job, card)) terms.keeps_target = std::move(known);
   return order;
 }

@@ -56,7 +56,8 @@ LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
     rounds += point.count;
   }
   if (rounds < kRoundsMin || losses.size() < kParts)
-    return {Learning::Unknown, "it takes " + std::to_string(kRoundsMin) + " rounds with votes"};
+    return {Learning::Unknown,
+            "this needs at least " + std::to_string(kRoundsMin) + " rounds with votes"};
   const auto means = means_of_parts(losses);
   const double start = means.front(), end = means.back(), before = means[kParts - 2];
   const double best = *std::min_element(means.begin(), means.end());

@@ -65,37 +65,35 @@ class MetricsWriter {
 
 void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   const StatusAnswer& s = snapshot.status;
-  out.begin("info", "gauge",
-            "The run: name of its job, its number, and the coordinator's version.");
+  out.begin("info", "gauge", "Job name, run ID and coordinator version, as labels.");
   out.value(std::uint64_t{1}, {{"training", s.job}, {"run", s.run}, {"version", kVersion}});
-  out.begin("state", "gauge", "1 for the state that the run is in.");
+  out.begin("state", "gauge", "1 for the current state of the run.");
   for (const std::string_view state : {"waiting", "collecting", "ending", "ended", "idle",
                                        "starting", "done", "stopped", "failed", "killed"})
     out.value(std::uint64_t{s.state == state ? 1U : 0U}, {{"state", state}});
-  out.one("rounds_total", "counter", "Rounds that are done, over all restarts.", s.round);
-  out.one("rounds_wanted", "gauge", "Rounds that the job asks for.", s.rounds);
+  out.one("rounds_total", "counter", "Number of completed rounds, across restarts.", s.round);
+  out.one("rounds_wanted", "gauge", "Number of rounds planned by the job.", s.rounds);
   out.one("remaining_seconds", "gauge", "Estimated time until the last round.",
           snapshot.seconds_left);
-  out.one("training_seconds_total", "counter", "Time of training, over all restarts.",
+  out.one("training_seconds_total", "counter", "Total training time, across restarts.",
           s.training_s);
   out.one("uptime_seconds", "gauge", "Time since the coordinator started.", s.uptime_s);
-  out.one("quorum", "gauge", "Votes that a round needs.", s.quorum);
-  out.one("boards_wanted", "gauge", "Boards that the job asks for.", s.agents_wanted);
-  out.one("boards_ready", "gauge", "Boards that are here and can vote.", s.agents_ready);
+  out.one("quorum", "gauge", "Minimum number of votes per round.", s.quorum);
+  out.one("boards_wanted", "gauge", "Number of boards required by the job.", s.agents_wanted);
+  out.one("boards_ready", "gauge", "Number of boards that are connected and can vote.",
+          s.agents_ready);
   out.one(
-      "boards_paused", "gauge", "Boards that pause for their other work.",
+      "boards_paused", "gauge", "Number of paused boards.",
       static_cast<std::uint64_t>(std::ranges::count(snapshot.agents, true, &AgentAnswer::paused)));
-  out.one("step_size", "gauge", "Rate of the last round.", s.rate);
+  out.one("step_size", "gauge", "Learning rate of the last round.", s.rate);
   out.one("train_loss", "gauge", "Mean loss of the last round's voters.", s.train_loss);
-  out.one("test_accuracy_ratio", "gauge", "Share of the test data that the model gets right.",
-          s.test_accuracy);
+  out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test_accuracy);
   out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test_loss);
-  out.begin("class_accuracy_ratio", "gauge",
-            "Share of a class that the model gets right, of what boards hold out.");
+  out.begin("class_accuracy_ratio", "gauge", "Accuracy per class on held-out samples.");
   for (const ClassAnswer& one : s.holdout_classes)
     if (one.accuracy) out.value(*one.accuracy, {{"class", one.name}});
-  out.one("received_bytes_total", "counter", "From all boards.", s.bytes_up);
-  out.one("sent_bytes_total", "counter", "To all boards.", s.bytes_down);
+  out.one("received_bytes_total", "counter", "Bytes received from all boards.", s.bytes_up);
+  out.one("sent_bytes_total", "counter", "Bytes sent to all boards.", s.bytes_down);
   out.begin("refused_messages_total", "counter", "Messages that were refused, by reason.");
   for (const auto& [reason, count] : s.refused) out.value(count, {{"reason", reason}});
 }
@@ -120,33 +118,35 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot, std::string_
 void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
   using A = AgentAnswer;
   const auto count = [](std::uint64_t n) { return std::optional(static_cast<double>(n)); };
-  write_boards(out, snapshot, "board_up", "gauge", "0: the board is silent, or has failed.", is_up);
-  write_boards(out, snapshot, "board_silence_seconds", "gauge", "Since its last message.",
-               [](const A& a) { return a.heard_s; });
-  write_boards(out, snapshot, "board_votes_total", "counter", "Votes that counted.",
+  write_boards(out, snapshot, "board_up", "gauge",
+               "0 if the board is not responding or has failed, otherwise 1.", is_up);
+  write_boards(out, snapshot, "board_silence_seconds", "gauge",
+               "Time since the board's last message.", [](const A& a) { return a.heard_s; });
+  write_boards(out, snapshot, "board_votes_total", "counter", "Number of accepted votes.",
                [&](const A& a) { return count(a.votes); });
-  write_boards(out, snapshot, "board_pauses_total", "counter", "Answers without a vote.",
+  write_boards(out, snapshot, "board_pauses_total", "counter",
+               "Number of rounds in which the board abstained.",
                [&](const A& a) { return count(a.abstentions); });
   write_boards(out, snapshot, "board_late_votes_total", "counter",
                "Votes that came after their round was closed.",
                [&](const A& a) { return count(a.late); });
   write_boards(out, snapshot, "board_replicas_replaced_total", "counter",
-               "Times that its replica differed from the coordinator's.",
+               "Number of times the board's replica was replaced.",
                [&](const A& a) { return count(a.resyncs); });
   write_boards(out, snapshot, "board_response_seconds", "gauge",
-               "From the opening of a round to its answer.",
+               "Time from the start of a round to the board's answer.",
                [](const A& a) { return a.response_s; });
   write_boards(out, snapshot, "board_accuracy_ratio", "gauge",
-               "Share of its held-out samples that the model gets right.",
+               "Accuracy on the board's held-out samples.",
                [](const A& a) { return a.holdout_accuracy; });
-  write_boards(out, snapshot, "board_loss", "gauge", "Mean loss on its held-out samples.",
+  write_boards(out, snapshot, "board_loss", "gauge", "Mean loss on the board's held-out samples.",
                [](const A& a) { return a.holdout_loss; });
   write_boards(out, snapshot, "board_temperature_celsius", "gauge",
                "Temperature of the board's processor.", [](const A& a) { return a.heat_c; });
   write_boards(out, snapshot, "board_load_ratio", "gauge",
                "Share of the board's processors in use.", [](const A& a) { return a.load; });
   write_boards(out, snapshot, "board_agreement_ratio", "gauge",
-               "Share of its signs that are those of the majority.", [](const A& a) {
+               "Fraction of the board's signs that match the majority.", [](const A& a) {
                  return a.mismatch ? std::optional(1 - *a.mismatch) : std::nullopt;
                });
 }

@@ -149,7 +149,7 @@ void PageServer::answer(mg_connection* connection) const {
   if (method != "GET" && method != "HEAD")
     return send(connection,
                 {405, "Method Not Allowed", "text/plain; charset=utf-8", "Allow: GET, HEAD\r\n"},
-                "this page reads and never changes anything\n");
+                "this page is read-only\n");
   const std::string_view query = request.query_string == nullptr ? "" : request.query_string;
   const std::string path = request.local_uri == nullptr ? "" : request.local_uri;
   switch (access_.judge({header(connection, "Host"), header(connection, "Cookie"),
@@ -191,8 +191,7 @@ void PageServer::answer_allowed(mg_connection* connection, const std::string& pa
     return send(connection, {200, "OK", file->type}, file->content);
   const bool known =
       path == "/data/run" || path == "/data/runs" || path == "/data/board" || path == "/metrics";
-  if (!known)
-    return send(connection, {404, "Not Found"}, "there is nothing here; the page is at /\n");
+  if (!known) return send(connection, {404, "Not Found"}, "not found; the page is at /\n");
   const SharedPageSnapshot snapshot = feed_.snapshot(steady_now(), kPatience);
   if (snapshot == nullptr)
     return send(connection,

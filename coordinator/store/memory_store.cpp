@@ -55,7 +55,7 @@ MemoryStore::~MemoryStore() {
 Status MemoryStore::take_room() {
   auto& left = disk_->writes_left_;
   if (left && *left == 0)
-    return Error{ErrorKind::Full, "memory: the disk is full; make room and start again"};
+    return Error{ErrorKind::Full, "memory: the disk is full; free some disk space and restart"};
   if (left) --*left;
   return {};
 }

@@ -65,8 +65,8 @@ Status replay(Store& store, const ModelSpec& model, RunState& state) {
           if (stored.round != replica.next_round() || stored.digest != replica.digest())
             return Error{ErrorKind::Corrupt,
                          "the state file's round " + std::to_string(stored.round.value) +
-                             " does not start from the parameters that the rounds before it lead "
-                             "to; restore a copy or start over with --fresh"};
+                             " does not match the parameters of the previous rounds; restore a "
+                             "copy or start over with --fresh"};
           replica.apply((*update)->rate, (*update)->signs, (*update)->ties);
         }
         state.recent.push_back(std::move(*update));
@@ -127,7 +127,7 @@ Status check_same_job(const Job& saved, const Job& job) {
       names += (names.empty() ? "" : ", ") + key;
   if (names.empty()) return {};
   return Error{ErrorKind::Mismatch,
-               "the job was changed under a saved run: " + names +
+               "the job was changed since the run was saved: " + names +
                    "; restore these keys, give another --state, or start over with --fresh"};
 }
 

@@ -84,11 +84,10 @@ Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file) {
 Result<SavedRun> read_saved_run(const std::string& state_file) {
   auto store = open_saved_run(state_file);
   if (!store && store.error().kind == ErrorKind::Unavailable)
-    return Error{
-        ErrorKind::Unavailable,
-        state_file +
-            ": a coordinator has it and does not answer there; it begins, and answers soon, "
-            "or its control socket is another: name that with --control"};
+    return Error{ErrorKind::Unavailable,
+                 state_file +
+                     ": is in use by a coordinator that does not answer; wait if it is still "
+                     "starting, or give its control socket with --control"};
   if (!store) return store.error();
   auto status = answer_saved_status(**store);
   if (!status) return Error{status.error().kind, state_file + ": " + status.error().message};

@@ -31,10 +31,10 @@ ErrorKind kind_of(int code, int system_errno) {
 
 const char* remedy_for(ErrorKind kind) {
   switch (kind) {
-    case ErrorKind::Full: return "make room there and start again; what was saved is safe";
+    case ErrorKind::Full: return "free some disk space and restart; the saved data are intact";
     case ErrorKind::Denied: return "check owner and mode of the file and of its folder";
-    case ErrorKind::Corrupt: return "restore a copy, or move the file away to begin anew";
-    default: return "check the device and start again; what was saved is safe";
+    case ErrorKind::Corrupt: return "restore a copy, or move the file away to start over";
+    default: return "check the device and restart; the saved data are intact";
   }
 }
 
@@ -124,8 +124,8 @@ Error SqliteHandle::error(int code) const {
   if ((code & 0xff) == SQLITE_BUSY || (code & 0xff) == SQLITE_LOCKED)
     return Error{ErrorKind::Unavailable,
                  path_ +
-                     " is in use by another process; stop the other coordinator, or give this "
-                     "one files of its own (--state, and --fleet where it has keys)"};
+                     " is in use by another process; stop the other coordinator, or give this one "
+                     "its own files with --state and --fleet"};
   const int system_errno = database_ != nullptr ? sqlite3_system_errno(database_.get()) : ENOMEM;
   const ErrorKind kind = sqlite_handle::kind_of(code, system_errno);
   const char* words = database_ != nullptr ? sqlite3_errmsg(database_.get()) : "out of memory";

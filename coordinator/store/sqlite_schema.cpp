@@ -122,7 +122,7 @@ Status check_is_state_file(const std::string& path) {
   if (header->empty() || sqlite_schema::is_unborn(path)) return {};
   if (header->size() < sqlite_schema::kHeaderSize ||
       std::memcmp(header->data(), sqlite_schema::kMagic.data(), sqlite_schema::kMagic.size()) != 0)
-    return sqlite_schema::not_a_state_file(path, "it is no SQLite database");
+    return sqlite_schema::not_a_state_file(path, "it is not an SQLite database");
   if (sqlite_schema::big_endian_at(*header, sqlite_schema::kApplicationAt) != kStateApplicationId)
     return sqlite_schema::not_a_state_file(path, "it is another program's SQLite database");
   return sqlite_schema::check_version(

@@ -99,7 +99,7 @@ class SqliteStore final : public Store {
  private:
   Error corrupt(const std::string& what) const {
     return Error{ErrorKind::Corrupt, file_.path() + ": " + what +
-                                         "; restore a copy, or move the file away to begin anew"};
+                                         "; restore a copy, or move the file away to start over"};
   }
   Status change_run(Status changed) const {
     if (changed && file_.rows_changed() == 0) return corrupt("no run has begun in it");
@@ -178,7 +178,7 @@ Status SqliteStore::open_journal() {
   const auto first = journal_.first();
   if (first && *last && *first > (*last)->next())
     return corrupt("its rounds end before round " + std::to_string((*last)->next().value) +
-                   ", those beside it begin with round " + std::to_string(first->value));
+                   ", but its journal begins with round " + std::to_string(first->value));
   has_journal_ = true;
   // A journal that reappears after a power cut is stale: nothing may be appended to it.
   if (journal_.last() && *last && *journal_.last() <= **last) return drop_journal();
@@ -500,7 +500,7 @@ Result<std::optional<StoredEnding>> SqliteStore::ending() {
   if (!*any) return None();
   const auto how = rows->integer(0);
   if (how < 0 || how > static_cast<int>(StoredEnding::How::Failed))
-    return corrupt("how its run ended cannot be read");
+    return corrupt("the final status of its run cannot be read");
   return None(StoredEnding{static_cast<StoredEnding::How>(how), rows->text(1),
                            RoundId{rows->unsigned_integer(2)}, rows->text(3)});
 }

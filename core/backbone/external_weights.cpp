@@ -66,9 +66,9 @@ class WeightsMerger {
     const std::string weights = "keeps its weights in " + quoted_text(name);
     if (name.empty() ||
         std::ranges::any_of(name, [](unsigned char c) { return c == '/' || c < ' '; }))
-      return Error{ErrorKind::Malformed, weights +
-                                             ", which is no file beside it; export it with "
-                                             "external_data=False"};
+      return Error{
+          ErrorKind::Malformed,
+          weights + ", which is not in the same folder; export it with external_data=False"};
     auto file = files_.find(name);
     if (file == files_.end()) {
       auto bytes = read_(name);

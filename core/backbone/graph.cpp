@@ -166,8 +166,8 @@ class GraphReader {
   }
   std::size_t value(std::size_t i) {
     const auto found = values_.find(input(i));
-    return need(found != values_.end(), "has an input that is no map of features") ? found->second
-                                                                                   : 0;
+    return need(found != values_.end(), "has an input that is not a feature map") ? found->second
+                                                                                  : 0;
   }
 
   /// A constant input of finite floats; null after an error.
@@ -184,8 +184,8 @@ class GraphReader {
                   ? 0
                   : std::min(count * static_cast<std::uint64_t>(size), kAllWeightsMax + 1);
     if (!check(count > 0 && count * sizeof(float) == tensor.raw.size(),
-               "has constants whose number contradicts their shape") ||
-        !need((weights_ += count) <= kAllWeightsMax, "makes the weights too many"))
+               "has constants whose size does not match their shape") ||
+        !need((weights_ += count) <= kAllWeightsMax, "exceeds the limit on weights"))
       return nullptr;
     bool usable = true;
     for (std::size_t k = 0; k < count; ++k) {
@@ -204,7 +204,7 @@ class GraphReader {
     const Tensor* tensor = float_tensor(i);
     if (tensor == nullptr) return values;
     const std::size_t given = tensor->raw.size() / sizeof(float);
-    if (need(given == 1 || given == count, "has constants that are not one for each channel"))
+    if (need(given == 1 || given == count, "needs one constant per channel"))
       for (std::size_t k = 0; k < count; ++k) values[k] = float_at(*tensor, k % given);
     return values;
   }
@@ -234,7 +234,7 @@ class GraphReader {
     };
     const auto automatic = node_->attributes.find("auto_pad");
     need(automatic == node_->attributes.end() || !automatic->second.text.starts_with("SAME"),
-         "has auto_pad in place of pads");
+         "uses auto_pad instead of pads");
     need(integers("dilations", {1, 1}) == Integers{1, 1}, "has dilations");
     if (!need(within(kernel, 2, 1) && within(strides, 2, 1) && within(pads, 4, 0),
               "needs a kernel, strides and pads of two dimensions, each at most 64"))
@@ -257,7 +257,7 @@ class GraphReader {
 
   void add(BackboneNode node) {
     need(node.channels <= kChannelsMax && (channels_ += node.channels) <= kAllChannelsMax,
-         "makes the channels too many");
+         "exceeds the limit on channels");
     if (error_) return;
     graph_.nodes.push_back(std::move(node));
     values_[node_->outputs[0]] = graph_.nodes.size();
@@ -281,14 +281,14 @@ class GraphReader {
 
   void transpose() {
     if (need(input(0) == channels_last_ && integers("perm", {}) == Integers{0, 3, 1, 2},
-             "does more than put the channels of the picture first"))
+             "is not a transpose of the picture to channels-first"))
       values_[node_->outputs[0]] = 0;
   }
 
   void conv() {
     BackboneNode node = unary(BackboneOp::Conv);
     const Tensor* weights = float_tensor(1);
-    if (weights == nullptr || !need(weights->shape.size() == 4, "is not of two dimensions")) return;
+    if (weights == nullptr || !need(weights->shape.size() == 4, "is not two-dimensional")) return;
     const Integers& shape = weights->shape;
     const std::int64_t groups = integer("group", 1);
     if (!check(groups >= 1 && groups <= shape[0] && shape[0] % groups == 0 &&
@@ -372,7 +372,8 @@ class GraphReader {
   }
 
   void concat() {
-    need(integer("axis", 0) == 1 || integer("axis", 0) == -3, "does not join channels");
+    need(integer("axis", 0) == 1 || integer("axis", 0) == -3,
+         "does not concatenate along the channels");
     BackboneNode node = unary(BackboneOp::Concat);
     for (std::size_t i = 1; i < node_->inputs.size() && node.channels <= kChannelsMax; ++i) {
       node.inputs.push_back(value(i));
@@ -395,7 +396,7 @@ class GraphReader {
     if (node_->op == "ReduceMean") {
       Integers over = axes();
       for (std::int64_t& axis : over) axis += axis < 0 ? 4 : 0;
-      need(over == Integers{2, 3} || over == Integers{3, 2}, "is no mean over all pixels");
+      need(over == Integers{2, 3} || over == Integers{3, 2}, "is not a mean over all pixels");
       need(is_last_ || integer("keepdims", 1) != 0, "drops dimensions inside the network");
     }
     add(unary(BackboneOp::Mean));

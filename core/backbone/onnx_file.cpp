@@ -105,7 +105,7 @@ class Parser {
 
 Error damaged() {
   return {ErrorKind::Malformed,
-          "is damaged, cut short or no ONNX file; copy or export it again (docs/photos.md)"};
+          "is damaged, incomplete or not an ONNX file; copy or export it again (docs/photos.md)"};
 }
 
 Error too_large(std::string_view what) {

@@ -9,22 +9,22 @@ namespace signet {
 std::span<const ExitCodeRow> exit_codes() {
   static constexpr std::array<ExitCodeRow, 12> rows = {{
       {ExitCode::Done, "done", "done, or stopped by a signal"},
-      {ExitCode::Other, "other", "anything else"},
+      {ExitCode::Other, "other", "any other error"},
       {ExitCode::Usage, "usage", "the command line is wrong"},
       {ExitCode::Configuration, "configuration",
        "the configuration, the job or the model is wrong"},
       {ExitCode::Data, "data", "the data cannot be read or does not fit the job or the model"},
       {ExitCode::State, "state", "the state file cannot be used"},
       {ExitCode::Network, "network",
-       "the network cannot be used, for example the address is taken"},
-      {ExitCode::Refused, "refused", "the coordinator refused this agent, or an operator's order"},
+       "the network cannot be used, for example the address is in use"},
+      {ExitCode::Refused, "refused", "the coordinator refused this agent or the command"},
       {ExitCode::TrainingFailed, "training failed", "the training failed, for example it diverged"},
       {ExitCode::RunDone, "run done",
-       "signet status and agents: no coordinator runs, and the run is over"},
+       "signet status and agents: no coordinator is running, and the run has finished"},
       {ExitCode::RunStopped, "run stopped",
-       "signet status and agents: no coordinator runs; it was stopped, and the run can go on"},
+       "signet status and agents: the coordinator was stopped; the run can be resumed"},
       {ExitCode::RunKilled, "run killed",
-       "signet status and agents: no coordinator runs; it was killed, and the run can go on"},
+       "signet status and agents: the coordinator was killed; the run can be resumed"},
   }};
   return rows;
 }

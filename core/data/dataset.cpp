@@ -221,8 +221,8 @@ Status Dataset::align_classes(const std::vector<std::string>& classes) {
     const auto at = std::ranges::find(classes, name);
     if (at == classes.end())
       return Error{ErrorKind::Mismatch,
-                   "the class " + quoted_text(name) + " is none of the run's, which are " +
-                       names_text(classes) + "; correct the labels, or begin the run anew"};
+                   "the class " + quoted_text(name) + " is not among the run's classes " +
+                       names_text(classes) + "; correct the labels, or start a new run"};
     numbers.push_back(static_cast<std::int32_t>(at - classes.begin()));
   }
   for (std::int32_t& label : labels_) label = numbers[static_cast<std::size_t>(label)];

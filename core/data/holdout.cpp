@@ -117,7 +117,7 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 }
 
 Error untrue(const char* what) {
-  return {ErrorKind::Malformed, std::string("sums over held-out samples: ") + what};
+  return {ErrorKind::Malformed, std::string("invalid held-out results: ") + what};
 }
 
 }  // namespace
@@ -177,9 +177,9 @@ Status check_sums(const HoldoutSums& sums) {
   const std::size_t classes = sums.class_samples.size();
   // Not written as "< 0": a NaN is wrong as well.
   if (!(sums.loss_sum >= 0 && sums.trivial_loss.value_or(0) >= 0))
-    return untrue("a loss is a number from 0 on");
+    return untrue("the loss must be a non-negative number");
   if (sums.samples == 0 || sums.correct > sums.samples)
-    return untrue("more are right than there are");
+    return untrue("more correct predictions than samples");
   if (sums.error_counts.size() > kErrorRanges || total(sums.error_counts) > sums.samples)
     return untrue("there are more errors than samples, or too many ranges of errors");
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
@@ -190,7 +190,7 @@ Status check_sums(const HoldoutSums& sums) {
                          ? std::span<const std::uint32_t>()
                          : std::span(sums.confusion).subspan(i * classes, classes);
     if (sums.class_correct[i] > sums.class_samples[i] || total(row) > sums.class_samples[i])
-      return untrue("more of a class are right than there are");
+      return untrue("a class has more correct predictions than samples");
   }
   if (classes > 0 &&
       (total(sums.class_samples) != sums.samples || total(sums.class_correct) != sums.correct))

@@ -137,10 +137,9 @@ class DatasetBuilder final : public RowSink {
     }
     const auto* values = std::get_if<std::span<const std::uint8_t>>(&features);
     if (values == nullptr)
-      return Error{
-          ErrorKind::Mismatch,
-          file_ +
-              ": has other numbers than the bytes of the files before it; save all with one type"};
+      return Error{ErrorKind::Mismatch, file_ +
+                                            ": has a different number type from the earlier files, "
+                                            "which hold bytes; save all files with one type"};
     bytes_->tail().insert(bytes_->tail().end(), values->begin(), values->end());
     return bytes_->flush();
   }
@@ -219,7 +218,7 @@ class DatasetBuilder final : public RowSink {
   Error no_samples() const {
     const std::string why = unanswered_ > 0 ? unanswered_text()
                             : reading_.selection.since_ms
-                                ? "no row is as young as data.keep requires"
+                                ? "all rows are older than data.keep allows"
                                 : "there are no rows";
     return {ErrorKind::Mismatch,
             file_ + ": 0 samples, because " + why + "; at least one is needed"};
@@ -258,7 +257,7 @@ Status select_sample_files(Reading& reading, const std::string& items, DataStora
       std::to_string(unsorted) + " " + items + " are not in the folder of a class";
   if (files.empty())
     return Error{ErrorKind::Missing,
-                 first + ": " + these + "; put those of each class into a folder with its name"};
+                 first + ": " + these + "; use one folder per class, named after the class"};
   if (unsorted > 0) reading.remark(these + ", and are ignored");
   std::vector<Source> own;
   for (std::size_t i = storage.shard; i < files.size(); i += storage.shards)

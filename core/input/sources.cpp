@@ -43,7 +43,7 @@ class Finder {
     if (names.error().kind == ErrorKind::Denied) return names.error();
     if (part == Part::Test && (format_.archive.empty() || !path.ends_with(format_.archive)))
       return Error{ErrorKind::Missing,
-                   path + ": only a folder has test data beside its training data"};
+                   path + ": must be a folder to hold both training and test data"};
     const std::string folder = folder_part(path), name = name_part(path);
     const auto& beside = listing(folder);
     const bool exists = beside && std::ranges::binary_search(*beside, name);
@@ -56,7 +56,7 @@ class Finder {
 
   Sources finish() && {
     if (others_ > 0)
-      found_.remarks.push_back(std::to_string(others_) + " files do not have names of " +
+      found_.remarks.push_back(std::to_string(others_) + " files are not named like " +
                                std::string(format_.has_columns() ? "tables" : format_.items) +
                                ", and are ignored");
     return std::move(found_);
@@ -139,7 +139,8 @@ class Finder {
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
     if (allowed && format_.has_columns())
-      error.message += "; tables with another ending need a pattern, such as " + folder + "*.txt";
+      error.message +=
+          "; tables with another extension need a pattern, such as " + folder + "*.txt";
     return error;
   }
 
@@ -202,7 +203,7 @@ class Finder {
     if (auto done = walk(root, "", 0, part == Part::Train ? test : ""); !done) return done;
     if (found_.files.size() > before) return {};
     return Error{ErrorKind::Missing, root + ": there are no " + items +
-                                         "; put those of each class into a folder with its name"};
+                                         "; use one folder per class, named after the class"};
   }
 
   Status walk(const std::string& folder, const std::string& label, std::size_t depth,

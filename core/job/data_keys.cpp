@@ -77,13 +77,12 @@ std::string classes_text(const Job& job) {
 }
 
 Key<Job> classes_key() {
-  KeyInfo info{
-      "data.classes",
-      "The names of the classes, in the order of their numbers; or their number, if labels "
-      "are 0 to classes - 1 (0 for a regression or a reconstruction); or gather, for the labels "
-      "of all boards at the start of the run (csv, and the default of images), at most one for "
-      "each unit of the last layer.",
-      "[\"off\", \"on\"]"};
+  KeyInfo info{"data.classes",
+               "A list of class names, in order; or the number of classes, if the labels are 0 to "
+               "classes - 1 (0 for regression or reconstruction); or gather, which collects the "
+               "labels from all boards when the run starts (csv; the default for images). The last "
+               "layer needs one unit per class.",
+               "[\"off\", \"on\"]"};
   info.type = "integer, list of texts or word";
   info.allowed = "0 to 65536 classes, 2 to 65536 names, or gather";
   info.unit = "classes";
@@ -118,7 +117,8 @@ Key<Job> missing_key() {
 }
 
 Key<Job> features_key() {
-  KeyInfo info{"data.features", "Columns to learn from; by default all without another role (csv).",
+  KeyInfo info{"data.features",
+               "Input columns; by default, all columns that have no other role (csv).",
                "[\"celsius\", \"pascal\"]"};
   info.type = "list of texts";
   info.allowed = column_rule().allowed;
@@ -133,9 +133,8 @@ Key<Job> features_key() {
 Key<Job> bad_lines_key() {
   static const config::NumberRange range{0, 1, ""};
   KeyInfo info{"data.bad_lines",
-               "Share of unreadable lines in all files, or of unreadable pictures, that a board "
-               "may skip; with "
-               "more it stops (csv, images).",
+               "Maximum fraction of unreadable lines or pictures that a board skips; above it, "
+               "loading fails (csv, images).",
                config::toml_number(kUnreadableMax)};
   info.type = "number";
   info.allowed = config::allowed_text(range);
@@ -172,11 +171,11 @@ Key<Job> channels_key() {
 
 Key<Job> outliers_key() {
   static const std::vector<std::string> words{"auto", "replace", "keep"};
-  KeyInfo info{
-      "data.outliers",
-      "Training values that are far from all others of their column: replace them by the nearest "
-      "other value, or keep them; auto keeps those that may be rare events (csv, npy).",
-      "\"keep\""};
+  KeyInfo info{"data.outliers",
+               "How to treat extreme outliers in the training data: replace clips them to the "
+               "range of the other values, keep leaves them unchanged, and auto keeps those that "
+               "may be rare events (csv, npy).",
+               "\"keep\""};
   info.type = "word";
   info.allowed = config::join(words);
   info.default_text = "\"auto\"";
@@ -194,9 +193,9 @@ Key<Job> outliers_key() {
 Key<Job> normalise_key() {
   static const std::vector<std::string> words{"none", "all", "feature", "board"};
   KeyInfo info{"data.normalise",
-               "Normalise the inputs by mean and deviation over the data of all agents: of all "
-               "values together, or of each feature. With board, each board normalises inputs and "
-               "targets by its own data.",
+               "How to standardise the inputs. all uses one mean and deviation for all values, and "
+               "feature one per feature, both over the data of all boards. With board, each board "
+               "standardises inputs and targets with its own statistics.",
                "\"feature\""};
   info.type = "word";
   info.allowed = config::join(words);
@@ -230,10 +229,10 @@ void add_columns(Keys& keys) {
 void add_distribution(Keys& keys) {
   keys.word<Distribution>(
       {"data.distribution",
-       "auto: the run begins with the plain majority, and changes to votes with a carry if the "
-       "boards' data differ. equal: always the plain majority. unequal: boards take local steps "
-       "between votes, which suits slow links. Determines the defaults of training.local_steps, "
-       "training.noise and vote.feedback.",
+       "How similar the boards' data are. auto starts with the plain majority, and switches to "
+       "votes with a carry if the data differ. equal always uses the plain majority. With unequal, "
+       "boards take local steps between votes, which suits slow links. Sets the defaults of "
+       "training.local_steps, training.noise and vote.feedback.",
        "\"auto\"",
        {},
        {},

@@ -237,7 +237,7 @@ Status check_overrides(const JobOverrides& overrides) {
 Result<Job> with_overrides(const Job& job, const JobOverrides& overrides) {
   Job changed = job;
   if (const auto applied = job_detail::apply(changed, overrides); !applied) return applied.error();
-  config::Problems problems("command line over the job");
+  config::Problems problems("job with command-line overrides");
   check_job(changed, {}, problems);
   if (!problems.none()) return problems.to_error();
   return changed;
@@ -254,24 +254,21 @@ Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
   if (external_parameters(job->model) > 0 && job->start.empty())
     return Error{ErrorKind::Missing,
                  file +
-                     ": model.start: is missing, but an external model needs the file that it "
-                     "begins with: signet.save() of signet.py writes it"};
+                     ": model.start: is missing, but an external model needs a file with its "
+                     "initial parameters; write one with signet.save() from signet.py"};
   return with_overrides(*job, overrides);
 }
 
 Status check_test_data(const Job& job, bool has_test_data) {
   if (has_test_data && std::ranges::any_of(job.model.layers, &LayerSpec::local))
-    return Error{
-        ErrorKind::Mismatch,
-        "each board has layers of its own (trainable = \"local\"), so that test data here "
-        "cannot show how good its model is; leave out --data, and have each board hold out "
-        "samples with evaluate.holdout = 0.1"};
+    return Error{ErrorKind::Mismatch,
+                 "the coordinator cannot evaluate a model with per-board layers (trainable = "
+                 "\"local\"); leave out --data, and set evaluate.holdout = 0.1"};
   if (has_test_data || job.evaluate.holdout) return {};
   if (!job.stop.target_accuracy && !job.stop.patience) return {};
-  return Error{
-      ErrorKind::Mismatch,
-      "stop.target_accuracy and stop.patience need test data; give --data, have each board "
-      "hold out samples with evaluate.holdout = 0.1 in the job, or leave them out"};
+  return Error{ErrorKind::Mismatch,
+               "stop.target_accuracy and stop.patience need test data; give --data, set "
+               "evaluate.holdout = 0.1 in the job, or remove these keys"};
 }
 
 std::size_t normalised_count(const Job& job) {

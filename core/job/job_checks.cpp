@@ -126,14 +126,14 @@ void check_formats(const Job& job, Rules& rules) {
   only(!data.feature_columns.empty(), "features", "columns with names");
   only(!data.missing_codes.empty(), "missing", "missing values");
   only(data.unreadable_max != kUnreadableMax, "bad_lines", "samples that can be skipped");
-  only(data.channels_last, "channels", "its channels last");
+  only(data.channels_last, "channels", "a choice of channel order");
   only(data.outliers != OutlierRule::Auto, "outliers", "outliers");
   only(data.gathers_classes, "gather", "names of classes to gather");
   only(data.series.windows(), "window", "rows");
-  only(!data.series.group_column.empty(), "group", "such columns");
-  only(data.series.gap_s > 0, "gap_s", "such columns");
-  only(!data.series.time_features.empty(), "time", "such columns");
-  only(!data.series.time_columns.empty(), "time_column", "such columns");
+  only(!data.series.group_column.empty(), "group", "named columns");
+  only(data.series.gap_s > 0, "gap_s", "named columns");
+  only(!data.series.time_features.empty(), "time", "named columns");
+  only(!data.series.time_columns.empty(), "time_column", "named columns");
   only(data.series.forecasts(), "ahead", "forecasts");
   only(!data.table.categories.empty(), "categories", "columns of words");
   only(!data.table.header.empty(), "header", "columns with names");
@@ -187,7 +187,7 @@ void check_series(const Job& job, Rules& rules) {
   rules.need(series.windows() || job.data.table.interval_ms > 0 ||
                  (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
-             "is given, but without data.window each row is a sample of its own: leave it out");
+             "is given, but without data.window each row is a separate sample: leave it out");
   if (!series.windows() || job.model.input.empty()) return;
   const std::string rows = std::to_string(series.rows);
   std::size_t inputs = 1;
@@ -252,20 +252,20 @@ void check_training(const Job& job, Rules& rules) {
              "use guarded, or training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
-             "is secant, but agents take local steps, whose rate has no L: leave it out, or use "
+             "is secant, which is not used with local steps: leave it out, or use "
              "training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) ||
                  kind == ControllerKind::Paper || kind == ControllerKind::Guarded,
              {"rate.smoothness", "rate.controller"},
-             "is secant, which agents would measure for nothing: only rate.controller = "
-             "\"guarded\" and \"paper\" divide by L");
+             "is secant, which has no effect here: only rate.controller = \"guarded\" and "
+             "\"paper\" divide by L");
 }
 
 void check_round(const Job& job, Rules& rules) {
   const auto& round = job.round;
   rules.need(round.quorum <= round.agents, {"round.quorum", "round.agents"},
              "is " + std::to_string(round.quorum) + ", more than round.agents = " +
-                 std::to_string(round.agents) + ": no round could ever close");
+                 std::to_string(round.agents) + ": no round could ever finish");
   rules.need(round.deadline_min <= round.deadline_max,
              {"round.deadline_min_s", "round.deadline_max_s"},
              "is " + seconds_text(round.deadline_min) +
@@ -278,7 +278,7 @@ void check_round(const Job& job, Rules& rules) {
                  " agents, and round.agents is " + std::to_string(round.agents) + ": use equal");
   rules.need(round.silence >= 2 * round.heartbeat, {"round.silence_s", "round.heartbeat_s"},
              "is " + seconds_text(round.silence) + "; it must be twice round.heartbeat_s = " +
-                 seconds_text(round.heartbeat) + " at least, or agents that are well are lost");
+                 seconds_text(round.heartbeat) + " at least, or healthy agents are dropped");
 }
 
 void check_stop(const Job& job, Rules& rules) {

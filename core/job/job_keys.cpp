@@ -81,12 +81,11 @@ Key<Job> layers_key() {
 /// Only written if it is set, so that earlier versions can read all other jobs.
 Key<Job> start_key() {
   const config::TextRule rule = config::path_rule();
-  KeyInfo info{
-      "model.start",
-      "Model file (.safetensors) that the run starts from, relative to the job file. Layers "
-      "of the same name or shape are taken from it (docs/model.md), the others start at "
-      "random.",
-      "\"last-month.safetensors\""};
+  KeyInfo info{"model.start",
+               "Model file (.safetensors) that the run starts from, relative to the job file. "
+               "Layers with the same name or shape are loaded from it (docs/model.md); the others "
+               "are initialised at random.",
+               "\"last-month.safetensors\""};
   info.type = "text";
   info.allowed = rule.allowed;
   return {info,
@@ -105,8 +104,8 @@ void add_model(Keys& keys) {
   };
   keys.word<LossKind>(
       {"model.loss",
-       "Loss of the training: cross entropy of the labels, squared error of the targets, or "
-       "squared error of the reconstructed input."},
+       "Loss function: cross entropy of the labels, squared error of the targets, or squared error "
+       "of the reconstructed input."},
       {loss(LossKind::SoftmaxCrossEntropy), loss(LossKind::MeanSquaredError),
        loss(LossKind::Reconstruction)},
       [](auto& job) -> auto& { return job.model.loss; });
@@ -124,10 +123,11 @@ KeyInfo by_distribution(const char* path, const char* description, const char* e
 
 void add_local(Keys& keys) {
   keys.integer(
-      by_distribution("training.local_steps",
-                      "1: agents vote on their gradient. More: each takes this number of local "
-                      "steps, each with its own batch, and votes on the change.",
-                      "1", "10"),
+      by_distribution(
+          "training.local_steps",
+          "Local steps per round. With 1, agents vote on their gradient. With more, each agent "
+          "takes that many steps on separate batches and votes on the resulting change.",
+          "1", "10"),
       {1, 10000, "steps"}, [](auto& job) -> auto& { return job.training.local_steps; });
   keys.number(
       {"training.local_rate",
@@ -139,15 +139,14 @@ void add_local(Keys& keys) {
        "0.02, or 0.05 for local steps with vote.feedback"},
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
-      by_distribution(
-          "training.noise",
-          "Width of the random noise that is added before taking signs, relative to the mean "
-          "absolute value: the signs of small values then depend on their size.",
-          "0", "2"),
+      by_distribution("training.noise",
+                      "Range of the random noise added before taking signs, relative to the mean "
+                      "absolute value. With noise, a larger value is more likely to keep its sign.",
+                      "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
   keys.number(
       {"training.error_feedback",
-       "Share of the signs' error that an agent adds to its next vote.",
+       "Fraction of the quantisation error that an agent adds to its next vote.",
        "0.5",
        {},
        {},
@@ -162,8 +161,9 @@ Key<Job> feedback_key() {
   static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info = by_distribution(
       "vote.feedback",
-      "What is kept of earlier votes: nothing, the remainder that majorities leave out, or a carry "
-      "on each agent. Replaces training.error_feedback. With auto, leave it out: the run chooses.",
+      "Error feedback between rounds: none, remainder (the coordinator keeps what the majority "
+      "left out) or carry (each agent keeps what its signs left out). Replaces "
+      "training.error_feedback. Leave it unset with data.distribution = \"auto\".",
       "\"none\"", "\"remainder\"");
   info.type = "word";
   info.allowed = config::join(words);
@@ -201,10 +201,11 @@ Key<Job> balance_key() {
 
 void add_training(Keys& keys) {
   keys.integer(
-      {"training.batch", "Samples that each agent draws for one vote."}, {1, 65536, "samples"},
+      {"training.batch", "Batch size: samples per agent and vote."}, {1, 65536, "samples"},
       [](auto& job) -> auto& { return job.training.batch; });
   keys.integer(
-      {"training.micro_batches", "Parts of the batch, to estimate how often a sign is wrong."},
+      {"training.micro_batches",
+       "Number of micro-batches per batch, used to estimate how often a sign is wrong."},
       {2, kMicroBatchesMax, "parts"},
       [](auto& job) -> auto& { return job.training.micro_batches; });
   keys.custom(balance_key());
@@ -212,7 +213,7 @@ void add_training(Keys& keys) {
       {"training.momentum", "Weight of earlier gradients in a vote (local_steps = 1)."},
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
   keys.word<ZeroRule>(
-      {"training.zero", "Vote for a gradient of exactly 0."},
+      {"training.zero", "How to vote when a gradient is exactly 0."},
       {{"random", ZeroRule::Random}, {"abstain", ZeroRule::Abstain}},
       [](auto& job) -> auto& { return job.training.zero; });
   keys.number(
@@ -226,13 +227,13 @@ void add_training(Keys& keys) {
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
-      {"vote.tie", "Result of an equal vote: a random sign, no step, or the previous sign."},
+      {"vote.tie", "Result of a tied vote: a random sign, no step, or the previous sign."},
       {{"random", TieRule::Random}, {"hold", TieRule::Hold}, {"previous", TieRule::Previous}},
       [](auto& job) -> auto& { return job.tie; });
   keys.word<VoteWeights>(
       {"vote.weights",
-       "Weights of votes: all equal, or by how often an agent's signs are right, estimated from "
-       "mismatches between agents. Votes that are mostly wrong count reversed."},
+       "How votes are weighted: equally, or by each agent's reliability, which is estimated from "
+       "disagreements between agents. Votes that are mostly wrong are inverted."},
       {{"equal", VoteWeights::Equal}, {"mismatch", VoteWeights::Mismatch}},
       [](auto& job) -> auto& { return job.weights; });
   keys.custom(feedback_key());
@@ -241,8 +242,8 @@ void add_training(Keys& keys) {
 Key<Job> value_key() {
   static const config::NumberRange range{1e-12, 1000, ""};
   KeyInfo info{"rate.value",
-               "Only for fixed: the rate, required; for cosine: the first rate, required; and for "
-               "inverse_sqrt: the numerator of value / sqrt(stop.rounds), 1 unless given.",
+               "Learning rate. Required for the controllers fixed and cosine (as the initial "
+               "rate). inverse_sqrt uses value / sqrt(stop.rounds), with a default value of 1.",
                "0.0003"};
   info.type = "number";
   info.allowed = config::allowed_text(range);
@@ -258,9 +259,10 @@ Key<Job> value_key() {
 
 Key<Job> smoothness_key() {
   static const config::NumberRange range{0, 1e18, "", true};
-  KeyInfo info{"rate.smoothness",
-               "L of the paper's equation (1), by which guarded and paper divide: the number of "
-               "parameters, a number, or what agents measure along the voted steps."};
+  KeyInfo info{
+      "rate.smoothness",
+      "Smoothness constant L in the paper's equation (1), for the controllers guarded and paper: a "
+      "number, dimension (the number of parameters) or secant (measured by the agents)."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
   return {info,
@@ -284,8 +286,9 @@ Key<Job> smoothness_key() {
 void add_rate(Keys& keys) {
   keys.word<ControllerKind>(
       {"rate.controller",
-       "Method for the step size: equation (1) of the paper with a safeguard, equation (1) alone, "
-       "a fixed rate, Theorem 1 of the paper, or a rate that falls to 0 as half a cosine."},
+       "How the learning rate is chosen: guarded (the paper's equation (1) with a safeguard), "
+       "paper (equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) or cosine (cosine "
+       "decay to 0)."},
       {{"guarded", ControllerKind::Guarded},
        {"paper", ControllerKind::Paper},
        {"fixed", ControllerKind::Fixed},
@@ -295,13 +298,14 @@ void add_rate(Keys& keys) {
   keys.custom(value_key());
   keys.custom(smoothness_key());
   keys.word<Statistic>(
-      {"rate.statistic", "Agents' estimate of the sum in equation (1)."},
+      {"rate.statistic", "How agents estimate the sum in the paper's equation (1)."},
       {{"local", Statistic::Local}, {"cross", Statistic::Cross}},
       [](auto& job) -> auto& { return job.rate.statistic; });
   keys.word<Horizon>(
       {"rate.horizon",
-       "Only for guarded: with rounds, the rate falls to 0 towards stop.rounds; open is for runs "
-       "that end for another reason, and the rate falls with the square root of the round."},
+       "Learning rate decay of the controller guarded. With rounds, the rate decays to 0 at "
+       "stop.rounds. With open, it decays as 1 / sqrt(round), for runs that end on another "
+       "condition."},
       {{"rounds", Horizon::Rounds}, {"open", Horizon::Open}},
       [](auto& job) -> auto& { return job.rate.horizon; });
 }
@@ -323,7 +327,7 @@ void add_round(Keys& keys) {
       {"round.deadline_max_s", "Upper limit of the adaptive deadline of a round."},
       {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_max; });
   wait(
-      {"round.heartbeat_s", "Interval of heartbeats (up to a quarter more or less)."},
+      {"round.heartbeat_s", "Interval between heartbeats, with up to 25 % jitter."},
       {0.01, 3600, "s"}, [](auto& job) -> auto& { return job.round.heartbeat; });
   wait(
       {"round.silence_s", "An agent is lost after this time without a message."},
@@ -344,15 +348,15 @@ void add_stop(Keys& keys) {
       .may_change = true;
   keys.integer(
           {"stop.patience",
-           "Stop after this number of evaluations without a better test accuracy, or, without "
-           "classes, a smaller test loss.",
+           "Stop after this number of evaluations without improvement in test accuracy (or in test "
+           "loss, if there are no classes).",
            "10"},
           {1, 1000000, "evaluations"}, [](auto& job) -> auto& { return job.stop.patience; })
       .may_change = true;
   keys.number(
           {"stop.wall_time_s",
-           "Stop after this training time, over all restarts. Time without enough active agents "
-           "for a round does not count.",
+           "Stop after this training time, across restarts. Time without enough active agents for "
+           "a round does not count.",
            "3600"},
           {0.001, 1e9, "s"}, [](auto& job) -> auto& { return job.stop.wall_time; })
       .may_change = true;
@@ -365,7 +369,7 @@ void add_state(Keys& keys) {
       .may_change = true;
   keys.word<Durability>(
           {"state.durability",
-           "State after a power cut: the last published round, or the last snapshot (faster)."},
+           "What survives a power cut: the last published round, or the last snapshot (faster)."},
           {{"round", Durability::Round}, {"snapshot", Durability::Snapshot}},
           [](auto& job) -> auto& { return job.state.durability; })
       .may_change = true;
@@ -378,27 +382,27 @@ void add_state(Keys& keys) {
   // model.
   keys.number(
       {"evaluate.holdout",
-       "Share of its samples that each board keeps out of its training, always the same ones, to "
-       "measure the model on them: for a fleet whose coordinator has no test data.",
+       "Fraction of each board's samples that is held out from training to evaluate the model. The "
+       "split is fixed. Use it if the coordinator has no test data.",
        "0.1"},
       {0, 0.5, "", true}, [](auto& job) -> auto& { return job.evaluate.holdout; });
 }
 
 Keys make_keys() {
   Keys keys(
-      "A training job of Signet: every key with its bounds and its default. The same for all "
-      "agents; the coordinator reads it and hands it out.",
+      "A Signet training job, with every key, its range and its default. The coordinator reads it "
+      "and sends it to all agents.",
       "`signet-coordinator sample-job` shows every key",
       {{"", ""},
-       {"data", "What everybody's data is."},
+       {"data", "Format and columns of the data on all boards."},
        {"model", "The network and its loss."},
        {"training", "How an agent computes its vote."},
-       {"vote", "How the coordinator counts."},
-       {"rate", "The step size of each round."},
-       {"round", "Who takes part, and how long anybody waits."},
-       {"stop", "When the training ends: at whichever comes first."},
+       {"vote", "How the coordinator counts the votes."},
+       {"rate", "The learning rate."},
+       {"round", "Number of agents, quorum and timeouts."},
+       {"stop", "Stop conditions; the first one that is met ends the run."},
        {"state", "What the coordinator saves."},
-       {"evaluate", "When the model is judged, and on what."}});
+       {"evaluate", "When and on which data the model is evaluated."}});
   add_top(keys);
   add_data_keys(keys);
   add_sound_key(keys);

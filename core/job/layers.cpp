@@ -51,7 +51,7 @@ void refuse_unknown_keys(const config::Table& table, const LayerRow& row,
       continue;
     const auto meant = config::nearest_word(entry.key, names);
     const std::string known =
-        names.empty() ? "it has none but type" : "it has " + config::join(names);
+        names.empty() ? "its only key is type" : "it has " + config::join(names);
     inside(place, config::printable(entry.key), entry.line)
         .refuse("unknown key of " + std::string(row.name) + "; " +
                 (meant ? "did you mean " + *meant + "?" : known));
@@ -188,8 +188,8 @@ std::string layer_text(const LayerSpec& layer) {
 std::string size_row(LayerKind kind, const SizeKey& key) {
   const config::IntegerRange range{key.low, key.high, key.unit};
   const std::string required = kind == LayerKind::Dense
-                                   ? "required, except in the last layer, which has the classes, "
-                                     "targets or inputs by default"
+                                   ? "required, except in the last layer, where it defaults to the "
+                                     "number of classes, targets or inputs"
                                    : "required";
   const std::string otherwise =
       key.otherwise == nullptr ? required : "default: " + std::string(key.otherwise);
@@ -245,8 +245,8 @@ std::string layer_markdown() {
               config::allowed_text(layers_detail::fraction_range()) + ", required";
     if (has_parameters(row.kind))
       keys +=
-          "; `trainable`: false leaves its parameters as they are, \"local\" gives each board its "
-          "own, default: true";
+          "; `trainable`: false freezes its parameters, \"local\" gives each board its own, "
+          "default: true";
     out += "| `" + std::string(row.name) + "` | " + (keys.empty() ? "none" : keys) + " | " +
            row.type->meaning + " |\n";
   }

@@ -95,7 +95,7 @@ Key<Job> backbone_input_key() {
 }
 
 Key<Job> backbone_pixels_key() {
-  KeyInfo info{"model.backbone_pixels", "The values of pixels that the backbone was trained with.",
+  KeyInfo info{"model.backbone_pixels", "Pixel scaling that the backbone was trained with.",
                "\"-1 to 1\""};
   info.type = "word";
   info.allowed = config::join(as_strings(kPixelScaleWords));
@@ -122,11 +122,10 @@ std::string sound_text(const SoundSpec& sound) {
 }
 
 void add_sound_key(config::KeyTable<Job>& keys) {
-  config::KeyInfo info{
-      "data.sound",
-      "Recordings are cut into clips of this length that begin every step_s, and become "
-      "spectrograms with this number of bands up to half the rate (audio; docs/sound.md).",
-      "{ seconds = 2, rate = 8000 }"};
+  config::KeyInfo info{"data.sound",
+                       "Audio settings: clip length (seconds), time between clip starts (step_s), "
+                       "sample rate (rate) and number of mel bands (bands) (audio; docs/sound.md).",
+                       "{ seconds = 2, rate = 8000 }"};
   info.type = "table";
   info.allowed =
       "seconds: 0.05 to 60; step_s: 0.01 to 3600, default: seconds; rate: 1000 to 96000 Hz; "
@@ -141,14 +140,14 @@ void add_backbone_keys(config::KeyTable<Job>& keys) {
   namespace detail = media_keys_detail;
   keys.custom(detail::text_key(
       {"model.backbone",
-       "A pretrained network (.onnx), relative to the job file, whose features of each photo are "
-       "the input of the layers (images; docs/photos.md). Agents get it from the coordinator.",
+       "Pretrained network (.onnx) that turns each photo into input features; the path is relative "
+       "to the job file (images; docs/photos.md). Agents get it from the coordinator.",
        "\"mobilenet.onnx\""},
       config::path_rule(), &MediaSpec::backbone_path));
   keys.custom(detail::backbone_input_key());
   keys.custom(detail::backbone_pixels_key());
   config::KeyInfo digest{"model.backbone_digest",
-                         "The digest that the backbone must have; a saved run keeps it.",
+                         "Expected digest of the backbone file; it is saved with the run.",
                          "\"0123456789abcdef\""};
   digest.default_text = "that of its file";
   const auto is_digest = [](std::string_view text) {

@@ -36,8 +36,8 @@ void read_window(Job& job, const Value& value, const Place& place) {
 
 Key<Job> window_key() {
   KeyInfo info{"data.window",
-               "Samples are this number of consecutive rows, and begin every step rows (csv, npy). "
-               "model.input is then [features, rows].",
+               "Sliding window: each sample has `rows` consecutive rows, and a new one starts "
+               "every `step` rows (csv, npy). model.input is then [features, rows].",
                "{ rows = 50, step = 10 }"};
   info.type = "table";
   info.allowed = "rows: 1 to 65536 rows; step: the same, default 1";
@@ -65,11 +65,10 @@ void read_ahead(Job& job, const Value& value, const Place& place) {
 }
 
 Key<Job> ahead_key() {
-  KeyInfo info{
-      "data.ahead",
-      "Makes the job a forecast: the targets are those of this time, or this number of rows, "
-      "after a window's last row. Their past is an input (csv).",
-      "\"24h\""};
+  KeyInfo info{"data.ahead",
+               "Forecast horizon: predict the targets this long, or this many rows, after a "
+               "window's last row. Past values of the targets are also inputs (csv).",
+               "\"24h\""};
   info.type = "text or integer";
   info.allowed = "a time in ms, s, min, h, d or w, or 1 to 1000000 rows";
   return {info, read_ahead, [](const Job& job) {
@@ -157,7 +156,7 @@ void read_time_columns(Job& job, const Value& value, const Place& place) {
   const bool one = std::holds_alternative<std::string>(value.data);
   auto names = config::read_texts(one ? Value{config::List{value}, value.line} : value, {}, place);
   if (!names) return;
-  if (names->size() > 2) return place.refuse("names more than the columns of date and time of day");
+  if (names->size() > 2) return place.refuse("can name at most two columns: date and time of day");
   job.data.series.time_columns = std::move(*names);
 }
 
@@ -178,8 +177,8 @@ Key<Job> time_column_key() {
 Key<Job> dates_key() {
   static const std::vector<std::string> words{"day_first", "month_first"};
   KeyInfo info{"data.dates",
-               "Which number of a date such as 05/06/2024 is the day; required for the weekday if "
-               "files have such dates (csv).",
+               "Order of day and month in dates such as 05/06/2024; required to derive the weekday "
+               "from such dates (csv).",
                "\"day_first\""};
   info.type = "word";
   info.allowed = config::join(words);

@@ -67,8 +67,8 @@ std::string categories_text(const Job& job) {
 
 Key<Job> categories_key() {
   KeyInfo info{"data.categories",
-               "Columns of words, with one input of 0 or 1 for each word. For a list of columns, "
-               "the words are gathered from all boards before the run (csv).",
+               "Categorical columns and their values, which are one-hot encoded. If only the "
+               "columns are listed, the values are collected from all boards before the run (csv).",
                R"({ wind = ["N", "E", "S", "W"] })"};
   info.type = "table or list of texts";
   info.allowed = "at most " + std::to_string(kCategoryWordsMax) + " words a column";
@@ -92,11 +92,10 @@ Key<Job> header_key() {
 
 Key<Job> label_from_key() {
   static const std::vector<std::string> words{"column", "file", "folder"};
-  KeyInfo info{
-      "data.label_from",
-      "Where rows get their label: from the column data.label, from the name of their file "
-      "(walk_01.csv), or from that of its folder (csv).",
-      "\"file\""};
+  KeyInfo info{"data.label_from",
+               "Source of the labels: the column data.label, the file name (walk_01.csv) or the "
+               "folder name (csv).",
+               "\"file\""};
   info.type = "word";
   info.allowed = config::join(words);
   info.default_text = "\"column\"";
@@ -116,8 +115,8 @@ Key<Job> interval_key() {
       "a time such as \"30s\", \"5min\" or \"1h\"",
       [](std::string_view text) { return parse_time_span(text).has_value(); }};
   KeyInfo info{"data.interval",
-               "Combines readings to one row in this time. A long table, with a line for each "
-               "reading, gets a column for each sensor (csv).",
+               "Combine the readings in each interval of this length into one row. A long table "
+               "(one line per reading) gets one column per sensor (csv).",
                "\"5min\""};
   info.type = "text";
   info.allowed = rule.allowed;
@@ -134,8 +133,8 @@ Key<Job> interval_key() {
 
 Key<Job> sensor_column_key() {
   KeyInfo info{"data.sensor_column",
-               "Column of a long table that names the sensor of a reading, or several whose cells "
-               "are joined by points; by default found by its name (csv).",
+               "Column of a long table that names the sensor, or several columns whose values are "
+               "joined with dots; by default found by its name (csv).",
                "\"device\""};
   info.type = "text or list of texts";
   info.allowed = name_rule().allowed;

@@ -46,12 +46,12 @@ const Kernels& choose_kernels() {
     }
     if (!table.available()) continue;
     if (kernels::answers_rightly(table)) return table;
-    std::fprintf(stderr, "kernels '%.*s' gave a wrong answer to a known question; not used\n",
+    std::fprintf(stderr, "kernels '%.*s' failed the self-test and are not used\n",
                  static_cast<int>(table.name.size()), table.name.data());
   }
   std::string names;
   for (const Kernels& table : all_kernels()) names += " " + std::string(table.name);
-  std::fprintf(stderr, "SIGNET_KERNELS=%s is none of:%s\n", forced != nullptr ? forced : "",
+  std::fprintf(stderr, "SIGNET_KERNELS=%s is not one of:%s\n", forced != nullptr ? forced : "",
                names.c_str());
   SIGNET_CHECK(false, "no usable kernels");
 }

@@ -79,7 +79,7 @@ std::uint64_t memory_total() {
 Result<std::uint64_t> space_left(const std::string& folder) {
   struct statvfs about = {};
   if (::statvfs(folder.c_str(), &about) != 0)
-    return system_error(errno, folder, "cannot be looked at");
+    return system_error(errno, folder, "cannot be accessed");
   return std::uint64_t{about.f_bavail} * about.f_frsize;
 }
 
@@ -115,7 +115,7 @@ Status become_user(const std::string& name) {
     return Error{ErrorKind::Missing, "there is no user " + name + "; install the package again"};
   const auto [uid, gid] = std::pair(user->pw_uid, user->pw_gid);
   if (::initgroups(name.c_str(), gid) != 0 || ::setgid(gid) != 0 || ::setuid(uid) != 0)
-    return system_error(errno, "user " + name, "becoming it failed");
+    return system_error(errno, "user " + name, "cannot switch to this user");
   return {};
 }
 

@@ -15,7 +15,7 @@ const char* remedy_for(int number) {
     case EROFS: return "; remount it for writing or choose another path";
     case EISDIR: return "; name a file, not a folder";
     case ENOSPC:
-    case EDQUOT: return "; make room there or choose another path";
+    case EDQUOT: return "; free some disk space or choose another path";
     case EMFILE:
     case ENFILE: return "; raise the limit of open files (ulimit -n)";
     case EIO: return "; check the device";

@@ -17,12 +17,12 @@ Status check_data(const ModelCard& card, const Dataset& data) {
   if (data.size() == 0) return mismatch("the data have no samples");
   if (data.features_count() != card.inputs_count())
     return mismatch("the data have " + std::to_string(data.features_count()) +
-                    " features a sample, the model " + std::to_string(card.inputs_count()));
+                    " features per sample, the model " + std::to_string(card.inputs_count()));
   if (card.model.loss == LossKind::SoftmaxCrossEntropy && data.labels().empty())
     return mismatch("the data have no labels to compare with");
   if (card.model.loss == LossKind::MeanSquaredError && data.targets_count() != card.model.outputs)
     return mismatch("the data have " + std::to_string(data.targets_count()) +
-                    " targets a sample, the model " + std::to_string(card.model.outputs));
+                    " targets per sample, the model " + std::to_string(card.model.outputs));
   return {};
 }
 
@@ -90,7 +90,7 @@ class Judge {
     if (loss > 0 && !(result_.loss < loss))
       quality.warnings.push_back(
           "The model is no better than the trivial answer (" + quality.trivial +
-          "). If these data are normal, train for more rounds, or with a wider narrowest layer.");
+          "). If these data are normal, train for more rounds, or widen the bottleneck layer.");
   }
 
   void count_class(const Predictions& found, std::size_t i) {

@@ -82,21 +82,21 @@ class Run final : public SampleSink {
     if (written && *written) return {};
     if (!written) code_ = fail(ExitCode::Other, written.error());
     output_ended_ = true;
-    return Error{ErrorKind::Unavailable, "the output has ended"};
+    return Error{ErrorKind::Unavailable, "the output was closed"};
   }
 
   void tell_outside() {
     if (std::exchange(outside_told_, outside_) < outside_)
-      io_.warn(std::to_string(outside_) +
-               " values lie outside the range that the model knows, so their predictions are "
-               "unreliable");
+      io_.warn(
+          std::to_string(outside_) +
+          " values are outside the model's training range, so their predictions are unreliable");
   }
 
   void sum_up() {
     if (unreadable_ > 1)
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
     if (missing_ > 0)
-      io_.warn(std::to_string(missing_) + " missing values were taken as in the training");
+      io_.warn(std::to_string(missing_) + " missing values were filled in, as in training");
     tell_outside();
   }
 

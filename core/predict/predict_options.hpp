@@ -21,30 +21,28 @@ struct PredictArguments {
 template <typename App>
 App* add_predict(App& app, PredictArguments& into) {
   PredictOptions& options = into.options;
-  auto* predict = app.add_subcommand(
-      "predict", "Apply a trained model to data: a line out for each sample in, at once.");
+  auto* predict =
+      app.add_subcommand("predict", "Run a model on data and print one prediction per sample.");
   predict->add_option("model", options.model, "Trained model (.safetensors)")
       ->required()
       ->type_name("MODEL");
   predict
       ->add_option("data", into.data,
-                   "Files, folders or patterns, as for training; default: -, the standard input")
+                   "Files, folders or patterns, as for training; default: - (standard input)")
       ->type_name("DATA");
-  predict->add_flag("--json", options.json, "Print an object a line in place of CSV");
+  predict->add_flag("--json", options.json, "Print JSON Lines instead of CSV");
   predict->add_flag("--probabilities", options.all_probabilities,
                     "Print the probability of every class");
   predict
       ->add_option("--false-alarms", into.false_alarms,
-                   "Share of normal samples that may be called anomalies; default: 1%")
+                   "Fraction of normal samples that may be flagged as anomalies; default: 1%")
       ->type_name("SHARE");
   predict
-      ->add_option("--normal", options.normal,
-                   "Normal data that the threshold for anomalies follows from, in place of what "
-                   "the model knows")
+      ->add_option(
+          "--normal", options.normal,
+          "Compute the anomaly threshold from these normal data, instead of using the model's")
       ->type_name("FILE");
-  predict
-      ->add_option("--job", options.job,
-                   "Job file of a model that does not say which layers it has")
+  predict->add_option("--job", options.job, "Job file, for models without layer metadata")
       ->type_name("JOB");
   return predict;
 }

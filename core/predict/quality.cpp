@@ -34,9 +34,9 @@ std::string against_trivial(const Quality& q) {
            ", but it finds rare classes. Judge it by their recall and precision.";
   return "The model is no better than " + trivial +
          ". Train for more rounds, and check that the inputs determine the " +
-         (classifies
-              ? "label."
-              : "targets. If boards have levels of their own, try data.normalise = \"board\".");
+         (classifies ? "label."
+                     : "targets. If the values have a different offset on each board, try "
+                       "data.normalise = \"board\".");
 }
 
 bool is_worse_than_start(const Quality& q) {
@@ -88,8 +88,8 @@ void add_warnings(Quality& quality) {
     quality.warnings.push_back(std::move(text));
   if (quality_detail::is_worse_than_start(quality))
     quality.warnings.emplace_back(
-        "The model is worse than its start. Keep the starting model, or train again with a smaller "
-        "rate, or with trainable = false in its first layers.");
+        "The model is worse than before training. Keep the starting model, or train again with a "
+        "lower learning rate, or with trainable = false in its first layers.");
 }
 
 }  // namespace signet

@@ -37,18 +37,17 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
   if (quantiles->empty()) {
     const std::string text =
         options.model +
-        ": has no threshold for anomalies, because it does not say how large its errors are on "
-        "normal data; use a board's copy of the model, or name a file of normal data: --normal "
-        "FILE";
+        ": has no threshold for anomalies, because it was not evaluated on normal data; use a "
+        "board's copy of the model, or name a file of normal data: --normal FILE";
     if (options.false_alarms) return Error{ErrorKind::Missing, text};
     io.warn(text);
     return std::optional<double>();
   }
   const double share = options.false_alarms.value_or(0.01);
   if (share < quantiles->back().share_above)
-    io.warn("the normal data are too few for so rare false alarms: about " +
+    io.warn("there are too few normal data for this false alarm rate, which needs about " +
             std::to_string(static_cast<std::uint64_t>(1 / quantiles->back().share_above)) +
-            " samples; the largest of their errors is the threshold");
+            " samples; using their largest error as the threshold");
   return std::optional(threshold_for(*quantiles, share));
 }
 

@@ -180,9 +180,9 @@ class HeldSound final : public SoundReader {
 Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes bytes) {
   for (bool more = true; more;) {
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)
-      return Error{ErrorKind::Mismatch,
-                   "has more than 256 MiB, which only uncompressed WAV may have; convert or divide "
-                   "it"};
+      return Error{
+          ErrorKind::Mismatch,
+          "has more than 256 MiB, which only uncompressed WAV may have; convert or split it"};
     const auto read = read_more(from, bytes);
     if (!read) return read.error();
     more = *read;
@@ -191,9 +191,9 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
   auto sound = std::make_unique<MemorySound>(bytes, SF_INFO{});
   if (!sound->is_open() && is_sound(bytes)) return damaged("is damaged or cut short");
   if (!sound->is_open())
-    return Error{ErrorKind::Malformed,
-                 "is no WAV, FLAC, Ogg, MP3 or AIFF file; convert it, as with `ffmpeg -i FILE "
-                 "NEW.wav`"};
+    return Error{
+        ErrorKind::Malformed,
+        "is not a WAV, FLAC, Ogg, MP3 or AIFF file; convert it, as with `ffmpeg -i FILE NEW.wav`"};
   if (auto form = check_form(static_cast<std::size_t>(sound->info().samplerate),
                              static_cast<std::size_t>(sound->info().channels));
       !form)
@@ -222,7 +222,7 @@ Result<std::unique_ptr<SoundReader>> SoundReader::open(SoundBytes bytes) {
     if (!more) return more.error();
     if (is_wav(start)) header = read_wav_header(start);
     if (!header && is_wav(start) && (!*more || start.size() > detail::kHeaderBytesMax))
-      return detail::damaged("is damaged or cut short: its header does not lead to samples");
+      return detail::damaged("is damaged or cut short: no samples follow its header");
     if (!*more) break;
   }
   if (!header) return detail::open_held(bytes, std::move(start));
@@ -244,7 +244,7 @@ Result<std::vector<float>> SoundReader::next() {
   if (!values) return values;
   std::vector<float>& samples = *values;
   if (!std::ranges::all_of(samples, [](float value) { return std::abs(value) <= value_max; }))
-    return sound_reader_detail::damaged("is damaged: it has samples that are no usable numbers");
+    return sound_reader_detail::damaged("is damaged: it has invalid sample values");
   const std::size_t count = samples.size() / channels_;
   for (std::size_t i = 0; channels_ > 1 && i < count; ++i) {
     float sum = 0;

@@ -84,27 +84,26 @@ Result<Combine> parse_combine(std::string_view text) {
 Status check(const BaselineSpec& spec) {
   if (!std::isfinite(spec.rate) || spec.rate <= 0) return wrong(spec, "the rate must be above 0");
   if (spec.method == Method::Centralised && spec.schedule != Schedule::Constant)
-    return wrong(spec, "the job's controller says the rate; a schedule has no part in it");
+    return wrong(spec,
+                 "the job's rate controller sets the learning rate, so a schedule cannot be used");
   if (!(spec.momentum >= 0 && spec.momentum < 1))
     return wrong(spec, "momentum must be 0 to below 1");
   if (spec.momentum > 0 && !has_momentum(spec.method))
-    return wrong(spec,
-                 "there is no momentum to set; sgd, signsgd, fedavg and its variants have one");
+    return wrong(spec, "momentum is only for sgd, signsgd, fedavg and its variants");
   if (spec.local_steps < 1 || spec.local_steps > kLocalStepsMax)
     return wrong(spec, "local steps must be 1 to " + std::to_string(kLocalStepsMax));
   if (spec.local_steps > 1 && !has_local_steps(spec.method))
-    return wrong(spec, "there are no local steps; fedavg, its variants and scaffold have some");
+    return wrong(spec, "local steps are only for fedavg, its variants and scaffold");
   if (!std::isfinite(spec.mu) || spec.mu < 0) return wrong(spec, "mu must not be negative");
   if (spec.mu > 0 && spec.method != Method::FedProx) return wrong(spec, "only fedprox has a mu");
   const bool all_honest_and_there =
       spec.combine == Combine::Mean && spec.liars.share == 0 && spec.presence == PresenceSpec{};
   if (!all_honest_and_there && !has_local_steps(spec.method))
-    return wrong(spec,
-                 "only methods with local steps have liars, absent agents and ways to combine");
+    return wrong(spec, "liars, absent agents and --combine are only for methods with local steps");
   if (spec.liars.share > 0 && spec.liars.kind == LieKind::Boast)
-    return wrong(spec, "there are no held-out samples to boast of");
+    return wrong(spec, "boast needs held-out samples");
   for (const std::size_t batch : spec.batches)
-    if (batch == 0) return wrong(spec, "a batch has one sample at least");
+    if (batch == 0) return wrong(spec, "a batch needs at least one sample");
   return {};
 }
 

@@ -58,7 +58,7 @@ TEST_CASE("fleet commands find the coordinator like signet status", "[cli]") {
   CHECK(command.asked.json);
   CHECK(command.asked.timeout == std::chrono::milliseconds(500));
   check_usage({"revoke", "ada", "--timeout-s", "0"}, "--timeout-s");
-  check_usage({"rename", "a", "b", "--state", "s", "--control", "c"}, "give one of them");
+  check_usage({"rename", "a", "b", "--state", "s", "--control", "c"}, "cannot be used together");
 }
 
 }  // namespace fleet_options_test

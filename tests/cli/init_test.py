@@ -58,7 +58,7 @@ class Init(Workbench):
                                        "features": ["co2", "rain"], "categories": ["door"]})
         self.assertEqual((job["name"], job["round"]["agents"], job["evaluate"]["holdout"]), ("state", 2, 0.1))
         for line in (r"id +left out +it is named like an identifier", r"time +time +usually 1h",
-                     r"n +left out +it counts", r"note +left out +too many words",
+                     r"n +left out +it counts", r"note +left out +too many different values",
                      r"spare +left out +it has no values",
                      r"floor +left out +it is constant", r"door +category +2 words: 'open', 'shut'"):
             self.assertRegex(self.log, line)
@@ -169,7 +169,7 @@ class Init(Workbench):
 
     def test_photos_without_classes_need_a_backbone(self) -> None:
         self.run_command(["python3", str(ROOT / "examples/photos/make_data.py")])
-        self.assertIn("need --backbone", self.refusal("new", code=4))
+        self.assertIn("needs --backbone", self.refusal("new", code=4))
         self.write("b.onnx", "no network")
         self.assertIn("--backbone: ", self.refusal("boards/belt", "--backbone", "b.onnx", code=4))
 
@@ -187,7 +187,7 @@ class Init(Workbench):
                 ("a.csv --label state,door", 4, "takes one column"),
                 ("a.csv --label state --ignore state", 4, "another option names 'state'"),
                 ("a.csv --label state --anomalies", 2, "one task"),
-                ("a.csv --forecast co2", 2, "need each other"),
+                ("a.csv --forecast co2", 2, "must be used together"),
                 ("a.csv --forecast co2 --ahead soon", 2, "a time such as 24h"),
                 ("a.csv --label-from sky", 2, "allowed: file, folder"),
                 ("a.csv --anomalies --window 0", 2, "must be 1 to"),
@@ -195,7 +195,7 @@ class Init(Workbench):
                 ("one.csv --forecast y --ahead 1h", 4, "as a number of rows"),
                 ("empty.csv --label a", 4, "no rows"),
                 ("other", 4, "no tables, sounds or photos"),
-                ("- --anomalies", 4, "save the data first"),
+                ("- --anomalies", 4, "save the data to a file first"),
                 ("gone.csv --anomalies", 4, "gone.csv")):
             with self.subTest(arguments):
                 self.assertRegex(self.refusal(*arguments.split(), code=code), words)

@@ -44,7 +44,7 @@ TEST_CASE("signet page and rounds take every option", "[cli]") {
 TEST_CASE("wrong options of signet page and rounds are named", "[cli]") {
   check_refused({"page", "--timeout-s", "0"}, "--timeout-s: is 0");
   check_refused({"page", "--csv"}, "--csv");
-  check_refused({"rounds", "--csv", "--json"}, "--csv and --json: give one of them");
+  check_refused({"rounds", "--csv", "--json"}, "--csv and --json cannot be used together");
   check_refused({"rounds", "--last", "0"}, "--last: is 0; must be 1 or more");
   check_refused({"rounds", "--last", "all"}, "--last: is 'all'");
 }

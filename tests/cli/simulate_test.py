@@ -42,7 +42,7 @@ class Simulate(Workbench):
         self.write("boards/.hidden.csv", "")
         result = self.simulate("--boards", "boards", "--test", "test.csv", "--compare", "--export", "m.onnx")
         self.assertEqual(result["agents"], 2)
-        self.assertIn("not taken for boards: 'README'", result["log"])
+        self.assertIn("these files are ignored: 'README'", result["log"])
         test, held_out = result["compare"]["test"], result["compare"]["held_out"]
         self.assertEqual(list(test["boards"]), ["cellar", "living-room"])
         self.assertEqual(test["samples"], 450)
@@ -107,7 +107,7 @@ class Simulate(Workbench):
             return self.signet("simulate", "job.toml", *arguments, code=code).stderr
 
         self.write_rooms()
-        self.assertIn("leave out --data", refusal("--boards", "boards", "--agents", "3", code=2))
+        self.assertIn("cannot be combined with --data", refusal("--boards", "boards", "--agents", "3", code=2))
         self.assertIn("ends in .safetensors or .onnx", refusal("--boards", "boards", "--export", "m.pt", code=2))
         self.assertIn("no/m.safetensors", refusal("--boards", "boards", "--export", "no/m.safetensors", code=3))
         self.assertIn("give a folder with", refusal("--boards", "test.csv", code=4))

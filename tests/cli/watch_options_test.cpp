@@ -50,7 +50,7 @@ TEST_CASE("wrong options of the watching commands end with code 2 and are named"
   for (const char* bad : {"0", "-1", "3601"})
     check_exit({"agents", "--timeout-s", bad}, ExitCode::Usage, "must be 0.1 to 3600 seconds");
   check_exit({"agents", "--state", "a", "--control", "b"}, ExitCode::Usage,
-             "--state and --control: give one of them");
+             "--state and --control cannot be used together");
 }
 
 TEST_CASE("the only control socket in a folder is taken, others want to be named", "[cli]") {

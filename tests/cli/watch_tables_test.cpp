@@ -72,12 +72,13 @@ TEST_CASE("the status of an inactive run shows how it ended, without agents", "[
   status.agents_known = 4;
   status.model = "/home/ada/run.safetensors";
   const std::string table = status_table(status);
-  CHECK(words_missing(table, {"done: 60 rounds done (no coordinator runs)\n", "60 of 60 done\n",
-                              "97.50 %\n", "4 known\n", "/home/ada/run.safetensors\n"}) == "");
+  CHECK(
+      words_missing(table, {"done: 60 rounds done (no coordinator is running)\n", "60 of 60 done\n",
+                            "97.50 %\n", "4 known\n", "/home/ada/run.safetensors\n"}) == "");
   for (const char* live : {"live", "bytes", "up for", "loss ratio"})
     CHECK(table.find(live) == std::string::npos);
   status.state = status.ended = "stopped";
-  CHECK(words_missing(status_table(status), {"  stopped (no coordinator runs)\n"}) == "");
+  CHECK(words_missing(status_table(status), {"  stopped (no coordinator is running)\n"}) == "");
 }
 
 TEST_CASE("the status names the rule, the worst board, classes and columns", "[cli]") {

@@ -72,7 +72,7 @@ TEST_CASE("a regression has targets in their own units", "[library]") {
   CHECK(model.predict(std::vector<float>(6000)) == std::vector<float>(3000, 20));
   CHECK(model.predict({}).empty());
   CHECK_THROWS_WITH(model.predict(std::vector<float>(3)),
-                    "samples of this model have 2 values, and 3 are no multiple of that");
+                    "samples of this model have 2 values, and 3 is not a multiple of that");
 }
 
 TEST_CASE("a model file that cannot be used is refused with the reason", "[library]") {

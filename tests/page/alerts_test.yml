@@ -15,7 +15,7 @@ tests:
           - exp_labels: { severity: warning, board: cellar }
             exp_annotations:
               summary: "Board cellar is silent, or has failed"
-              description: "signet agents says why; the training goes on without it while the quorum is there."
+              description: "signet agents shows why. Training continues without it as long as there is a quorum."
   - name: a replica that was replaced
     interval: 1m
     input_series:
@@ -29,7 +29,7 @@ tests:
           - exp_labels: { severity: warning, board: cellar }
             exp_annotations:
               summary: "The replica of board cellar differed and was replaced"
-              description: "Once is harmless. Where it happens again the board's memory or power supply is at fault."
+              description: "Once is harmless. If it happens again, check the board's memory and power supply."
       - { eval_time: 30m, alertname: SignetReplicaDiffers }
   - name: a quorum that is missing while a round is open
     interval: 1m
@@ -47,8 +47,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: signet, instance: a }
             exp_annotations:
-              summary: "The training waits: fewer boards than its quorum can vote"
-              description: "Ready boards: 1. signet agents says what the others do."
+              summary: "Training is stalled: too few boards for a quorum"
+              description: "Ready boards: 1. signet agents shows the state of the others."
   - name: a run without progress, and one that has ended
     interval: 1m
     input_series:
@@ -64,7 +64,7 @@ tests:
           - exp_labels: { severity: critical, job: signet, instance: a }
             exp_annotations:
               summary: "No round was done for 15 minutes"
-              description: "signet status says what the run waits for."
+              description: "signet status shows what the run is waiting for."
   - name: a planned pause of the quorum, and a pause that does not explain the wait
     interval: 1m
     input_series:
@@ -85,7 +85,7 @@ tests:
           - exp_labels: { severity: critical, job: signet, instance: a }
             exp_annotations:
               summary: "No round was done for 15 minutes"
-              description: "signet status says what the run waits for."
+              description: "signet status shows what the run is waiting for."
   - name: a coordinator that dies (a), that ends its run (b, c), and another program (d)
     interval: 1m
     input_series:
@@ -108,4 +108,4 @@ tests:
           - exp_labels: { severity: critical, job: signet, instance: a }
             exp_annotations:
               summary: "The coordinator does not answer"
-              description: "Look at its machine, and at systemctl status signet-coordinator."
+              description: "Check its machine, and run systemctl status signet-coordinator."

@@ -56,7 +56,7 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
     await soon("more rounds", async () => (await rounds(page)) > before);
     await soon("three boards", async () => /3 of 3 boards/.test(await text(page, "#taking-part")));
     await soon("a verdict", async () => !/Too early/.test(await text(page, "#learning")));
-    await soon("a comparison", async () => /not behind the trivial answer/.test(await text(page, "#quality")));
+    await soon("a comparison", async () => /at least as good as the trivial answer/.test(await text(page, "#quality")));
     assert.match(await text(page, "#quality"), /Accuracy on the test data: \d/);
     assert.match(await text(page, "#classes"), /Confusion matrix on the test data/);
     assert.match(await text(page, "#quality"), /Trivial answer\s+33\.3 % \(always '0'\)/);
@@ -66,7 +66,7 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
 
     await page.getByRole("link", { name: /board-1/ }).click();
     await page.waitForSelector("#board:not([hidden])");
-    await soon("the board's view", async () => /votes/.test(await text(page, "#board-state")));
+    await soon("the board's view", async () => /is voting/.test(await text(page, "#board-state")));
     assert.match(await text(page, "#board-facts"), /300 samples/);
     assert.ok(await fits(page), "a board's view is wider than a phone");
     await picture(page, "board");
@@ -150,7 +150,7 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     await shows(pages, "training", "#quality", /Accuracy on held-out samples[^]*much worse on cellar/);
     // docs/page.png
     if (pictures) await pages.laptop.screenshot({ path: join(pictures, "page.png"), fullPage: true, clip: { x: 0, y: 0, width: 1180, height: 1500 } });
-    assert.match(await text(page, "#waiting"), /Running, .* a second\s+Voting rule: majority/);
+    assert.match(await text(page, "#waiting"), /Running, .* per second\s+Voting rule: majority/);
     assert.deepEqual(await page.locator("#boards .name").allInnerTexts(), ["shed", "cellar", "attic", "kitchen"]);
     assert.equal(await page.locator("#boards li:nth-child(2) .good").count(), 0);
     assert.match(await text(page, "#differences"), /cellar\s+temperature\s+16\.\d\s+21\.\d/);
@@ -239,7 +239,7 @@ test("the page keeps the result of a run whose coordinator has ended", async () 
     for (const index of [0, 1]) fleet.startBoard(index);
     await watcher.goto(`${fleet.address}/#board/board-0`);
     await fleet.coordinator.ended;
-    await shows(pages, "ended", "#last-update", /has ended with its run/);
+    await shows(pages, "ended", "#last-update", /the coordinator has exited/);
     assert.match(await text(pages.phone, "#model"), /blobs\.safetensors/);
     assert.match(await text(pages.phone, "#taking-part"), /2 have taken part/);
     assert.equal(await pages.phone.locator("#trouble:visible, .bad:visible").count(), 0);

@@ -104,7 +104,7 @@ class Room {
 std::optional<Word> word_of(std::string_view remark) {
   constexpr std::pair<std::string_view, Word> kPhrases[] = {
       {"votes against the others", Word::Against},
-      {"signs are coins", Word::Coins},
+      {"votes look random", Word::Coins},
       {"cast the same vote", Word::Same},
       {"of its signs differ from the vote", Word::Differs}};
   for (const auto& [phrase, word] : kPhrases)

@@ -77,7 +77,8 @@ TEST_CASE("a round without enough agents is found before the run", "[fleet][pres
   const auto few = presence.check(7, 1000);
   REQUIRE_FALSE(few);
   CHECK(few.error().kind == ErrorKind::Mismatch);
-  CHECK(few.error().message.find("6 of 20 boards are there, and it needs 7") != std::string::npos);
+  CHECK(few.error().message.find("6 of 20 boards are online, but the round needs 7") !=
+        std::string::npos);
   // Runs that end for another reason may have any number of rounds.
   constexpr std::uint64_t kMany = 1'000'000'000'000;
   CHECK(presence.check(6, kMany));

@@ -273,7 +273,8 @@ TEST_CASE("a fleet with too few agents in a round is refused", "[fleet][presence
   options.presence.share = 0.33;
   const auto refused = simulate(job, blobs(960, 1), std::nullopt, options);
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.find("boards are there, and it needs 6") != std::string::npos);
+  CHECK(refused.error().message.find("boards are online, but the round needs 6") !=
+        std::string::npos);
   options.baseline = usual_spec(Method::FedAvg);
   CHECK(simulate(job, blobs(960, 1), std::nullopt, options));
   options.presence.share = 0.05;
@@ -310,7 +311,7 @@ TEST_CASE("a round that needs agents which are away ends the simulation", "[flee
   const auto refused = simulate(blobs_job(12, 60), blobs(960, 1), std::nullopt, options);
   REQUIRE_FALSE(refused);
   INFO(refused.error().message);
-  CHECK(refused.error().message.find("round 0 does not end: the agents") != std::string::npos);
+  CHECK(refused.error().message.find("round 0 cannot finish: the agents") != std::string::npos);
 }
 
 TEST_CASE("the median of the changes outlives colluders that the mean does not", "[fleet]") {

@@ -86,7 +86,8 @@ TEST_CASE("doctor reports each problem with its exit code and a remedy", "[syste
   scene.ordered({"revoke", "agent-1"});
   CHECK(words_missing(report(scene, 1, 7), {"problem  coordinator", "revoked"}) == "");
   coordinator.kill();
-  CHECK(words_missing(report(scene, 0, 6), {"refused", "is the coordinator running"}) == "");
+  CHECK(words_missing(report(scene, 0, 6), {"refused", "check that the coordinator is running"}) ==
+        "");
   CHECK(words_missing(report(scene, 0, 3, {"--config", scene / "none.toml"}),
                       {"problem  configuration", "signet-agent join TOKEN"}) == "");
 }

@@ -28,8 +28,8 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   ::close(fd);
   require_exit(scene, coordinator, 5);
   INFO(scene.story());
-  CHECK(words_missing(coordinator.err(),
-                      {"cannot save the run", scene.state(), "full", "make room"}) == "");
+  CHECK(words_missing(coordinator.err(), {"cannot save the run", scene.state(), "full",
+                                          "free some disk space"}) == "");
 
   REQUIRE(::unlink(hog.c_str()) == 0);
   coordinator = scene.start_coordinator();
@@ -57,7 +57,7 @@ TEST_CASE("the limit of disk writes holds up the rounds of an ordinary user with
   require_soon(scene,
                [&] { return coordinator.says("writes_gb_per_day") || !coordinator.running(); });
   INFO(scene.story());
-  REQUIRE(coordinator.says("rounds wait from now on"));
+  REQUIRE(coordinator.says("rounds are delayed"));
   // A fifth of the limit is written at once: 20 MB.
   const auto held = status(scene);
   CHECK(held.at("waiting").get<std::string>().find("writes_gb_per_day") != std::string::npos);

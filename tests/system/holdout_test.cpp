@@ -21,7 +21,7 @@ TEST_CASE("a fleet without test data reports the accuracy of its model", "[syste
   CHECK(figures.at("holdout_boards") == 4);
   CHECK(figures.at("test_accuracy").get<double>() > 0.9);
   CHECK(figures.at("replicas_equal") == true);
-  CHECK(coordinator.says("held out"));
+  CHECK(coordinator.says("on the held-out samples of"));
 }
 
 TEST_CASE("a restarted coordinator continues with the previous evaluations by boards", "[system]") {

@@ -38,7 +38,7 @@ TEST_CASE("the daemons of a scene run as an ordinary user, with keys", "[system]
   auto coordinator = scene.start_coordinator();
   auto agent = scene.start_agent(0);
   require_soon(scene, [&] { return coordinator.says("agent agent-0 joined"); });
-  CHECK(coordinator.says("encrypted; the fleet of"));
+  CHECK(coordinator.says("encrypted; the fleet in"));
   for (const Process* process : {&coordinator, &agent}) {
     const std::string about = text_of("/proc/" + std::to_string(process->pid()) + "/status");
     CHECK(about.find("Uid:\t0\t") == std::string::npos);
@@ -143,7 +143,7 @@ TEST_CASE("a service that fails again and again waits before each start", "[syst
   const TemporaryFolder runtime;
   ::setenv("RUNTIME_DIRECTORY", runtime.path().c_str(), 1);
   Scene scene;
-  for (const char* words : {"", "waits 1 s: the last start did not last a minute"}) {
+  for (const char* words : {"", "waiting 1 s: the last start ended within a minute"}) {
     auto agent = scene.start_agent(0, {"--data", scene / "nowhere"});
     require_exit(scene, agent, 4);
     CHECK(agent.says(words));

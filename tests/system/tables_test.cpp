@@ -152,7 +152,8 @@ TEST_CASE("a run that ends worse than its starting model says so", "[system]") {
   const double start = scene.figures().at("test_accuracy");
   std::filesystem::copy_file(scene.model(), scene / "start.safetensors");
   const std::string job = wear_job("model.start = \"start.safetensors\"\nevaluate.holdout = 0.2");
-  CHECK(train(scene, job, {wear_table(3), wear_table(4)}).find("its start") == std::string::npos);
+  CHECK(train(scene, job, {wear_table(3), wear_table(4)}).find("before training") ==
+        std::string::npos);
   const auto held_out = scene.figures().at("quality");
   CHECK(held_out.at("trivial_accuracy").get<double>() == Approx(0.95).margin(0.03));
   CHECK(held_out.at("worst_accuracy") <= held_out.at("accuracy"));
@@ -162,7 +163,7 @@ TEST_CASE("a run that ends worse than its starting model says so", "[system]") {
   for (int row = 0; row < 400; ++row)
     other += std::to_string(row / 200.0) + (row % 4 == 0 ? ",ok\n" : ",failure\n");
   CHECK(words_missing(train(scene, job, {other, other}, test),
-                      {"starting model", "worse than its start", "no better than"}) == "");
+                      {"starting model", "worse than before training", "no better than"}) == "");
   CHECK(scene.figures().at("quality").at("start_accuracy") == start);
 }
 

@@ -171,10 +171,10 @@ TEST_CASE("a path without a coordinator ends with 6, a folder with none as well"
   Scene scene;
   auto wrong = ask(scene, {"agents", "--control", scene / "nowhere"});
   require_exit(scene, wrong, 6);
-  CHECK(words_missing(wrong.err(), {scene / "nowhere", "is the run going on"}) == "");
+  CHECK(words_missing(wrong.err(), {scene / "nowhere", "control socket not found"}) == "");
   auto file = ask(scene, {"status", "--control", scene.job()});
   require_exit(scene, file, 6);
-  CHECK(words_missing(file.err(), {scene.job(), "is no socket"}) == "");
+  CHECK(words_missing(file.err(), {scene.job(), "is not a socket"}) == "");
 }
 
 TEST_CASE("a flood of questions, good and bad, neither stops nor changes a run", "[system]") {
@@ -208,7 +208,7 @@ TEST_CASE("an invalid control path causes a warning, and the run continues", "[s
   auto coordinator = scene.start_coordinator({"--control", path});
   auto agents = scene.start_agents();
   require_finish(scene, coordinator, agents);
-  CHECK(words_missing(coordinator.err(), {"signet status and agents cannot ask", path,
+  CHECK(words_missing(coordinator.err(), {"the control socket is not available", path,
                                           "at most 107 bytes", "--control"}) == "");
 }
 

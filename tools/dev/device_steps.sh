@@ -127,7 +127,7 @@ step_vote() {
 step_doctor() {
   begin_step "signet-agent doctor finds that the board can vote, and what it lacks"
   run_guide doctor
-  expect "the doctor does not see the service" grep -q 'service  *runs, and starts' "$device_work/guide.log"
+  expect "the doctor does not see the service" grep -q 'service  *is running and starts' "$device_work/guide.log"
   expect "the doctor does not see the key" grep -q "accepts this board's" "$device_work/guide.log"
   # systemd has given the service all that lay in its folder.
   inside chown root: $agent_data/train.csv
@@ -207,7 +207,7 @@ step_missing_data() {
   begin_step "missing data: waits grow from start to start"
   inside mv $agent_data $agent_data.away
   inside systemctl restart signet-agent 2>/dev/null || true
-  expect_soon "the third start does not wait" 30 journal_says signet-agent 'waits 2 s: the last 2 starts did not last'
+  expect_soon "the third start does not wait" 30 journal_says signet-agent 'waiting 2 s: the last 2 starts ended within'
   inside mv $agent_data.away $agent_data
   expect_soon "data that came late were not seen" 60 status_says signet-agent 'round [0-9]+'
   end_step

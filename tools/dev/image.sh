@@ -132,7 +132,7 @@ test_images() { # ARCH
   done
   sed 's/"7300:7300"/"127.0.0.1::7300"/' "$root/build/images/compose.yaml" >"$image_work/signet-test/compose.yaml"
   image_line 3 || image_fail "$1" "they do not start"
-  eventually 60 logs_say coordinator 'waits 2 s: the last 2 starts did not last a minute' ||
+  eventually 60 logs_say coordinator 'waiting 2 s: the last 2 starts ended within a minute' ||
     image_fail "$1" "the coordinator does not wait before it starts again without data"
   cp "$root"/build/digits/{train,test}.csv "$image_work/signet-test/"
   eventually 120 image_votes 20 || image_fail "$1" "no rounds"

@@ -13,27 +13,27 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The coordinator does not answer"
-          description: "Look at its machine, and at systemctl status signet-coordinator."
+          description: "Check its machine, and run systemctl status signet-coordinator."
       - alert: SignetBoardSilent
         expr: signet_board_up == 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "Board {{ $labels.board }} is silent, or has failed"
-          description: "signet agents says why; the training goes on without it while the quorum is there."
+          description: "signet agents shows why. Training continues without it as long as there is a quorum."
       - alert: SignetReplicaDiffers
         expr: increase(signet_board_replicas_replaced_total[15m]) > 0
         labels: { severity: warning }
         annotations:
           summary: "The replica of board {{ $labels.board }} differed and was replaced"
-          description: "Once is harmless. Where it happens again the board's memory or power supply is at fault."
+          description: "Once is harmless. If it happens again, check the board's memory and power supply."
       - alert: SignetQuorumMissing
         expr: signet_boards_ready < signet_quorum and on (job, instance) signet_state{state="collecting"} == 1
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "The training waits: fewer boards than its quorum can vote"
-          description: "Ready boards: {{ $value }}. signet agents says what the others do."
+          summary: "Training is stalled: too few boards for a quorum"
+          description: "Ready boards: {{ $value }}. signet agents shows the state of the others."
       - alert: SignetNoProgress
         expr: |
           increase(signet_rounds_total[15m]) == 0 and on (job, instance) signet_state{state="collecting"} == 1
@@ -42,4 +42,4 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No round was done for 15 minutes"
-          description: "signet status says what the run waits for."
+          description: "signet status shows what the run is waiting for."

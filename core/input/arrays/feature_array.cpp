@@ -33,7 +33,7 @@ Status check_file_size(const std::string& file, std::size_t there, std::size_t h
                file + ": " + std::to_string(expected) + " bytes expected from its header, " +
                    std::to_string(there) + " there; " +
                    (there < expected ? "the file is truncated: copy it again"
-                                     : "more follows than belongs to it: copy it again")};
+                                     : "the file has extra bytes at its end: copy it again")};
 }
 
 Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
@@ -61,7 +61,7 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
   if (a.size() > 1 && b.size() > 1 && a != b)
     return Error{ErrorKind::Mismatch,
                  both +
-                     "the number of values is equal but not their order: store samples with "
+                     "the number of values matches, but their layout does not: store samples with "
                      "the channels first, set data.channels = \"last\", or correct the job"};
   return sample;
 }
@@ -105,9 +105,10 @@ std::int64_t largest_label(std::size_t classes) {
 
 Error count_mismatch(const std::string& file, std::size_t count, const char* what,
                      const std::string& features, std::size_t samples) {
-  return {ErrorKind::Mismatch, file + " has " + std::to_string(count) + " " + what + ", " +
-                                   features + " has " + std::to_string(samples) +
-                                   " samples; both must be of the same set: copy both again"};
+  return {ErrorKind::Mismatch,
+          file + " has " + std::to_string(count) + " " + what + ", " + features + " has " +
+              std::to_string(samples) +
+              " samples; both must come from the same data set: copy both again"};
 }
 
 Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
@@ -139,9 +140,11 @@ Result<std::string> file_beside(const std::string& path, const std::string& own,
   std::string name = without_gz(name_part(path));
   const std::size_t at = lower_case(name).rfind(own);
   if (at != std::string::npos) return folder_part(path) + name.replace(at, own.size(), other);
-  return Error{ErrorKind::Missing,
-               path + ": the file with its answers is not known; give both the same name, with '" +
-                   own + "' in this one and '" + other + "' in the other"};
+  return Error{
+      ErrorKind::Missing,
+      path +
+          ": cannot find the matching file of labels or targets; give both the same name, with '" +
+          own + "' in this one and '" + other + "' in the other"};
 }
 
 Status begin_array(const std::string& file, const FeatureArray& array, RowSink& sink) {

@@ -72,10 +72,9 @@ Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::st
   if (!header) return header.error();
   if (header->shape.size() != 1 || !header->of_bytes)
     return Error{ErrorKind::Mismatch,
-                 file + ": labels are one byte for each sample (IDX 2049); this is IDX type " +
+                 file + ": labels must be one byte per sample (IDX 2049); this is IDX type " +
                      std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) + " of shape " +
-                     shape_text(header->shape) +
-                     ": check that images and labels are not exchanged"};
+                     shape_text(header->shape) + ": check that images and labels are not swapped"};
   std::vector<std::int64_t> labels;
   labels.reserve(bytes.size() - header->size);
   for (const std::byte b : bytes.subspan(header->size))

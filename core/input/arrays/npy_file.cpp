@@ -206,17 +206,17 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
   const std::vector<std::size_t>& shape = npy->header.shape;
   if (shape.empty() || element_count(std::span(shape).subspan(1)) != std::size_t{1})
     return Error{ErrorKind::Mismatch,
-                 file + ": labels are one number for each sample, these have the shape (" +
+                 file + ": labels must be one number per sample, but these have the shape (" +
                      shape_text(shape) + "); if they are one-hot, save their argmax(axis=1)"};
   auto labels = npy->type->to_labels(npy->data, npy->header);
   const auto none = std::ranges::find(labels, kNoLabel);
   if (none != labels.end()) {
     const auto at = static_cast<std::size_t>(none - labels.begin());
-    return Error{ErrorKind::Mismatch,
-                 file + ": label " + std::to_string(at) + " is " +
-                     value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
-                     ", which is no whole number; number the classes from 0, or give the data as "
-                     "targets"};
+    return Error{
+        ErrorKind::Mismatch,
+        file + ": label " + std::to_string(at) + " is " +
+            value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
+            ", which is not an integer; number the classes from 0, or give the data as targets"};
   }
   return labels;
 }

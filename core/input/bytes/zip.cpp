@@ -82,8 +82,7 @@ std::array<std::uint64_t, 3> entry_numbers(ByteView entry, ByteView extra) {
 
 Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) {
   const std::size_t end = find_end(bytes);
-  if (end == bytes.size())
-    return zip_malformed(file, "no ZIP archive, or one that was cut off at its end");
+  if (end == bytes.size()) return zip_malformed(file, "not a ZIP archive, or an incomplete one");
   const auto [count, directory] = find_directory(bytes, end);
   auto at = static_cast<std::size_t>(std::min<std::uint64_t>(directory, end));
   std::vector<ZipEntry> entries;
@@ -124,7 +123,7 @@ Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
                                           " bytes; save it as a .npy file"};
   const bool possible = entry.deflated ? entry.size / kDeflateRatioMax <= entry.packed.size()
                                        : entry.size == entry.packed.size();
-  if (!possible) return zip_malformed(name, "its size cannot be right");
+  if (!possible) return zip_malformed(name, "its size is invalid");
   Bytes expanded(static_cast<std::size_t>(entry.size));
   if (!entry.deflated) {
     std::ranges::copy(entry.packed, expanded.begin());

@@ -22,9 +22,9 @@ class ForecastStep final : public RowFilter {
     for (const std::string& name : spec().target_columns) {
       const auto found = std::ranges::find(layout.columns, name);
       if (found == layout.columns.end())
-        return Error{ErrorKind::Mismatch, file_ + ": the target " + quoted_text(name) +
-                                              " of the forecast is no column of numbers; correct "
-                                              "data.targets"};
+        return Error{ErrorKind::Mismatch,
+                     file_ + ": the target " + quoted_text(name) +
+                         " of the forecast is not a numeric column; correct data.targets"};
       places_.push_back(static_cast<std::size_t>(found - layout.columns.begin()));
     }
     return RowFilter::begin(layout);

@@ -63,7 +63,8 @@ class LabelStep final : public RowFilter {
     auto known = spellings_.find(*row.label_text);
     if (known == spellings_.end()) {
       if (row.unfinished && !column_.empty() && is_cut(*row.label_text)) {
-        row.problem = {ErrorKind::Malformed, place(row) + "the file ends inside the label"};
+        row.problem = {ErrorKind::Malformed,
+                       place(row) + "the file ends in the middle of the label"};
         return RowFilter::add(row);
       }
       if (spellings_.size() == kSpellingsMax)
@@ -148,13 +149,13 @@ class LabelStep final : public RowFilter {
       if (spec().gathers_classes && lower == "none")
         reading().remark(
             "the label " + quoted_text(name) +
-            " is taken as missing; if it is a class, list the classes in data.classes");
+            " is treated as missing; if it is a class, list the classes in data.classes");
       return -1;
     }
     if (!spec().gathers_classes) return std::nullopt;
     if (is_cell && word)
       reading().remark("the label " + quoted_text(name) +
-                       " is taken as a class; if it is none, add it to data.missing");
+                       " is treated as a class; if it means missing, add it to data.missing");
     if (similar != similar_.end())
       reading().remark("the labels " +
                        names_text({classes()[static_cast<std::size_t>(similar->second)], name}) +

@@ -61,14 +61,14 @@ class Recording {
     if (sound.lacking() > 0)
       reading_.remark(bytes_.name() + ": is cut short by " +
                       seconds_of_samples(sound.lacking(), sound.rate()) +
-                      " s, and is used as far as it goes; copy it again, if you can");
+                      " s, so only the existing part is used; copy it again if you can");
     return {};
   }
 
   Status add(const Clip& clip, std::size_t recorded_rate) {
     if (clips_ == 0 && recorded_rate < spec_.rate)
       reading_.remark("recordings at " + std::to_string(recorded_rate) +
-                      " Hz lack the high tones of the job's " + std::to_string(spec_.rate) +
+                      " Hz lack the high frequencies of the job's " + std::to_string(spec_.rate) +
                       " Hz; record at that rate or more, or lower the rate in data.sound");
     const std::string start = seconds_of_samples(clip.start, spec_.rate);
     InputRow row{.line = ++clips_, .features = log_mel_.compute(clip.samples)};

@@ -115,10 +115,10 @@ class ColumnFinder {
                                              " columns, but the header has " +
                                              std::to_string(names_.size()) +
                                              "; add the missing name to the header, and to "
-                                             "data.ignore if the column is no feature"};
+                                             "data.ignore if the column is not a feature"};
     reading_.remark(
-        "the rows have one column more than the header, and the first is ignored as the names of "
-        "the rows; if that is wrong, add the missing name to the header and to data.ignore");
+        "the rows have one more column than the header, so the first is treated as a row index and "
+        "ignored; if that is wrong, add the missing name to the header and to data.ignore");
     names_.insert(names_.begin(), "");
     return {};
   }
@@ -136,12 +136,13 @@ class ColumnFinder {
       taken_ = mismatch("the table has a line for each reading, not a column for each sensor",
                         "set data.interval, such as \"5min\", to combine the readings");
     if (taken_)
-      taken_ = mismatch(
-          "the " + what + " column " + quoted_text(name) + " is " +
-              (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
-          count > 0          ? "rename the others"
-          : reading_.answers ? "correct the job or the header"
-                             : "correct the header, or use the data that belong to the model");
+      taken_ =
+          mismatch("the " + what + " column " + quoted_text(name) + " is " +
+                       (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
+                   count > 0 ? "rename the others"
+                   : reading_.answers
+                       ? "correct the job or the header"
+                       : "correct the header, or use the columns that the model was trained on");
     return 0;
   }
 
@@ -232,7 +233,8 @@ class ColumnFinder {
       columns_.all[i].role = ColumnRole::Unused;
       if (!what.empty())
         reading_.remark("column " + quoted_text(names_[i]) + " holds " + what +
-                        " and is left out; data.features or data.ignore settles this");
+                        " and is left out; list it in data.features to use it, or in data.ignore "
+                        "to hide this note");
     }
   }
 
@@ -257,7 +259,7 @@ class ColumnFinder {
     if (!all_numbers && (is_series() || no_times || only_numbers))
       leave_out(CellKind::UnixTimes, is_series() ? "" : "times as numbers");
     if (all_numbers || no_times || only_numbers) leave_out(CellKind::Words, "words");
-    if (only_numbers) leave_out(CellKind::Empty, "no values at its beginning");
+    if (only_numbers) leave_out(CellKind::Empty, "no values in its first rows");
     std::set<std::string> taken(derived_.begin(), derived_.end());
     std::map<std::string, std::size_t> repetitions;
     for (TableColumn& column : columns_.all) {
@@ -287,17 +289,17 @@ class ColumnFinder {
       reading_.times_are_guessed = true;
       reading_.remark("the times of the rows are taken from " +
                       quoted_text(names_[choice.columns[0]]) + ", not from " +
-                      quoted_text(names_[*choice.other]) + "; data.time_column settles this");
+                      quoted_text(names_[*choice.other]) + "; set data.time_column to choose");
     } else if (choice.other && spec_.series.windows()) {
       reading_.remark("column " + quoted_text(names_[*choice.other]) +
                       " has no times that can be read, so rows are taken in the order of the file "
-                      "and without gaps; data.time_column names the column of times");
+                      "and without gaps; set data.time_column to the time column");
     }
     if (columns_.times.empty() && spec_.series.ahead_ms > 0)
       return mismatch("data.ahead is a time, but no column holds times",
                       "name it in data.time_column, or give data.ahead as a number of rows");
     if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
-    return mismatch("data.time makes features of the time, but no column holds times",
+    return mismatch("data.time needs times, but no column holds times",
                     "name it in data.time_column");
   }
 

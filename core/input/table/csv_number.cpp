@@ -249,13 +249,13 @@ std::optional<std::string> NumberForms::ambiguity() const {
            whole + " or " + part + ", " + why + "; save the numbers without thousands separators";
   };
   const auto beside = [](const Seen& other) {
-    return "for there is " + quoted_text(other.text) + " in line " + std::to_string(other.line);
+    return "because of " + quoted_text(other.text) + " in line " + std::to_string(other.line);
   };
   if (either_comma_ && point_) return text(*either_comma_, beside(*point_));
   if (either_point_ && comma_) return text(*either_point_, beside(*comma_));
   if (either_comma_ && either_point_) return text(*either_comma_, beside(*either_point_));
   if (either_comma_ && separator_ == ',' && !comma_)
-    return text(*either_comma_, "for commas part the columns");
+    return text(*either_comma_, "because commas separate the columns");
   return std::nullopt;
 }
 

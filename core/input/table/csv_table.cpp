@@ -17,7 +17,7 @@ namespace {
 /// Names other kinds of files, with a remedy; "" for all else.
 std::string_view other_kind_of_file(std::string_view text) {
   constexpr std::string_view sheet = "a spreadsheet or an archive; save the table as CSV",
-                             packed = "not compressed with gzip, but in another way; expand it";
+                             packed = "compressed in a format other than gzip; decompress it";
   constexpr std::pair<std::string_view, std::string_view> kinds[] = {
       {"PK\x03\x04", sheet},
       {"\xD0\xCF\x11\xE0", sheet},
@@ -32,7 +32,7 @@ std::string_view other_kind_of_file(std::string_view text) {
   if (brace == std::string_view::npos || text[brace] != '{') return "";
   const std::size_t quote = text.find_first_not_of(" \t\r\n", brace + 1);
   return quote != std::string_view::npos && text[quote] == '"'
-             ? "JSON, but not one object a line; convert it, as with jq -c '.[]'"
+             ? "JSON, but not one object per line; convert it, as with jq -c '.[]'"
              : "";
 }
 
@@ -240,7 +240,7 @@ bool CsvTable::borrow_header(TableStart& start) {
     }
     reading_.borrowed_header = {path, start.header};
     reading_.header_files[start.file] = path;
-    reading_.remark("files without a header are read with that of " + path);
+    reading_.remark("files without a header use the header of " + path);
     return true;
   }
   return false;

@@ -190,7 +190,7 @@ class IntervalTable final : public Table {
     const auto time_text = [&] { return quoted_text(record.fields[columns_.times[0]]); };
     if (!time || !time->has_date)
       return add_timeless(record, time_text() +
-                                      " is no time with a date, which data.interval needs; correct "
+                                      " is not a date and time, which data.interval needs; correct "
                                       "it, or data.time_column");
     ++records_;
     if (time->is_ambiguous() || time->against_order)

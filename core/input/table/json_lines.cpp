@@ -54,7 +54,7 @@ class JsonLines::Flattener {
     name_.resize(levels_.back().name_size);
     name_ += (levels_.size() > 1 ? "." : "") + text;
     return name_.size() <= kJsonNameBytesMax ||
-           refuse("a key with those around it has more than " + std::to_string(kJsonNameBytesMax) +
+           refuse("a nested key's full name has more than " + std::to_string(kJsonNameBytesMax) +
                   " bytes");
   }
   static bool parse_error(std::size_t /*at*/, const std::string& /*token*/,
@@ -156,10 +156,9 @@ Result<bool> JsonLines::next(CsvRecord& record) {
     searched_ = std::min(text_.find('\n', searched_), text_.size());
     const std::string_view line = std::string_view(text_).substr(at_, searched_ - at_);
     if (line.size() > kRecordBytesMax)
-      return Error{ErrorKind::Malformed,
-                   file_ + ":" + std::to_string(line_ + 1) +
-                       ": the line has more than 16 MiB, which is the limit; write one JSON object "
-                       "a line"};
+      return Error{ErrorKind::Malformed, file_ + ":" + std::to_string(line_ + 1) +
+                                             ": the line has more than 16 MiB, which is the limit; "
+                                             "write one JSON object per line"};
     record.unfinished = searched_ == text_.size();
     if (record.unfinished && !finished_) return false;
     at_ = searched_ += record.unfinished ? 0 : 1;

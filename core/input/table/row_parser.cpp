@@ -144,10 +144,9 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   if (!time || (time->against_order && !columns_.needs_times)) return {};
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order)
-    return Error{ErrorKind::Malformed,
-                 place(record) + quoted_text(row.time_text) +
-                     " has day and month in another order than expected; correct data.dates in the "
-                     "job, or write dates as 2024-05-31"};
+    return Error{ErrorKind::Malformed, place(record) + quoted_text(row.time_text) +
+                                           " has day and month in an unexpected order; correct "
+                                           "data.dates in the job, or write dates as 2024-05-31"};
   if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
     return Error{ErrorKind::Malformed,
                  place(record) + quoted_text(row.time_text) + std::string(kWhichIsTheDay)};
@@ -207,7 +206,7 @@ bool RowParser::is_decoration(const CsvRecord& record) {
     marked = marked || cells[i].find_first_of("%[(/\xB0") != std::string_view::npos;
   }
   if (units.size() < 2 && !marked) return false;
-  reading_.remark("a line without values below the header is ignored as the units of the columns");
+  reading_.remark("the line below the header has no values and is ignored as a row of units");
   return true;
 }
 
@@ -290,8 +289,7 @@ Status RowParser::end() {
   if (timeless_ > 0)
     reading_.remark(start_.file + ": " + std::to_string(timeless_) + " of " +
                     std::to_string(rows_) + " rows have no valid time in " +
-                    column_text(columns_.times[0]) +
-                    "; data.time_column names the column of times");
+                    column_text(columns_.times[0]) + "; set data.time_column to the time column");
   return check_numbers();
 }
 

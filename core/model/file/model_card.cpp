@@ -140,7 +140,8 @@ Error key_error(ErrorKind kind, std::string_view key, const std::string& what) {
   return {kind, "the model's metadata: " + std::string(key) + ": " + what};
 }
 Error malformed(std::string_view key, const std::string& what) {
-  return key_error(ErrorKind::Malformed, key, what + "; the file is damaged or of a later version");
+  return key_error(ErrorKind::Malformed, key,
+                   what + "; the file is damaged or from a newer version");
 }
 
 /// Parses the metadata into a card, and keeps the first error.
@@ -169,7 +170,7 @@ class CardReader {
     if (found == nullptr) return Json::array();
     Json parsed = Json::parse(*found, nullptr, false);
     if (parsed.is_array()) return parsed;
-    refuse(malformed(key, "is no JSON list"));
+    refuse(malformed(key, "is not a JSON list"));
     return Json::array();
   }
 
@@ -179,7 +180,7 @@ class CardReader {
       if (name.is_string()) {
         names.push_back(name.get<std::string>());
       } else {
-        refuse(malformed(key, "holds more than texts"));
+        refuse(malformed(key, "must contain only strings"));
       }
     }
     return names;
@@ -189,7 +190,7 @@ class CardReader {
     std::vector<float> numbers;
     for (const Json& number : list(key)) {
       const float value = number.is_number() ? number.get<float>() : NAN;
-      if (!std::isfinite(value)) refuse(malformed(key, "holds more than finite numbers"));
+      if (!std::isfinite(value)) refuse(malformed(key, "must contain only finite numbers"));
       numbers.push_back(value);
     }
     return numbers;
@@ -202,7 +203,7 @@ class CardReader {
       if (value >= low && value <= high) return static_cast<std::size_t>(value);
     }
     refuse(malformed(
-        key, "is no whole number from " + std::to_string(low) + " to " + std::to_string(high)));
+        key, "is not an integer from " + std::to_string(low) + " to " + std::to_string(high)));
     return low;
   }
 
@@ -213,7 +214,7 @@ class CardReader {
     std::uint64_t value = 0;
     const char* end = found->data() + found->size();
     const auto [stop, code] = std::from_chars(found->data(), end, value);
-    if (code != std::errc() || stop != end) refuse(malformed(key, "is no whole number"));
+    if (code != std::errc() || stop != end) refuse(malformed(key, "is not an integer"));
     return value;
   }
 
@@ -227,7 +228,7 @@ double read_fraction(CardReader& reader, const Json& json, const std::string& pl
   const auto found = json.find(key);
   const double value = found != json.end() && found->is_number() ? found->get<double>() : -1;
   if (!(value >= 0 && value < 1))
-    reader.refuse(malformed(place + "." + key, "is no number from 0 to below 1"));
+    reader.refuse(malformed(place + "." + key, "is not a number from 0 to below 1"));
   return value;
 }
 
@@ -276,7 +277,7 @@ void read_model(CardReader& reader, ModelSpec& model) {
     model.layers.push_back(read_layer(reader, layer, model.layers.size()));
   std::size_t values = 1;  // at most 2^48 after three extents
   if (input.size() != 1 && input.size() != 3)
-    return reader.refuse(malformed("input", "has neither 1 nor 3 sizes"));
+    return reader.refuse(malformed("input", "must have 1 or 3 dimensions"));
   for (const Json& extent : input) {
     model.input.push_back(reader.size("input", extent, 1, kExtentMax));
     values = std::min(values * model.input.back(), kValuesMax * 2);
@@ -315,7 +316,7 @@ void read_series(CardReader& reader, std::size_t inputs, SeriesSpec& series) {
   if (const std::string* text = reader.find("gap_s")) {
     const Json gap = Json::parse(*text, nullptr, false);
     series.gap_s = gap.is_number() ? gap.get<double>() : -1;
-    if (!(series.gap_s > 0)) reader.refuse(malformed("gap_s", "is no positive number"));
+    if (!(series.gap_s > 0)) reader.refuse(malformed("gap_s", "is not a positive number"));
   }
   const std::string dates = reader.text("dates");
   if (dates == "day_first") series.dates = DateOrder::DayFirst;
@@ -332,14 +333,14 @@ void read_reading(CardReader& reader, DataSpec& data) {
     const Json share = Json::parse(*text, nullptr, false);
     data.unreadable_max = share.is_number() ? share.get<double>() : -1;
     if (!(data.unreadable_max >= 0 && data.unreadable_max <= 1))
-      reader.refuse(malformed("bad_lines", "is no number from 0 to 1"));
+      reader.refuse(malformed("bad_lines", "is not a number from 0 to 1"));
   }
 }
 
 std::int64_t read_time_span(CardReader& reader, const char* key) {
   const std::string* text = reader.find(key);
   const auto ms = text == nullptr ? 0 : parse_time_span(*text);
-  if (!ms) reader.refuse(malformed(key, "is no time such as 24h"));
+  if (!ms) reader.refuse(malformed(key, "is not a duration such as 24h"));
   return ms.value_or(0);
 }
 
@@ -348,7 +349,7 @@ void read_categories(CardReader& reader, std::vector<Category>& categories) {
   if (text == nullptr) return;
   // Unlike Json, this type sorts its keys.
   const auto all = nlohmann::json::parse(*text, nullptr, false);
-  if (!all.is_object()) return reader.refuse(malformed("categories", "is no JSON object"));
+  if (!all.is_object()) return reader.refuse(malformed("categories", "is not a JSON object"));
   for (const auto& [column, words] : all.items()) {
     if (!words.is_array() || words.empty() || words.size() > kCategoryWordsMax ||
         !std::all_of(words.begin(), words.end(), [](const auto& word) { return word.is_string(); }))
@@ -398,7 +399,7 @@ void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
   for (const Json& pair : reader.list(kKey)) {
     const bool numbers =
         pair.is_array() && pair.size() == 2 && pair[0].is_number() && pair[1].is_number();
-    if (!numbers) return reader.refuse(malformed(kKey, "holds more than pairs of numbers"));
+    if (!numbers) return reader.refuse(malformed(kKey, "must contain only pairs of numbers"));
     const ErrorQuantile next{pair[0].get<double>(), pair[1].get<double>()};
     const bool follows = quantiles.empty() || (next.share_above < quantiles.back().share_above &&
                                                next.error >= quantiles.back().error);
@@ -446,7 +447,8 @@ void check_card(CardReader& reader, const ModelCard& card) {
   if (card.model.loss == LossKind::SoftmaxCrossEntropy)
     check_length(reader, "classes", card.class_names.size(), {0, outputs});
   for (const float deviation : card.normalisation.deviation)
-    if (!(deviation > 0)) reader.refuse(malformed("deviation", "holds more than positive numbers"));
+    if (!(deviation > 0))
+      reader.refuse(malformed("deviation", "must contain only positive numbers"));
 }
 
 }  // namespace model_card_detail
@@ -532,8 +534,8 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
     card = *known;
   } else {
     return Error{ErrorKind::Missing,
-                 "it does not say which layers it has, as those of signet 0.1.0; name the job that "
-                 "it was trained with: --job FILE"};
+                 "it has no layer metadata (as in signet 0.1.0); give the job that it was trained "
+                 "with: --job FILE"};
   }
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);

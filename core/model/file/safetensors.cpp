@@ -30,8 +30,8 @@ std::optional<Error> foreign_format(ByteView file) {
     const char* what;
   };
   constexpr Format formats[] = {
-      {"PK\x03\x04", "a zip archive, as PyTorch and Keras write them"},
-      {"\x89HDF\r\n", "an HDF5 file, as Keras writes them"},
+      {"PK\x03\x04", "a zip archive, such as a PyTorch or Keras model"},
+      {"\x89HDF\r\n", "an HDF5 file, such as a Keras model"},
       {"GGUF", "a GGUF file"},
       {"\x93NUMPY", "a NumPy array"},
       {"\x1f\x8b", "compressed with gzip; expand it first"},
@@ -64,23 +64,24 @@ Result<SplitFile> split_file(ByteView file) {
   if (auto foreign = foreign_format(file)) return *std::move(foreign);
   std::uint64_t header_size = 0;
   if (file.size() < sizeof(header_size)) {
-    return file_error(ErrorKind::Malformed, std::to_string(file.size()) +
-                                                " bytes are too few for a header; the file is cut "
-                                                "short or no safetensors file");
+    return file_error(
+        ErrorKind::Malformed,
+        std::to_string(file.size()) +
+            " bytes are too few for a header; the file is incomplete or not a safetensors file");
   }
   std::memcpy(&header_size, file.data(), sizeof(header_size));
   const ByteView rest = file.subspan(sizeof(header_size));
   if (header_size > rest.size() || header_size > kTensorHeaderMax) {
-    return file_error(ErrorKind::Malformed, "a header of " + std::to_string(header_size) +
-                                                " bytes in a file of " +
-                                                std::to_string(file.size()) +
-                                                "; the file is cut short or no safetensors file");
+    return file_error(ErrorKind::Malformed,
+                      "a header of " + std::to_string(header_size) + " bytes in a file of " +
+                          std::to_string(file.size()) +
+                          "; the file is incomplete or not a safetensors file");
   }
   const ByteView text = rest.first(static_cast<std::size_t>(header_size));
   const auto* begin = reinterpret_cast<const char*>(text.data());
   Json header = Json::parse(begin, begin + text.size(), nullptr, false);
   if (!header.is_object()) {
-    return file_error(ErrorKind::Malformed, "the header is no JSON object");
+    return file_error(ErrorKind::Malformed, "the header is not a JSON object");
   }
   return SplitFile{std::move(header), rest.subspan(text.size())};
 }
@@ -116,7 +117,7 @@ Result<Extent> read_extent(const Json& tensor, const ParameterBlock& block, std:
   if (*shape != block.shape) {
     return tensor_error(ErrorKind::Mismatch, block.name,
                         "has shape " + shape_text(*shape) + ", but the model needs " +
-                            shape_text(block.shape) + "; use the file of this model");
+                            shape_text(block.shape) + "; use a file that matches this model");
   }
   const std::size_t begin = (*offsets)[0], end = (*offsets)[1];
   if (begin > end || end > data_size || end - begin != block.size * sizeof(float)) {
@@ -186,7 +187,7 @@ Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks
                                    [&](const ParameterBlock& block) { return block.name == name; });
     if (!known && name != "__metadata__" && !(has_backbone && name == kBackboneTensor)) {
       return tensor_error(ErrorKind::Mismatch, name,
-                          "is not part of the model; use the file of this model");
+                          "is not part of the model; use a file that matches this model");
     }
   }
   return {};
@@ -235,7 +236,7 @@ Result<Metadata> metadata_from_safetensors(ByteView file) {
   if (found == split->header.end()) return metadata;
   for (const auto& entry : found->items()) {
     if (!entry.value().is_string())
-      return file_error(ErrorKind::Malformed, "__metadata__ holds more than texts");
+      return file_error(ErrorKind::Malformed, "__metadata__ must contain only strings");
     metadata.emplace_back(entry.key(), entry.value().get<std::string>());
   }
   return metadata;
@@ -274,7 +275,7 @@ Result<std::vector<float>> parameters_from_safetensors(ByteView file,
     if (tensor == split->header.end()) {
       return tensor_error(
           ErrorKind::Mismatch, block.name,
-          "(" + shape_text(block.shape) + ") is missing; use the file of this model");
+          "(" + shape_text(block.shape) + ") is missing; use a file that matches this model");
     }
     const auto extent = read_extent(*tensor, block, split->data.size());
     if (!extent) return extent.error();

@@ -215,13 +215,13 @@ OnnxOperator conv_onnx(const LayerSpec& spec) {
   return {"Conv", onnx_window(spec)};
 }
 
-constexpr SizeKey kChannelsKey{"channels", "outputs at each place", &LayerSpec::channels, 1, 65536,
-                               "channels"};
+constexpr SizeKey kChannelsKey{
+    "channels", "number of output channels", &LayerSpec::channels, 1, 65536, "channels"};
 constexpr SizeKey kConv1dKeys[] = {kChannelsKey, kernel_key(1, "length"),
-                                   stride_key(1, "step from place to place", "1"),
+                                   stride_key(1, "step between positions", "1"),
                                    padding_key(1, "zeros at both ends")};
 constexpr SizeKey kConv2dKeys[] = {kChannelsKey, kernel_key(2, "height and width"),
-                                   stride_key(2, "step from place to place", "1"),
+                                   stride_key(2, "step between positions", "1"),
                                    padding_key(2, "zeros around the input")};
 
 }  // namespace

@@ -124,7 +124,7 @@ constexpr SizeKey kDenseKeys[] = {{"units", "outputs", &LayerSpec::units, 1, 1U 
 }  // namespace
 
 constinit const LayerType kDenseLayer = {
-    .meaning = "every output sees every input",
+    .meaning = "fully connected layer",
     .sizes = kDenseKeys,
     .has_parameters = true,
     .make = make_dense,

@@ -51,7 +51,7 @@ bool is_dated_name(std::string_view path) {
 
 Result<std::string> free_dated_name(const std::string& path) {
   struct stat about = {};
-  if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be looked at");
+  if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be accessed");
   const std::string date = date_text(about.st_mtime);
   std::string name = with_mark(path, date);
   for (int n = 2; exists(name); ++n) name = with_mark(path, date + "-" + std::to_string(n));

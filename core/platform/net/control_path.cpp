@@ -47,7 +47,7 @@ Result<ControlPeer> look_for_control(const std::string& path) {
   struct stat about = {};
   if (::lstat(path.c_str(), &about) != 0) {
     if (errno == ENOENT) return ControlPeer::Nothing;
-    return system_error(errno, path, "cannot be looked at");
+    return system_error(errno, path, "cannot be accessed");
   }
   if (!S_ISSOCK(about.st_mode)) return ControlPeer::NoSocket;
   switch (const int failed = try_connecting(path)) {

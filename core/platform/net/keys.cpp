@@ -30,12 +30,13 @@ Error bad_key_file(const std::string& path, ErrorKind kind, const std::string& w
 /// Checks mode and owner before the content is used.
 Status check_is_private(const std::string& path) {
   struct stat about = {};
-  if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be looked at");
-  if (!S_ISREG(about.st_mode)) return bad_key_file(path, ErrorKind::Denied, "is no file");
+  if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be accessed");
+  if (!S_ISREG(about.st_mode))
+    return bad_key_file(path, ErrorKind::Denied, "is not a regular file");
   if ((about.st_mode & 077U) != 0)
     return bad_key_file(path, ErrorKind::Denied,
-                        "others than its owner may use this secret key; if nobody has, chmod 600 " +
-                            path + ", else delete it and join (or start) anew");
+                        "this secret key is accessible to other users; run chmod 600 " + path +
+                            ", or, if it may have leaked, delete it and join (or start) again");
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
     return bad_key_file(path, ErrorKind::Denied,
                         "belongs to another user; start as that user, or chown it");
@@ -78,7 +79,7 @@ KeyPair make_key_pair() {
 
 Result<KeyPair> create_key_file(const std::string& path, const std::string& owner) {
   KeyPair keys = make_key_pair();
-  std::string text = "# A key pair of Signet. Whoever reads it can speak for its owner.\n";
+  std::string text = "# A Signet key pair. Anyone who reads it can impersonate its owner.\n";
   text += std::string(kPublic) + keys.public_key + "\n" + std::string(kSecret);
   text.reserve(text.size() + keys.secret_key.size() + 1);  // reallocations would leave copies
   text += keys.secret_key + "\n";
@@ -99,13 +100,13 @@ Result<KeyPair> read_key_file(const std::string& path) {
   keys.secret_key = value_of(text, kSecret);
   wipe(text);
   if (keys.public_key.size() != kKeyText || keys.secret_key.size() != kKeyText)
-    return bad_key_file(path, ErrorKind::Malformed,
-                        "is no key file of Signet; restore a copy, or delete it and join (or "
-                        "start) anew");
+    return bad_key_file(
+        path, ErrorKind::Malformed,
+        "is not a Signet key file; restore a copy, or delete it and join (or start) again");
   if (public_key_of(keys.secret_key) != keys.public_key)
     return bad_key_file(path, ErrorKind::Corrupt,
-                        "its two keys do not belong together; restore a copy, or delete it and "
-                        "join (or start) anew");
+                        "its public and secret keys do not match; restore a copy, or delete it and "
+                        "join (or start) again");
   return keys;
 }
 

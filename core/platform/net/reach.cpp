@@ -56,7 +56,7 @@ Error not_found(const std::string& host, int why) {
           "the name " + host + " is not known (" + ::gai_strerror(why) + "); " +
               (mdns ? "names that end with .local need the package libnss-mdns (sudo apt install "
                       "libnss-mdns), and the other machine avahi-daemon"
-                    : "is there a network, and is it spelled as the coordinator's machine?")};
+                    : "check the network and the spelling of the host name")};
 }
 
 }  // namespace
@@ -80,10 +80,9 @@ Result<Endpoint> reach(const Endpoint& to, Duration timeout) {
     if (now == 0) return Endpoint{digits_of(*address), to.port};
     if (failed == 0) failed = now;
   }
-  return Error{ErrorKind::Unavailable,
-               "no answer (" + std::generic_category().message(failed) +
-                   "); is the coordinator running, is this its port, and does a firewall stand "
-                   "between?"};
+  return Error{ErrorKind::Unavailable, "no answer (" + std::generic_category().message(failed) +
+                                           "); check that the coordinator is running, that the "
+                                           "port is correct, and that no firewall blocks it"};
 }
 
 }  // namespace signet

@@ -96,7 +96,7 @@ bool wait_out(const Restarts& restarts, ServiceManager& service, Waker& waker,
   if (pause.count() == 0) return true;
   const unsigned failed = restarts.count() - 1;
   const std::string why =
-      fmt::format("waits {} s: the last {} did not last a minute", pause.count(),
+      fmt::format("waiting {} s: the last {} ended within a minute", pause.count(),
                   failed == 1 ? "start" : fmt::format("{} starts", failed));
   log_warning("{}", why);
   service.say(steady_now(), why);

@@ -18,9 +18,8 @@ Error bind_error(int number, const std::string& address, const std::string& opti
     case ENODEV:
       return Error{ErrorKind::Unavailable,
                    address +
-                       ": this machine has no such address; `hostname -I` lists those that it has, "
-                       "127.0.0.1 is for programs on this machine alone, and 0.0.0.0 is all of its "
-                       "networks; choose one with " +
+                       ": this machine has no such address; use 0.0.0.0 (all networks), 127.0.0.1 "
+                       "(this machine only) or an address from `hostname -I` with " +
                        option};
     case EINVAL:
       return Error{ErrorKind::Malformed, "address \"" + address +
@@ -64,11 +63,9 @@ Result<Endpoint> address_beside(const std::string& given, const Endpoint& main, 
   if (!given.empty()) return parse_endpoint(given);
   if (chosen_by_system) return Endpoint{main.host, 0};
   if (main.port > UINT16_MAX - steps)
-    return Error{
-        ErrorKind::Malformed,
-        "address \"" + main.text() +
-            "\": there is no next port for what listens beside it; choose a lower one with "
-            "--listen"};
+    return Error{ErrorKind::Malformed,
+                 "address \"" + main.text() +
+                     "\": the next ports are needed too; choose a lower port with --listen"};
   return Endpoint{main.host, static_cast<std::uint16_t>(main.port + steps)};
 }
 

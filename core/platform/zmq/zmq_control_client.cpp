@@ -65,15 +65,14 @@ Result<std::unique_ptr<ControlClient>> ControlClient::open(const std::string& pa
   const auto found = look_for_control(path);
   if (!found) return found.error();
   if (*found == ControlPeer::Nothing)
-    return Error{ErrorKind::Missing,
-                 path +
-                     ": no coordinator's control socket is there; is the run going on, and the "
-                     "path the right one?"};
+    return Error{
+        ErrorKind::Missing,
+        path + ": control socket not found; check the path, and that the coordinator is running"};
   if (*found == ControlPeer::NoSocket)
-    return Error{ErrorKind::Malformed,
-                 path +
-                     ": is no socket; a coordinator's is called like its state file, with "
-                     ".control at the end"};
+    return Error{
+        ErrorKind::Malformed,
+        path +
+            ": is not a socket; the control socket's path is the state file's path plus .control"};
   if (*found == ControlPeer::Stale)
     return Error{ErrorKind::Missing,
                  path +

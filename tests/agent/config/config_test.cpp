@@ -67,12 +67,10 @@ TEST_CASE("every key of [guest] reaches its field, and may change while the agen
   const auto wrong =
       parse_agent_config("[guest]\ntoo_hot_c = 20\nload = 0\nhours = \"22-7\"\n", "agent.toml");
   REQUIRE_FALSE(wrong);
-  CHECK(
-      wrong.error().message ==
-      "agent.toml:2: guest.too_hot_c: is 20; allowed: 30 to 150 C\n"
-      "agent.toml:3: guest.load: is 0; allowed: above 0 to 1\n"
-      "agent.toml:4: guest.hours: is '22-7'; allowed: \"\" (all day), or parts of the day as from "
-      "HH:MM to HH:MM with commas between, such as 22:00-07:00 or 00:00-06:30,12:00-13:00");
+  CHECK(wrong.error().message ==
+        "agent.toml:2: guest.too_hot_c: is 20; allowed: 30 to 150 C\nagent.toml:3: guest.load: is "
+        "0; allowed: above 0 to 1\nagent.toml:4: guest.hours: is '22-7'; allowed: \"\" (all day), "
+        "or comma-separated ranges HH:MM-HH:MM, such as 22:00-07:00 or 00:00-06:30,12:00-13:00");
 }
 
 TEST_CASE("errors in an agent's configuration are reported with the allowed values",
@@ -92,8 +90,8 @@ TEST_CASE("errors in an agent's configuration are reported with the allowed valu
   const auto address = parse_agent_config("coordinator = \"lab:7300\"\n", "agent.toml");
   REQUIRE_FALSE(address);
   CHECK(address.error().message ==
-        "agent.toml:1: coordinator: is 'lab:7300'; allowed: tcp://HOST:PORT or mdns, or several "
-        "with commas between, such as tcp://laptop.local:7300,tcp://192.168.1.10:7300");
+        "agent.toml:1: coordinator: is 'lab:7300'; allowed: tcp://HOST:PORT or mdns, or a "
+        "comma-separated list of these, such as tcp://laptop.local:7300,tcp://192.168.1.10:7300");
 }
 
 TEST_CASE("an agent has both keys or none, and none only for this machine", "[agent][config]") {

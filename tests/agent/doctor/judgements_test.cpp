@@ -114,7 +114,7 @@ TEST_CASE("a full or read-only disk is a warning, for an agent keeps nothing the
   CHECK(judge_disk("/v", std::uint64_t{2'000'000'000}, {}).level == Level::Ok);
   const auto full = judge_disk("/v", std::uint64_t{0}, {});
   CHECK(full.level == Level::Warning);
-  CHECK(holds(full.text, "/v: 0 B left; an agent keeps nothing"));
+  CHECK(holds(full.text, "/v: 0 B left; the agent can still vote"));
   const auto read_only =
       judge_disk("/v", std::uint64_t{9'000'000}, Error{ErrorKind::Denied, "read-only"});
   CHECK(read_only.level == Level::Warning);
@@ -124,7 +124,7 @@ TEST_CASE("a full or read-only disk is a warning, for an agent keeps nothing the
 TEST_CASE("a clock that is years off is reported as harmless", "[agent][doctor]") {
   CHECK(judge_clock(0).level == Level::Ok);
   CHECK(holds(judge_clock(0).text, "years off, which is harmless"));
-  CHECK(holds(judge_clock(1'800'000'000).text, "need not be right"));
+  CHECK(holds(judge_clock(1'800'000'000).text, "does not need to be accurate"));
   CHECK(judge_clock(0, true).level == Level::Warning);
   CHECK(holds(judge_clock(0, true).text, "data.keep"));
   CHECK(judge_clock(1'800'000'000, true).level == Level::Ok);

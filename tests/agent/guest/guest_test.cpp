@@ -155,7 +155,7 @@ TEST_CASE("hours are those of any span, to the minute", "[agent][guest]") {
     board.minute = minute;
     const Allowance allowance = guest.judge(at(0), board);
     CHECK((allowance.pace == Pace::Full) == within);
-    if (!within) CHECK(allowance.why == "not its hours (22:00-07:00,12:30-13:30)");
+    if (!within) CHECK(allowance.why == "outside its training hours (22:00-07:00,12:30-13:30)");
   }
 }
 
@@ -187,7 +187,7 @@ TEST_CASE("other rules count from the next look on", "[agent][guest]") {
 }
 
 TEST_CASE("the log lists the available and missing sensors", "[agent][guest]") {
-  CHECK(describe({}, {}) == "no thermal zone of a board; no sensor of throttling or under-voltage");
+  CHECK(describe({}, {}) == "no temperature sensor; no throttling or under-voltage sensor");
   BoardState board = warm("cpu-thermal", 51.2);
   board.power = PowerFlags{};
   board.battery = BatteryState{70, false};
@@ -197,8 +197,8 @@ TEST_CASE("the log lists the available and missing sensors", "[agent][guest]") {
   rules.load = 0.5;
   rules.hours = "1:00-2:00";
   CHECK(describe(rules, board) ==
-        "cpu-thermal 51 C; neither throttled nor under-voltage; battery at 70 %; nobody who knows "
-        "whether the connection is metered; the load of other processes; hours 1:00-2:00");
+        "cpu-thermal 51 C; no throttling or under-voltage; battery at 70 %; unknown whether the "
+        "connection is metered; the load of other processes; hours 1:00-2:00");
   rules = {};
   rules.too_hot_c = Guest::kNeverTooHot;
   rules.throttled = WhenThrottled::Ignore;

@@ -212,7 +212,8 @@ TEST_CASE("an announcement names port and key, which XML must not misread",
   CHECK(text->find("<txt-record>key=a&lt;b&gt;&amp;c</txt-record>") != std::string::npos);
   config.listen = "tcp://127.0.0.1:7310";
   REQUIRE_FALSE(announcement(config, "k"));
-  CHECK(announcement(config, "k").error().message.find("this machine alone") != std::string::npos);
+  CHECK(announcement(config, "k").error().message.find("only reachable from this machine") !=
+        std::string::npos);
   config.listen = "tcp://0.0.0.0:0";
   REQUIRE_FALSE(announcement(config, "k"));
   CHECK(announcement(config, "k").error().message.find("port 0") != std::string::npos);
@@ -286,8 +287,8 @@ TEST_CASE("addresses that cannot go together are refused", "[coordinator][option
     const auto elsewhere = merge_coordinator_config(apart, {});
     REQUIRE_FALSE(elsewhere);
     CHECK(test::words_missing(elsewhere.error().message,
-                              {"listen_enrolment: has the host 192.0.2.1", "use that one, or *"}) ==
-          "");
+                              {"listen_enrolment: has the host 192.0.2.1",
+                               "use the same host as listen, or *"}) == "");
     for (const char* fits : {"tcp://*:7302", "tcp://0.0.0.0:7302", "tcp://[::]:7302"}) {
       apart.listen_enrolment = fits;
       CHECK(merge_coordinator_config(apart, {}));

@@ -99,7 +99,7 @@ TEST_CASE("a run without a round has no model, which its report shows", "[coordi
   report.summary.why = "stopped";
   const std::string table = report_table(report);
   CHECK(table.find("trained model                none: no round was done") != std::string::npos);
-  CHECK(table.find("each agent sent              not known: no round since this start") !=
+  CHECK(table.find("each agent sent              not known: no rounds since the restart") !=
         std::string::npos);
 }
 

@@ -118,7 +118,7 @@ TEST_CASE("an agent that sends heartbeats but no votes has a remark", "[coordina
   fixture.vote("ada");
   fixture.vote("bob");
   live(fixture, seconds(8));
-  CHECK(agent_of(fixture, "cid").remark == "shows itself, but has not voted for 8 s");
+  CHECK(agent_of(fixture, "cid").remark == "is connected, but has not voted for 8 s");
 }
 
 TEST_CASE("silence, loss and leaving are three things", "[coordinator][control]") {
@@ -225,7 +225,7 @@ TEST_CASE("liars and coins are named though all votes weigh the same", "[coordin
   }
   INFO(agent_of(fixture, "liar").remark << " / " << agent_of(fixture, "coin").remark);
   CHECK(agent_of(fixture, "liar").remark.rfind("votes against the others (", 0) == 0);
-  CHECK(agent_of(fixture, "coin").remark.rfind("signs are coins (", 0) == 0);
+  CHECK(agent_of(fixture, "coin").remark.rfind("votes look random (", 0) == 0);
   CHECK(*agent_of(fixture, "liar").wrong_signs > 0.8);
   CHECK(agent_of(fixture, "liar").weight == 1);
   for (const auto& name : honest) CHECK(agent_of(fixture, name).remark.empty());
@@ -259,7 +259,7 @@ TEST_CASE("a lower weight is shown if the job weights votes", "[coordinator][con
   const AgentAnswer liar = agent_of(fixture, "liar");
   CHECK(liar.weight < 0);
   CHECK(liar.remark.find("votes against the others (") == 0);
-  CHECK(liar.remark.find("; its votes count reversed") != std::string::npos);
+  CHECK(liar.remark.find("; its votes are counted inverted") != std::string::npos);
 }
 
 TEST_CASE("answers about a large fleet have several parts, with each agent once",

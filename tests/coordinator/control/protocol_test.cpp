@@ -57,21 +57,21 @@ TEST_CASE("a question that cannot be answered gets an error with the reason",
           "[coordinator][control]") {
   RoundFixture fixture = two_of_three();
   const std::pair<std::string, std::string> cases[] = {
-      {"", "a question is a JSON object"},
-      {"status", "a question is a JSON object"},
-      {"[1]", "a question is a JSON object"},
-      {std::string(4096, '['), "a question is a JSON object"},
-      {"{\"version\": 1, \"ask\": \"status\"", "a question is a JSON object"},
-      {"{}", "a question needs a \"version\""},
-      {R"({"version": "1", "ask": "status"})", "a question needs a \"version\""},
-      {R"({"version": -1, "ask": "status"})", "a question needs a \"version\""},
+      {"", "a request must be a JSON object"},
+      {"status", "a request must be a JSON object"},
+      {"[1]", "a request must be a JSON object"},
+      {std::string(4096, '['), "a request must be a JSON object"},
+      {"{\"version\": 1, \"ask\": \"status\"", "a request must be a JSON object"},
+      {"{}", "a request needs a \"version\""},
+      {R"({"version": "1", "ask": "status"})", "a request needs a \"version\""},
+      {R"({"version": -1, "ask": "status"})", "a request needs a \"version\""},
       {R"({"version": 7, "ask": "status"})",
-       "the question is of version 7, this coordinator answers version 1"},
-      {R"({"version": 1})", "a question needs an \"ask\""},
-      {R"({"version": 1, "ask": 3})", "a question needs an \"ask\""},
+       "the request uses control protocol 7, but this coordinator uses 1"},
+      {R"({"version": 1})", "a request needs an \"ask\""},
+      {R"({"version": 1, "ask": 3})", "a request needs an \"ask\""},
       {R"({"version": 1, "ask": "weather"})", "unknown question 'weather'; allowed: "},
       {R"({"version": 1, "ask": "agents", "after": 3})", "\"after\" must be an agent's name"},
-      {"{\"version\": 1, \"ask\": \"\xff\"}", "a question is a JSON object"}};
+      {"{\"version\": 1, \"ask\": \"\xff\"}", "a request must be a JSON object"}};
   for (const auto& [question, why] : cases) {
     const auto status = read_status(answer_to(fixture, question));
     INFO(question);
@@ -120,13 +120,13 @@ TEST_CASE("an answer of another program is refused", "[coordinator][control]") {
     const auto status = read_status(bad);
     REQUIRE_FALSE(status);
     CHECK(status.error().kind == ErrorKind::Malformed);
-    CHECK(status.error().message.rfind("what answered is no coordinator of Signet: ", 0) == 0);
+    CHECK(status.error().message.rfind("the reply is not from a Signet coordinator: ", 0) == 0);
     CHECK_FALSE(read_agents(bad));
   }
   const auto other = read_status(R"({"version": 2, "answer": {}})");
   REQUIRE_FALSE(other);
   CHECK(other.error().kind == ErrorKind::Mismatch);
-  CHECK(other.error().message.find("in version 2, this signet reads version 1") !=
+  CHECK(other.error().message.find("control protocol 2, but this signet uses 1") !=
         std::string::npos);
 }
 

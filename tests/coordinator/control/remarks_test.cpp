@@ -67,7 +67,7 @@ TEST_CASE("signs are called coins where they agree neither with others nor with 
           "[coordinator][control]") {
   Conduct conduct = good();
   conduct.opinion = {true, 0.5, kCoinsStanding - 0.001, kCoinsSteadiness - 0.001};
-  CHECK(remark_on(conduct) == "signs are coins (50 % of its signs are wrong)");
+  CHECK(remark_on(conduct) == "votes look random (50 % of its signs are wrong)");
   conduct.opinion.steadiness = kCoinsSteadiness;  // An honest board with data of another kind.
   CHECK(remark_on(conduct) == "");
   conduct.opinion = {true, 0.5, kCoinsStanding, 0};
@@ -100,7 +100,7 @@ TEST_CASE("a board that agreed at first gets a remark on the difference, not an 
 TEST_CASE("votes that count for nothing or reversed have a remark", "[coordinator][control]") {
   Conduct conduct = good();
   conduct.weight = -1;
-  CHECK(remark_on(conduct) == "its votes count reversed");
+  CHECK(remark_on(conduct) == "its votes are counted inverted");
   conduct.weight = 0;
   CHECK(remark_on(conduct) == "its votes do not count");
   conduct.votes = kVotesToJudge - 1;  // All begin with nothing.
@@ -124,7 +124,7 @@ TEST_CASE("an agent that only sends heartbeats has a remark after three deadline
   conduct.answered_s = 12;
   CHECK(remark_on(conduct) == "");  // A round waits for it: all is well.
   conduct.state = AgentState::Late;
-  CHECK(remark_on(conduct) == "shows itself, but has not voted for 12 s");
+  CHECK(remark_on(conduct) == "is connected, but has not voted for 12 s");
   conduct.answered_s = 11.9;
   CHECK(remark_on(conduct) == "");
 }
@@ -170,9 +170,10 @@ TEST_CASE("an agent without updates by broadcast, or with a shared key, is remar
   CHECK(remark_on(conduct) == "its connection is too slow for the rounds: it misses updates");
   conduct.shares_name = true;
   CHECK(remark_on(conduct) ==
-        "another board has its name, too, and cannot join: give it another one");
+        "another board has the same name and cannot join: rename one of them");
   conduct.shares_key = true;
-  CHECK(remark_on(conduct) == "another board uses its key, too: join one of them with a new token");
+  CHECK(remark_on(conduct) ==
+        "another board uses the same key: join one of them again with a new token");
 }
 
 }  // namespace control_remarks_test

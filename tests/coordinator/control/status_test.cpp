@@ -61,7 +61,7 @@ TEST_CASE("the status of a run that has not begun shows the number of missing ag
   CHECK(status.agents_known == 2);
   CHECK(status.agents_live == 2);
   CHECK(status.agents_ready == 1);
-  CHECK(status.waiting == "waiting for 2 more agents (1 loads its data)");
+  CHECK(status.waiting == "waiting for 2 more agents (1 is loading its data)");
   fixture.join("bob");
   CHECK(status_of(fixture).waiting == "waiting for 1 more agent");
 }
@@ -251,7 +251,7 @@ TEST_CASE("a round without a quorum shows the number of missing votes", "[coordi
   CHECK(status.awaited_count == 0);
   CHECK(status.waiting == "waiting for 2 more votes: the quorum is 3");
   leave(fixture, "ada");
-  CHECK(status_of(fixture).waiting == "nobody is here: waiting for agents to come back");
+  CHECK(status_of(fixture).waiting == "no agent is connected: waiting for agents to come back");
 }
 
 TEST_CASE("a round that waits for paused agents shows this", "[coordinator][control]") {
@@ -284,7 +284,7 @@ TEST_CASE("a completed run shows its reason and the agents without a goodbye",
   StatusAnswer status = status_of(fixture);
   CHECK(status.state == "ending");
   CHECK(status.ended == "1 round done");
-  CHECK(status.waiting == "waiting for 3 agents to say goodbye");
+  CHECK(status.waiting == "waiting for 3 agents to confirm the final model");
   CHECK_FALSE(status.deadline_s);
   fixture.step(StopRequested{});
   status = status_of(fixture);

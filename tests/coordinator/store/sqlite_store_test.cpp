@@ -36,7 +36,7 @@ TEST_CASE("a file that is no database is left alone", "[coordinator][store]") {
   for (const std::string& text :
        {std::string("x"), std::string("SQLite format 3"), std::string(5000, 'x')}) {
     REQUIRE(write_file_atomically(folder / "notes.txt", view_bytes(text)));
-    check_left_alone(folder, "notes.txt", {"not a Signet state file", "no SQLite database"});
+    check_left_alone(folder, "notes.txt", {"not a Signet state file", "not an SQLite database"});
   }
 }
 

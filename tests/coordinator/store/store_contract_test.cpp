@@ -336,7 +336,7 @@ TEMPLATE_TEST_CASE(
     REQUIRE_FALSE(last);
     CHECK(last.error().kind == ErrorKind::Full);
     CHECK(last.error().message.find(site.name()) == 0);
-    CHECK(last.error().message.find("make room") != std::string::npos);
+    CHECK(last.error().message.find("free some disk space") != std::string::npos);
     CHECK(saved > 3);
     CHECK_FALSE((*store)->save_snapshot(sample_snapshot(saved, 100'000).view()));
     CHECK(rounds_of(**store).size() == saved);

@@ -60,7 +60,7 @@ TEST_CASE(
       while (saved < 1000 && (last = (*store)->save_round(sample_round(saved, 20'000)))) ++saved;
       REQUIRE_FALSE(last);
       CHECK(last.error().kind == ErrorKind::Full);
-      CHECK(words_missing(last.error().message, {disk / "state", "make room"}) == "");
+      CHECK(words_missing(last.error().message, {disk / "state", "free some disk space"}) == "");
       CHECK(saved > 3);
       CHECK(rounds_of(**store).size() == saved);
     }
@@ -83,7 +83,7 @@ TEST_CASE("no room for a new file is Full, and the next attempt with room succee
   const auto opened = Store::open(disk / "state", Durability::Round);
   REQUIRE_FALSE(opened);
   CHECK(opened.error().kind == ErrorKind::Full);
-  CHECK(words_missing(opened.error().message, {disk / "state", "make room"}) == "");
+  CHECK(words_missing(opened.error().message, {disk / "state", "free some disk space"}) == "");
   std::filesystem::remove(disk / "ballast");
   CHECK(Store::open(disk / "state", Durability::Round));
 }

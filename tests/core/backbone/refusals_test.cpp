@@ -41,7 +41,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
     check_refusal(part, [&](auto& net) { net.conv("picture", {4, 3, 3, 3}, attributes); });
   };
   conv("the operator Conv for 'value0' has dilations", {{"dilations", Sizes{2, 2}}});
-  conv("has auto_pad", {{"auto_pad", std::string("SAME_UPPER")}});
+  conv("uses auto_pad", {{"auto_pad", std::string("SAME_UPPER")}});
   conv("each at most 64", {{"strides", Sizes{0, 1}}});
   conv("weights that do not fit its input", {{"group", std::int64_t{2}}});
   const auto node = [](const char* part, const char* op, const MadeNetwork::Attributes& more = {}) {
@@ -49,9 +49,9 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   };
   node("should be constant", "Conv");
   node("has no constant as its second input", "Div");
-  node("does not join channels", "Concat", {{"axis", std::int64_t{2}}});
-  node("is no mean over all pixels", "ReduceMean", {{"axes", Sizes{1}}});
-  node("does more than put the channels", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
+  node("does not concatenate along the channels", "Concat", {{"axis", std::int64_t{2}}});
+  node("is not a mean over all pixels", "ReduceMean", {{"axes", Sizes{1}}});
+  node("is not a transpose of the picture", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
   node("pads as large as its kernel", "MaxPool",
        {{"kernel_shape", Sizes{2, 2}}, {"pads", Sizes{2, 0, 0, 0}}});
   check_refusal("differ between pixels", [](auto& net) {
@@ -70,16 +70,16 @@ TEST_CASE("a damaged backbone is refused", "[core][backbone]") {
   const Bytes whole = small_backbone().file();
   REQUIRE(refusal(whole).empty());
   for (std::size_t size = 0; size < whole.size(); size += 7)
-    CHECK(refusal(to_bytes(ByteView(whole).first(size))).starts_with("is damaged, cut short or"));
+    CHECK(refusal(to_bytes(ByteView(whole).first(size))).starts_with("is damaged, incomplete or"));
   // A length of 3 GiB, which is negative as a difference of 32-bit pointers.
   CHECK(refusal(to_bytes(view_bytes("\x3a\x80\x80\x80\x80\x0c...."))).starts_with("is damaged"));
   check_refusal("not finite; the file is damaged", [](auto& net) {
     net.node("Mul", {"picture", net.constant({}, {std::nan("")})});
   });
-  check_refusal("contradicts their shape", [](auto& net) {
+  check_refusal("does not match their shape", [](auto& net) {
     net.node("Conv", {"picture", net.constant({9, 3, 1, 1}, {1})});
   });
-  check_refusal("no map of features", [](auto& net) { net.node("Relu", {"value0"}); });
+  check_refusal("not a feature map", [](auto& net) { net.node("Relu", {"value0"}); });
 }
 
 TEST_CASE("a backbone that needs too much is refused", "[core][backbone]") {
@@ -88,7 +88,7 @@ TEST_CASE("a backbone that needs too much is refused", "[core][backbone]") {
   check_refusal("more than 200000 operators", [](auto& net) {
     net.node("Concat", std::vector<std::string>(200'000, "picture"));
   });
-  check_refusal("makes the channels too many", [](auto& net) {
+  check_refusal("exceeds the limit on channels", [](auto& net) {
     net.node("Concat", std::vector<std::string>(30'000, "picture"), {{"axis", std::int64_t{1}}});
   });
   const auto conv = [](const Sizes& weights) {

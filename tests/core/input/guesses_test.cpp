@@ -69,7 +69,7 @@ TEST_CASE("an additional column is taken as row names only if it can be nothing 
     check_fails(read(table(), text), ErrorKind::Malformed, {"rows have 3 columns", "header has 2"});
   const auto named = read(table(), "x,y\n\"31\",2,9\n\"17\",3,8\n");
   CHECK(values(named) == Floats{2, 9, 3, 8});
-  CHECK(reports(named, "names of the rows"));
+  CHECK(reports(named, "a row index"));
 }
 
 TEST_CASE("rows without an answer are skipped and counted", "[input]") {

@@ -188,7 +188,7 @@ TEST_CASE("load_dataset reads a CSV folder, and one file for training", "[core][
   check_fails(load_dataset(spec, "dir/d.csv.gz", Part::Train, both), ErrorKind::Missing,
               {"no file dir/d.csv.gz; put the data there"});
   check_fails(load_dataset(spec, "dir/a.csv", Part::Test, read), ErrorKind::Missing,
-              {"dir/a.csv", "only a folder"});
+              {"dir/a.csv", "must be a folder"});
 }
 
 TEST_CASE("load_dataset reads NPY for all three kinds of learning", "[core][data][source]") {

@@ -343,8 +343,8 @@ TEST_CASE("a smoothness by secant is for rates that divide by it", "[core][job]"
         "jobs/x.toml:6: rate.smoothness: is secant, but agents take local steps, whose rate has no "
         "L: leave it out, or use training.local_steps = 1");
   CHECK(error_after_smallest(secant + "controller = \"fixed\"\nvalue = 0.1\n").message ==
-        "jobs/x.toml:6: rate.smoothness: is secant, which agents would measure for nothing: only "
-        "rate.controller = \"guarded\" and \"paper\" divide by L");
+        "jobs/x.toml:6: rate.smoothness: is secant, which has no effect here: only rate.controller "
+        "= \"guarded\" and \"paper\" divide by L");
 }
 
 TEST_CASE("all errors of a job file are reported together", "[core][job]") {
@@ -353,9 +353,8 @@ TEST_CASE("all errors of a job file are reported together", "[core][job]") {
   CHECK(error.kind == ErrorKind::Malformed);
   CHECK(error.message ==
         "jobs/x.toml:6: training.micro_batches: is 4, more than training.batch = 2: each part "
-        "needs a sample\n"
-        "jobs/x.toml:8: round.quorum: is 5, more than round.agents = 4: no round could ever close\n"
-        "jobs/x.toml:10: vote.ties: unknown key; did you mean vote.tie?");
+        "needs a sample\njobs/x.toml:8: round.quorum: is 5, more than round.agents = 4: no round "
+        "could ever finish\njobs/x.toml:10: vote.ties: unknown key; did you mean vote.tie?");
 }
 
 TEST_CASE("classes and their label must fit the loss and the format", "[core][job]") {
@@ -449,12 +448,12 @@ TEST_CASE("waits that contradict each other are refused", "[core][job]") {
                       "jobs/x.toml:5: round.deadline_min_s: is 3 s, more than round.deadline_max_s "
                       "= 2.5 s");
   check_contradiction("round.silence_s = 1\n",
-                      "jobs/x.toml:5: round.silence_s: is 1 s; it must be twice "
-                      "round.heartbeat_s = 1 s at least, or agents that are well are lost");
+                      "jobs/x.toml:5: round.silence_s: is 1 s; it must be twice round.heartbeat_s "
+                      "= 1 s at least, or healthy agents are dropped");
   // Beats come up to a quarter later than they are told to.
   check_contradiction("round.heartbeat_s = 10\nround.silence_s = 11\n",
-                      "jobs/x.toml:6: round.silence_s: is 11 s; it must be twice "
-                      "round.heartbeat_s = 10 s at least, or agents that are well are lost");
+                      "jobs/x.toml:6: round.silence_s: is 11 s; it must be twice round.heartbeat_s "
+                      "= 10 s at least, or healthy agents are dropped");
 }
 
 TEST_CASE("stopping by accuracy needs a loss and evaluations that give one", "[core][job]") {
@@ -499,8 +498,8 @@ TEST_CASE("overrides obey the bounds and the rules of the file", "[core][job]") 
   REQUIRE_FALSE(contradiction);
   CHECK(contradiction.error().kind == ErrorKind::Mismatch);
   CHECK(contradiction.error().message ==
-        "command line over the job: round.quorum: is 3, more than round.agents = 2: no round could "
-        "ever close");
+        "job with command-line overrides: round.quorum: is 3, more than round.agents = 2: no round "
+        "could ever finish");
 }
 
 }  // namespace signet

@@ -148,7 +148,7 @@ TEST_CASE("an unknown key of a layer names the nearest of that layer's type", "[
   CHECK(message_of("{ type = \"dense\", units = 2, padding = 1 },") ==
         "x.toml:5: model.layers[0].padding: unknown key of dense; it has units, trainable");
   CHECK(message_of("{ type = \"dense\", units = 2 },\n{ type = \"relu\", units = 2 },") ==
-        "x.toml:6: model.layers[1].units: unknown key of relu; it has none but type");
+        "x.toml:6: model.layers[1].units: unknown key of relu; its only key is type");
 }
 
 TEST_CASE("errors of layers name missing keys and values out of bounds", "[core][job]") {

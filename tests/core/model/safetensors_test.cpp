@@ -90,10 +90,10 @@ TEST_CASE("a broken or foreign safetensors file is refused with tensor and shape
   };
   const std::vector<Case> cases = {
       {{}, ErrorKind::Malformed, {"0 bytes"}},
-      {Bytes(7), ErrorKind::Malformed, {"7 bytes", "cut short"}},
+      {Bytes(7), ErrorKind::Malformed, {"7 bytes", "incomplete"}},
       {huge, ErrorKind::Malformed, {"header of 9151314442816847874", "file of 10"}},
-      {file_of("{\"a\"", 8), ErrorKind::Malformed, {"no JSON object"}},
-      {file_of("[1]", 8), ErrorKind::Malformed, {"no JSON object"}},
+      {file_of("{\"a\"", 8), ErrorKind::Malformed, {"not a JSON object"}},
+      {file_of("[1]", 8), ErrorKind::Malformed, {"not a JSON object"}},
       {file_of("{" + kWeight + "}", 8), ErrorKind::Mismatch, {"'0.dense.bias'", "(2) is missing"}},
       {file_of("{" + kWeight + "," + kBias + "," + tensor("x", "F32", "[0]", "[0,0]") + "}", 8),
        ErrorKind::Mismatch,

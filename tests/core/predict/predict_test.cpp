@@ -134,7 +134,7 @@ TEST_CASE("a line that cannot be read keeps its place in the output", "[core][pr
 TEST_CASE("values outside the range of the training data are counted", "[core][predict]") {
   Machine machine = machine_with(threshold_model(), {"a,b\n21,0\n-1,9\n3,3\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "3 values lie outside"));
+  CHECK(has(machine.warnings, "3 values are outside"));
 }
 
 TEST_CASE("without a known range, values far from the mean are counted", "[core][predict]") {
@@ -142,7 +142,7 @@ TEST_CASE("without a known range, values far from the mean are counted", "[core]
   model.card.seen = {};
   Machine machine = machine_with(model, {"a,b\n29,0\n31,0\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "1 values lie outside"));
+  CHECK(has(machine.warnings, "1 values are outside"));
 }
 
 TEST_CASE("predict names the files of several tables, and columns that are missing",

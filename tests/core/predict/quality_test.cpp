@@ -53,7 +53,7 @@ TEST_CASE("a loss is compared with the trivial one, and with that of the start",
   CHECK(judged(1.04, 2, 1).warnings.empty());
   CHECK(judged(1, 0, {}).warnings.empty());
   CHECK(judged(NAN, {}, {}).warnings.empty());
-  CHECK(warns(judged(1.06, 2, 1), "worse than its start"));
+  CHECK(warns(judged(1.06, 2, 1), "worse than before training"));
   CHECK(warns(judged(2, 2, {}), "no better than the trivial answer"));
   CHECK(warns(judged(NAN, 2, {}), "no better than the trivial answer"));
 }

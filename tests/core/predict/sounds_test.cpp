@@ -56,8 +56,8 @@ TEST_CASE("recordings at different rates give the same features", "[data][sound]
   REQUIRE(features.size() == 96);
   for (std::size_t i = 32; i < 96; ++i) CHECK(features[i] == Approx(features[i % 32]).margin(0.05));
   CHECK(reservations(data->notes()) ==
-        Lines{"recordings at 4000 Hz lack the high tones of the job's 8000 Hz; record at that rate "
-              "or more, or lower the rate in data.sound"});
+        Lines{"recordings at 4000 Hz lack the high frequencies of the job's 8000 Hz; record at "
+              "that rate or more, or lower the rate in data.sound"});
 }
 
 TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound]") {
@@ -70,8 +70,8 @@ TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound
   CHECK(data->size() == 2);
   CHECK(reservations(data->notes()) ==
         Lines{"1 of 3 sounds cannot be used and are left out:", empty,
-              "d/a/cut.wav: is cut short by 0.25 s, and is used as far as it goes; copy it again, "
-              "if you can"});
+              "d/a/cut.wav: is cut short by 0.25 s, so only the existing part is used; copy it "
+              "again if you can"});
 }
 
 TEST_CASE("a model file has the settings of its sounds", "[core][predict][sound]") {

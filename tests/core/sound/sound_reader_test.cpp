@@ -118,8 +118,8 @@ TEST_CASE("unusable sound files are refused with a remedy", "[core][sound]") {
   CHECK(Decoded(wav_of({})).error == "has no samples" + again);
   Bytes header = wav_of({0});
   header.resize(30);
-  CHECK(Decoded(header).error.starts_with("is damaged or cut short: its header"));
-  CHECK(Decoded(Bytes(100, std::byte{'x'})).error.starts_with("is no WAV, FLAC"));
+  CHECK(Decoded(header).error.starts_with("is damaged or cut short: no samples follow its header"));
+  CHECK(Decoded(Bytes(100, std::byte{'x'})).error.starts_with("is not a WAV, FLAC"));
   CHECK(Decoded(to_bytes(view_bytes("fLaC" + std::string(20, '\0')))).error ==
         "is damaged or cut short" + again);
   CHECK(Decoded(wav_of({0}, {.rate = 1})).error.starts_with("has 1 channels at 1 Hz; convert it"));

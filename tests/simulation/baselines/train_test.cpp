@@ -205,15 +205,17 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
     CHECK(contains(error(Method::Sgd, [&](Spec& s) { s.rate = rate; }),
                    "method sgd: the rate must be above 0"));
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.momentum = 1; }), "0 to below 1"));
-  CHECK(contains(error(Method::Adam, [](Spec& s) { s.momentum = 0.9; }), "no momentum to set"));
-  CHECK(contains(error(Method::Scaffold, [](Spec& s) { s.momentum = 0.9; }), "no momentum"));
-  CHECK(contains(error(Method::Sgd, [](Spec& s) { s.local_steps = 2; }), "no local steps"));
+  CHECK(contains(error(Method::Adam, [](Spec& s) { s.momentum = 0.9; }), "momentum is only for"));
+  CHECK(
+      contains(error(Method::Scaffold, [](Spec& s) { s.momentum = 0.9; }), "momentum is only for"));
+  CHECK(
+      contains(error(Method::Sgd, [](Spec& s) { s.local_steps = 2; }), "local steps are only for"));
   CHECK(contains(error(Method::FedAvg, [](Spec& s) { s.local_steps = 0; }), "must be 1 to 100000"));
   CHECK(contains(error(Method::FedAvg, [](Spec& s) { s.mu = 0.1; }), "only fedprox has a mu"));
   CHECK(contains(error(Method::FedProx, [](Spec& s) { s.mu = -1; }), "must not be negative"));
   CHECK(contains(error(Method::Centralised, [](Spec& s) { s.schedule = Schedule::Cosine; }),
-                 "the job's controller says the rate"));
-  const std::string local = "only methods with local steps have liars";
+                 "the job's rate controller sets the learning rate"));
+  const std::string local = "are only for methods with local steps";
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.liars.share = 0.3; }), local));
   CHECK(contains(error(Method::Adam, [](Spec& s) { s.presence.share = 0.3; }), local));
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.combine = Combine::Median; }), local));
@@ -221,7 +223,7 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
                        [](Spec& s) {
                          s.liars = {0.3, LieKind::Boast};
                        }),
-                 "no held-out samples"));
+                 "boast needs held-out samples"));
   CHECK(contains(error(Method::Sgd,
                        [](Spec& s) {
                          s.batches = {1, 2, 3};
@@ -231,7 +233,7 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
                        [](Spec& s) {
                          s.batches = {1, 2, 3, 0};
                        }),
-                 "one sample at least"));
+                 "at least one sample"));
 }
 
 TEST_CASE("a simulation names the agent whose data do not fit the model", "[fleet][baselines]") {

@@ -26,7 +26,7 @@ function meter(board, hasResults) {
         box.append(result(board.accuracy, board.loss));
     else if (share !== null)
         box.append(`agrees ${percent(share)}`);
-    box.title = hasResults ? "Result of the model on its held-out samples" : "Share of its signs that are those of the majority";
+    box.title = hasResults ? "Result of the model on its held-out samples" : "Fraction of its signs that match the majority";
     return box;
 }
 function stateMood({ state, mood }) {
@@ -80,7 +80,7 @@ export function summary(boards) {
     return [...counts].map(([text, n]) => `${n.toLocaleString("en")} ${n === 1 ? text : plural(text)}`).join(", ");
 }
 function plural(text) {
-    return text.replace(/^is /, "are ").replace(/^has /, "have ").replace(/^votes$/, "vote").replace(/^pauses$/, "pause").replace(/^loads its/, "load their");
+    return text.replace(/^is /, "are ").replace(/^has /, "have ");
 }
 function drawStrip(strip) {
     const box = byId("strip");
@@ -104,7 +104,7 @@ function drawStrip(strip) {
     const sum = (counts) => counts.reduce((all, n) => all + n, 0);
     const rounds = sum(strip.rounds);
     const answers = `${count(sum(strip.votes), "vote")}, ${count(sum(strip.abstentions), "pause")}, ${count(sum(strip.late), "late vote")} in ${count(rounds, "round")}`;
-    setText(text, `${answers}. Each column is ${time(strip.every_s)}; green are votes, yellow pauses, red votes that came too late, and where it is empty there was no answer.`);
+    setText(text, `${answers}. Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
     box.setAttribute("role", "img");
     box.setAttribute("aria-label", answers);
 }
@@ -116,10 +116,10 @@ function facts(agent) {
         return data;
     const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
     const all = [
-        ["Last sign of life", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
+        ["Last seen", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
         ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
-        ["Processors in use", percent(agent.load)],
-        ["Time for an answer", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
+        ["CPU load", percent(agent.load)],
+        ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
         ["Agrees with the majority", percent(agent.mismatch === null ? null : 1 - agent.mismatch, 1)],
         ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
         ["Weight of its votes", String(agent.weight)],

@@ -38,7 +38,7 @@ function showQuality(run, boards) {
     else if (q.trivial === "")
         showAnswer("quality", "off", figure, "There is no trivial answer to compare with.");
     else
-        showAnswer("quality", "good", figure, "It is not behind the trivial answer.");
+        showAnswer("quality", "good", figure, "It is at least as good as the trivial answer.");
     byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
     showFacts(child(byId("quality"), ".facts"), facts);
 }

@@ -31,7 +31,7 @@ function meter(board: Standing, hasResults: boolean): HTMLElement {
   }
   if (hasResults && board.loss !== null) box.append(result(board.accuracy, board.loss));
   else if (share !== null) box.append(`agrees ${percent(share)}`);
-  box.title = hasResults ? "Result of the model on its held-out samples" : "Share of its signs that are those of the majority";
+  box.title = hasResults ? "Result of the model on its held-out samples" : "Fraction of its signs that match the majority";
   return box;
 }
 
@@ -86,7 +86,7 @@ export function showBoards(boards: Standing[]): void {
   draw();
 }
 
-/** "998 vote, 2 are silent": how many boards there are of each state. */
+/** "998 are voting, 2 are silent": how many boards there are of each state. */
 export function summary(boards: Standing[]): string {
   const counts = new Map<string, number>();
   for (const { state } of boards) counts.set(state.text, (counts.get(state.text) ?? 0) + 1);
@@ -94,7 +94,7 @@ export function summary(boards: Standing[]): string {
 }
 
 function plural(text: string): string {
-  return text.replace(/^is /, "are ").replace(/^has /, "have ").replace(/^votes$/, "vote").replace(/^pauses$/, "pause").replace(/^loads its/, "load their");
+  return text.replace(/^is /, "are ").replace(/^has /, "have ");
 }
 
 function drawStrip(strip: Strip | null): void {
@@ -119,7 +119,7 @@ function drawStrip(strip: Strip | null): void {
   const sum = (counts: number[]) => counts.reduce((all, n) => all + n, 0);
   const rounds = sum(strip.rounds);
   const answers = `${count(sum(strip.votes), "vote")}, ${count(sum(strip.abstentions), "pause")}, ${count(sum(strip.late), "late vote")} in ${count(rounds, "round")}`;
-  setText(text, `${answers}. Each column is ${time(strip.every_s)}; green are votes, yellow pauses, red votes that came too late, and where it is empty there was no answer.`);
+  setText(text, `${answers}. Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
   box.setAttribute("role", "img");
   box.setAttribute("aria-label", answers);
 }
@@ -130,10 +130,10 @@ function facts(agent: Board["agent"]): [string, string][] {
   if (["idle", "absent"].includes(agent.state)) return data;
   const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
   const all: [string, string][] = [
-    ["Last sign of life", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
+    ["Last seen", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
     ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
-    ["Processors in use", percent(agent.load)],
-    ["Time for an answer", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
+    ["CPU load", percent(agent.load)],
+    ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
     ["Agrees with the majority", percent(agent.mismatch === null ? null : 1 - agent.mismatch, 1)],
     ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
     ["Weight of its votes", String(agent.weight)],

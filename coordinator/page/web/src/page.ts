@@ -10,9 +10,9 @@ import { bytes, capital, count, number, percent, runState, time, type Mood } fro
 const every = 2000; // milliseconds between two questions
 const charts = {
   accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
-  testLoss: new Chart("Loss in evaluations", (value) => number(value)),
+  testLoss: new Chart("Evaluation loss", (value) => number(value)),
   loss: new Chart("Training loss", (value) => number(value)),
-  rate: new Chart("Rate (size of a step)", (value) => number(value, 3)),
+  rate: new Chart("Learning rate", (value) => number(value, 3)),
   agreement: new Chart("Agreement of the votes", (value) => percent(value, 1), "share"),
   voters: new Chart("Boards that voted", (value) => number(value), "count"),
 };
@@ -54,12 +54,12 @@ function showWaiting({ status, newest: rounds }: Run): void {
     // While all goes well each round waits a moment for its last votes.
     const [what = "", ...why] = status.waiting.replace(/\bagent(?=s?(?:$|[ :,]))/g, "board").split(": ");
     say("wait", what, why.join(": "), status.round > 0 ? rule : "");
-  } else say("good", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds a second` : `Running, ${time(1 / pace)} a round`, rule);
+  } else say("good", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds per second` : `Running, ${time(1 / pace)} per round`, rule);
 }
 
 function showTakingPart({ status, boards }: Run, all: Standing[]): void {
   const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining", "idle"].includes(state)).length;
-  const why = all.length === 0 ? "None has come yet" : summary(all);
+  const why = all.length === 0 ? "No board has connected yet" : summary(all);
   const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
   if (status.serving && ["idle", "starting", "done", "stopped", "failed", "killed"].includes(status.state)) {
     showAnswer("taking-part", live === 0 ? "off" : "good", `${count(live, "board")} connected`, live > 0 && live === all.length ? "Ready for a run" : why);
@@ -85,8 +85,8 @@ function showJoining({ status, has_keys: keys, address }: Run): void {
 }
 
 function showAgreement({ agreement, boards }: Run): void {
-  const results = boards.loss.some((loss) => loss !== null) ? "With the model's result on the samples that each board holds out. " : "";
-  setText(byId("agreement"), results + (agreement === null ? "" : `On average ${percent(agreement)} of a board's signs are those of the majority.`));
+  const results = boards.loss.some((loss) => loss !== null) ? "Results are measured on each board's held-out samples. " : "";
+  setText(byId("agreement"), results + (agreement === null ? "" : `On average ${percent(agreement)} of a board's signs match the majority.`));
 }
 
 function showProgress({ status, seconds_left: left }: Run): void {
@@ -126,12 +126,12 @@ function showBytes({ status, float32_up: up, float32_down: down }: Run): void {
     return box;
   };
   const lines = [line("signs", sent, ""), line("32-bit numbers", up + down, "float32")];
-  if (sent > 0 && up > 0) lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the run was started or continued. 32-bit gradients and their means would be ${number((up + down) / sent)} times as much.`));
+  if (sent > 0 && up > 0) lines.push(make("p", "note", `Up ${bytes(status.bytes_up)}, down ${bytes(status.bytes_down)}, since the run was started or continued. Sending 32-bit gradients would take ${number((up + down) / sent)} times as much.`));
   byId("bytes").replaceChildren(...lines);
 }
 
 function showDisk({ disk }: Run): void {
-  setText(byId("footer"), disk === null ? "" : `Written to the coordinator's disk since it started: ${bytes(disk.written)}, at most ${bytes(disk.per_day)} a day.`);
+  setText(byId("footer"), disk === null ? "" : `Written to the coordinator's disk since it started: ${bytes(disk.written)} (limit: ${bytes(disk.per_day)} per day).`);
 }
 
 function showState({ status }: Run): void {
@@ -187,9 +187,9 @@ function showTrouble(error: unknown): void {
   const why = error instanceof Error ? error.message : String(error);
   // Without `serve`, the coordinator ends with its run.
   const expected = !refused && run !== null && !run.status.serving && run.status.ended !== "";
-  setText(byId("trouble"), refused ? why : `${why} It may be stopped or out of reach; this page continues when it answers.`);
+  setText(byId("trouble"), refused ? why : `${why} It may be stopped or unreachable; this page keeps retrying.`);
   byId("trouble").hidden = expected;
-  setText(byId("last-update"), `${expected ? "The coordinator has ended with its run. " : ""}Last update: ${answeredAt}`);
+  setText(byId("last-update"), `${expected ? "The run is over and the coordinator has exited. " : ""}Last update: ${answeredAt}`);
   byId("last-update").hidden = refused || answeredAt === "";
 }
 

@@ -35,7 +35,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   else if (!evaluated) showAnswer("quality", "off", "Not known", "The last model was not evaluated. That needs test data, or evaluate.holdout = 0.1 in the job.");
   else if (weak.length > 0) showAnswer("quality", "wait", figure, worse.join(" "));
   else if (q.trivial === "") showAnswer("quality", "off", figure, "There is no trivial answer to compare with.");
-  else showAnswer("quality", "good", figure, "It is not behind the trivial answer.");
+  else showAnswer("quality", "good", figure, "It is at least as good as the trivial answer.");
   byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
   showFacts(child(byId("quality"), ".facts"), facts);
 }

@@ -50,7 +50,7 @@ export function standings(run: Run): Standing[] {
       else if (accuracy + chance < (status.quality.trivial_accuracy ?? 0)) resultMood = "wait";
     } else if (loss !== null && usualLoss !== null && loss > weakLoss * usualLoss) resultMood = "bad";
     if (resultMood === "bad") remarks.push("the model is much worse here than on the other boards");
-    if (resultMood === "wait") remarks.push("the model is behind the trivial answer here");
+    if (resultMood === "wait") remarks.push("the model is worse than the trivial answer here");
     for (const one of status.differences.filter(({ board }) => board === name).slice(0, 3))
       remarks.push(`its '${one.column}' is around ${number(one.mean)}, elsewhere ${number(one.usual_mean)}`);
     const state = boardState(stateOf(run, i));

@@ -11,10 +11,10 @@ export interface Word {
 }
 
 const boardStates: Record<string, Word> = {
-  voting: { mood: "good", sign: "●", text: "votes" },
+  voting: { mood: "good", sign: "●", text: "is voting" },
   ready: { mood: "good", sign: "○", text: "is ready" },
-  loading: { mood: "wait", sign: "◔", text: "loads its data" },
-  abstaining: { mood: "wait", sign: "◑", text: "pauses" },
+  loading: { mood: "wait", sign: "◔", text: "is loading data" },
+  abstaining: { mood: "wait", sign: "◑", text: "is paused" },
   late: { mood: "bad", sign: "▲", text: "is too slow" },
   lost: { mood: "bad", sign: "✕", text: "is silent" },
   left: { mood: "off", sign: "–", text: "has left" },
@@ -22,7 +22,7 @@ const boardStates: Record<string, Word> = {
   idle: { mood: "good", sign: "○", text: "is connected" },
   failed: { mood: "bad", sign: "✕", text: "has failed" },
   finished: { mood: "off", sign: "✓", text: "has taken part" },
-  revoked: { mood: "off", sign: "–", text: "is locked out" },
+  revoked: { mood: "off", sign: "–", text: "is revoked" },
 };
 
 export function boardState(state: string): Word {

@@ -80,7 +80,7 @@ TEST_CASE("parse_idx refuses other formats", "[core][data][idx]") {
 
 TEST_CASE("parse_idx_labels refuses images", "[core][data][idx]") {
   const Bytes images = test::make_idx_images(1, 2, 2, std::vector<std::uint8_t>{1, 2, 3, 4});
-  check_fails(parse_idx_labels(images, "l"), ErrorKind::Mismatch, {"l: ", "1x2x2", "exchanged"});
+  check_fails(parse_idx_labels(images, "l"), ErrorKind::Mismatch, {"l: ", "1x2x2", "swapped"});
 }
 
 }  // namespace signet

@@ -76,7 +76,7 @@ TEST_CASE("files that systems create beside pictures are ignored", "[data][pictu
   const auto data = load_dataset(spec_of({"b", "a"}), "d", Part::Train, files_of(disk));
   CHECK(labels_of(data) == std::map<int, int>{{1, 1}, {2, 0}});
   CHECK(data->notes().remarks ==
-        std::vector<std::string>{"2 files do not have names of pictures, and are ignored"});
+        std::vector<std::string>{"2 files are not named like pictures, and are ignored"});
 }
 
 TEST_CASE("names of folders match in any encoding", "[data][pictures]") {
@@ -141,7 +141,7 @@ TEST_CASE("the error explains where pictures of classes and test pictures belong
           "[data][pictures]") {
   const Disk disk{{"d/1.png", shot(1)}};
   check_fails(load_dataset(spec_of({"a"}), "d", Part::Train, files_of(disk)), ErrorKind::Missing,
-              {"1 pictures are not in the folder of a class", "a folder with its name"});
+              {"1 pictures are not in the folder of a class", "one folder per class"});
   check_fails(load_dataset(spec_of({"a"}), "d", Part::Test, files_of(disk)), ErrorKind::Missing,
               {"d/test: there is no such folder"});
   DataSpec flat = spec_of({"a"});

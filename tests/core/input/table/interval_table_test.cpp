@@ -175,7 +175,7 @@ TEST_CASE("errors of long tables name the remedy", "[input][interval]") {
   check_fails(try_read(each_minute(), "sensor,value\na,1\n"), ErrorKind::Mismatch,
               {"data.interval needs times", "data.time_column"});
   check_fails(try_read(each_minute(), "time,a\n10:00,1\n"), ErrorKind::Malformed,
-              {"t:2", "no time with a date"});
+              {"t:2", "not a date and time"});
   check_fails(try_read(each_minute(), "time,a\n05/06/2024,1\n"), ErrorKind::Malformed,
               {"data.dates"});
   check_fails(try_read(each_minute(), "time,a\n@00:00,1 W\n@00:01,1 kW\n"), ErrorKind::Malformed,

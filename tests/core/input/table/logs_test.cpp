@@ -83,8 +83,8 @@ TEST_CASE("JSON past a limit, or not in lines, is refused with a remedy", "[inpu
       {nested(kJsonDepthMax + 1), "t:1: the JSON is nested more than 16 levels"},
       {wide + "]}\n", "more than 4096 different keys"},
       {"{\"" + std::string(257, 'k') + "\": 1}\n", "more than 256 bytes"},
-      {"[{\"x\": 1}]\n", "not one object a line"},
-      {"{\n  \"x\": 1\n}\n", "not one object a line"}};
+      {"[{\"x\": 1}]\n", "not one object per line"},
+      {"{\n  \"x\": 1\n}\n", "not one object per line"}};
   for (const auto& [text, remedy] : remedies)
     check_fails(try_read(table(), text), ErrorKind::Malformed, {remedy, "jq -c"});
   check_fails(try_read(table(), "{\"x\": 1}\n" + std::string(kRecordBytesMax + 1, ' ')),

@@ -187,8 +187,8 @@ TEST_CASE("a column of words is ignored if the model needs just the others", "[c
   REQUIRE(data);
   CHECK(data->notes().unused == std::vector<std::string>{"remark"});
   CHECK(data->notes().remarks ==
-        std::vector<std::string>{"column 'remark' holds words and is left out; data.features or "
-                                 "data.ignore settles this"});
+        std::vector<std::string>{"column 'remark' holds words and is left out; list it in "
+                                 "data.features to use it, or in data.ignore to hide this note"});
   // Here it could be a column of numbers that are broken.
   spec.input = {3};
   check_fails(read(spec, text), ErrorKind::Malformed, {"t.csv:3: column 4 ('remark'): 'checked'"});

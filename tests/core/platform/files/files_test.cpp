@@ -124,8 +124,8 @@ TEST_CASE("an atomic write to a full disk fails with Full and keeps the old file
   const auto written = write_file_atomically(disk / "file", random_bytes(100000, 2));
   REQUIRE_FALSE(written);
   CHECK(written.error().kind == ErrorKind::Full);
-  CHECK(words_missing(written.error().message, {disk / "file", "No space left", "make room"}) ==
-        "");
+  CHECK(words_missing(written.error().message,
+                      {disk / "file", "No space left", "free some disk space"}) == "");
   CHECK(*read_file(disk / "file") == old);
   CHECK(write_file_atomically(disk / "file", random_bytes(1000, 3)));  // Nothing was left behind.
 }

@@ -219,12 +219,12 @@ TEST_CASE("a path without a coordinator is an error with hints", "[core][platfor
   const auto nothing = ControlClient::open(folder / "c");
   REQUIRE_FALSE(nothing);
   CHECK(nothing.error().kind == ErrorKind::Missing);
-  CHECK(words_missing(nothing.error().message, {folder / "c", "is the run going on"}) == "");
+  CHECK(words_missing(nothing.error().message, {folder / "c", "control socket not found"}) == "");
   REQUIRE(write_file_atomically(folder / "f", view_bytes("text")));
   const auto file = ControlClient::open(folder / "f");
   REQUIRE_FALSE(file);
   CHECK(file.error().kind == ErrorKind::Malformed);
-  CHECK(words_missing(file.error().message, {folder / "f", "is no socket", ".control"}) == "");
+  CHECK(words_missing(file.error().message, {folder / "f", "is not a socket", ".control"}) == "");
 }
 
 TEST_CASE("questions beyond the limit and noise only affect their sender",

@@ -81,7 +81,7 @@ TEST_CASE("the error for an invalid key file does not contain its content",
   for (const std::string text : {"", "password\n", "public = short\nsecret = short\n"}) {
     REQUIRE(create_private_file(path, view_bytes(text)));
     const auto why = why_unread(path, ErrorKind::Malformed);
-    CHECK(words_missing(why, {path, "no key file of Signet"}) == "");
+    CHECK(words_missing(why, {path, "not a Signet key file"}) == "");
     CHECK(why.find("password") == std::string::npos);
     ::unlink(path.c_str());
   }

@@ -105,7 +105,7 @@ TEST_CASE("a service that delays its start requests more time, and is not ready"
   REQUIRE(restarts.pause() == 1s);
   CHECK(wait_out(restarts, service, waker, signals));
   CHECK(manager.heard() ==
-        std::vector<std::string>{"STATUS=waits 1 s: the last start did not last a minute",
+        std::vector<std::string>{"STATUS=waiting 1 s: the last start ended within a minute",
                                  "EXTEND_TIMEOUT_USEC=60000000"});
 }
 
