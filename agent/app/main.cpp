@@ -13,6 +13,7 @@
 #include "agent/data/backbone_store.hpp"
 #include "agent/data/board_data.hpp"
 #include "agent/doctor/doctor.hpp"
+#include "agent/doctor/last_refusal.hpp"
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
 #include "agent/join/join.hpp"
@@ -173,7 +174,10 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });
+  const LastRefusal refusal(options.config_file, Restarts::folder());
+  refusal.forget();
   const ExitCode code = daemon.run();
+  refusal.record(code, daemon.exit_reason());
   transport->reset();  // sends queued messages before the process ends
   // A gradient can take minutes on a slow board, and a search some seconds. Their results are not
   // needed.

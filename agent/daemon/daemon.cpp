@@ -388,6 +388,7 @@ void AgentDaemon::perform_one(Note& action) {
 
 void AgentDaemon::perform_one(Exit& action) {
   ended_ = exit_code_of(action.ending);
+  exit_reason_ = action.text;
   if (*ended_ == ExitCode::Done) {
     log_info("{}", action.text);
   } else {

@@ -52,6 +52,8 @@ class AgentDaemon {
   void set_guest(GuestRules rules);
   /// Runs until the end of the run, a signal, or a permanent error.
   ExitCode run();
+  /// The last message of the session, after run().
+  const std::string& exit_reason() const { return exit_reason_; }
   /// False while a gradient or search runs whose result is no longer needed.
   bool idle() const { return worker_.idle() && (!finder_ || finder_->idle()); }
 
@@ -103,6 +105,7 @@ class AgentDaemon {
   ServiceManager service_;
   std::function<void()> reload_ = [] {};
   std::optional<ExitCode> ended_;
+  std::string exit_reason_;
   Find find_;
   Instant next_find_ = kNever;
   std::string find_failed_;  // last logged reason

@@ -9,6 +9,7 @@
 
 #include "agent/config/config_paths.hpp"
 #include "agent/doctor/judgements.hpp"
+#include "agent/doctor/last_refusal.hpp"
 #include "agent/finder/finder.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
@@ -25,6 +26,7 @@ namespace {
 using Level = Finding::Level;
 
 constexpr const char* kServiceFolder = "/var/lib/signet-agent";
+constexpr const char* kRuntimeFolder = "/run/signet-agent";
 constexpr Duration kSystemctl = std::chrono::seconds(5);
 
 /// Data that several checks need.
@@ -189,6 +191,9 @@ Findings examine(const DoctorOptions& options, bool limited) {
           std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s)),
           findings);
   }
+  for (const char* folder : {kRuntimeFolder, ""})
+    if (auto refusal = LastRefusal(options.config_file, folder).finding())
+      findings.push_back(*std::move(refusal));
   findings.push_back(judge_memory(memory_available()));
   if (exists(kServiceFolder)) findings.push_back(look_at_disk(context));
   findings.push_back(look_at_kernels());

@@ -92,6 +92,28 @@ TEST_CASE("doctor reports each problem with its exit code and a remedy", "[syste
                       {"problem  configuration", "signet-agent join TOKEN"}) == "");
 }
 
+TEST_CASE("doctor reports why the agent could not join a run, until it is started again",
+          "[system][keys]") {
+  KeysScene scene(two_boards());
+  auto coordinator = scene.start_and_wait();
+  scene.enrol_all();
+  // A valid table, so that only the job shows the problem: it is for pictures.
+  const std::string table = scene / "log.csv";
+  write_text(table, "a,b,y\n1,2,0\n3,4,1\n");
+  replace_in(scene.config(0), scene.data(), table);
+  report(scene, 0, 0);
+  auto refused = scene.start_joined(0);
+  require_exit(scene, refused, 4);
+  CHECK(words_missing(report(scene, 0, 4), {"problem  run", "data.format", "start the agent again",
+                                            "this board cannot vote"}) == "");
+  CHECK(nlohmann::json::parse(report(scene, 0, 4, {"--json"})).at("can_vote") == false);
+  report(scene, 1, 0);
+
+  auto again = scene.start(scene.joined_command(0, {"--data", scene.data()}), "again");
+  require_soon(scene, [&] { return again.says("data loaded"); });
+  report(scene, 0, 0);
+}
+
 TEST_CASE("a bench prints a table in about the time it was given, and writes it", "[system]") {
   Scene scene;
   auto command = program(kAgentProgram);
