@@ -225,5 +225,12 @@ class OutputTest(unittest.TestCase):
                 self.assertEqual(json.load(file), {"a": 1})
 
 
+class SvgTest(unittest.TestCase):
+    def test_coordinates_are_shortened_and_labels_are_not(self):
+        svg = '<path d="M 1.2345 6.789\nL 10.55 2"/><text x="3.14159" style="opacity: 0.15">rate 0.0003</text>'
+        self.assertEqual(output.with_short_coordinates(svg),
+                         '<path d="M 1.2 6.7\nL 10.5 2"/><text x="3.1" style="opacity: 0.15">rate 0.0003</text>')
+
+
 if __name__ == "__main__":
     unittest.main()

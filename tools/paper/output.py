@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import statistics
 import sys
 
@@ -58,3 +59,8 @@ def mean_and_spread(values: list[float]) -> str:
     """The mean, and the standard deviation if there are several values."""
     spread = f" ± {statistics.stdev(values):.4f}" if len(values) > 1 else ""
     return f"{number(mean(values))}{spread}"
+
+
+def with_short_coordinates(svg: str) -> str:
+    """Cuts coordinates to a tenth of a point, which halves the file. Labels and styles keep their digits."""
+    return re.sub(r' [dxy]="[^"]*"', lambda attribute: re.sub(r"(\d\.\d)\d+", r"\1", attribute[0]), svg)

@@ -1,7 +1,6 @@
 """One look for all figures: colours that colour-blind readers can tell apart, PNG and SVG."""
 
 import os
-import re
 
 import matplotlib
 
@@ -67,7 +66,6 @@ def save(figure, folder, name):
 
 
 def round_numbers(path):
-    """A tenth of a point is finer than any screen, and half as long as what matplotlib writes."""
     with open(path, encoding="utf-8") as file:
         text = file.read()
-    output.write_text(path, re.sub(r"(\d\.\d)\d+", r"\1", text))
+    output.write_text(path, output.with_short_coordinates(text))
