@@ -15,8 +15,8 @@ PLAIN = {"training.momentum": 0.0, "vote.tie": "hold", "training.zero": "abstain
 
 # name: (label, keys of the job, options, rates, rates of --quick); without rates it finds its own.
 METHODS = {
-    "default": ("Signet's default", {}, [], None, None),
-    "paper": ("equation (1) as it stands", dict(PLAIN, **{"rate.controller": "paper"}), [], None,
+    "default": ("Signet's default", {"data.distribution": "auto"}, [], None, None),
+    "paper": ("equation (1) unchanged", dict(PLAIN, **{"rate.controller": "paper"}), [], None,
               None),
     "mh_signsgd": ("MH-signSGD", dict(PLAIN, **{"rate.controller": "fixed"}), [], RATES,
                    [1e-4, 3e-4, 1e-3]),
