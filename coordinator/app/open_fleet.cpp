@@ -4,6 +4,7 @@
 
 #include "coordinator/config/config.hpp"
 #include "coordinator/control/words.hpp"
+#include "coordinator/daemon/calendar.hpp"
 #include "coordinator/store/fleet_file.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -29,7 +30,8 @@ Result<OpenedFleet> open_fleet(const std::string& path, const std::string& liste
   auto keys = own_keys(fleet_key_path(path));
   if (!keys) return keys.error();
   auto registrar = Registrar::open(
-      {**store, keys->public_key, [] { return random_bytes(kSecretBytes); }}, steady_now());
+      {**store, keys->public_key, [] { return random_bytes(kSecretBytes); }, unix_time},
+      steady_now());
   if (!registrar) return registrar.error();
   const Enrolment& members = (*registrar)->fleet();
   log_info("encrypted; the fleet in {} has {}", path, counted(members.names().size(), "agent"));

@@ -17,10 +17,18 @@ Json order_head(const char* ask) {
   return Json{{"version", kControlProtocol}, {"ask", ask}};
 }
 
+/// Optional in orders and answers, because version 0.2 does not have these fields.
+template <typename Token, typename Visit>
+void each_limit_field(Token& token, Visit&& visit) {
+  visit.later("uses", token.uses);
+  visit.later("expires_in_s", token.expires_in_s);
+}
+
 Json order_json(const MakeToken& order) {
   Json json = order_head("token");
   json["name"] = order.name;
   json["addresses"] = order.addresses;
+  each_limit_field(order, FieldWriter{json});
   return json;
 }
 Json order_json(const ListTokens& /*order*/) {
@@ -67,18 +75,24 @@ Result<Order> with_fields(const Json& json, T order, Fields... fields) {
 }
 
 Result<Order> read_make_token(const Json& json) {
-  auto read = with_fields(json, MakeToken{}, std::pair{"name", &MakeToken::name},
-                          std::pair{"addresses", &MakeToken::addresses});
-  if (!read) return read;
-  if (auto checked = check_addresses(std::get<MakeToken>(*read).addresses); !checked)
-    return checked.error();
-  return read;
+  MakeToken order;
+  FieldReader reader{json, ""};
+  reader("name", order.name);
+  reader("addresses", order.addresses);
+  each_limit_field(order, reader);
+  if (!reader.wrong.empty()) return bad_order("\"" + reader.wrong + "\" is missing or wrong");
+  if (auto checked = check_addresses(order.addresses); !checked) return checked.error();
+  if (const auto life = order.expires_in_s; life && (*life < 1 || *life > kTokenLifeMaxS))
+    return bad_order("a token expires after 1 second to 3650 days");
+  return Order{std::move(order)};
 }
 
 template <typename Answer, typename Visit>
 void each_token_field(Answer& a, Visit&& visit) {
   visit("number", a.number);
   visit("name", a.name);
+  visit.later("used", a.used);
+  each_limit_field(a, visit);
 }
 
 Json token_json(const TokenAnswer& token) {
@@ -94,7 +108,9 @@ Json list_json(const std::vector<TokenAnswer>& open) {
 }
 
 Json made_json(const NewTokenAnswer& made) {
-  return Json{{"token", made.token}, {"number", made.number}, {"addresses", made.addresses}};
+  Json json{{"token", made.token}, {"number", made.number}, {"addresses", made.addresses}};
+  each_limit_field(made, FieldWriter{json});
+  return json;
 }
 
 }  // namespace
@@ -148,6 +164,7 @@ Result<NewTokenAnswer> read_new_token(std::string_view answer) {
   reader("token", made.token);
   reader("number", made.number);
   reader("addresses", made.addresses);
+  each_limit_field(made, reader);
   if (!reader.wrong.empty()) return no_answer("\"" + reader.wrong + "\" is missing or wrong");
   return made;
 }

@@ -14,6 +14,7 @@ namespace signet {
 
 // Requests that change something. Format:
 //   {"version": 1, "ask": "token", "name": "NAME", "addresses": ["tcp://HOST:PORT"]}
+//       optional: "uses": 500, "expires_in_s": 604800
 //   {"version": 1, "ask": "tokens"}
 //   {"version": 1, "ask": "withdraw", "number": 3}     0: all
 //   {"version": 1, "ask": "revoke", "name": "NAME"}
@@ -24,10 +25,13 @@ namespace signet {
 struct MakeToken {
   std::string name;
   std::vector<std::string> addresses;
+  std::uint64_t uses = 1;                         ///< number of boards
+  std::optional<std::int64_t> expires_in_s = {};  ///< 1 to kTokenLifeMaxS; none: never
 };
+inline constexpr std::int64_t kTokenLifeMaxS = std::int64_t{3650} * 24 * 3600;
 struct ListTokens {};
 struct WithdrawToken {
-  std::uint64_t number = 0;  ///< 0: all unused tokens
+  std::uint64_t number = 0;  ///< 0: all open tokens
 };
 struct RevokeAgent {
   std::string name;
@@ -37,10 +41,12 @@ struct RenameAgent {
 };
 using Order = std::variant<MakeToken, ListTokens, WithdrawToken, RevokeAgent, RenameAgent>;
 
-/// An unused join token.
+/// A join token that is not used up.
 struct TokenAnswer {
   std::uint64_t number = 0;
   std::string name;  ///< name for the board; "": any
+  std::uint64_t uses = 1, used = 0;
+  std::optional<std::int64_t> expires_in_s = {};  ///< 0 or less: it has expired; none: never
 };
 
 /// A new join token.
@@ -48,6 +54,9 @@ struct NewTokenAnswer {
   std::string token;  ///< the token, which is a secret
   std::uint64_t number = 0;
   std::vector<std::string> addresses;  ///< addresses in the token
+  /// As ordered, unless the coordinator is too old to know them.
+  std::uint64_t uses = 1;
+  std::optional<std::int64_t> expires_in_s = {};
 };
 
 std::string order_text(const Order& order);

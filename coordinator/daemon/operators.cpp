@@ -1,6 +1,7 @@
 #include "coordinator/daemon/operators.hpp"
 
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/daemon/calendar.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
 #include "core/platform/clock.hpp"
@@ -15,6 +16,20 @@ Error no_keys() {
   return {ErrorKind::Denied,
           "this coordinator runs without keys: everybody who reaches its port may take part; start "
           "it with --encryption on, or with --listen at an address for other machines"};
+}
+
+std::optional<TokenLimits> limits_of(const MakeToken& order) {
+  if (order.uses == 1 && !order.expires_in_s) return std::nullopt;
+  TokenLimits limits{order.uses};
+  if (order.expires_in_s) limits.expires = unix_time() + *order.expires_in_s;
+  return limits;
+}
+
+TokenAnswer answer_of(const FleetToken& token) {
+  const TokenLimits limits = token.limits.value_or(TokenLimits{});
+  TokenAnswer answer{token.number, token.name, limits.uses, limits.used};
+  if (limits.expires) answer.expires_in_s = *limits.expires - unix_time();
+  return answer;
 }
 
 }  // namespace
@@ -74,17 +89,19 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
 std::string Operators::carry_out(const MakeToken& order, RunView& /*view*/) {
   auto addresses = order.addresses;
   if (addresses.empty()) addresses = addresses_for_boards();
-  const auto made = registrar_->make_token(order.name, addresses, transport_.enrolment_port());
+  const auto made =
+      registrar_->make_token(order.name, addresses, transport_.enrolment_port(), limits_of(order));
   if (!made) return order_failed(made.error());
-  log_info("join token {} was made{}", made->number,
-           order.name.empty() ? "" : " for " + order.name);
-  return order_done(NewTokenAnswer{made->text, made->number, std::move(addresses)});
+  const std::string holder = order.uses > 1 ? std::to_string(order.uses) + " boards" : order.name;
+  log_info("join token {} was made{}", made->number, holder.empty() ? "" : " for " + holder);
+  return order_done(NewTokenAnswer{made->text, made->number, std::move(addresses), order.uses,
+                                   order.expires_in_s});
 }
 
 std::string Operators::carry_out(const ListTokens& /*order*/, RunView& /*view*/) {
   std::vector<TokenAnswer> open;
   for (const FleetToken& token : registrar_->fleet().open_tokens())
-    open.push_back({token.number, token.name});
+    open.push_back(answer_of(token));
   return order_done(open);
 }
 

@@ -1,8 +1,10 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -15,9 +17,10 @@
 
 namespace signet {
 
-/// Limit of a fleet's keys (including revoked ones) and of its unused tokens. A token beyond it
-/// invalidates the oldest one.
+/// Limit of a fleet's keys, including revoked ones.
 inline constexpr std::size_t kFleetKeysMax = 65'535;
+/// Limit of open tokens for one board, and separately of those for many. A token for one board
+/// beyond it ends the oldest one. A token for many boards only ends one that has expired.
 inline constexpr std::size_t kOpenTokensMax = 256;
 /// Limit of used tokens whose boards may repeat their request over the port of agents. The most
 /// recent ones count.
@@ -26,7 +29,9 @@ inline constexpr std::size_t kRecentTokensMax = 256;
 /// Decides who may take part, without I/O or clock. Requests do not change the state: each returns
 /// a change, which must be saved first and then applied.
 ///
-/// Cost: O(1) to look up a key, O(keys + tokens) for all else.
+/// `unix_time` is the coordinator's time in seconds since 1970.
+///
+/// Cost: O(1) to look up a key, O(log(keys + tokens)) to enrol a board.
 class Enrolment {
  public:
   explicit Enrolment(FleetRecord record = {});
@@ -42,8 +47,10 @@ class Enrolment {
   bool was_revoked(std::string_view name) const;
   /// Sorted names for which was_revoked() is true.
   std::vector<std::string> revoked_names() const;
-  /// Unused tokens, sorted by number.
+  /// Tokens that are not used up, sorted by number. They may have expired.
   std::vector<FleetToken> open_tokens() const;
+  /// Null if the token was withdrawn, or is not of this fleet.
+  const FleetToken* token_of(const SecretHash& hash) const;
 
   /// The answer to a board, and the change that must be saved before it is sent. Repeated requests
   /// of a board with the same token get the same answer.
@@ -51,12 +58,14 @@ class Enrolment {
     EnrolAnswer answer;
     std::optional<FleetChange> change;
   };
-  Decision decide(const std::string& key, const EnrolRequest& request) const;
+  Decision decide(const std::string& key, const EnrolRequest& request,
+                  std::int64_t unix_time) const;
 
-  // Requests of operators. They fail with Malformed (invalid name), Denied (the name is taken) or
-  // Missing (unknown name or token).
-  Result<std::vector<FleetChange>> make_token(const SecretHash& hash,
-                                              const std::string& name) const;
+  // Requests of operators. They fail with Malformed (invalid name or limits), Denied (the name
+  // is taken, or there are too many tokens) or Missing (unknown name or token).
+  Result<std::vector<FleetChange>> make_token(const SecretHash& hash, const std::string& name,
+                                              const std::optional<TokenLimits>& limits,
+                                              std::int64_t unix_time) const;
   Result<FleetChange> drop_token(std::uint64_t number) const;
   Result<FleetChange> revoke(std::string_view name) const;
   Result<FleetChange> rename(std::string_view from, const std::string& to) const;
@@ -64,8 +73,10 @@ class Enrolment {
   void apply(const FleetChange& change);
 
  private:
-  const FleetToken* token_of(const SecretHash& hash) const;
-  Decision enrol(const std::string& key, const std::string& name, const FleetToken& token) const;
+  Decision decide_name(const std::string& key, const EnrolRequest& request,
+                       const FleetToken& token) const;
+  std::string numbered_name(const std::string& host) const;
+  void add(FleetToken token);
 
   void on(const TokenMade& made);
   void on(const TokenDropped& dropped);
@@ -76,7 +87,10 @@ class Enrolment {
   std::unordered_map<std::string, FleetKey> keys_;
   std::map<std::string, std::string, std::less<>> key_by_name_;  // without revoked keys
   std::map<std::uint64_t, FleetToken> tokens_;                   // by number
-  std::unordered_set<std::string> join_keys_;                    // public keys
+  std::set<std::string, std::less<>> names_of_revoked_;          // may be in use again
+  std::map<SecretHash, std::uint64_t> number_by_hash_;
+  std::set<std::uint64_t> open_numbers_;
+  std::unordered_set<std::string> join_keys_;  // public keys
   std::uint64_t next_number_ = 1;
 };
 

@@ -6,16 +6,26 @@ namespace signet {
 
 namespace {
 
-// More than enough for boards that people enrol. Further requests are an attack, which must not
-// fill the log or delay training.
+// Requests without a known token may be an attack, which must not fill the log or delay training.
 constexpr double kRequestsPerSecond = 5, kRequestsAtOnce = 20;
+// Boards with a token ask once a second, for a minute by default: that is enough for 6,000.
+constexpr double kJoinsPerSecond = 100;
+
+std::string enrolled_note(const std::string& name, const FleetToken& token) {
+  std::string note = "agent " + name + " is enrolled";
+  if (!token.limits || !token.is_for_many()) return note;
+  return note + " with token " + std::to_string(token.number) + " (" +
+         std::to_string(token.limits->used) + " of " + std::to_string(token.limits->uses) + ")";
+}
 
 }  // namespace
 
 Registrar::Registrar(Parts parts, FleetRecord record, Instant now)
     : parts_(std::move(parts)),
       fleet_(std::move(record)),
-      throttle_(kRequestsPerSecond, kRequestsAtOnce, now) {}
+      with_token_(kJoinsPerSecond, kJoinsPerSecond, now),
+      without_token_(kRequestsPerSecond, kRequestsAtOnce, now),
+      logged_refusals_(kRequestsPerSecond, kRequestsAtOnce, now) {}
 
 Result<std::unique_ptr<Registrar>> Registrar::open(Parts parts, Instant now) {
   auto record = parts.store.load();
@@ -29,42 +39,45 @@ Status Registrar::change(const FleetChange& change) {
   return {};
 }
 
-EnrolAnswer Registrar::decide(const std::string& key, const EnrolRequest& request,
+EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRequest& request,
                               std::string& note) {
-  auto decision = fleet_.decide(key, request);
+  auto decision = fleet_.decide(key, request, parts_.unix_time());
   if (decision.answer.verdict != EnrolVerdict::Enrolled) {
-    note = "a board was not enrolled: " + decision.answer.text;
+    if (logged_refusals_.admits(now)) note = "a board was not enrolled: " + decision.answer.text;
     return decision.answer;
   }
   if (!decision.change) return decision.answer;
   if (auto saved = change(*decision.change); !saved) {
-    note = "a board was not enrolled: " + saved.error().message;
+    if (logged_refusals_.admits(now)) note = "a board was not enrolled: " + saved.error().message;
     return {kEnrolmentProtocol, EnrolVerdict::TryLater, "",
             "the coordinator could not save it; its log says why"};
   }
-  note = "agent " + decision.answer.name + " is enrolled";
+  note = enrolled_note(decision.answer.name, *fleet_.token_of(hash_secret(request.secret)));
   return decision.answer;
 }
 
 std::optional<Registrar::Reply> Registrar::answer(Instant now, const std::string& key,
                                                   ByteView request) {
-  if (!throttle_.admits(now)) return std::nullopt;
   const auto read = decode_enrol_request(request);
   if (!read) return std::nullopt;
+  const bool has_token = fleet_.token_of(hash_secret(read->secret)) != nullptr;
+  if (!(has_token ? with_token_ : without_token_).admits(now)) return std::nullopt;
   const std::string& own = fleet_.may_enrol(key) ? read->key : key;
   // The key of a token must not become the key of a board, because several people may have the
   // token.
   if (!is_key(own) || fleet_.may_enrol(own)) return std::nullopt;
   Reply reply;
-  reply.frame = encode(decide(own, *read, reply.note));
+  reply.frame = encode(decide(now, own, *read, reply.note));
   return reply;
 }
 
 Result<Registrar::Made> Registrar::make_token(const std::string& name,
                                               std::vector<std::string> addresses,
-                                              std::uint16_t enrolment_port) {
+                                              std::uint16_t enrolment_port,
+                                              const std::optional<TokenLimits>& limits) {
   JoinToken token{std::move(addresses), enrolment_port, parts_.server_key, parts_.draw_secret()};
-  const auto changes = fleet_.make_token(hash_secret(token.secret), name);
+  const auto changes =
+      fleet_.make_token(hash_secret(token.secret), name, limits, parts_.unix_time());
   if (!changes) return changes.error();
   for (const FleetChange& one : *changes)
     if (auto saved = change(one); !saved) return saved.error();

@@ -21,7 +21,8 @@ class Registrar {
   struct Parts {
     FleetStore& store;
     std::string server_key;
-    std::function<Bytes()> draw_secret;  ///< returns kSecretBytes random bytes
+    std::function<Bytes()> draw_secret;       ///< returns kSecretBytes random bytes
+    std::function<std::int64_t()> unix_time;  ///< returns the seconds since 1970
   };
   /// Fails like FleetStore::load().
   static Result<std::unique_ptr<Registrar>> open(Parts parts, Instant now);
@@ -40,10 +41,11 @@ class Registrar {
     std::uint64_t number = 0;
     std::string text;  ///< the token, which is a secret
   };
-  /// Creates a token for `name` ("": for any name). Fails with Malformed, Denied, or like the
+  /// Creates a token for `name` ("": for any name). Fails like Enrolment::make_token() or the
   /// store.
   Result<Made> make_token(const std::string& name, std::vector<std::string> addresses,
-                          std::uint16_t enrolment_port);
+                          std::uint16_t enrolment_port,
+                          const std::optional<TokenLimits>& limits = {});
   Status drop_token(std::uint64_t number);
   /// Returns the revoked key.
   Result<std::string> revoke(std::string_view name);
@@ -52,11 +54,12 @@ class Registrar {
  private:
   Registrar(Parts parts, FleetRecord record, Instant now);
   Status change(const FleetChange& change);
-  EnrolAnswer decide(const std::string& key, const EnrolRequest& request, std::string& note);
+  EnrolAnswer decide(Instant now, const std::string& key, const EnrolRequest& request,
+                     std::string& note);
 
   Parts parts_;
   Enrolment fleet_;
-  Throttle throttle_;
+  Throttle with_token_, without_token_, logged_refusals_;
 };
 
 }  // namespace signet

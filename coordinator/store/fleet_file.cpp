@@ -28,6 +28,19 @@ CREATE TABLE tokens (
 );
 )sql";
 
+// Created with the first token that has limits. In `tokens`, such a token is used by kHasLimits,
+// which is no key. Programs that do not know this table therefore open the file and refuse the
+// token.
+constexpr const char* kLimitsSchema = R"sql(
+CREATE TABLE IF NOT EXISTS token_limits (
+  hash BLOB PRIMARY KEY,
+  uses INTEGER NOT NULL,
+  used INTEGER NOT NULL,
+  expires INTEGER NOT NULL  -- seconds since 1970; 0: never
+) WITHOUT ROWID;
+)sql";
+constexpr std::string_view kHasLimits = "limits";
+
 class SqliteFleetStore final : public FleetStore {
  public:
   explicit SqliteFleetStore(SqliteHandle file) : file_(std::move(file)) {}
@@ -45,14 +58,12 @@ class SqliteFleetStore final : public FleetStore {
     return {ErrorKind::Mismatch, file_.path() + ": " + what +
                                      "; it was left as it is, choose another path with --fleet"};
   }
-  Status save_one(const TokenMade& made) {
-    return file_.run("INSERT INTO tokens (number, hash, name, used_by) VALUES (?, ?, ?, ?)",
-                     made.token.number, ByteView(made.token.hash), made.token.name,
-                     made.token.used_by);
+  Error damaged_token() const {
+    return {ErrorKind::Corrupt, file_.path() + ": a token in it is damaged; restore a copy"};
   }
-  Status save_one(const TokenDropped& dropped) {
-    return file_.run("DELETE FROM tokens WHERE hash = ?", ByteView(dropped.hash));
-  }
+  Result<TokenLimits> limits_of(const SecretHash& hash);
+  Status save_one(const TokenMade& made);
+  Status save_one(const TokenDropped& dropped);
   Status save_one(const BoardEnrolled& enrolled);
   Status save_one(const BoardRevoked& revoked) {
     return file_.run("UPDATE keys SET revoked = 1 WHERE key = ?", revoked.key);
@@ -62,6 +73,7 @@ class SqliteFleetStore final : public FleetStore {
   }
 
   SqliteHandle file_;
+  bool has_limits_ = false;  // the table token_limits exists
 };
 
 Result<std::int64_t> SqliteFleetStore::number_of(const char* sql) {
@@ -92,6 +104,9 @@ Status SqliteFleetStore::start() {
   if (*version != kVersion)
     return not_a_fleet_file("has version " + std::to_string(*version) + ", this program knows " +
                             std::to_string(kVersion));
+  const auto limits = number_of("SELECT count(*) FROM sqlite_master WHERE name = 'token_limits'");
+  if (!limits) return limits.error();
+  has_limits_ = *limits != 0;
   // Takes the lock, which SQLite then keeps.
   return file_.execute("BEGIN EXCLUSIVE; COMMIT");
 }
@@ -105,13 +120,51 @@ Status SqliteFleetStore::create() {
   return transaction.commit();
 }
 
-Status SqliteFleetStore::save_one(const BoardEnrolled& enrolled) {
+Status SqliteFleetStore::save_one(const TokenMade& made) {
+  const FleetToken& token = made.token;
   SqliteTransaction transaction(file_);
   if (auto begun = transaction.begin(); !begun) return begun;
-  if (auto used = file_.run("UPDATE tokens SET used_by = ? WHERE hash = ?", enrolled.key,
-                            ByteView(enrolled.hash));
+  if (auto added = file_.run("INSERT INTO tokens (number, hash, name, used_by) VALUES (?, ?, ?, ?)",
+                             token.number, ByteView(token.hash), token.name,
+                             token.limits ? kHasLimits : std::string_view(token.used_by));
+      !added)
+    return added;
+  if (!token.limits) return transaction.commit();
+  if (auto created = file_.execute(kLimitsSchema); !created) return created;
+  if (auto added =
+          file_.run("INSERT INTO token_limits (hash, uses, used, expires) VALUES (?, ?, ?, ?)",
+                    ByteView(token.hash), token.limits->uses, token.limits->used,
+                    token.limits->expires.value_or(0));
+      !added)
+    return added;
+  if (auto saved = transaction.commit(); !saved) return saved;
+  has_limits_ = true;
+  return {};
+}
+
+Status SqliteFleetStore::save_one(const TokenDropped& dropped) {
+  const ByteView hash(dropped.hash);
+  SqliteTransaction transaction(file_);
+  if (auto begun = transaction.begin(); !begun) return begun;
+  if (auto deleted = file_.run("DELETE FROM tokens WHERE hash = ?", hash); !deleted) return deleted;
+  if (has_limits_)
+    if (auto deleted = file_.run("DELETE FROM token_limits WHERE hash = ?", hash); !deleted)
+      return deleted;
+  return transaction.commit();
+}
+
+Status SqliteFleetStore::save_one(const BoardEnrolled& enrolled) {
+  const ByteView hash(enrolled.hash);
+  SqliteTransaction transaction(file_);
+  if (auto begun = transaction.begin(); !begun) return begun;
+  if (auto used = file_.run("UPDATE tokens SET used_by = ? WHERE hash = ? AND used_by = ''",
+                            enrolled.key, hash);
       !used)
     return used;
+  if (has_limits_)
+    if (auto counted = file_.run("UPDATE token_limits SET used = used + 1 WHERE hash = ?", hash);
+        !counted)
+      return counted;
   // If the board is already enrolled, only its second token is marked as used.
   if (auto added = file_.run("INSERT INTO keys (key, name, revoked) VALUES (?, ?, 0)"
                              " ON CONFLICT (key) DO UPDATE SET name = excluded.name",
@@ -119,6 +172,18 @@ Status SqliteFleetStore::save_one(const BoardEnrolled& enrolled) {
       !added)
     return added;
   return transaction.commit();
+}
+
+Result<TokenLimits> SqliteFleetStore::limits_of(const SecretHash& hash) {
+  auto rows =
+      file_.query("SELECT uses, used, expires FROM token_limits WHERE hash = ?", ByteView(hash));
+  if (!rows) return rows.error();
+  const auto any = rows->next();
+  if (!any) return any.error();
+  if (!*any) return damaged_token();
+  TokenLimits limits{rows->unsigned_integer(0), rows->unsigned_integer(1)};
+  if (rows->integer(2) != 0) limits.expires = rows->integer(2);
+  return limits;
 }
 
 Result<FleetRecord> SqliteFleetStore::load() {
@@ -139,9 +204,14 @@ Result<FleetRecord> SqliteFleetStore::load() {
     if (!*any) return record;
     FleetToken token{{}, tokens->unsigned_integer(1), tokens->text(2), tokens->text(3)};
     const ByteView hash = tokens->view(0);
-    if (hash.size() != token.hash.size())
-      return Error{ErrorKind::Corrupt, file_.path() + ": a token in it is damaged; restore a copy"};
+    if (hash.size() != token.hash.size()) return damaged_token();
     std::ranges::copy(hash, token.hash.begin());
+    if (token.used_by == kHasLimits) {
+      const auto limits = limits_of(token.hash);
+      if (!limits) return limits.error();
+      token.limits = *limits;
+      token.used_by.clear();
+    }
     record.tokens.push_back(std::move(token));
   }
 }

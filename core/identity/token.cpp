@@ -84,11 +84,14 @@ Error bad_token(const std::string& what) {
   return {ErrorKind::Malformed, "the join token " + what};
 }
 
-/// Removes characters that copying may have added.
+/// Removes characters that copying may have added, and those of files from Windows: byte order
+/// marks, and the zeros of UTF-16.
 std::string tidied(std::string_view text) {
+  for (const std::string_view mark : {"\xef\xbb\xbf", "\xff\xfe", "\xfe\xff"})
+    if (text.starts_with(mark)) text.remove_prefix(mark.size());
   std::string tidy;
   for (const char c : text.substr(0, kTokenTextMax)) {
-    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') continue;
+    if (c == ' ' || c == '\t' || c == '\r' || c == '\n' || c == '\0') continue;
     tidy += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
   return tidy;

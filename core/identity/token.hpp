@@ -10,8 +10,8 @@
 
 namespace signet {
 
-/// Everything that a board needs to join a fleet, as one word to copy. It works once, for any
-/// holder.
+/// Everything that a board needs to join a fleet, as one word to copy. It works for any holder;
+/// only the coordinator knows for how many boards, and how long.
 struct JoinToken {
   std::vector<std::string> addresses;  ///< of the coordinator: 1 to 8 addresses "tcp://HOST:PORT"
   std::uint16_t enrolment_port = 0;    ///< at the hosts of these addresses
@@ -30,8 +30,8 @@ inline constexpr std::size_t kTokenTextMax = 4096;
 /// treat it as one word.
 std::string to_text(const JoinToken& token);
 
-/// Ignores case, spaces and line breaks. Fails with Malformed; the message says whether the text is
-/// no token, a damaged one, or one of a newer version.
+/// Ignores case, spaces and line breaks, and reads UTF-16 too. Fails with Malformed; the message
+/// says whether the text is no token, a damaged one, or one of a newer version.
 Result<JoinToken> parse_token(std::string_view text);
 
 }  // namespace signet

@@ -42,6 +42,21 @@ TEST_CASE("signet token creates, lists and withdraws tokens", "[cli]") {
   check_usage({"token", "--list", "--name", "ada"}, "do not go together");
 }
 
+TEST_CASE("signet token takes a number of boards and a time", "[cli]") {
+  CHECK(std::get<MakeToken>(command_of({"token", "--uses", "500"}).order).uses == 500);
+  CHECK_FALSE(std::get<MakeToken>(command_of({"token"}).order).expires_in_s);
+  for (const auto& [text, seconds] :
+       {std::pair{"45s", 45}, {"30m", 1800}, {"12h", 43'200}, {"7d", 604'800}, {"2w", 1'209'600}})
+    CHECK(std::get<MakeToken>(command_of({"token", "--expires", text}).order).expires_in_s ==
+          seconds);
+  for (const char* text : {"7", "d", "0d", "1.5h", "7x", "3651d", "99999999999999999999s"})
+    check_usage({"token", "--expires", text}, "such as 7d");
+  for (const char* text : {"0", "65536"}) check_usage({"token", "--uses", text}, "1 to 65535");
+  check_usage({"token", "--uses", "many"}, "--uses");
+  check_usage({"token", "--uses", "2", "--name", "ada"}, "is for one board");
+  check_usage({"token", "--list", "--uses", "2"}, "do not go together");
+}
+
 TEST_CASE("signet revoke and rename take names", "[cli]") {
   CHECK(std::get<RevokeAgent>(command_of({"revoke", "ada"}).order).name == "ada");
   const auto renamed = std::get<RenameAgent>(command_of({"rename", "ada", "bob"}).order);

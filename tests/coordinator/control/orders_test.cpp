@@ -33,6 +33,23 @@ TEST_CASE("orders come out as they went in", "[coordinator][control]") {
   CHECK(renamed.to == "bob");
 }
 
+TEST_CASE("orders and answers have the limits of tokens, or those of one use",
+          "[coordinator][control]") {
+  const auto order = std::get<MakeToken>(through(MakeToken{"", {}, 500, 60}));
+  CHECK((order.uses == 500 && order.expires_in_s == 60));
+  const std::string plain = R"({"version": 1, "ask": "token", "name": "", "addresses": [])";
+  const auto read = read_order(plain + "}");
+  REQUIRE((read && *read));
+  CHECK(order_text(**read) == order_text(MakeToken{}));
+  CHECK(why_not(plain + R"(, "uses": -1})").find("\"uses\"") != std::string::npos);
+  for (const char* life : {"0", "9223372036854775807"})
+    CHECK(why_not(plain + R"(, "expires_in_s": )" + life + "}") ==
+          "a token expires after 1 second to 3650 days");
+  const auto listed =
+      read_tokens(order_done(std::vector<TokenAnswer>{{1, "", 500, 17, -3}}))->at(0);
+  CHECK((listed.uses == 500 && listed.used == 17 && listed.expires_in_s == -3));
+}
+
 TEST_CASE("questions and invalid texts are not orders", "[coordinator][control]") {
   for (const std::string& text :
        {status_question(), agents_question(""), std::string(""), std::string("[]"),

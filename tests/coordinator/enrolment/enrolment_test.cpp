@@ -47,7 +47,7 @@ TEST_CASE("the board that used a token gets the same answer again", "[coordinato
   Enrolment fleet;
   make_token(fleet, 'a');
   enrol(fleet, key_of("ada"), request_with('a', "ada"));
-  const auto again = fleet.decide(key_of("ada"), request_with('a', "ada"));
+  const auto again = fleet.decide(key_of("ada"), request_with('a', "ada"), 0);
   CHECK(again.answer.verdict == EnrolVerdict::Enrolled);
   CHECK(again.answer.name == "ada");
   CHECK_FALSE(again.change);
@@ -88,7 +88,7 @@ TEST_CASE("too many open tokens end the oldest", "[coordinator][enrolment]") {
     SecretHash hash{};
     hash[0] = static_cast<std::byte>(i & 0xffU);
     hash[1] = static_cast<std::byte>(i >> 8U);
-    const auto changes = fleet.make_token(hash, "");
+    const auto changes = fleet.make_token(hash, "", {}, 0);
     REQUIRE(changes);
     for (const auto& change : *changes) fleet.apply(change);
   }
@@ -107,7 +107,7 @@ TEST_CASE("a name is one board's", "[coordinator][enrolment]") {
   const auto bad = enrol(fleet, key_of("x"), request_with('b', "no name"));
   CHECK(bad.verdict == EnrolVerdict::BadName);
   CHECK(enrol(fleet, key_of("x"), request_with('b', "bob")).verdict == EnrolVerdict::Enrolled);
-  const auto taken = fleet.make_token(hash_secret(secret_of('c')), "ada");
+  const auto taken = fleet.make_token(hash_secret(secret_of('c')), "ada", {}, 0);
   REQUIRE_FALSE(taken);
   CHECK(taken.error().kind == ErrorKind::Denied);
 }

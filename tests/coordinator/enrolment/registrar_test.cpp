@@ -1,5 +1,6 @@
 #include "coordinator/enrolment/registrar.hpp"
 
+#include <numeric>
 #include <span>
 
 #include "core/base/random.hpp"
@@ -29,9 +30,12 @@ class FakeStore final : public FleetStore {
 struct Bench {
   FakeStore store;
   Instant now{};
+  std::int64_t unix_time = 1000;
   char next_secret = 'a';
-  std::unique_ptr<Registrar> registrar = std::move(
-      *Registrar::open({store, kServerKey, [this] { return secret_of(next_secret++); }}, now));
+  std::unique_ptr<Registrar> registrar =
+      std::move(*Registrar::open({store, kServerKey, [this] { return secret_of(next_secret++); },
+                                  [this] { return unix_time; }},
+                                 now));
 
   std::optional<EnrolAnswer> ask(const std::string& key, const EnrolRequest& request) {
     const auto reply = registrar->answer(now, key, encode(request));
@@ -143,7 +147,40 @@ TEST_CASE("an order that cannot be saved changes nothing", "[coordinator][enrolm
   CHECK(fixture.registrar->fleet().name_of(key_of("ada")) == nullptr);
 }
 
-TEST_CASE("repeated requests of boards are answered five times a second",
+TEST_CASE("500 boards with one token are enrolled in five seconds, beside a flood without one",
+          "[coordinator][enrolment]") {
+  Bench bench;
+  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302, TokenLimits{500}));
+  std::vector<int> waiting(500);
+  std::iota(waiting.begin(), waiting.end(), 0);
+  for (int second = 0; second < 5; ++second) {
+    for (int i = 0; i < 200; ++i) bench.ask(key_of("x"), request_with('z'));
+    std::erase_if(waiting, [&](int board) {
+      return bench.ask(key_of(std::to_string(board)), request_with('a')).has_value();
+    });
+    bench.now += std::chrono::seconds(1);
+  }
+  CHECK(waiting.empty());
+  CHECK(bench.registrar->fleet().names().size() == 500);
+}
+
+TEST_CASE("all boards with an expired token get the reason, and few are logged",
+          "[coordinator][enrolment]") {
+  Bench bench;
+  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302, TokenLimits{500, 0, 1001}));
+  ++bench.unix_time;
+  int logged = 0;
+  for (int board = 0; board < 100; ++board) {
+    const auto reply = bench.registrar->answer(bench.now, key_of(std::to_string(board)),
+                                               encode(request_with('a')));
+    REQUIRE(reply);
+    CHECK(decode_enrol_answer(reply->frame)->text.find("token 1 has expired") == 0);
+    logged += reply->note.empty() ? 0 : 1;
+  }
+  CHECK(logged == 20);
+}
+
+TEST_CASE("requests without a known token are answered five times a second",
           "[coordinator][enrolment]") {
   Bench fixture;
   int answered = 0;

@@ -25,14 +25,15 @@ inline EnrolRequest request_with(char secret, const std::string& name = "") {
 }
 
 inline void make_token(Enrolment& fleet, char secret, const std::string& name = "") {
-  const auto changes = fleet.make_token(hash_secret(secret_of(secret)), name);
+  const auto changes = fleet.make_token(hash_secret(secret_of(secret)), name, {}, 0);
   REQUIRE(changes);
   for (const auto& change : *changes) fleet.apply(change);
 }
 
 /// Asks, and applies what it changes; the answer.
-inline EnrolAnswer enrol(Enrolment& fleet, const std::string& key, const EnrolRequest& request) {
-  const auto decision = fleet.decide(key, request);
+inline EnrolAnswer enrol(Enrolment& fleet, const std::string& key, const EnrolRequest& request,
+                         std::int64_t unix_time = 0) {
+  const auto decision = fleet.decide(key, request, unix_time);
   if (decision.change) fleet.apply(*decision.change);
   return decision.answer;
 }

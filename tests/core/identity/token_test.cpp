@@ -26,6 +26,17 @@ std::string why_not(const std::string& text) {
 
 }  // namespace
 
+TEST_CASE("a token may be in the encodings of Windows", "[core][identity]") {
+  const std::string text = to_text(some_token()) + "\r\n";
+  std::string wide = "\xff\xfe";
+  for (const char c : text) wide += {c, '\0'};
+  for (const std::string& file : {"\xef\xbb\xbf" + text, wide}) {
+    const auto token = parse_token(file);
+    REQUIRE(token);
+    CHECK(*token == some_token());
+  }
+}
+
 TEST_CASE("the text of a token contains all its fields", "[core][identity]") {
   std::vector<std::string> addresses;
   for (std::size_t count = 1; count <= kTokenAddressesMax; ++count) {
