@@ -63,12 +63,17 @@ function(signet_service_package component PACKAGE folder)
       PARENT_SCOPE)
 endfunction()
 
-signet_service_package(agent signet-agent agent signet-trainer.service)
+signet_service_package(agent signet-agent agent signet-trainer.service signet-join.service)
 signet_service_package(coordinator signet-coordinator coordinator signet-serve.service)
 install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service DESTINATION lib/systemd/system
         COMPONENT coordinator)
 signet_package(cli signet cli)
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service DESTINATION lib/systemd/system COMPONENT agent)
+# Always enabled, because a freshly flashed card has nobody to enable it.
+install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-join.service DESTINATION lib/systemd/system COMPONENT agent)
+file(CREATE_LINK ../signet-join.service ${signet_packages_dir}/agent/signet-join.service SYMBOLIC)
+install(FILES ${signet_packages_dir}/agent/signet-join.service DESTINATION lib/systemd/system/multi-user.target.wants
+        COMPONENT agent)
 # For trainers of the user's own.
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-trainer.service DESTINATION lib/systemd/system COMPONENT agent)
 install(FILES ${PROJECT_SOURCE_DIR}/python/signet.py DESTINATION lib/python3/dist-packages COMPONENT agent)

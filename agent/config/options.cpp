@@ -68,12 +68,19 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
 
 CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
   auto* join = app.add_subcommand(
-      "join", "Get this board a place in a fleet: keys, configuration, and the service started.");
-  join->add_option(
-          "token", options.token,
-          "What `signet token` printed; - reads it from stdin, where `ps` does not show it")
-      ->required()
-      ->type_name("TOKEN");
+      "join",
+      "Enrol this board in a fleet: create its key and configuration, and start the service.");
+  auto* token =
+      join->add_option(
+              "token", options.token,
+              "The output of `signet token`; - reads it from stdin, where `ps` does not show it")
+          ->type_name("TOKEN");
+  join->add_option("--boot-folder", options.boot_folders,
+                   "In place of TOKEN: read signet-token.txt in this folder, and delete it after "
+                   "joining; may be repeated")
+      ->type_name("DIR")
+      ->allow_extra_args(false)
+      ->excludes(token);
   join->add_option("--config", options.config_file,
                    "Configuration file to write; default: /etc/signet/agent.toml. The key pair "
                    "goes beside it")
@@ -83,7 +90,7 @@ CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
       ->type_name("NAME");
   join->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
       ->type_name("DIR");
-  join->add_flag("--no-start", do_not_start, "Leave the service alone");
+  join->add_flag("--no-start", do_not_start, "Do not enable or start the service");
   join->add_option("--timeout-s", options.timeout_s,
                    "Wait so many seconds for the coordinator; default: 60")
       ->type_name("S")
@@ -169,6 +176,8 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
 
 /// All invalid values, one per line.
 std::string objections(const JoinOptions& options) {
+  if (options.token.empty() && options.boot_folders.empty())
+    return "TOKEN is required; create one on the coordinator's machine with `signet token`";
   AgentOptions as_run;
   as_run.name = options.name;
   as_run.data_path = options.data_path;

@@ -32,6 +32,7 @@ struct JoinOptions {
   std::optional<std::string> name = {}, data_path = {};
   bool start = true;  ///< start the service, if there is systemd
   double timeout_s = 60;
+  std::vector<std::string> boot_folders = {};  ///< in place of `token`: folders with a token file
 
   bool operator==(const JoinOptions&) const = default;
 };

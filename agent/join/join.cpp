@@ -9,6 +9,7 @@
 
 #include "agent/join/enrol.hpp"
 #include "agent/join/joined_config.hpp"
+#include "agent/join/token_file.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
@@ -18,6 +19,7 @@ namespace signet {
 namespace {
 
 constexpr const char* kService = "signet-agent.service";
+constexpr const char* kServiceData = "/var/lib/signet-agent/data";
 
 ExitCode join_failed(ExitCode code, const Error& error) {
   log_error_lines(error.message);
@@ -48,10 +50,7 @@ Result<AgentConfig> config_before(const std::string& file) {
   if (!exists(file)) return AgentConfig{};
   const auto text = read_file(file);
   if (!text) return text.error();
-  auto config = parse_agent_config(to_text(*text), file);
-  if (!config) return config;
-  if (auto once = check_not_joined(*config, file); !once) return once.error();
-  return config;
+  return parse_agent_config(to_text(*text), file);
 }
 
 /// The service has its own user, who must be able to read the key.
@@ -67,7 +66,7 @@ Status start_service() {
     if (!code) return code.error();
     if (*code != 0)
       return Error{ErrorKind::Unavailable, std::string("systemctl ") + action + " " + kService +
-                                               " failed; see what it said above"};
+                                               " failed; see its message above"};
   }
   return {};
 }
@@ -75,7 +74,7 @@ Status start_service() {
 /// Errors of the service do not affect the enrolment.
 ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) {
   const std::string by_hand = "signet-agent run --config " + options.config_file;
-  if (config.data_path.empty()) {
+  if (config.data_path.empty() && config.trainer_socket.empty()) {
     log_warning(
         "set path in [data] of {} to this board's training data; then start it: {}. For a model of "
         "your own, add --trainer COMMAND instead",
@@ -94,14 +93,16 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   return ExitCode::Done;
 }
 
-}  // namespace
+/// The code of a refusal that may not last. signet-join.service tries again after Network, but not
+/// after Refused.
+ExitCode refused_for_now(const JoinOptions& options) {
+  return options.boot_folders.empty() ? ExitCode::Refused : ExitCode::Network;
+}
 
-ExitCode run_join(JoinOptions options) {
-  const NoCoreDumps no_core_dumps;
-  const auto token = read_token(options.token);
-  if (!token) return join_failed(ExitCode::Usage, token.error());
-  const auto before = config_before(options.config_file);
-  if (!before) return join_failed(ExitCode::Configuration, before.error());
+/// Enrols the board, and saves the new `config`.
+ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentConfig& config) {
+  if (auto once = check_not_joined(config, options.config_file); !once)
+    return join_failed(ExitCode::Configuration, once.error());
   if (auto writable = check_writable(options.config_file); !writable)
     return join_failed(ExitCode::Configuration, writable.error());
   const std::string key_file = key_path_of(options.config_file);
@@ -110,22 +111,73 @@ ExitCode run_join(JoinOptions options) {
 
   const auto timeout =
       std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s));
-  const auto answer = enrol(*token, *keys, wanted_name(*before, options), timeout);
+  const auto answer = enrol(token, *keys, wanted_name(config, options), timeout);
+  // Another machine may have the coordinator's address in the board's present network.
+  if (!answer && answer.error().kind == ErrorKind::Denied)
+    return join_failed(refused_for_now(options), answer.error());
   if (!answer) return join_failed(code_of(answer.error()), answer.error());
   if (answer->verdict != EnrolVerdict::Enrolled)
-    return join_failed(ExitCode::Refused,
-                       {ErrorKind::Denied, "the coordinator answers: " + answer->text});
+    return join_failed(
+        answer->verdict == EnrolVerdict::TryLater ? refused_for_now(options) : ExitCode::Refused,
+        {ErrorKind::Denied, "the coordinator answers: " + answer->text});
   const std::string here = std::filesystem::current_path().string();
   if (options.data_path)
     options.data_path = path_from(options.config_file, *options.data_path, here);
-  const AgentConfig config =
-      joined_config(*before, options, *token, path_from(options.config_file, key_file, here));
+  config = joined_config(config, options, token, path_from(options.config_file, key_file, here));
   const std::string text = agent_config_text(config);
   if (auto saved = write_public_file(options.config_file, view_bytes(text)); !saved)
     return join_failed(ExitCode::Configuration, saved.error());
   log_info("this board is agent {} of its fleet; its key is in {}, its configuration in {}",
            answer->name, key_file, options.config_file);
-  return start_if_wanted(options, config);
+  return ExitCode::Done;
+}
+
+ExitCode join_with_token(JoinOptions& options) {
+  const auto token = read_token(options.token);
+  if (!token) return join_failed(ExitCode::Usage, token.error());
+  auto config = config_before(options.config_file);
+  if (!config) return join_failed(ExitCode::Configuration, config.error());
+  const ExitCode code = enrol_and_configure(options, *token, *config);
+  return code == ExitCode::Done ? start_if_wanted(options, *config) : code;
+}
+
+/// The file is deleted last, so that the next boot completes what a power cut has interrupted.
+ExitCode join_with_file(JoinOptions& options) {
+  const auto file = find_token_file(options.boot_folders);
+  if (!file) return join_failed(ExitCode::Usage, file.error());
+  auto config = config_before(options.config_file);
+  if (!config) return join_failed(ExitCode::Configuration, config.error());
+  if (!options.data_path && config->data_path.empty() && config->trainer_socket.empty())
+    options.data_path = kServiceData;
+  const auto token = read_token_file(*file);
+  // The file of a board that has joined may have been overwritten already.
+  if (!config->server_key.empty() && (!token || token->server_key == config->server_key)) {
+    log_warning(
+        "this board has joined already, and keeps its key. If its card is a copy of another "
+        "board's, delete {} and {}, and join again",
+        key_path_of(options.config_file), options.config_file);
+  } else if (!token) {
+    return join_failed(ExitCode::Usage, token.error());
+  } else if (const auto code = enrol_and_configure(options, *token, *config);
+             code != ExitCode::Done) {
+    return code;
+  }
+  if (const auto code = start_if_wanted(options, *config); code != ExitCode::Done) return code;
+  if (auto erased = erase_token_file(*file); !erased)
+    return join_failed(
+        ExitCode::Configuration,
+        {erased.error().kind, erased.error().message +
+                                  "\nthe board has joined, but the token is still in " + *file +
+                                  "; delete that file"});
+  log_info("{} is deleted", *file);
+  return ExitCode::Done;
+}
+
+}  // namespace
+
+ExitCode run_join(JoinOptions options) {
+  const NoCoreDumps no_core_dumps;
+  return options.boot_folders.empty() ? join_with_token(options) : join_with_file(options);
 }
 
 }  // namespace signet

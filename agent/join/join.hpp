@@ -9,6 +9,10 @@ namespace signet {
 /// writes the configuration, and starts the service if systemd runs. After an interruption it can
 /// be repeated with the same token, because the key pair is kept.
 ///
+/// With `boot_folders`, the token comes from a file, which is deleted when the board has joined.
+/// That can be repeated after an interruption at any point, and without a data path in the options
+/// or the configuration it uses the service's folder `data`.
+///
 /// Exit codes: Usage: no token. Configuration: already joined, or the files cannot be written.
 /// Network: no answer. Refused: by the coordinator, or it has another key than the token. The
 /// reason is logged.
