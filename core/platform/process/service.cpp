@@ -6,12 +6,15 @@
 #include <systemd/sd-daemon.h>
 
 #include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
 
 namespace signet {
 namespace {
 
 constexpr Duration kStatusEvery = std::chrono::seconds(1);
 constexpr Duration kExtendEvery = std::chrono::seconds(5);
+constexpr Duration kStatusFileEvery = std::chrono::seconds(2);
 // Long enough for a busy machine.
 constexpr const char* kExtension = "EXTEND_TIMEOUT_USEC=60000000";
 
@@ -23,6 +26,10 @@ void report_status(const std::string& state) {
 }  // namespace
 
 ServiceManager::ServiceManager() : present_(std::getenv("NOTIFY_SOCKET") != nullptr) {
+  if (const char* file = std::getenv("SIGNET_STATUS_FILE"); file != nullptr && *file != '\0') {
+    status_file_ = file;
+    file_due_ = Instant{};
+  }
   std::uint64_t microseconds = 0;
   if (!present_ || ::sd_watchdog_enabled(0, &microseconds) <= 0) return;
   feed_every_ = std::chrono::microseconds(microseconds / 3);
@@ -47,7 +54,7 @@ void ServiceManager::say(Instant now, const std::string& status) {
   if (!listens(now) || status == said_) return;
   next_status_ = now + kStatusEvery;
   said_ = status;
-  report_status("STATUS=" + status);
+  if (present_) report_status("STATUS=" + status);
 }
 
 void ServiceManager::extend(Instant now) {
@@ -56,7 +63,16 @@ void ServiceManager::extend(Instant now) {
   report_status(kExtension);
 }
 
+void ServiceManager::write_status_file(Instant now) {
+  file_due_ = now + kStatusFileEvery;
+  const std::string line = said_ + "\n";
+  const auto written = write_file_atomically(status_file_, view_bytes(line));
+  if (!written && !file_failed_) log_warning("SIGNET_STATUS_FILE: {}", written.error().message);
+  file_failed_ = !written;
+}
+
 void ServiceManager::alive(Instant now) {
+  if (now >= file_due_ && file_due_ != kNever) write_status_file(now);
   if (now < due_ || due_ == kNever) return;
   due_ = now + feed_every_;
   report_status("WATCHDOG=1");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <condition_variable>
 #include <mutex>
 #include <string>
@@ -10,10 +11,13 @@
 namespace signet {
 
 /// Reports the state of this process to its service manager by sd_notify(3). Without a service
-/// manager (NOTIFY_SOCKET is not set), all functions do nothing. For one thread.
+/// manager (NOTIFY_SOCKET is not set), nothing is sent. For one thread.
+///
+/// For the probes of containers, alive() also writes the status line every few seconds into the
+/// file that SIGNET_STATUS_FILE names.
 class ServiceManager {
  public:
-  ServiceManager();  ///< reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID
+  ServiceManager();  ///< reads NOTIFY_SOCKET, WATCHDOG_USEC, WATCHDOG_PID and SIGNET_STATUS_FILE
 
   bool present() const { return present_; }
 
@@ -23,7 +27,9 @@ class ServiceManager {
   void stopping() const;
 
   /// True if say() would send a line; at most once a second.
-  bool listens(Instant now) const { return present_ && now >= next_status_; }
+  bool listens(Instant now) const {
+    return (present_ || !status_file_.empty()) && now >= next_status_;
+  }
   /// Sets the line for `systemctl status`; sends it only if it has changed.
   void say(Instant now, const std::string& status);
 
@@ -34,15 +40,20 @@ class ServiceManager {
   /// Resets the watchdog. Must only be called by the event loop, in each turn, so that the watchdog
   /// detects a blocked loop.
   void alive(Instant now);
-  /// Deadline for the next turn of the loop; kNever without a watchdog.
-  Instant due() const { return due_; }
+  /// Deadline for the next turn of the loop; kNever without a watchdog or status file.
+  Instant due() const { return std::min(due_, file_due_); }
 
  private:
+  void write_status_file(Instant now);
+
   bool present_ = false;
   Duration feed_every_ = Duration::zero();  // a third of the watchdog's timeout; zero: none
   Instant due_ = kNever;
   Instant next_status_ = Instant::min(), next_extension_ = Instant::min();
-  std::string said_;
+  std::string said_ = "starting";
+  std::string status_file_;
+  Instant file_due_ = kNever;
+  bool file_failed_ = false;
 };
 
 /// Calls extend() from a thread while it exists: for starts that load data, open a state file and

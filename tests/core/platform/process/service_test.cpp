@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
 #include "tests/core/platform/service_manager.hpp"
 #include "tests/support/catch.hpp"
 
@@ -25,6 +26,25 @@ TEST_CASE("without a service manager there are no reports", "[core][platform]") 
   service.alive(steady_now());
   CHECK_FALSE(service.listens(steady_now()));
   CHECK(service.due() == kNever);
+}
+
+TEST_CASE("the loop renews the status file every two seconds", "[core][platform]") {
+  const test::TemporaryFolder folder;
+  const std::string path = folder / "status";
+  ::setenv("SIGNET_STATUS_FILE", path.c_str(), 1);
+  ServiceManager service;
+  ::unsetenv("SIGNET_STATUS_FILE");
+  CHECK_FALSE(service.present());
+  const Instant start = steady_now();
+  service.say(start, "round 1");
+  CHECK_FALSE(exists(path));
+  service.alive(start);
+  CHECK(service.due() == start + 2s);
+  service.say(start + 1s, "round 2");
+  service.alive(start + 1s);
+  CHECK(to_text(*read_file(path)) == "round 1\n");
+  service.alive(start + 2s);
+  CHECK(to_text(*read_file(path)) == "round 2\n");
 }
 
 TEST_CASE("the service manager is informed of start, reload and end", "[core][platform]") {
