@@ -25,7 +25,7 @@ expect() { # TEXT EXPECTED ACTUAL
   [[ $2 == "$3" ]] || { printf '%s: %s\n' "$1" "${3:-nothing}" && exit 1; }
 }
 
-for guide in README.md docs/boards.md docs/upgrading.md; do
+for guide in README.md docs/boards.md docs/upgrading.md docs/fleets.md; do
   expect "commands that no test runs" "" "$(blocks_without_mark "$source_folder/$guide")"
   expect "marks that no test uses" "" "$(unused_marks "$source_folder/$guide")"
 done

@@ -165,8 +165,8 @@ read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
   [[ $device_from =~ ^[A-Za-z0-9._-]*$ ]] || fail_usage "--from takes the name of a revision, not '$device_from'"
 }
 
-run_device_test() { # see read_device_options()
-  read_device_options "$@"
+# Makes the packages and the container's disk.
+prepare_device() {
   require_packaging_system
   [[ $(system_field ID) == debian ]] ||
     fail "./dev device-test takes the container's packages from this system's sources, which must be Debian's"
@@ -188,6 +188,11 @@ run_device_test() { # see read_device_options()
   make_rootfs
   : >"$root/build/device-$device_arch.console.log"
   mount_device
+}
+
+run_device_test() { # see read_device_options()
+  read_device_options "$@"
+  prepare_device
   if [[ -n $device_from ]]; then
     test_upgrade_from
   else

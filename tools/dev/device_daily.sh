@@ -115,6 +115,7 @@ test_daily_use() {
   step_second_job
   step_daily_reboot
   step_daily_purge
+  step_first_boot
   leave_device poweroff
   say "device test of daily use on $device_arch: passed in $(seconds_since "$started")"
 }
