@@ -18,6 +18,7 @@
 #include "core/platform/files/disk_use.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/open_files.hpp"
 
 namespace signet {
 
@@ -295,6 +296,8 @@ std::optional<Failure> check_saved_run(const Run& run) {
 }
 
 std::optional<Failure> prepare_run(Run& run) {
+  if (const auto enough = OpenFiles::of_process().check(run.job.round.agents); !enough)
+    return Failure{ExitCode::Configuration, enough.error()};
   if (has_open_sizes(run.job)) return prepare_sizing(run);
   auto network = Network::create(run.job.model);
   if (!network)

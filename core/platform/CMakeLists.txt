@@ -5,7 +5,7 @@ add_library(signet_platform STATIC
   files/machine_files.cpp files/pipe.cpp files/plain_file.cpp
   net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/metered.cpp net/own_addresses.cpp
   net/reach.cpp
-  process/last_line.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
+  process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
   process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
   threads/team.cpp threads/waker.cpp threads/worker.cpp
   zmq/zmq_agent.cpp zmq/zmq_authenticator.cpp zmq/zmq_bind.cpp zmq/zmq_connections.cpp zmq/zmq_control_client.cpp
@@ -34,6 +34,12 @@ else()
   add_library(signet_start INTERFACE)
 endif()
 add_library(signet::start ALIAS signet_start)
+
+# For the coordinator. An object library, because it replaces accept4().
+add_library(signet_reserved_files OBJECT process/reserved_files.cpp)
+add_library(signet::reserved_files ALIAS signet_reserved_files)
+target_link_libraries(signet_reserved_files PUBLIC signet::platform PRIVATE signet::warnings)
+set_target_properties(signet_reserved_files PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 # For programs with a replica. An object library, because it replaces operator new; sanitizers need
 # their own one.
