@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/random.hpp"
 
 namespace signet {
 
@@ -27,9 +28,8 @@ struct Window {
   std::size_t first = 0, count = 0, bits = 0;
 };
 
-Window window_of(RoundId round, std::size_t dimension, std::size_t voters) {
+Window window_of(RoundId round, std::size_t dimension, std::size_t pairs) {
   const std::size_t words = sign_words(dimension);
-  const std::size_t pairs = voters * (voters - 1) / 2;
   const std::size_t count =
       std::min(words, std::max(kWindowWordsMin, VoterTrust::kPairBits / pairs / 64));
   const std::size_t windows = (words + count - 1) / count;
@@ -62,6 +62,42 @@ double agreement_of(const VoterTrust::Voter& a, const VoterTrust::Voter& b, cons
   return common == 0 ? 0 : 1 - 2 * static_cast<double>(differ) / static_cast<double>(common);
 }
 
+// The agreements of all voters with those of a panel.
+struct Agreements {
+  std::vector<std::size_t> panel;  // positions of voters, ascending
+  std::vector<double> values;      // [voters, panel]
+
+  double of(std::size_t voter, std::size_t member) const {
+    return values[voter * panel.size() + member];
+  }
+};
+
+// A large fleet is cut into equal parts, which each give the panel one voter at random.
+std::vector<std::size_t> panel_of(RoundId round, std::size_t voters) {
+  std::vector<std::size_t> panel(std::min(voters, VoterTrust::kPanelMax));
+  for (std::size_t k = 0; k < panel.size(); ++k) {
+    const std::size_t first = k * voters / panel.size(), end = (k + 1) * voters / panel.size();
+    panel[k] = first + static_cast<std::size_t>(mix(round.value, k) % (end - first));
+  }
+  return panel;
+}
+
+Agreements agreements_of(RoundId round, std::span<const VoterTrust::Voter> voters) {
+  Agreements all{panel_of(round, voters.size()), {}};
+  const std::size_t n = voters.size(), m = all.panel.size();
+  const std::size_t dimension = voters.front().signs->dimension();
+  SIGNET_CHECK(dimension > 0, "voters have signs");
+  for (const VoterTrust::Voter& voter : voters)
+    SIGNET_CHECK(voter.signs->dimension() == dimension, "votes of one round have one dimension");
+  const Window window = window_of(round, dimension, n == m ? n * (n - 1) / 2 : n * m);
+  all.values.resize(n * m);
+  for (std::size_t i = 0; i < n; ++i)
+    for (std::size_t k = 0; k < m; ++k)
+      all.values[i * m + k] =
+          n == m && k <= i ? all.of(k, i) : agreement_of(voters[i], voters[all.panel[k]], window);
+  return all;
+}
+
 // Weighted median: half of the weight lies below it. 0 if the total weight is 0.
 double weighted_median(std::vector<std::pair<double, double>>& values_weights) {
   std::ranges::sort(values_weights);
@@ -84,30 +120,30 @@ int side_of(double reliability) {
 }
 
 // One iteration: estimates each reliability from those of the other voters.
-std::vector<double> step(const std::vector<double>& agreement, const std::vector<double>& r) {
+std::vector<double> step(const Agreements& agreement, const std::vector<double>& r) {
   const std::size_t n = r.size();
   std::vector<double> next(n);
   std::vector<std::pair<double, double>> terms;
   for (std::size_t i = 0; i < n; ++i) {
     terms.clear();
-    for (std::size_t j = 0; j < n; ++j)
-      if (j != i && std::abs(r[j]) >= kReliabilityMin)
-        terms.emplace_back(agreement[i * n + j] / r[j], std::abs(r[j]));
+    for (std::size_t k = 0; k < agreement.panel.size(); ++k)
+      if (const std::size_t j = agreement.panel[k]; j != i && std::abs(r[j]) >= kReliabilityMin)
+        terms.emplace_back(agreement.of(i, k) / r[j], std::abs(r[j]));
     next[i] = limited(weighted_median(terms));
   }
   return next;
 }
 
 // Estimates reliabilities from a single round.
-std::vector<double> first_guess(const std::vector<double>& agreement, std::size_t n) {
+std::vector<double> first_guess(const Agreements& agreement, std::size_t n) {
   std::vector<double> sizes;
   std::vector<double> r(n);
   for (std::size_t i = 0; i < n; ++i) {
     std::vector<std::pair<double, double>> terms;
-    for (std::size_t j = 0; j < n; ++j)
-      if (j != i) {
-        terms.emplace_back(agreement[i * n + j], 1);
-        sizes.push_back(std::abs(agreement[i * n + j]));
+    for (std::size_t k = 0; k < agreement.panel.size(); ++k)
+      if (agreement.panel[k] != i) {
+        terms.emplace_back(agreement.of(i, k), 1);
+        sizes.push_back(std::abs(agreement.of(i, k)));
       }
     r[i] = weighted_median(terms);
   }
@@ -137,21 +173,12 @@ void VoterTrust::observe(RoundId round, std::span<const Voter> voters) {
       if (const auto it = figures_.find(voter.name); it != figures_.end()) it->second.here = true;
     return weigh();
   }
-  const std::size_t dimension = voters.front().signs->dimension();
-  SIGNET_CHECK(dimension > 0, "voters have signs");
-  const Window window = window_of(round, dimension, n);
-  std::vector<double> agreement(n * n, 0);
-  for (std::size_t i = 0; i < n; ++i) {
-    SIGNET_CHECK(voters[i].signs->dimension() == dimension,
-                 "votes of one round have one dimension");
-    for (std::size_t j = i + 1; j < n; ++j)
-      agreement[i * n + j] = agreement[j * n + i] = agreement_of(voters[i], voters[j], window);
-  }
-  learn(voters, agreement);
+  learn(round, voters);
   weigh();
 }
 
-void VoterTrust::learn(std::span<const Voter> voters, const std::vector<double>& agreement) {
+void VoterTrust::learn(RoundId round, std::span<const Voter> voters) {
+  const Agreements agreement = agreements_of(round, voters);
   const std::size_t n = voters.size();
   std::vector<double> r(n);
   std::vector<Figure*> figures(n);

@@ -31,10 +31,10 @@ namespace signet {
 /// relative to the best voter of the last round, because voters that left were observed when signs
 /// were easier to predict.
 ///
-/// Cost of observe(): M^2 / 2 Hamming distances over a window of coordinates that moves every round
-/// and is limited by kPairBits, and medians in O(M^2 log M). Temporary memory: M^2 doubles. The
-/// first round takes 17 times as long for the medians: 1.6 s for 1,000 voters on a laptop, later
-/// ones 0.2 s. Permanent memory: a name and 16 bytes per voter. Deterministic; not thread-safe.
+/// Cost of observe(), for M voters and P = min(M, kPanelMax): up to M P Hamming distances over a
+/// window of coordinates that moves every round and is limited by kPairBits, and medians in O(M P
+/// log P), which take 17 times as long in the first round. Temporary memory: M P doubles. Permanent
+/// memory: a name and 16 bytes per voter. Deterministic; not thread-safe.
 class VoterTrust {
  public:
   /// A voter's estimate is used after this number of rounds. Before, its weight is 0, or 1 while
@@ -45,6 +45,9 @@ class VoterTrust {
   /// Limit of the bits compared in a round, over all pairs. At least 64 words are compared per
   /// pair.
   static constexpr std::size_t kPairBits = std::size_t{1} << 27;
+
+  /// Each voter is compared with at most this many others, which change with each round.
+  static constexpr std::size_t kPanelMax = 128;
 
   struct Voter {
     std::string_view name;
@@ -82,7 +85,7 @@ class VoterTrust {
   };
   using Figures = std::map<std::string, Figure, std::less<>>;
 
-  void learn(std::span<const Voter> voters, const std::vector<double>& agreement);
+  void learn(RoundId round, std::span<const Voter> voters);
   void weigh();
 
   Figures figures_;

@@ -87,6 +87,18 @@ TEST_CASE("VoterTrust finds each voter's reliability from the mismatches among t
   }
 }
 
+TEST_CASE("VoterTrust judges a large fleet by a panel, also if every fourth voter is reversed",
+          "[core][vote][trust]") {
+  std::vector<double> truth(4 * VoterTrust::kPanelMax, 0.5);
+  for (std::size_t j = 0; j < truth.size(); j += 4) truth[j] = -0.5;
+  truth[1] = 0;
+  Electorate voters(truth, 1, 2048);
+  VoterTrust trust;
+  voters.teach(trust, 10);
+  for (std::size_t j = 0; j < truth.size(); ++j)
+    REQUIRE(std::abs(trust.reliability(voters.name(j)) - truth[j]) < 0.05);
+}
+
 TEST_CASE("VoterTrust weighs in proportion to log((1 - p) / p), to the nearest whole number",
           "[core][vote][trust]") {
   const std::vector<double> truth = {0.6, 0.6, 0.6, 0.45, 0.3, 0.0, -0.3, -0.6};
