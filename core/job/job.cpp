@@ -187,13 +187,28 @@ bool operator==(const Job& a, const Job& b) {
          vote_feedback(a) == vote_feedback(b);
 }
 
-Result<Job> parse_job(std::string_view text, const std::string& file) {
+namespace job_detail {
+
+/// Each heartbeat costs the coordinator time, so by default a fleet sends at most 2,000 a second.
+void slow_heartbeats(RoundSpec& round, std::int64_t agents) {
+  constexpr std::int64_t kPerSecond = 2000;
+  const std::int64_t factor =
+      1 + (std::clamp<std::int64_t>(agents, 1, kAgentsMax) - 1) / kPerSecond;
+  round.heartbeat *= factor;
+  round.silence *= factor;
+}
+
+/// `agents` will replace round.agents.
+Result<Job> parse(std::string_view text, const std::string& file,
+                  std::optional<std::int64_t> agents) {
   auto document = config::parse_document(text, file);
   if (!document) return document.error();
   expand_external_model(*document);
   Job job;
   config::Problems problems(file);
   const auto given = job_keys().read(*document, job, problems);
+  if (!given.has("round.heartbeat_s") && !given.has("round.silence_s"))
+    slow_heartbeats(job.round, agents.value_or(static_cast<std::int64_t>(job.round.agents)));
   job.normalise_follows = !given.has("data.normalise");
   job.distribution_follows = !given.has("data.distribution");
   if (job.distribution_follows) job.distribution = job_detail::usual_distribution(job);
@@ -206,6 +221,12 @@ Result<Job> parse_job(std::string_view text, const std::string& file) {
   if (!problems.none()) return problems.to_error();
   job_detail::derive(job);
   return job;
+}
+
+}  // namespace job_detail
+
+Result<Job> parse_job(std::string_view text, const std::string& file) {
+  return job_detail::parse(text, file, std::nullopt);
 }
 
 Job continued(Job job, const Job& saved) {
@@ -247,7 +268,7 @@ Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
                      const ReadFile& read_file) {
   const auto text = read_file(file);
   if (!text) return text.error();
-  auto job = parse_job(to_text(*text), file);
+  auto job = job_detail::parse(to_text(*text), file, overrides.agents);
   if (!job) return job.error();
   if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();
   // Not a rule of every job: agents are told no file of the coordinator's.
