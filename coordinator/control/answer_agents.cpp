@@ -1,7 +1,7 @@
 #include <iterator>
-#include <set>
 
 #include "coordinator/control/answer.hpp"
+#include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
 #include "core/config/text.hpp"
 
@@ -98,23 +98,6 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   return answer;
 }
 
-/// Current and former names after `after`, one more than an answer may have.
-std::set<std::string> next_names(const Roster& roster, const Enrolment* fleet,
-                                 std::string_view after) {
-  std::set<std::string> names;
-  const auto add = [&](const std::string& name) {
-    if (name > after) names.insert(name);
-    if (names.size() > kAgentsPerAnswer + 1) names.erase(std::prev(names.end()));
-  };
-  for (const auto& [name, member] : roster.members())
-    // With keys, a name without one belongs to an agent that was renamed, unless it was revoked.
-    if (fleet == nullptr || fleet->names().contains(name)) add(name);
-  if (fleet == nullptr) return names;
-  for (const auto& [name, key] : fleet->names()) add(name);
-  for (const std::string& name : fleet->revoked_names()) add(name);
-  return names;
-}
-
 AgentAnswer absent_agent(const std::string& name) {
   AgentAnswer answer;
   answer.name = name;
@@ -128,8 +111,11 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
                            std::string_view after, Instant now) {
   const RoundStatus status = machine.status(now);
   const auto& members = machine.roster().members();
+  NextNames next(after);
+  // With keys, a member that the fleet does not know was renamed.
+  fleet == nullptr ? next.add(members) : next.add(*fleet);
   AgentsAnswer answer;
-  for (const std::string& name : next_names(machine.roster(), fleet, after)) {
+  for (const std::string& name : next.names()) {
     answer.more = answer.agents.size() == kAgentsPerAnswer;
     if (answer.more) break;
     const auto member = members.find(name);

@@ -1,8 +1,8 @@
 #include "coordinator/control/waiting_boards.hpp"
 
 #include <algorithm>
-#include <set>
 
+#include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
 #include "core/base/name.hpp"
 #include "core/wire/codec.hpp"
@@ -26,12 +26,12 @@ void WaitingBoards::step(Instant now, const CoordinatorEvent& event, Coordinator
   if (const auto* gone = std::get_if<PeerGone>(&event)) remove_peer(gone->peer);
   if (const auto* revoked = std::get_if<AgentRevoked>(&event)) boards_.erase(revoked->name);
   if (const auto* renamed = std::get_if<AgentRenamed>(&event))
-    if (auto board = boards_.extract(renamed->from))
-      boards_.insert_or_assign(renamed->to, std::move(board.mapped()));
+    if (auto board = boards_.extract(renamed->from)) put(renamed->to, board.mapped());
   if (now < next_check_) return;
   next_check_ = now + kCheckEvery;
   std::erase_if(boards_,
                 [now](const auto& one) { return now - one.second.last_heard >= kSilence; });
+  std::erase_if(by_peer_, [this](const auto& one) { return !is_current(one); });
   for (const auto& [name, board] : boards_)
     if (board.last_heard != now) actions.emplace_back(waiting_boards_detail::no_run(board.peer));
 }
@@ -48,31 +48,34 @@ void WaitingBoards::receive(Instant now, const PeerMessage& event, CoordinatorAc
   const bool proven = !event.name.empty();
   const std::string& name = proven ? event.name : hello->name;
   if (proven || boards_.contains(name) || (is_name(name) && boards_.size() < kUnreadyMax))
-    boards_[name] = {event.peer, now};
+    put(name, {event.peer, now});
   actions.emplace_back(waiting_boards_detail::no_run(event.peer));
 }
 
+void WaitingBoards::put(const std::string& name, const Board& board) {
+  boards_[name] = board;
+  by_peer_.emplace(board.peer, name);
+}
+
+bool WaitingBoards::is_current(const PeerAndName& entry) const {
+  const auto board = boards_.find(entry.second);
+  return board != boards_.end() && board->second.peer == entry.first;
+}
+
 void WaitingBoards::remove_peer(const PeerId& peer) {
-  std::erase_if(boards_, [&peer](const auto& one) { return one.second.peer == peer; });
+  for (auto at = by_peer_.lower_bound({peer, ""}); at != by_peer_.end() && at->first == peer;
+       at = by_peer_.erase(at))
+    if (is_current(*at)) boards_.erase(at->second);
 }
 
 AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> connected,
                                    std::span<const AgentAnswer> last_run, const Enrolment* fleet,
                                    std::string_view after) {
-  std::set<std::string> names;
-  const auto add = [&](const std::string& name) {
-    if (name > after) names.insert(name);
-    if (names.size() > kAgentsPerAnswer + 1) names.erase(std::prev(names.end()));
-  };
-  for (const AgentAnswer& agent : connected) add(agent.name);
-  if (fleet == nullptr) {
-    for (const AgentAnswer& agent : last_run) add(agent.name);
-  } else {
-    for (const auto& [name, key] : fleet->names()) add(name);
-    for (const std::string& name : fleet->revoked_names()) add(name);
-  }
+  NextNames next(after);
+  next.add(connected, &AgentAnswer::name);
+  fleet == nullptr ? next.add(last_run, &AgentAnswer::name) : next.add(*fleet);
   AgentsAnswer answer;
-  for (const std::string& name : names) {
+  for (const std::string& name : next.names()) {
     answer.more = answer.agents.size() == kAgentsPerAnswer;
     if (answer.more) break;
     const AgentAnswer* before = waiting_boards_detail::named(last_run, name);

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "coordinator/control/answer.hpp"
 #include "coordinator/round/events.hpp"
@@ -31,10 +33,15 @@ class WaitingBoards {
   const std::map<std::string, Board>& boards() const { return boards_; }
 
  private:
+  using PeerAndName = std::pair<PeerId, std::string>;
+
   void receive(Instant now, const PeerMessage& event, CoordinatorActions& actions);
+  void put(const std::string& name, const Board& board);
+  bool is_current(const PeerAndName& entry) const;
   void remove_peer(const PeerId& peer);
 
   std::map<std::string, Board> boards_;  // by name
+  std::set<PeerAndName> by_peer_;        // also outdated entries, until the next check
   Instant next_check_{};
 };
 

@@ -58,6 +58,7 @@ ExitCode CoordinatorDaemon::run() {
         step(event);
         return !summary_ && !failed_;
       });
+    if (!failed_) save_agents();
     if (!summary_ && !failed_ && steady_now() >= parts_.machine.deadline()) step(TimePassed{});
     // Publishing and completing a round has priority.
     if (parts_.machine.deadline() != Instant::min()) {
@@ -100,8 +101,10 @@ void CoordinatorDaemon::guard_memory() {
   const Instant now = steady_now();
   if (!guard_.due(now)) return;
   const auto& machine = parts_.machine;
+  agents_most_ = std::max(
+      {agents_most_, machine.roster().ready_count(), job_.round.agents, parts_.enrolled()});
   const std::uint64_t allowance =
-      memory_allowance(machine.replica().dimension(), machine.roster().ready_count(),
+      memory_allowance(machine.replica().dimension(), agents_most_,
                        parts_.evaluator ? parts_.evaluator->working_bytes() : 0);
   const Status guarded =
       guard_.check(now, allowance, parts_.transport, [this] { parts_.progress.clear(); });
@@ -130,7 +133,18 @@ bool CoordinatorDaemon::saved(const Status& status) {
   return false;
 }
 
+bool CoordinatorDaemon::save_agents() {
+  if (unsaved_agents_.empty()) return true;
+  untidy_ = true;
+  return saved(parts_.store.save_agents(std::exchange(unsaved_agents_, {})));
+}
+
 bool CoordinatorDaemon::perform(CoordinatorAction& action) {
+  // Agents that join in one turn of the loop are saved together, before anything else is.
+  const bool may_wait = std::holds_alternative<SaveAgent>(action) ||
+                        std::holds_alternative<SendTo>(action) ||
+                        std::holds_alternative<Note>(action);
+  if (!may_wait && !save_agents()) return false;
   if (auto* to = std::get_if<SendTo>(&action)) {
     const Sent sent = parts_.transport.deliver(to->peer, to->frames);
     if (sent != Sent::Queued) log_debug("a peer has disconnected or is not reading its messages");
@@ -139,7 +153,7 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
     for (PeerId& peer : parts_.transport.publish(publish->frames, publish->peers))
       gone_.push_back(std::move(peer));
   } else if (auto* agent = std::get_if<SaveAgent>(&action)) {
-    return saved(save(parts_.store, *agent));
+    unsaved_agents_.push_back({std::move(agent->name), agent->id, agent->samples});
   } else if (auto* renamed = std::get_if<RenameSavedAgent>(&action)) {
     return saved(save(parts_.store, *renamed));
   } else if (auto* normalisation = std::get_if<SaveNormalisation>(&action)) {

@@ -101,6 +101,7 @@ class CoordinatorDaemon final : public RunView {
   // These functions return false, after logging the error, if the coordinator must stop.
   bool perform(CoordinatorAction& action);
   bool saved(const Status& status);
+  bool save_agents();
   void guard_memory();
   void show_page();
   void add_evaluation_to_page(RoundId round);
@@ -152,6 +153,8 @@ class CoordinatorDaemon final : public RunView {
   std::string problem_;
   std::uint64_t rounds_ = 0;
   MemoryGuard guard_;
+  std::size_t agents_most_ = 0;  // freed memory is kept, so the allowance must not shrink
+  std::vector<StoredAgent> unsaved_agents_;
   TestResult tested_;  // without its quality
   std::vector<ColumnDifference> differences_;
   std::optional<ModelLabels> better_model_;  // than the one in model_path_

@@ -1,5 +1,6 @@
 #include "coordinator/daemon/idle_daemon.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "coordinator/control/remarks.hpp"
@@ -28,7 +29,9 @@ void IdleDaemon::turn() {
   const Instant now = steady_now();
   // Loading test data may take any amount of memory.
   if (!working_ && guard_.due(now))
-    if (auto guarded = guard_.check(now, memory_allowance(0, 0), parts_.transport, [] {}); !guarded)
+    if (auto guarded =
+            guard_.check(now, memory_allowance(0, boards_expected()), parts_.transport, [] {});
+        !guarded)
       failure_ = guarded.error();
   if (parts_.page != nullptr && parts_.page->wanted())
     parts_.page->show_idle(status(now),
@@ -36,6 +39,11 @@ void IdleDaemon::turn() {
                            parts_.operators.fleet() != nullptr, now);
   service_.alive(now);
   if (service_.listens(now)) service_.say(now, status_line(now));
+}
+
+std::size_t IdleDaemon::boards_expected() const {
+  return std::max({parts_.enrolled(), last_ ? last_->agents.size() : 0,
+                   starting_ ? static_cast<std::size_t>(starting_->agents_wanted) : 0});
 }
 
 void IdleDaemon::step(const CoordinatorEvent& event) {
@@ -130,28 +138,31 @@ StatusAnswer IdleDaemon::status(Instant now) const {
   return answer;
 }
 
-std::vector<AgentAnswer> IdleDaemon::connected(Instant now) const {
+std::vector<AgentAnswer> IdleDaemon::connected(std::string_view after, Instant now) const {
   std::vector<AgentAnswer> agents;
-  const auto add = [&](const std::string& name, AgentState state, Instant heard) {
-    AgentAnswer& agent = agents.emplace_back();
-    agent.name = name;
-    agent.state = to_string(state);
-    agent.heard_s = seconds(now - heard);
+  const auto add = [&](const auto& boards, const auto& state_of) {
+    for (auto at = boards.upper_bound(std::string(after));
+         at != boards.end() && agents.size() <= kAgentsPerAnswer; ++at) {
+      AgentAnswer& agent = agents.emplace_back();
+      agent.name = at->first;
+      agent.state = to_string(state_of(at->second));
+      agent.heard_s = seconds(now - at->second.last_heard);
+    }
   };
-  if (!sizing_) {
-    for (const auto& [name, board] : boards_.boards())
-      add(name, AgentState::Idle, board.last_heard);
-    return agents;
+  if (sizing_) {
+    add(sizing_->boards(), [](const Sizing::Board& board) {
+      return board.sizes ? AgentState::Ready : AgentState::Loading;
+    });
+  } else {
+    add(boards_.boards(), [](const WaitingBoards::Board&) { return AgentState::Idle; });
   }
-  for (const auto& [name, board] : sizing_->boards())
-    add(name, board.sizes ? AgentState::Ready : AgentState::Loading, board.last_heard);
   return agents;
 }
 
 AgentsAnswer IdleDaemon::agents(std::string_view after, Instant now) const {
   std::span<const AgentAnswer> before;
   if (last_ && !starting_) before = last_->agents;
-  return answer_waiting_agents(connected(now), before, parts_.operators.fleet(), after);
+  return answer_waiting_agents(connected(after, now), before, parts_.operators.fleet(), after);
 }
 
 Result<RoundRows> IdleDaemon::rounds(RoundId first) {

@@ -45,7 +45,9 @@ class IdleDaemon final : public RunView {
 
  private:
   void step(const CoordinatorEvent& event);
-  std::vector<AgentAnswer> connected(Instant now) const;
+  std::size_t boards_expected() const;
+  /// Those after a name, one more than an answer may have.
+  std::vector<AgentAnswer> connected(std::string_view after, Instant now) const;
   std::string status_line(Instant now) const;
   void changed() const;
 

@@ -16,6 +16,10 @@ constexpr int kFramesPerTurn = 256;
 
 }  // namespace
 
+std::size_t LoopParts::enrolled() const {
+  return operators.fleet() == nullptr ? 0 : operators.fleet()->names().size();
+}
+
 void LoopParts::reload_if_asked(const ServiceManager& service) const {
   if (!signals.take_reload()) return;
   service.reloading(steady_now());

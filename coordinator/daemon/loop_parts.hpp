@@ -23,6 +23,8 @@ struct LoopParts {
   bool serving = false;                ///< the command is `serve`
 
   bool must_stop() const { return signals.received() != 0 || stop_ordered(); }
+  /// Number of enrolled boards; 0 without keys.
+  std::size_t enrolled() const;
   void reload_if_asked(const ServiceManager& service) const;
   /// Passes the agents' messages to `step`, until it returns false or one turn has had enough.
   void receive(const std::function<bool(const CoordinatorEvent&)>& step) const;

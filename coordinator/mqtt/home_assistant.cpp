@@ -164,19 +164,24 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                                     {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
 }
 
-void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
-  const std::string part = topic_part(agent.name), id = "signet_" + setup_.id + "_" + part;
+void HomeAssistant::announce_board(Instant now, const std::string& name) {
+  const std::string part = topic_part(name), id = "signet_" + setup_.id + "_" + part;
   const std::string state_topic = topic_of("board/" + part);
   const Json device = {{"identifiers", Json::array({id})},
-                       {"name", "Signet board " + agent.name},
+                       {"name", "Signet board " + name},
                        {"manufacturer", "Signet"},
                        {"model", "agent"},
                        {"via_device", "signet_" + setup_.id}};
   for (const Entity& entity : kBoardEntities)
     send_config(now, discovery_topic(entity, id),
                 discovery(entity, device, state_topic, availability_topic(), true));
+}
+
+void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
+  const std::string state_topic = topic_of("board/" + topic_part(agent.name));
+  if (announced_.insert(agent.name).second || !sent_.contains(state_topic))
+    announce_board(now, agent.name);
   const std::string& voted = last_vote(agent.name, agent.votes);
-  announced_.insert(agent.name);
   // Home Assistant would take a retained state for a new one after it has expired.
   send_state(
       now,
@@ -201,7 +206,7 @@ void HomeAssistant::remove_board(Instant now, const std::string& name) {
 /// Removes the old names of renamed boards.
 void HomeAssistant::remove_former_boards(Instant now, const std::vector<AgentAnswer>& agents) {
   for (const std::string& name : std::set(announced_))
-    if (messages_.size() < kMessagesPerTurn &&
+    if (messages_.size() < messages_per_turn(announced_.size()) &&
         !std::ranges::binary_search(agents, name, {}, &AgentAnswer::name))
       remove_board(now, name);
 }
@@ -215,7 +220,8 @@ std::vector<MqttMessage> HomeAssistant::new_messages(Instant now, std::int64_t c
   remove_former_boards(now, agents);
   const auto next = std::ranges::upper_bound(agents, last_board_, {}, &AgentAnswer::name);
   const auto first = static_cast<std::size_t>(next - agents.begin());
-  for (std::size_t i = 0; i < agents.size() && messages_.size() < kMessagesPerTurn; ++i) {
+  const std::size_t most = messages_per_turn(agents.size());
+  for (std::size_t i = 0; i < agents.size() && messages_.size() < most; ++i) {
     const AgentAnswer& agent = agents[(first + i) % agents.size()];
     agent.key == "revoked" ? remove_board(now, agent.name) : add_board(now, agent);
     last_board_ = agent.name;

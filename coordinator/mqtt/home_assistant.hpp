@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -14,10 +15,15 @@ namespace signet {
 
 /// Messages that show a run in Home Assistant, by MQTT discovery: the coordinator and each board
 /// are devices with entities. Each call returns what has changed since the last one: about
-/// kMessagesPerTurn messages at most, and for each device at most one state in kEvery.
+/// messages_per_turn() at most, and for each device at most one state in kEvery.
 class HomeAssistant {
  public:
   static constexpr std::size_t kMessagesPerTurn = 200;
+  /// With a call every five seconds, the six messages of each board are sent before a state
+  /// expires.
+  static constexpr std::size_t messages_per_turn(std::size_t boards) {
+    return std::max(kMessagesPerTurn, boards / 5);
+  }
   static constexpr Duration kEvery = std::chrono::seconds(10);
   /// Home Assistant shows the entities of a board as unavailable if their state is older.
   static constexpr Duration kExpires = std::chrono::minutes(3);
@@ -53,6 +59,7 @@ class HomeAssistant {
   void send_state(Instant now, MqttMessage state);
   void send(Instant now, SentPayload& sent, MqttMessage message);
   void add_run(Instant now, const PageSnapshot& snapshot);
+  void announce_board(Instant now, const std::string& name);
   void add_board(Instant now, const AgentAnswer& agent);
   void remove_board(Instant now, const std::string& name);
   void remove_former_boards(Instant now, const std::vector<AgentAnswer>& agents);

@@ -105,10 +105,10 @@ bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& n
   if (std::exchange(member->displaced, member->peer) != peer) return false;
   member->returned = now;
   if (++member->returns != kReturnsOfTwo) return false;
-  run_.out.note(NoteLevel::Warning,
-                "two boards use the key of agent " + name +
-                    ", as after copying an SD card, and only one of them can vote: on one "
-                    "delete the key file, and join with a new token (signet token)");
+  run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
+                         "two boards use the key of agent " + name +
+                             ", as after copying an SD card, and only one of them can vote: on one "
+                             "delete the key file, and join with a new token (signet token)");
   return true;
 }
 
@@ -127,10 +127,10 @@ void Admission::note_claim(Instant now, Member& holder) {
   if (holder.contested || holder.last_heard - *holder.claimed < run_.job.round.heartbeat * 5 / 2)
     return;
   holder.contested = true;
-  run_.out.note(NoteLevel::Warning,
-                "another agent named " + holder.name +
-                    " wants to join, and cannot: give each board a name of its own "
-                    "(--name, or name in its configuration)");
+  run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
+                         "another agent named " + holder.name +
+                             " wants to join, and cannot: give each board a name of its own "
+                             "(--name, or name in its configuration)");
 }
 
 // An agent whose name is taken repeats its hello soon. A message to the holder of the name shows by
@@ -144,9 +144,7 @@ void Admission::check_holder(Instant now, const std::string& name) {
 
 bool Admission::accept_data(Member& member, const Hello& hello,
                             const std::optional<Normalisation>& begun_with) {
-  std::vector<const DataSummary*> others;
-  for (const Member* other : run_.roster.participants())
-    if (other != &member && other->live && other->ready) others.push_back(&other->data);
+  const auto others = begun_with ? std::vector<const DataSummary*>() : ready_data_.others(member);
   auto data = fit_to_run(hello.data, data_terms(run_.job, begun_with, others));
   if (!data) {
     std::string why = data.error().message;
@@ -163,8 +161,11 @@ bool Admission::accept_data(Member& member, const Hello& hello,
   member.last_failure.clear();
   member.data = *std::move(data);
   run_.roster.mark_ready(member);
+  if (!begun_with) ready_data_.add(member);
   note_no_holdout(member);
-  if (member.joins == 0) run_.out.note_all(DataComparison::check_few_samples(run_.job, member));
+  if (member.joins == 0)
+    for (Note& note : DataComparison::check_few_samples(run_.job, member))
+      run_.out.note_on_agent(AgentTopic::FewSamples, note.level, std::move(note.text));
   // Growing data would be saved often; a trainer brings its samples after the agent joined.
   const bool unsaved = !was_ready || member.saved_samples == 0;
   if (unsaved && member.saved_samples != member.data.samples) save_agent(member);
@@ -174,9 +175,10 @@ bool Admission::accept_data(Member& member, const Hello& hello,
                                  ? " with " + std::to_string(member.data.samples) + " samples"
                                  : "; its trainer is not connected yet";
     if (std::has_single_bit(++member.joins))
-      run_.out.note(NoteLevel::Info,
-                    "agent " + member.name + " joined" + with +
-                        (member.joins > 2 ? " (" + count_text(member.joins, "time") + ")" : ""));
+      run_.out.note_on_agent(
+          AgentTopic::Joined, NoteLevel::Info,
+          "agent " + member.name + " joined" + with +
+              (member.joins > 2 ? " (" + count_text(member.joins, "time") + ")" : ""));
   }
   return true;
 }
@@ -186,7 +188,7 @@ void Admission::refuse_data(Member& member, std::string why) {
       ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
   const std::string text = "agent '" + member.name + "' " + why;
   if (std::has_single_bit(count) || (why != member.misfit && count < kFailuresLogged))
-    run_.out.note(NoteLevel::Warning, text);
+    run_.out.note_on_agent(AgentTopic::Refused, NoteLevel::Warning, text);
   member.misfit = std::move(why);
   run_.out.refuse(member.peer, {RefusalReason::DataMismatch, text, {}});
   run_.roster.leave(member);
@@ -196,10 +198,11 @@ void Admission::refuse_data(Member& member, std::string why) {
 void Admission::note_no_holdout(const Member& member) {
   if (!run_.job.evaluate.holdout || member.data.held_out || std::exchange(old_agent_logged_, true))
     return;
-  run_.out.note(NoteLevel::Info,
-                "agent " + member.name +
-                    " trains on all of its samples, and does not judge the model: its version "
-                    "does not know evaluate.holdout; this is said of the first such agent only");
+  run_.out.note(
+      NoteLevel::Info,
+      "agent " + member.name +
+          " trains on all of its samples and does not evaluate the model, because it is "
+          "too old for evaluate.holdout; upgrade it (only the first such agent is logged)");
 }
 
 void Admission::save_agent(Member& member) {
@@ -238,8 +241,9 @@ void Admission::note_goodbye(Member& member, const Goodbye& goodbye) {
   // New errors are logged, because somebody may be repairing the board.
   const bool news = failed && goodbye.text != member.last_failure;
   if (std::has_single_bit(++member.goodbyes) || (news && member.goodbyes < kFailuresLogged))
-    run_.out.note(failed ? NoteLevel::Warning : NoteLevel::Info,
-                  "agent " + member.name + " left: " + goodbye.text);
+    run_.out.note_on_agent(failed ? AgentTopic::Failed : AgentTopic::Left,
+                           failed ? NoteLevel::Warning : NoteLevel::Info,
+                           "agent " + member.name + " left: " + goodbye.text);
   if (failed) member.last_failure = goodbye.text;
 }
 

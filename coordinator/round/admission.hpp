@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "coordinator/round/expected_agents.hpp"
+#include "coordinator/round/ready_data.hpp"
 #include "coordinator/round/run_context.hpp"
 
 namespace signet {
@@ -75,6 +76,7 @@ class Admission {
   std::string job_text_, unequal_job_text_;
   std::uint16_t update_port_;
   ExpectedAgents expected_;
+  ReadyData ready_data_;
   std::uint64_t too_old_ = 0;  // hellos of agents that cannot follow the job
   bool old_agent_logged_ = false;
 };

@@ -108,9 +108,10 @@ bool Evaluations::close() {
       closed.boards.size() >= run_.job.round.quorum && 2 * closed.boards.size() >= usual;
   judged.enough = enough;
   if (!enough)
-    run_.out.note(NoteLevel::Info, "after round " + std::to_string(closed.round.value) + " only " +
-                                       count_text(closed.boards.size(), "board") +
-                                       " judged the model: no stop condition goes by that");
+    run_.out.note(NoteLevel::Info,
+                  "after round " + std::to_string(closed.round.value) + " only " +
+                      count_text(closed.boards.size(), "board") +
+                      " evaluated the model, so stop conditions ignore the result");
   // As with test data, the evaluation at the end of the run does not count, unless it was due.
   const std::uint64_t every = run_.job.evaluate.every;
   const bool decides = enough && boards_decide_ && every > 0 && closed.round.value % every == 0;
@@ -125,8 +126,8 @@ bool Evaluations::compare(const BoardEvaluation& closed) {
   if (verdict == HoldoutBest::Verdict::Anew)
     run_.out.note(NoteLevel::Info,
                   "after round " + std::to_string(closed.round.value) +
-                      " other boards judged the model than before: it is compared anew from "
-                      "here on");
+                      " mostly other boards evaluated the model, so the search for the best model "
+                      "starts again");
   best_ = holdout_best_.evaluation();
   run_.out.add(SaveHoldout{holdout_best_.state()});
   return verdict != HoldoutBest::Verdict::NotBetter;

@@ -1,9 +1,8 @@
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "core/base/time.hpp"
@@ -14,23 +13,23 @@ namespace signet {
 /// not close before they are back or `until` has passed.
 class ExpectedAgents {
  public:
-  ExpectedAgents(std::vector<std::string> names, Instant until)
-      : names_(std::move(names)), until_(until) {}
+  ExpectedAgents(const std::vector<std::string>& names, Instant until)
+      : names_(names.begin(), names.end()), until_(until) {}
 
   std::size_t count() const { return names_.size(); }
   Instant until() const { return names_.empty() ? kNever : until_; }
   bool waits(Instant now) const { return now < until_ && !names_.empty(); }
 
   /// True if `name` was expected.
-  bool remove(const std::string& name) { return std::erase(names_, name) > 0; }
+  bool remove(const std::string& name) { return names_.erase(name) > 0; }
   void rename(const std::string& from, const std::string& to) {
     remove(to);  // another agent, whose name has become free
-    std::ranges::replace(names_, from, to);
+    if (remove(from)) names_.insert(to);
   }
   void clear() { names_.clear(); }
 
  private:
-  std::vector<std::string> names_;
+  std::set<std::string> names_;
   Instant until_;
 };
 

@@ -44,7 +44,7 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       rule_(make_vote_rule(job_, replica_.signs_count())),
       data_(job_),
       admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,
-                 {std::move(state.expected), now + job_.round.rejoin}),
+                 {state.expected, now + job_.round.rejoin}),
       evaluations_(context(), state.best, state.boards_decide),
       end_(context(), state.elapsed_s),
       merger_(job_, run_, std::move(state.tensors)) {
@@ -56,7 +56,7 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
   }
   // After a restart, the open round is opened again and waits for the agents that took part.
   phase_ = Phase::Voting;
-  round_ = {now, now + deadline_length()};
+  round_ = {now, now + deadline_length_};
 }
 
 void RoundMachine::use_rules_of_job() {
@@ -66,20 +66,20 @@ void RoundMachine::use_rules_of_job() {
 }
 
 void RoundMachine::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
-  out_.use(&actions);
+  out_.begin_step(now, actions);
   // First, so that events never occur between publishing and completing a round.
   complete_round(now);
   std::visit([this, now](const auto& e) { on(now, e); }, event);
   if (phase_ != Phase::Done && !admission_.expected().waits(now))
     merger_.try_close(now, roster_, actions);
   end_.set_training(now, rounds_can_close(now));
-  out_.use(nullptr);
+  out_.end_step();
 }
 
 Instant RoundMachine::deadline() const {
   if (closed_ != nullptr) return Instant::min();
   if (phase_ == Phase::Done) return kNever;
-  Instant next = roster_.next_silence();
+  Instant next = std::min(roster_.next_silence(), out_.summaries_due());
   // The open round does not close before these agents are back or given up.
   next = std::min(next, admission_.expected().until());
   const bool held = held_until_ != Instant::min();
@@ -118,9 +118,9 @@ void RoundMachine::on(Instant now, const PeerGarbage& event) {
 
 void RoundMachine::on(Instant now, const TimePassed& /*event*/) {
   for (Member* lost : roster_.lose_silent(now))
-    out_.note(NoteLevel::Warning,
-              "agent " + lost->name + " is lost: silent for " +
-                  std::to_string(static_cast<int>(seconds(job_.round.silence))) + " s");
+    out_.note_on_agent(AgentTopic::Lost, NoteLevel::Warning,
+                       "agent " + lost->name + " is lost: silent for " +
+                           std::to_string(static_cast<int>(seconds(job_.round.silence))) + " s");
   admission_.expire(now);
   if (now >= held_until_) held_until_ = Instant::min();
   if (phase_ == Phase::Voting && now >= evaluations_.due() && evaluations_.close()) check_stop(now);
@@ -200,6 +200,7 @@ void RoundMachine::finish() {
   if (phase_ == Phase::Finishing) evaluations_.close();
   phase_ = Phase::Done;
   catch_up_ = CatchUpServer(run_);  // releases memory for writing the model
+  out_.summarise();
   out_.add(FinishRun{end_.summary()});
 }
 

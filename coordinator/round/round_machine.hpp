@@ -160,7 +160,8 @@ class RoundMachine {
   bool fetches_start(const Member& member) const {
     return !job_.start.empty() && member.votes == 0;
   }
-  Duration deadline_length() const;
+  /// Cost: O(agents), so it is not called for single messages.
+  void adapt_deadline_length();
   std::uint32_t deadline_ms() const;
   bool rounds_can_close(Instant now) const;
 
@@ -183,6 +184,7 @@ class RoundMachine {
     std::uint64_t waits = 0;  // deadlines that passed without a quorum
   };
   OpenRound round_;
+  Duration deadline_length_ = job_.round.deadline_max;
   std::deque<Instant> earlier_opened_;   // times at which earlier rounds were opened, newest last
   Instant held_until_ = Instant::min();  // see RoundsHeld
 

@@ -44,7 +44,7 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   if (admission_.expected().remove(member.name)) {
     roster_.await(member);
     // The agent has to catch up before it votes, so the deadline starts again.
-    round_.deadline = std::max(round_.deadline, now + deadline_length());
+    round_.deadline = std::max(round_.deadline, now + deadline_length_);
   }
   if (phase_ == Phase::Gathering && roster_.ready_count() >= job_.round.agents) return begin(now);
   out_.send(member.peer, welcome_for(member));
@@ -93,7 +93,8 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
   if (request.chunk == 0 && !request.has_replica && request.run == run_ &&
       !fetches_start(*member) && !std::exchange(member->differs, true) &&
       std::has_single_bit(++member->resyncs))
-    out_.note(NoteLevel::Info, "agent " + member->name + " takes a snapshot");
+    out_.note_on_agent(AgentTopic::Snapshot, NoteLevel::Info,
+                       "agent " + member->name + " takes a snapshot");
   for (auto& frames : catch_up_.answer(request, replica_, deadline_ms()))
     out_.add(SendTo{peer, std::move(frames)});
 }

@@ -30,7 +30,7 @@ RoundStatus RoundMachine::status(Instant now) const {
   status.quorum = job_.round.quorum;
   status.opened = round_.opened;
   status.deadline = phase_ == Phase::Voting ? round_.deadline : kNever;
-  status.deadline_length = deadline_length();
+  status.deadline_length = deadline_length_;
   if (admission_.expected().waits(now)) {
     status.expected = admission_.expected().count();
     status.expected_until = admission_.expected().until();

@@ -116,7 +116,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
     SIGNET_CHECK(plane, "both planes have one size, the codec checked");
     member.abstained = std::move(*plane);
   }
-  out_.note_all(rule_->add(member, 1));
+  out_.note_on_votes(rule_->add(member, 1));
 }
 
 void RoundMachine::measure_response(Instant now, Member& member) {
@@ -128,9 +128,11 @@ void RoundMachine::measure_response(Instant now, Member& member) {
 // Logged at powers of two only.
 void RoundMachine::count_abstention(Member& member, const Vote& vote) {
   if (!std::has_single_bit(++member.abstentions)) return;
-  out_.note(vote.abstention == Abstention::Paused ? NoteLevel::Info : NoteLevel::Warning,
-            "agent " + member.name + " abstained in round " + std::to_string(vote.round.value) +
-                ": " + vote.reason + " (" + std::to_string(member.abstentions) + " so far)");
+  out_.note_on_agent(AgentTopic::Abstained,
+                     vote.abstention == Abstention::Paused ? NoteLevel::Info : NoteLevel::Warning,
+                     "agent " + member.name + " abstained in round " +
+                         std::to_string(vote.round.value) + ": " + vote.reason + " (" +
+                         std::to_string(member.abstentions) + " so far)");
 }
 
 // An agent that sends invalid messages would delay each round until its deadline. Rounds wait for
@@ -150,7 +152,7 @@ void RoundMachine::note_late(Instant now, Member& member, RoundId voted) {
   const std::uint64_t ago = replica_.next_round().value - voted.value;
   if (ago > earlier_opened_.size()) return;
   const Instant opened = earlier_opened_[earlier_opened_.size() - static_cast<std::size_t>(ago)];
-  if (now - opened < deadline_length()) roster_.await(member);
+  if (now - opened < deadline_length_) roster_.await(member);
 }
 
 }  // namespace signet

@@ -6,6 +6,12 @@
 
 namespace signet {
 
+void RunOutbox::begin_step(Instant now, CoordinatorActions& actions) {
+  out_ = &actions;
+  now_ = now;
+  if (now >= summaries_due()) note_all(agent_notes_.summaries(now));
+}
+
 void RunOutbox::send(const PeerId& peer, const Message& message) {
   out_->emplace_back(SendTo{peer, encode(message)});
 }
@@ -23,6 +29,17 @@ void RunOutbox::note(NoteLevel level, std::string text) {
 
 void RunOutbox::note_all(std::vector<Note> notes) {
   for (Note& one : notes) out_->emplace_back(std::move(one));
+}
+
+void RunOutbox::note_on_agent(AgentTopic topic, NoteLevel level, std::string text) {
+  out_->emplace_back(agent_notes_.limited(now_, topic, {level, std::move(text)}));
+}
+
+void RunOutbox::note_on_votes(std::vector<Note> notes) {
+  for (Note& one : notes)
+    out_->emplace_back(one.text.starts_with("agent ")
+                           ? agent_notes_.limited(now_, AgentTopic::Votes, std::move(one))
+                           : std::move(one));
 }
 
 void RunOutbox::count_garbage(const std::string& why) {

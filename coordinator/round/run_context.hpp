@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/round/agent_notes.hpp"
 #include "coordinator/round/events.hpp"
 #include "coordinator/round/round_status.hpp"
 #include "core/optim/replica.hpp"
@@ -14,8 +15,9 @@ namespace signet {
 /// Collects the actions of the round machine and its parts, and counts refused messages.
 class RunOutbox {
  public:
-  /// Sets the list of the current step; null between steps.
-  void use(CoordinatorActions* actions) { out_ = actions; }
+  /// Sets the time and the list of the current step, and logs the summaries that are due.
+  void begin_step(Instant now, CoordinatorActions& actions);
+  void end_step() { out_ = nullptr; }
   CoordinatorActions& actions() { return *out_; }
   void add(CoordinatorAction action) { out_->push_back(std::move(action)); }
   void send(const PeerId& peer, const Message& message);
@@ -23,10 +25,19 @@ class RunOutbox {
   void count_garbage(const std::string& why);
   void note(NoteLevel level, std::string text);
   void note_all(std::vector<Note> notes);
+  /// For lines that each agent may cause; see AgentNotes.
+  void note_on_agent(AgentTopic topic, NoteLevel level, std::string text);
+  /// The notes of a voting rule, of which those on single agents are limited.
+  void note_on_votes(std::vector<Note> notes);
+  Instant summaries_due() const { return agent_notes_.due(); }
+  /// Logs all summaries, because no step follows.
+  void summarise() { note_all(agent_notes_.summaries(kNever)); }
   const std::map<RefusalReason, std::uint64_t>& refused() const { return refused_; }
 
  private:
   CoordinatorActions* out_ = nullptr;
+  Instant now_{};
+  AgentNotes agent_notes_;
   std::map<RefusalReason, std::uint64_t> refused_;
   std::uint64_t garbage_ = 0;
 };

@@ -79,9 +79,11 @@ bool RunEnd::confirm(const Goodbye& goodbye) {
 // gets as much time as in a round.
 bool RunEnd::waits(Instant now, bool absent) {
   const Duration least = std::max(kGoodbyeWait, run_.job.round.heartbeat * 5 / 2);
-  const bool busy = std::ranges::any_of(run_.roster.participants(), [](const Member* member) {
-    return member->live && member->busy;
-  });
+  // Not before it matters, because each goodbye would visit all agents.
+  const bool busy = now >= since_ + least &&
+                    std::ranges::any_of(run_.roster.participants(), [](const Member* member) {
+                      return member->live && member->busy;
+                    });
   until_ = since_ + (busy ? std::max(least, run_.job.round.deadline_max) : least);
   return (run_.roster.live_count() > 0 || absent) && now < until_;
 }

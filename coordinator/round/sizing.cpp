@@ -39,7 +39,7 @@ Instant Sizing::deadline() const {
 
 void Sizing::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
   if (result_) return;
-  out_.use(&actions);
+  out_.begin_step(now, actions);
   if (const auto* message = std::get_if<PeerMessage>(&event)) receive(now, *message);
   if (const auto* garbage = std::get_if<PeerGarbage>(&event)) out_.count_garbage(garbage->why);
   if (const auto* gone = std::get_if<PeerGone>(&event); gone && names_.contains(gone->peer))
@@ -55,7 +55,8 @@ void Sizing::step(Instant now, const CoordinatorEvent& event, CoordinatorActions
     for (const std::string& name : silent) remove(name);
   }
   try_finish();
-  out_.use(nullptr);
+  if (result_) out_.summarise();
+  out_.end_step();
 }
 
 void Sizing::receive(Instant now, const PeerMessage& event) {
@@ -105,11 +106,12 @@ void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
   names_[peer] = name;
   answered_ += hello.sizes ? 1U : 0U;
   if (hello.sizes && !had_answered)
-    out_.note(NoteLevel::Info, "agent " + name + " has samples of the shape " +
-                                   shape_text(hello.sizes->shape) +
-                                   (hello.sizes->classes.empty()
-                                        ? ""
-                                        : " and the classes " + names_text(hello.sizes->classes)));
+    out_.note_on_agent(AgentTopic::Measured, NoteLevel::Info,
+                       "agent " + name + " has samples of the shape " +
+                           shape_text(hello.sizes->shape) +
+                           (hello.sizes->classes.empty()
+                                ? ""
+                                : " and the classes " + names_text(hello.sizes->classes)));
   Welcome welcome;
   welcome.job = job_text_;
   welcome.name = key_name;

@@ -97,12 +97,18 @@ void TensorMerger::excuse(const Member& member) {
 
 void TensorMerger::try_close(Instant now, const Roster& roster, CoordinatorActions& out) {
   if (!open_ || (open_->final && open_->reports.empty())) return;
-  const auto is_missing = [this](const Member* member) {
+  const auto is_missing = [this](const auto& entry) {
+    const Member* member = &entry.second;
     return member->live && member->ready && member->sends_tensors &&
            (open_->final || open_->voters.contains(member->id.value)) &&
            !open_->reports.contains(member->id.value);
   };
-  if (now >= open_->deadline || std::ranges::none_of(roster.participants(), is_missing)) close(out);
+  // Continues the last search, so that each event does not visit all agents that have reported.
+  const auto& members = roster.members();
+  auto missing = std::find_if(members.lower_bound(open_->missing), members.end(), is_missing);
+  if (missing == members.end()) missing = std::ranges::find_if(members, is_missing);
+  if (now >= open_->deadline || missing == members.end()) return close(out);
+  open_->missing = missing->first;
 }
 
 void TensorMerger::close_final(RoundId round, CoordinatorActions& out) {

@@ -60,6 +60,7 @@ class TensorMerger {
     std::set<std::uint32_t> voters = {};                // by AgentId
     std::map<std::uint32_t, BoardReport> reports = {};  // the same
     std::uint64_t bytes = 0;
+    std::string missing = {};  // name of the last agent that was found to be missing
   };
 
   Status check(const ExternalTensors& report) const;

@@ -51,6 +51,7 @@ class SqliteStore final : public Store {
         " ON CONFLICT (name) DO UPDATE SET id = excluded.id, samples = excluded.samples",
         agent.name, agent.id.value, agent.samples);
   }
+  Status save_agents(std::span<const StoredAgent> agents) override;
   Result<std::vector<StoredAgent>> agents() override;
   Status rename_agent(const std::string& from, const std::string& to) override;
   Status save_round(const StoredRound& round) override;
@@ -207,6 +208,14 @@ Status SqliteStore::begin_run(const RunHeader& header) {
     return saved;
   journal_.set_run(header.run);
   return synchronise();
+}
+
+Status SqliteStore::save_agents(std::span<const StoredAgent> agents) {
+  logged_ += kRowSize * agents.size();
+  SqliteTransaction transaction(file_);
+  if (auto begun = transaction.begin(); !begun) return begun;
+  if (auto saved = Store::save_agents(agents); !saved) return saved;
+  return transaction.commit();
 }
 
 Result<std::vector<StoredAgent>> SqliteStore::agents() {

@@ -113,6 +113,12 @@ class Store {
 
   /// Adds an agent, or updates the one with this name. Corrupt if another name has the id.
   virtual Status save_agent(const StoredAgent& agent) = 0;
+  /// The same for several agents. A state file is synchronised only once for them.
+  virtual Status save_agents(std::span<const StoredAgent> agents) {
+    for (const StoredAgent& agent : agents)
+      if (auto saved = save_agent(agent); !saved) return saved;
+    return {};
+  }
   virtual Result<std::vector<StoredAgent>> agents() = 0;  ///< by id
   /// Renames an agent, which keeps its id. An agent with the new name is removed. No effect if
   /// there is no agent `from`.

@@ -2,6 +2,7 @@ signet_add_tests(coordinator_config SOURCES config/config_test.cpp LINK signet::
 add_subdirectory(console)
 add_subdirectory(control)
 add_subdirectory(enrolment)
+add_subdirectory(large_fleet)
 add_subdirectory(model)
 add_subdirectory(mqtt)
 add_subdirectory(page)

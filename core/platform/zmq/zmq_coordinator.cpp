@@ -22,6 +22,8 @@ constexpr int kControlQueue = 16;       // queued questions or answers per clien
 constexpr int kEnrolmentQueue = 4;      // queued messages per board
 constexpr int kWaitingRequests = 64;    // for enrolment, of all boards
 constexpr int kSubscriptionMax = 4096;  // bytes; ours have 1, handshakes fewer than 1000
+// Connections that wait to be accepted, as after a restart. Linux limits it to net.core.somaxconn.
+constexpr int kBacklog = 65'535;
 
 /// libzmq deletes any file at the path before it listens there.
 Status check_control_free(const std::string& path) {
@@ -214,6 +216,7 @@ class Coordinator final : public CoordinatorTransport {
       serve_encrypted(enrolment, options.encryption->keys, kEnrolmentDomain);
       enrolment_socket_.open(std::move(enrolment), frame_extra_);
     }
+    for (zmq::socket_t* socket : {&router, &updates}) socket->set(opt::backlog, kBacklog);
     router_.open(std::move(router), frame_extra_);
     updates_.open(std::move(updates));
   }

@@ -247,7 +247,7 @@ TEST_CASE("agents that do not know of holdouts vote as before, and are named onc
     run.join_holding(name, std::nullopt);
     for (const auto& action : run.actions)
       if (const auto* note = std::get_if<Note>(&action))
-        told += note->text.find("does not judge the model") != std::string::npos ? 1 : 0;
+        told += note->text.find("does not evaluate the model") != std::string::npos ? 1 : 0;
   }
   CHECK(told == 1);
   run.join_holding("eve");
