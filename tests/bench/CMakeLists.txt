@@ -83,3 +83,8 @@ target_link_libraries(bench_products PRIVATE signet::core_model signet::warnings
 # The agent of rounds.py, which times rounds of real processes.
 add_executable(bench_agent EXCLUDE_FROM_ALL rounds_agent.cpp)
 target_link_libraries(bench_agent PRIVATE signet::agent_daemon signet::large_pages signet::warnings)
+
+# The boards of fleet.py.
+add_executable(bench_fleet EXCLUDE_FROM_ALL fleet_board.cpp fleet_boards.cpp)
+target_link_libraries(bench_fleet PRIVATE signet::agent_session signet::platform signet::warnings PkgConfig::ZMQ)
+target_include_directories(bench_fleet SYSTEM PRIVATE ${CPPZMQ_INCLUDE})

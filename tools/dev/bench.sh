@@ -7,15 +7,15 @@ bench_preset=bench
 # Full builds do not include benchmarks: each has a target bench_NAME.
 benchmark_targets() { # PART OF NAME
   ninja -C "$root/build/$bench_preset" -t targets all | sed -n 's/^\(bench_[^:/]*\): phony$/\1/p' |
-    grep -vxE 'bench_agent|bench_table' | # parts of "rounds" and "table"
+    grep -vxE 'bench_agent|bench_table|bench_fleet' | # parts of "rounds", "table" and "fleet"
     grep -F -- "$1" | sort
 }
 
-# Makes the paths of --json and --beside absolute, because benchmarks run in another folder.
+# Makes the paths of --json, --log and --beside absolute, because benchmarks run in another folder.
 with_absolute_json() { # ARGUMENT... -> one a line
   local previous='' argument
   for argument in "$@"; do
-    if [[ $previous == --json || $previous == --beside ]]; then argument=$(absolute_path "$argument"); fi
+    if [[ $previous == --json || $previous == --log || $previous == --beside ]]; then argument=$(absolute_path "$argument"); fi
     printf '%s\n' "$argument"
     previous=$argument
   done
@@ -30,6 +30,13 @@ bench_rounds() { # ARGUMENT...
   build_preset "$bench_preset" "${targets[@]}"
   # Debian's own Python: its packages are not another one's.
   /usr/bin/python3 "$root/tests/bench/rounds.py" --build "$root/build/$bench_preset" "$@"
+}
+
+# Measures one coordinator with thousands of boards.
+bench_fleet() { # ARGUMENT...
+  need_packages rounds
+  build_preset "$bench_preset" signet-coordinator signet bench_fleet
+  /usr/bin/python3 "$root/tests/bench/fleet.py" --build "$root/build/$bench_preset" "$@"
 }
 
 # Measures the cost of the page of a run.
@@ -76,7 +83,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | page | table | gradients | predict)
+    rounds | fleet | page | table | gradients | predict)
       "bench_$name" "${arguments[@]}"
       return
       ;;
