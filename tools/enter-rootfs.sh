@@ -16,10 +16,6 @@ umask 022
 dir=$1 user=${2%:*} group=${2#*:} start=$3
 shift 2
 
-# A laptop's name servers change with its network.
-for file in /etc/hosts /etc/resolv.conf; do
-  if [[ -e $file ]]; then cp -L --remove-destination "$file" "$dir$file"; fi
-done
 # Some programs refuse to run for a user without a name.
 if ! cut -d : -f 3 "$dir/etc/passwd" | grep -x "$user" >/dev/null; then
   echo "user$user:*:$user:$group::/tmp:/bin/sh" >>"$dir/etc/passwd"
@@ -31,6 +27,13 @@ chmod 755 "$dir/usr/sbin/policy-rc.d"
 mount --bind "$dir" "$dir"
 mount -t tmpfs tmpfs "$dir/tmp"
 for folder in /dev /proc /sys; do mount --rbind "$folder" "$dir$folder"; done
+# A laptop's name servers change with its network.
+for file in /etc/hosts /etc/resolv.conf; do
+  [[ -e $file ]] || continue
+  if [[ -L $dir$file ]]; then rm -f "$dir$file"; fi
+  touch "$dir$file"
+  mount --bind -o ro "$file" "$dir$file"
+done
 while [[ $1 != -- ]]; do
   mkdir -p "$dir$1"
   mount --bind "$1" "$dir$1"
