@@ -13,6 +13,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return()  # library/ needs no other modules.
 endif()
 add_subdirectory(identity)
+add_subdirectory(privacy)
 add_subdirectory(onnx)
 add_subdirectory(optim)
 add_subdirectory(config)

@@ -41,7 +41,7 @@ function(signet_add_tests module)
     PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds})
 endfunction()
 
-foreach(module core/base core/identity core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim
+foreach(module core/base core/identity core/privacy core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim
              core/config core/job core/predict core/wire core/platform core/export core/mqtt agent coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
   add_subdirectory(${module})
 endforeach()
