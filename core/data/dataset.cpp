@@ -261,9 +261,10 @@ void Dataset::gather(std::span<const std::size_t> indices, const Normalisation& 
 
 void Dataset::gather_rows(std::span<const std::size_t> indices, const Normalisation& normalisation,
                           Batch& batch) const {
+  const auto means =
+      std::span(column_means_).first(batch.fills_from_normalisation ? 0 : column_means_.size());
   const auto normalise = [&](const auto& raw, const auto& place) {
-    gather_features(std::span(raw), features_count_, place, normalisation, column_means_,
-                    batch.features);
+    gather_features(std::span(raw), features_count_, place, normalisation, means, batch.features);
   };
   batch.problem.clear();
   if (const FeatureRows::Values* values = features_.in_memory(); values != nullptr)

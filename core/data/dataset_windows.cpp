@@ -44,6 +44,7 @@ void Dataset::gather_windows(std::span<const std::size_t> indices,
   const std::size_t columns = columns_count(), length = features_count_ / columns;
   std::vector<std::size_t> rows(length);
   Batch window;
+  window.fills_from_normalisation = batch.fills_from_normalisation;
   float* to = batch.features.data();
   batch.problem.clear();
   for (const std::size_t index : indices) {

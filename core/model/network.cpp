@@ -312,6 +312,23 @@ double Network::loss_and_pieces(std::span<const float> parameters, const BatchVi
   return loss;
 }
 
+double Network::add_clipped_gradients(std::span<const float> parameters, const BatchView& batch,
+                                      std::uint64_t noise_seed, double scale,
+                                      std::span<float> sum) {
+  SIGNET_CHECK(parameters.size() == dimension_, "one value for each parameter of the model");
+  SIGNET_CHECK(sum.size() == trained_count(), "one sum for each trained parameter");
+  body_->check(batch);
+  double loss = 0;
+  body_->for_each_part(batch, [&](std::size_t first, const BatchView& part) {
+    const Pass pass{part.size, first, true, noise_seed};
+    Pipeline& pipeline = body_->pipeline;
+    const auto outputs = pipeline.forward(pass, parameters, part.features);
+    loss += body_->loss_of(part, outputs, 1.0F, pipeline.output_gradient(part.size));
+    pipeline.add_clipped(pass, parameters, part.features, scale, sum);
+  });
+  return loss;
+}
+
 Judgement Network::judge(std::span<const float> parameters, const BatchView& batch,
                          std::span<std::int32_t> found) {
   SIGNET_CHECK(parameters.size() == dimension_, "one value for each parameter of the model");

@@ -95,6 +95,12 @@ class Network {
   double loss_and_pieces(std::span<const float> parameters, const BatchView& batch,
                          std::uint64_t noise_seed, const GradientPieces& take);
 
+  /// Adds the gradient of each sample's loss to `sum` ([trained_count()]), after clipping it to the
+  /// norm 1 and multiplying it by `scale`. Samples without a finite gradient are left out. Returns
+  /// the sum of the losses. Needs memory for the gradients of all layers' outputs.
+  double add_clipped_gradients(std::span<const float> parameters, const BatchView& batch,
+                               std::uint64_t noise_seed, double scale, std::span<float> sum);
+
   /// Judges `batch` without dropout. `found` ([batch.size], or empty) gets the class of the largest
   /// output of each sample, -1 where an output is no number; only a loss with labels fills it.
   Judgement judge(std::span<const float> parameters, const BatchView& batch,

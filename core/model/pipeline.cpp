@@ -1,6 +1,9 @@
 #include "core/model/pipeline.hpp"
 
 #include <algorithm>
+#include <cmath>
+
+#include "core/model/matrix.hpp"
 
 namespace signet {
 
@@ -150,6 +153,70 @@ void Pipeline::backward(const Pass& pass, std::span<const float> parameters,
     flow.input = input_of(i, pass.samples, features);
     flow.output_gradient = stage.gradient;
     stage.layer->write_pieces(pass, flow, room_, take);
+  }
+}
+
+BackwardPass Pipeline::kept_flow(std::size_t stage, std::span<const float> parameters,
+                                 std::span<const float> features, std::size_t first,
+                                 std::size_t count) const {
+  const Stage& own = stages_[stage];
+  BackwardPass flow;
+  flow.parameters = parameters.subspan(own.first_parameter, own.parameters_count);
+  flow.input = input_of(stage, first + count, features)
+                   .subspan(first * own.inputs_count, count * own.inputs_count);
+  flow.output_gradient =
+      std::span(own.gradient).subspan(first * own.outputs_count, count * own.outputs_count);
+  return flow;
+}
+
+std::vector<float> Pipeline::clipping_factors(const Pass& pass, std::span<const float> parameters,
+                                              std::span<const float> features, double scale) {
+  // Larger norms would need factors that floats cannot represent precisely.
+  constexpr double kNormMax = 1e15;
+  constexpr double kRoundingMargin = 1.001;
+  std::vector<double> squares(pass.samples);
+  for (std::size_t i = 0; i < stages_.size(); ++i) {
+    Stage& stage = stages_[i];
+    if (stage.gradients_count == 0) continue;
+    BackwardPass flow = kept_flow(i, parameters, features, 0, pass.samples);
+    // A layer that gives pieces has many parameters, and needs no memory for their gradient.
+    if (!stage.layer->gives_pieces()) {
+      room_.resize(std::max(room_.size(), stage.gradients_count));
+      flow.parameters_gradient = std::span(room_).first(stage.gradients_count);
+    }
+    stage.layer->add_squared_norms(pass, flow, squares);
+  }
+  std::vector<float> factors(pass.samples);
+  for (std::size_t sample = 0; sample < pass.samples; ++sample) {
+    const double norm = kRoundingMargin * std::sqrt(squares[sample]);
+    if (norm < kNormMax) factors[sample] = static_cast<float>(scale / std::max(norm, 1.0));
+  }
+  return factors;
+}
+
+// A sample's gradient is linear in the gradients of the layers' outputs, so that these are scaled.
+void Pipeline::add_clipped(const Pass& pass, std::span<const float> parameters,
+                           std::span<const float> features, double scale, std::span<float> sum) {
+  go_back(pass, parameters, features, [](Stage& stage, std::span<const float> output_gradient) {
+    if (stage.gradients_count > 0)
+      stage.gradient.assign(output_gradient.begin(), output_gradient.end());
+    return std::span<float>();
+  });
+  const std::vector<float> factors = clipping_factors(pass, parameters, features, scale);
+  for (std::size_t i = 0; i < stages_.size(); ++i) {
+    Stage& stage = stages_[i];
+    if (stage.gradients_count == 0) continue;
+    as_matrix(std::span(stage.gradient), pass.samples, stage.outputs_count).array().colwise() *=
+        as_array(std::span(factors));
+    // Samples with the factor 0 are skipped, because 0 times NaN is NaN.
+    for (std::size_t first = 0, end = 0; first < pass.samples; first = ++end) {
+      while (end < pass.samples && factors[end] > 0) ++end;
+      if (end == first) continue;
+      BackwardPass flow = kept_flow(i, parameters, features, first, end - first);
+      flow.parameters_gradient = sum.subspan(stage.first_gradient, stage.gradients_count);
+      // Not the first part of a batch, so that the layer adds.
+      stage.layer->backward({end - first, first + 1, true, pass.noise_seed}, flow);
+    }
   }
 }
 

@@ -45,6 +45,10 @@ class Pipeline {
   /// The same, but gives the gradient to `take` and needs no memory for all of it.
   void backward(const Pass& pass, std::span<const float> parameters,
                 std::span<const float> features, const GradientPieces& take);
+  /// The same, but adds the gradient of each sample to `sum`, clipped to the norm 1 and multiplied
+  /// by `scale`. Samples without a finite gradient are left out.
+  void add_clipped(const Pass& pass, std::span<const float> parameters,
+                   std::span<const float> features, double scale, std::span<float> sum);
 
  private:
   struct Stage {
@@ -54,6 +58,7 @@ class Pipeline {
     std::size_t inputs_count = 0, outputs_count = 0;
     std::size_t buffer = 0;  ///< index of its output in buffers_
     /// For pieces: the gradient of the parameters or, if the layer writes them, of the output.
+    /// For clipping: that of the output.
     std::vector<float> gradient;
   };
   struct Buffer {
@@ -75,6 +80,13 @@ class Pipeline {
   std::span<const float> input_of(std::size_t stage, std::size_t samples,
                                   std::span<const float> features) const;
   void grow(std::size_t samples);
+  /// The values of a stage for `count` samples from `first` on, with the gradient that it has kept.
+  BackwardPass kept_flow(std::size_t stage, std::span<const float> parameters,
+                         std::span<const float> features, std::size_t first,
+                         std::size_t count) const;
+  /// The factor that clips each sample's gradient, or 0.
+  std::vector<float> clipping_factors(const Pass& pass, std::span<const float> parameters,
+                                      std::span<const float> features, double scale);
   /// `gradient_of(stage, its output's gradient)` is the memory for that of its parameters.
   template <typename GradientOf>
   void go_back(const Pass& pass, std::span<const float> parameters, std::span<const float> features,

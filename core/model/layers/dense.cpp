@@ -72,6 +72,16 @@ class Dense final : public Layer {
     take({db.data(), units_});
   }
 
+  // The gradient of one sample is the outer product of dY and [X, 1].
+  void add_squared_norms(const Pass& pass, const BackwardPass& flow,
+                         std::span<double> squares) override {
+    const auto X = as_matrix(flow.input, pass.samples, inputs_);
+    const auto dy = as_matrix(flow.output_gradient, pass.samples, units_);
+    for (Index i = 0; i < X.rows(); ++i)
+      as_array(squares)[i] +=
+          (double{X.row(i).squaredNorm()} + 1) * dy.row(i).cast<double>().squaredNorm();
+  }
+
  private:
   // Views of the parameters, or of their gradient.
   template <typename Value>

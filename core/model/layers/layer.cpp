@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "core/model/matrix.hpp"
+
 namespace signet {
 
 static_assert(
@@ -12,6 +14,25 @@ static_assert(
       return true;
     }(),
     "kLayerTable has the order of LayerKind");
+
+// Computes each gradient. Its rounding errors differ from those of a later sum over the samples,
+// and the result includes a bound for them.
+void Layer::add_squared_norms(const Pass& pass, const BackwardPass& flow,
+                              std::span<double> squares) {
+  constexpr double kRoundingSquared = 1e-10;
+  const auto square_of = [](std::span<const float> values) {
+    return as_array(values).cast<double>().square().sum();
+  };
+  const std::size_t inputs = flow.input.size() / pass.samples, outputs = elements_of(output_);
+  for (std::size_t sample = 0; sample < pass.samples; ++sample) {
+    BackwardPass one = flow;
+    one.input = flow.input.subspan(sample * inputs, inputs);
+    one.output_gradient = flow.output_gradient.subspan(sample * outputs, outputs);
+    backward({1, 0, true, pass.noise_seed}, one);
+    squares[sample] += square_of(one.parameters_gradient) +
+                       kRoundingSquared * square_of(one.input) * square_of(one.output_gradient);
+  }
+}
 
 bool has_parameters(LayerKind kind) {
   return layer_type(kind).has_parameters;

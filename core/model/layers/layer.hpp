@@ -84,6 +84,12 @@ class Layer {
   virtual void write_pieces(const Pass& /*pass*/, const BackwardPass& /*flow*/,
                             std::vector<float>& /*room*/, const GradientPieces& /*take*/) {}
 
+  /// Adds the squared norm of each sample's own gradient of the parameters to `squares`
+  /// ([pass.samples]), or a slightly larger number. It is not finite if the sample's input or
+  /// gradient is not. May overwrite `flow.parameters_gradient`, and needs no `flow.output`.
+  virtual void add_squared_norms(const Pass& pass, const BackwardPass& flow,
+                                 std::span<double> squares);
+
  private:
   Shape output_;
 };
