@@ -25,6 +25,18 @@ std::string judged_rows(const SimulateReport& r) {
                             : "");
 }
 
+/// Boards of a private job send no loss.
+std::string loss_or_privacy_row(const SimulateReport& r) {
+  const Trace& t = r.trace;
+  const char* diverged = t.diverged ? "  (DIVERGED)" : "";
+  if (!r.privacy) return table_row("train loss", human_loss(t.train_loss) + diverged);
+  const auto [rate, noise] = r.privacy->mechanism;
+  return table_row(
+      "privacy",
+      fmt::format("epsilon {:.2f} spent, delta {}; sample rate {:.3g}, noise {}{}",
+                  r.privacy->epsilon_after(t.rounds), r.privacy->delta, rate, noise, diverged));
+}
+
 std::string model_rows(const SimulateReport& r) {
   std::string rows;
   for (const std::string& path : r.model_files)
@@ -72,8 +84,7 @@ std::string simulate_table(const SimulateReport& r) {
   const Trace& t = r.trace;
   return table_row("method",
                    fmt::format("{}, {} agents, {} parameters", r.method, r.agents, r.dimension)) +
-         judged_rows(r) +
-         table_row("train loss", human_loss(t.train_loss) + (t.diverged ? "  (DIVERGED)" : "")) +
+         judged_rows(r) + loss_or_privacy_row(r) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", t.rounds,
                                          human_time(r.seconds), r.rounds_per_second())) +
          (t.carry_from
@@ -112,6 +123,10 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"test_is_held_out", r.held_out},
       {"model_files", r.model_files},
   };
+  if (r.privacy) {
+    json["privacy_spent"] = r.privacy->epsilon_after(t.rounds);
+    json["privacy_delta"] = r.privacy->delta;
+  }
   if (const auto& c = r.comparison)
     json["compare"] = {{"adam_rate", c->adam_rate},
                        {"test", json_compared(c->boards, c->test, true)},

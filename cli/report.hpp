@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/job/privacy_plan.hpp"
 #include "simulation/comparison.hpp"
 #include "simulation/trace.hpp"
 
@@ -24,6 +25,7 @@ struct SimulateReport {
   std::optional<double> test_mean_error;  ///< of a regression: the mean absolute error
   std::optional<Comparison> comparison;
   std::vector<std::string> model_files;
+  std::optional<PrivacyPlan> privacy;
 
   double rounds_per_second() const {
     return seconds > 0 ? static_cast<double>(trace.rounds) / seconds : 0;

@@ -4,6 +4,7 @@
 #include <thread>
 #include <utility>
 
+#include "agent/trainer/private_gradient.hpp"
 #include "cli/report.hpp"
 #include "cli/simulate_data.hpp"
 #include "cli/simulate_export.hpp"
@@ -129,7 +130,8 @@ Status add_scores(const SimulateCommand& command, const Job& job, const Simulate
         (test ? scorer.score_test(model, *test) : scorer.score_held_out(model, fleet)).mean_error();
   }
   if (!command.compare) return {};
-  log_info("comparing with Adam, on all data and on each board alone");
+  log_info("comparing with Adam{}, on all data and on each board alone",
+           job.privacy.enabled() ? " without privacy" : "");
   auto comparison = compare(job, fleet, test ? &*test : nullptr, report.trace, options);
   if (!comparison) return comparison.error();
   report.comparison = *std::move(comparison);
@@ -174,6 +176,7 @@ ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job
   SimulateReport report;
   report.trace = std::move(*trace);
   report.held_out = held_out;
+  report.privacy = privacy_plan(job);
   report.method = command.method;
   report.dimension = network.dimension();
   report.agents = job.round.agents;
@@ -202,7 +205,9 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
                  "test data cannot evaluate a model with per-board layers (trainable = \"local\"); "
                  "leave them out, and set evaluate.holdout = 0.1"};
   if (has_test || job.evaluate.holdout) return {};
-  const std::string remedy = "give --test, or set evaluate.holdout = 0.1 in the job";
+  const std::string remedy = job.privacy.enabled()
+                                 ? "give --test"
+                                 : "give --test, or set evaluate.holdout = 0.1 in the job";
   if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
   if (job.stop.target_accuracy || job.stop.patience)
     return Error{ErrorKind::Mismatch,
@@ -222,6 +227,19 @@ Result<Job> job_for(const SimulateCommand& command, const Job& job,
   return with_overrides(job, {static_cast<std::int64_t>(paths.size()), {}, {}});
 }
 
+void warn_of_small_boards(const Job& job, const Network& network, const SimulatedBoards& boards) {
+  const auto plan = privacy_plan(job);
+  if (!plan) return;
+  const std::size_t needed = samples_needed(*plan, network.trained_count(), boards.size());
+  const auto small = std::ranges::count_if(
+      boards, [&](const SimulatedBoard& board) { return board.data->size() < needed; });
+  if (small > 0)
+    log_warning(
+        "{} of {} boards have too few samples for this private job: each needs {} at least, and "
+        "ten times as many for a good model",
+        small, boards.size(), needed);
+}
+
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::vector<BoardPath>& paths) {
   // Each agent has a replica, a gradient, momentum and statistics.
@@ -235,6 +253,7 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
   if (!data) return end_with(ExitCode::Data, data.error());
   if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)
     return end_with(ExitCode::Configuration, about_job(command, possible.error()));
+  warn_of_small_boards(job, network, data->boards);
   return train_on(*std::move(data), command, job, network);
 }
 
@@ -272,6 +291,11 @@ ExitCode run_simulate(const SimulateCommand& command) {
   auto read = load_job(command.job_file, command.overrides, read_file);
   if (!read) return end_with(ExitCode::Configuration, read.error());
   const Job job = with_vote_settings(std::move(*read), command);
+  if (job.privacy.enabled() && command.options.baseline)
+    return end_with(
+        ExitCode::Usage,
+        {ErrorKind::Mismatch,
+         "--method: only votes are private; remove the option, or privacy.epsilon from the job"});
   std::optional<Network> network;
   if (!has_open_sizes(job)) {
     auto made = Network::create(job.model);

@@ -33,7 +33,7 @@ std::string board_path(const std::string& path, const std::string& board) {
 ModelCard card_of(const Job& job, const Trace& trace) {
   ModelCard card = model_card(job);
   card.run = to_hex(mix(hash_text(canonical_text(job)), trace.digest));
-  card.round = trace.rounds;
+  add_rounds(trace.rounds, privacy_plan(job), card);
   card.digest = to_hex(trace.digest);
   card.tensors = trace.model.tensors;
   return card;
@@ -115,8 +115,9 @@ Result<std::vector<std::string>> export_models(const std::string& path, const Jo
   add_data(model.normalisation, card);
   const bool complete = !card.shared_layers_only;
   const std::span<const ReadyBoard> boards = fleet.boards;
+  const bool with_figures = complete && admit_training_figures(card);
   Status done = write(ModelFiles(file, {.onnx = onnx && complete}), onnx && complete,
-                      finished_for(card, model.parameters, complete ? boards : boards.first(0)),
+                      finished_for(card, model.parameters, with_figures ? boards : boards.first(0)),
                       {{trace.test_accuracy, trace.test_loss}, model.diverged}, paths);
   for (std::size_t i = 0; done && !complete && i < boards.size(); ++i) {
     ModelCard own = card_of(job, trace);

@@ -132,6 +132,13 @@ std::string optional_row(const char* label, const std::string& text) {
   return text.empty() ? "" : table_row(label, text);
 }
 
+std::string privacy_row(const StatusAnswer& s) {
+  if (!s.privacy_epsilon) return "";
+  return table_row("privacy",
+                   fmt::format("epsilon {:.2f} of {} spent, delta {}", s.privacy_spent.value_or(0),
+                               *s.privacy_epsilon, s.privacy_delta.value_or(0)));
+}
+
 std::string idle_table(const StatusAnswer& s) {
   return table_row("state", s.state == "idle" ? "idle: begin a run with `signet start JOB`"
                                               : "opening run " + s.id) +
@@ -141,6 +148,11 @@ std::string idle_table(const StatusAnswer& s) {
 }
 
 using Row = TableRow;
+
+/// The boards of a private job do not send it.
+std::string shown_samples(const AgentAnswer& a) {
+  return a.epsilon_spent ? "-" : std::to_string(a.samples);
+}
 
 /// Results of the model on held-out samples.
 std::string shown_holdout(const AgentAnswer& a) {
@@ -152,9 +164,9 @@ std::string shown_holdout(const AgentAnswer& a) {
 Row row_of(const AgentAnswer& a) {
   return {a.name,
           // The state of the key is only shown if it was revoked.
-          a.key == "revoked" ? a.key : a.state, shown("{:.1f} s", a.heard_s),
-          std::to_string(a.samples), std::to_string(a.votes), std::to_string(a.abstentions),
-          std::to_string(a.late), std::to_string(a.resyncs), shown("{:.3f} s", a.response_s),
+          a.key == "revoked" ? a.key : a.state, shown("{:.1f} s", a.heard_s), shown_samples(a),
+          std::to_string(a.votes), std::to_string(a.abstentions), std::to_string(a.late),
+          std::to_string(a.resyncs), shown("{:.3f} s", a.response_s),
           shown("{:.0f} %", a.mismatch, 100), std::to_string(a.weight), shown_refusals(a.refused),
           shown_holdout(a), a.remark};
 }
@@ -190,7 +202,8 @@ std::string status_table(const StatusAnswer& s) {
                         ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
                         : fmt::format("{} known", s.agents_known));
   if (s.state == "collecting") text += table_row("open round", shown_votes(s));
-  return text + optional_row("voting rule", s.rule) + table_row("rate", shown("{:.2e}", s.rate)) +
+  return text + optional_row("voting rule", s.rule) + privacy_row(s) +
+         table_row("rate", shown("{:.2e}", s.rate)) +
          table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
          comparison_rows(s) + test_class_rows(s) + holdout_rows(s) + difference_rows(s) +
          (runs ? live_rows(s) : "") + optional_row("trained model", s.model) +
@@ -223,6 +236,7 @@ std::string saved_agents_table(std::span<const AgentAnswer> agents) {
   };
   keep_column(4, [](const AgentAnswer& a) { return !a.remark.empty(); });
   keep_column(3, [](const AgentAnswer& a) { return a.holdout_samples > 0; });
+  keep_column(2, [](const AgentAnswer& a) { return a.samples > 0; });
   keep_column(1, [](const AgentAnswer& a) { return a.state == "idle" || a.state == "absent"; });
   return laid_out(rows);
 }

@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
+#include "core/job/privacy_plan.hpp"
 
 namespace signet {
 namespace boards_detail {
@@ -69,6 +70,11 @@ Job with_test_names(Job job, const Dataset* test) {
 Result<Normalisation> run_normalisation(const Job& job, const SimulatedBoards& boards,
                                         const Dataset* test, const StartTerms& start) {
   SIGNET_CHECK(!boards.empty(), "a fleet has boards");
+  if (job.privacy.enabled()) {
+    Normalisation run = private_normalisation(job);
+    keep_start_terms(start, job.model.outputs, run);
+    return run;
+  }
   const auto summaries = boards_detail::summaries_of(job, boards);
   if (!summaries) return summaries.error();
   const Job known = with_test_names(job, test);

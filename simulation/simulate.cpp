@@ -38,8 +38,11 @@ std::optional<std::size_t> batch_of(std::string_view text) {
 /// Collects the trace of a simulation.
 class Tracer final : public FleetObserver {
  public:
-  Tracer(const SimulateOptions& options, LossKind loss)
-      : progress_(options.progress), warn_(options.warn), has_accuracy_(has_accuracy(loss)) {}
+  Tracer(const SimulateOptions& options, const Job& job)
+      : progress_(options.progress),
+        warn_(options.warn),
+        has_accuracy_(has_accuracy(job.model.loss)),
+        has_loss_(!job.privacy.enabled()) {}
 
   void noted(const Note& note) override {
     if (warn_ && note.level == NoteLevel::Warning) warn_(note.text);
@@ -80,7 +83,7 @@ class Tracer final : public FleetObserver {
     }
     const bool finite =
         std::ranges::all_of(result.parameters, [](float value) { return std::isfinite(value); });
-    trace_.diverged = trace_.diverged || result.summary->diverged || !finite;
+    trace_.diverged = (has_loss_ && trace_.diverged) || result.summary->diverged || !finite;
     trace_.digest = result.digest;
     trace_.rounds = result.rounds;
     trace_.bytes_up_per_agent = result.bytes_up / agents;
@@ -104,6 +107,7 @@ class Tracer final : public FleetObserver {
   const std::function<void(const TraceRow&)>& progress_;
   const std::function<void(const std::string&)>& warn_;
   bool has_accuracy_;
+  bool has_loss_;  // boards of a private job send none
   Trace trace_;
   std::size_t told_ = 0;
 };
@@ -127,7 +131,7 @@ Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<
   const Presence presence(options.presence, agents, job.seed);
   if (const auto enough = presence.check(job.round.quorum, job.stop.rounds); !enough)
     return enough.error();
-  Tracer tracer(options, job.model.loss);
+  Tracer tracer(options, job);
   FleetFaults none;
   none.delay_min = none.delay_max = none.train_min = none.train_max = kInstant;
   FleetOptions fleet_options;

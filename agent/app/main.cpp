@@ -17,6 +17,7 @@
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
 #include "agent/join/join.hpp"
+#include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
@@ -97,11 +98,19 @@ void warn_of_odd_holdout(const Dataset& data, double share) {
         held, data.size(), share);
 }
 
+Result<Learner> plain_learner(const Job& job, const std::string& name, BoardData& kept) {
+  auto data = kept.load(job.data);
+  if (!data) return data.error();
+  if (job.evaluate.holdout) warn_of_odd_holdout(**data, *job.evaluate.holdout);
+  return Learner::create(job, name, std::move(*data));
+}
+
 TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
-                               std::shared_ptr<BoardData> kept, Waker& waker) {
+                               std::shared_ptr<BoardData> kept, BoardPrivacy privacy,
+                               Waker& waker) {
   const auto team = std::make_shared<Team>(threads_of(config));
-  return [team, kept = std::move(kept), batch = config.batch, command = trainer_command,
-          socket = trainer_socket_of(config, trainer_command), &waker,
+  return [team, kept = std::move(kept), privacy = std::move(privacy), batch = config.batch,
+          command = trainer_command, socket = trainer_socket_of(config, trainer_command), &waker,
           has_data = !config.data_path.empty()](
              Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
     if (batch > 0) job.training.batch = batch;
@@ -114,10 +123,10 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
           ErrorKind::Missing,
           "data.path: is not set, but this job trains on the board's data; set path in [data] "
           "of the configuration file, or give --data"};
-    auto data = kept->load(job.data);
-    if (!data) return data.error();
-    if (job.evaluate.holdout) warn_of_odd_holdout(**data, *job.evaluate.holdout);
-    auto learner = Learner::create(job, name, std::move(*data));
+    auto learner = job.privacy.enabled()
+                       ? privacy.make_learner(
+                             job, name, [&](const DataSpec& spec) { return kept->load(spec); })
+                       : plain_learner(job, name, *kept);
     if (!learner) return learner.error();
     learner->compute_by(
         {team->threads(), [team](std::size_t count, const Team::Step& compute,
@@ -160,14 +169,17 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   if (!config.key_file.empty()) no_core_dumps.emplace();
   auto keys = keys_of(config);
   if (!keys) return fail(ExitCode::Configuration, keys.error());
+  auto privacy = BoardPrivacy::open(config.privacy);
+  if (!privacy) return fail(ExitCode::Configuration, privacy.error());
   auto transport =
       AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys)});
   if (!transport) return fail(ExitCode::Network, transport.error());
   const auto data =
       std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
                                   parse_memory(config.data_memory).value_or(0), config.renamed);
-  AgentDaemon daemon(config, **transport, waker, signals,
-                     trainer_factory(config, options.trainer_command, data, waker));
+  AgentDaemon daemon(
+      config, **transport, waker, signals,
+      trainer_factory(config, options.trainer_command, data, *std::move(privacy), waker));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
   daemon.prepare_by({keep_backbone, [data](const Job& job) { return data->measure(job.data); }});

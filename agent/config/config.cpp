@@ -57,6 +57,7 @@ Keys make_keys() {
               "When to pause training, to protect the board and its other work. `signet agents` "
               "shows the reason for a missing vote."},
              {"model", "The current model in a file, for use on this board."},
+             {"privacy", "A limit on what all runs may reveal about a sample (docs/privacy.md)."},
              {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
              {"log", ""}});
   keys.text(
@@ -106,6 +107,7 @@ Keys make_keys() {
       {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
   add_guest_keys(keys);
   add_model_keys(keys);
+  add_budget_keys(keys);
   keys.text(
       {"trainer.socket",
        "Unix socket for the trainer of jobs with model.type = \"external\". If empty, trainer.sock "

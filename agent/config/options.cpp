@@ -258,6 +258,7 @@ Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptio
                  "data.path: is not set; give --data DIR or set path in [data] of the "
                  "configuration file"};
   merged.board_root = options.board_root;
+  if (const auto valid = check_budget(merged); !valid) return valid.error();
   if (const auto valid = check_encryption(merged); !valid) return valid.error();
   return merged;
 }

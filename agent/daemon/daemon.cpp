@@ -57,7 +57,8 @@ AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, W
       waker_(waker),
       signals_(signals),
       make_trainer_(std::move(make_trainer)),
-      session_({config.name, software(), mix(hash_text(config.name), hash_text(host_name()))},
+      session_({config.name, software(), mix(hash_text(config.name), hash_text(host_name())),
+                config.privacy.epsilon_max.has_value()},
                steady_now()),
       next_status_(steady_now() + kStatusEvery),
       board_(config.guest, config.board_root, waker),
@@ -358,6 +359,7 @@ void AgentDaemon::measure(Measure portion) {
 void AgentDaemon::train(const Train& due) {
   if (brief_ && !trainer_->external() && worker_.idle()) {
     const Instant begun = steady_now();
+    trainer_->use_run(due.run);
     trainer_->use_terms(due.terms, due.agent);
     const Contribution& contribution = trainer_->learn(due.round, session_.replica()->parameters());
     brief_ = steady_now() - begun < kBrief;
@@ -366,6 +368,7 @@ void AgentDaemon::train(const Train& due) {
   // The session does not change its replica before the event Trained.
   worker_.post([this, trainer = trainer_, due]() -> Worker::Completion {
     const Instant begun = steady_now();
+    trainer->use_run(due.run);
     trainer->use_terms(due.terms, due.agent);
     const Contribution& contribution = trainer->learn(due.round, session_.replica()->parameters());
     const bool brief = steady_now() - begun < kBrief;

@@ -10,6 +10,7 @@
 #include "agent/config/config_paths.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "agent/doctor/last_refusal.hpp"
+#include "agent/doctor/look_at_budget.hpp"
 #include "agent/finder/finder.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
@@ -185,6 +186,8 @@ Findings examine(const DoctorOptions& options, bool limited) {
     const Finding keys = look_at_keys(context);
     findings.push_back(keys);
     if (!context.config.data_path.empty()) findings.push_back(look_at_own_data(context));
+    if (auto budget = look_at_budget(context.config.privacy, kServiceFolder, limited))
+      findings.push_back(*std::move(budget));
     if (keys.level != Level::Problem)
       check_addresses(
           context,

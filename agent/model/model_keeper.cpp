@@ -19,6 +19,7 @@ constexpr Duration kWaitStep = std::chrono::milliseconds(100);
 
 void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
   card_ = model_card(job);
+  privacy_ = privacy_plan(job);
   seed_ = job.seed;
   normalised_ = false;
   written_.reset();
@@ -80,7 +81,7 @@ void ModelKeeper::store(const Current& current, Worker& worker) {
   written_ = replica->next_round();
   const auto x = replica->parameters();
   WriteQueue::Order order{*files_, *card_, {x.begin(), x.end()}, current.trainer, current.diverged};
-  order.card.round = replica->next_round().value;
+  add_rounds(replica->next_round().value, privacy_, order.card);
   order.card.digest = to_hex(replica->digest());
   order.card.tensors = current.tensors;
   queue_->add(std::move(order));

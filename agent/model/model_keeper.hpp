@@ -11,6 +11,7 @@
 #include "agent/model/write_queue.hpp"
 #include "agent/trainer/trainer.hpp"
 #include "core/base/time.hpp"
+#include "core/job/privacy_plan.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/optim/replica.hpp"
 #include "core/platform/threads/worker.hpp"
@@ -57,6 +58,7 @@ class ModelKeeper {
   std::optional<BoardModels> files_;       // none if no model is stored
   std::vector<BoardModels> former_files_;  // under earlier names of this agent
   std::string agent_name_;
+  std::optional<PrivacyPlan> privacy_;
   std::optional<ModelCard> card_;
   std::uint64_t seed_ = 0;
   bool normalised_ = false;

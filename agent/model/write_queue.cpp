@@ -21,7 +21,8 @@ void write_order(WriteQueue::Order order, const Trainer* trainer) {
       return log_info("no model is written: this board has not trained its local layers yet");
     order.card.digest = to_hex(digest(std::span<const float>(order.parameters)));
   }
-  const Dataset* data = trainer != nullptr ? trainer->data() : nullptr;
+  const Dataset* data =
+      trainer != nullptr && admit_training_figures(order.card) ? trainer->data() : nullptr;
   order.files.write(finished_model(std::move(order.card), std::move(order.parameters), data),
                     about);
 }

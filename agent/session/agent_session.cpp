@@ -15,6 +15,7 @@ constexpr Duration kAskFirst = std::chrono::milliseconds(500);
 constexpr Duration kAskLongest = std::chrono::seconds(10);
 // Factor for the frequency of heartbeats if they are the only way to learn that a round is closed.
 constexpr int kBeatsWithoutBroadcast = 8;
+constexpr Duration kLedgerRetry = std::chrono::seconds(5);
 constexpr Duration kBeatShortest = std::chrono::milliseconds(50);
 
 }  // namespace
@@ -59,8 +60,34 @@ void AgentSession::on(Instant now, const Trained& event) {
   vote.run = run_;
   vote.round = c.round;
   vote.digest = replica_->digest();
-  vote.samples = static_cast<std::uint32_t>(c.samples);
   vote.remembers = vote.carries = true;
+  if (job_->privacy.enabled()) {
+    fill_private_vote(c, vote);
+    note_private_vote(now, c, vote.abstention == Abstention::Paused);
+  } else {
+    fill_vote(c, vote);
+  }
+  vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
+  vote_.round = c.round;
+  // Updates may have arrived during training. If they include this round, the vote is late and not
+  // sent.
+  vote_.sent = Instant{};
+  advance(now);
+}
+
+void AgentSession::note_private_vote(Instant now, const Contribution& c, bool retries) {
+  if (c.finite && c.samples > 0) last_loss_ = c.loss;
+  epsilon_ = c.epsilon;
+  vote_.is_pause = retries;
+  if (retries) rest_until_ = now + kLedgerRetry;
+  if (std::exchange(private_problem_, c.reason) == c.reason || c.reason.empty()) return;
+  out_.note(
+      NoteLevel::Warning,
+      (c.finite ? "some samples cannot be read, and are left out: " : "abstains: ") + c.reason);
+}
+
+void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
+  vote.samples = static_cast<std::uint32_t>(c.samples);
   if (c.finite) {
     last_loss_ = c.loss;
     not_finite_ = 0;
@@ -85,12 +112,6 @@ void AgentSession::on(Instant now, const Trained& event) {
           "abstains from round " + std::to_string(c.round.value) + ": " + c.reason +
               (not_finite_ > 1 ? " (" + std::to_string(not_finite_) + " times in a row)" : ""));
   }
-  vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
-  vote_.round = c.round;
-  // Updates may have arrived during training. If they include this round, the vote is late and not
-  // sent.
-  vote_.sent = Instant{};
-  advance(now);
 }
 
 void AgentSession::on(Instant now, const TimePassed& /*event*/) {
@@ -234,7 +255,7 @@ void AgentSession::train_or_vote(Instant now) {
   if (rests(now)) return abstain_for_now(now, round);
   training_ = learner_used_ = true;
   training_since_ = now;
-  out_.add(Train{round, terms_, agent_});
+  out_.add(Train{round, terms_, agent_, run_});
 }
 
 void AgentSession::send_vote(Instant now) {
@@ -440,6 +461,8 @@ std::string AgentSession::status_line() const {
   if (!begun_ || !replica_) return "waiting for the run to begin" + at_rest;
   std::string round = "round " + std::to_string(replica_->next_round().value);
   if (last_loss_) round += ", loss " + short_number(*last_loss_);
+  if (epsilon_) round += ", epsilon " + short_number(*epsilon_);
+  if (!private_problem_.empty()) return round + ": " + private_problem_;
   if (catch_up_.active) return round + ", catching up to " + std::to_string(open_round_.value);
   if (vote_.is_pause && !training_) return round + ", abstained: " + why_at_rest();
   return round + (training_ ? ", training" : ", waiting for the update") + at_rest;

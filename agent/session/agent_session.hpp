@@ -108,6 +108,8 @@ class AgentSession {
   void apply_pending(Instant now);
   void pass_on_normalisation();
   void train_or_vote(Instant now);
+  void fill_vote(const Contribution& c, Vote& vote);
+  void note_private_vote(Instant now, const Contribution& c, bool retries);
   void send_vote(Instant now);
   bool rests(Instant now) const;
   std::string why_at_rest() const;
@@ -183,6 +185,8 @@ class AgentSession {
   UnconfirmedVote unconfirmed_;
   std::optional<double> last_loss_;  // of the last batch with a finite loss
   std::uint64_t not_finite_ = 0;     // successive rounds without one
+  std::optional<double> epsilon_;    // spent in a private run
+  std::string private_problem_;      // why the last private vote was left out or incomplete
 
   // Other work of the board:
   Allowance allowance_;

@@ -87,6 +87,12 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     if (!job)
       return end_.exit(Ending::BadJob,
                        "the coordinator's job cannot be read: " + job.error().message);
+    if (joining_.needs_privacy() && !job->privacy.enabled())
+      return end_.refuse_job(welcome.run,
+                             "this board has privacy.epsilon_max, and refuses jobs without "
+                             "privacy; set privacy.epsilon in the job");
+    if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
+      return end_.refuse_job(welcome.run, "the private job asks for facts about the data");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     // If only stop conditions or times have changed, data, replica and momentum are kept.
@@ -95,6 +101,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     if (renamed) joining_.rename(welcome.name);
     job_text_ = welcome.job;
     job_ = std::move(*job);
+    end_.hide_data_errors(job_->privacy.enabled());
     if (!same_work) {
       forget_replica();
       load_data();
@@ -132,6 +139,8 @@ void AgentSession::forget_replica() {
 void AgentSession::load_data() {
   loading_ = Loading::UnderWay;
   sizes_.reset();
+  epsilon_.reset();
+  private_problem_.clear();
   normalised_ = false;  // for the new learner
   learner_used_ = false;
   out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {})});
@@ -274,7 +283,7 @@ void AgentSession::on_message(Instant now, const FileChunk& chunk) {
 
 void AgentSession::on(Instant now, const DataChanged& event) {
   summary_ = event.summary;
-  if (!joining_.joined() || loading_ != Loading::Done) return;
+  if (!joining_.joined() || loading_ != Loading::Done || job_->privacy.enabled()) return;
   send_hello(now);
   joining_.expect_echo(begun_);
 }

@@ -114,6 +114,11 @@ constexpr auto kTrainerProblems = std::to_array<std::string_view>({
     "loss or gradient is not finite",
     "loss or gradient of the trainer is not finite",
     "the data cannot be read",
+    "the privacy budget of this run is spent",
+    "the privacy budget of this board is spent",
+    "the privacy ledger is damaged",
+    "the privacy ledger cannot be read",
+    "the privacy ledger cannot be saved",
     "no trainer is connected",
     "a trainer was refused: the trainer's model has # parameters, the job's #",
     "a trainer was refused: the trainer has no samples",
@@ -137,6 +142,10 @@ Disclosure::Disclosure(const Welcome& welcome)
       scales_targets_(!welcome.normalisation.target_mean.empty()) {}
 
 Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) const {
+  if (job.privacy.enabled()) {
+    hello.ready = true;
+    return {};
+  }
   if (!begun_ && is_free_text(exact.classes.size(), exact.samples))
     return Error{ErrorKind::Mismatch,
                  "nearly each sample has a label of its own (" +
@@ -176,6 +185,20 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
 bool uses_estimates(const Job& job) {
   return job.rate.controller == ControllerKind::Guarded ||
          job.rate.controller == ControllerKind::Paper || vote_plan(job).local_steps > 1;
+}
+
+void fill_private_vote(const Contribution& contribution, Vote& vote) {
+  vote.epsilon = static_cast<float>(contribution.epsilon.value_or(0));
+  if (!contribution.finite) {
+    // The ledger may be repaired while the round is open.
+    vote.abstention = contribution.budget_spent ? Abstention::BudgetSpent : Abstention::Paused;
+    vote.reason = public_trainer_problem(contribution.reason);
+    return;
+  }
+  vote.local = static_cast<float>(contribution.local);
+  vote.overflows = contribution.overflows;
+  vote.pattern = contribution.pattern;
+  vote.signs = contribution.signs.signs.bytes();
 }
 
 std::string public_data_error(const Error& error) {

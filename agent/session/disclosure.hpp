@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "agent/trainer/trainer.hpp"
 #include "core/base/result.hpp"
 #include "core/data/summary.hpp"
 #include "core/job/job.hpp"
@@ -28,6 +29,13 @@ class Disclosure {
 
 /// True if the coordinator of this job uses Vote::local and Vote::cross.
 bool uses_estimates(const Job& job);
+
+/// Fills the fields of a vote in a private job. Nothing in them depends on the data, except through
+/// the noised gradient.
+void fill_private_vote(const Contribution& contribution, Vote& vote);
+
+/// Stands for all errors of the data in a private job.
+inline constexpr std::string_view kHiddenDataError = "the data cannot be used; see the board's log";
 
 // Messages of readers and trainers may quote data. These functions return the text that is sent in
 // their place. It consists of fixed phrases, and of numbers of lines, columns and exit codes.

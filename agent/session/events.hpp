@@ -109,6 +109,7 @@ struct Train {
   RoundId round;
   VoteTerms terms = {};
   AgentId agent = {};  ///< the coordinator's number of this agent
+  RunId run = {};
 };
 /// Judge parameters on some of the samples that are kept out of the training, from number `first`
 /// on, in the background and after a gradient that is due; answer with Measured. The other samples

@@ -16,11 +16,13 @@ class Joining {
     std::string name;               ///< "": the coordinator determines it by the agent's key
     std::string software;           ///< name and version, for the coordinator's log
     std::uint64_t jitter_seed = 0;  ///< random waits, so that agents do not retry together
+    bool needs_privacy = false;     ///< the board refuses jobs without privacy
   };
 
   Joining(SessionOutbox& out, Identity identity, Instant now)
       : out_(out), identity_(std::move(identity)), name_(identity_.name), next_hello_(now) {}
 
+  bool needs_privacy() const { return identity_.needs_privacy; }
   bool joined() const { return joined_; }
   /// True if the summary of the data was sent since joining.
   bool announced() const { return announced_; }

@@ -37,6 +37,10 @@ class SessionEnd {
   /// Tells the coordinator the kind of the error.
   void fail(RunId run, Ending ending, const Error& error);
   /// Ends without a goodbye.
+  /// Ends with BadJob. `why` is sent, and must not depend on the data.
+  void refuse_job(RunId run, const std::string& why);
+  /// Keeps the place and kind of later data errors on the board.
+  void hide_data_errors(bool hides) { hides_data_errors_ = hides; }
   void exit(Ending ending, std::string text);
 
  private:
@@ -46,6 +50,7 @@ class SessionEnd {
   SessionOutbox& out_;
   std::optional<Goodbye> announced_;
   bool retried_ = false, ended_ = false;
+  bool hides_data_errors_ = false;
   std::uint64_t sent_ = 0, received_ = 0;
 };
 

@@ -6,10 +6,12 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "agent/trainer/held_out.hpp"
 #include "agent/trainer/own_layers.hpp"
+#include "agent/trainer/privacy_budget.hpp"
 #include "agent/trainer/secant.hpp"
 #include "agent/trainer/side_by_side.hpp"
 #include "agent/trainer/trainer.hpp"
@@ -19,6 +21,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
 #include "core/job/job.hpp"
+#include "core/privacy/secret_random.hpp"
 #include "core/rules/weight_decay.hpp"
 
 namespace signet {
@@ -37,6 +40,14 @@ class Learner final : public Trainer {
   static Result<Learner> create(const Job& job, const std::string& agent_name,
                                 std::shared_ptr<const Dataset> data);
 
+  /// For a private job whose data cannot be used: it votes on noise alone.
+  static Result<Learner> without_data(const Job& job, const std::string& agent_name);
+
+  /// The budget that pays for private votes. The default has no ledger file and no limit.
+  void charge_to(std::shared_ptr<PrivacyBudget> budget);
+  /// The job must be private.
+  const PrivacyPlan& plan_of_privacy() const { return privacy_->plan; }
+
   /// Seed of the sampler. With the job and the agent's name, it determines all batches.
   static std::uint64_t sampling_seed(const Job& job);
 
@@ -47,18 +58,22 @@ class Learner final : public Trainer {
   std::size_t dimension() const { return dimension_; }
   /// The summary of the data for the coordinator; see Dataset::summarise().
   DataSummary summary() const override;
-  const Dataset* data() const override { return data_.get(); }
+  const Dataset* data() const override {
+    return privacy_ && !privacy_->has_data ? nullptr : data_.get();
+  }
   /// Also changes the order of columns and classes to that of all agents. The normalisation must
   /// have passed check_normalisation(). Samples of other classes are left out; some must remain.
   void set_normalisation(Normalisation normalisation) override;
+  void use_run(RunId run) override;
   void use_terms(const VoteTerms& terms, AgentId agent) override;
-  bool renews() const override { return in_order_; }
+  bool renews() const override { return in_order_ && data() != nullptr; }
   Result<std::string> renew(std::shared_ptr<const Dataset> data) override;
   std::vector<float> initial_parameters() const override;
 
   /// Computes the vote of a round at `parameters`. Updates momentum and error feedback only if the
   /// gradient is finite. A pure function of job, data, name, round, parameters, momentum and error;
-  /// the curvature also depends on the previous round. The result is valid until the next call.
+  /// the curvature also depends on the previous round. Private votes have secret randomness. The
+  /// result is valid until the next call.
   const Contribution& learn(RoundId round, std::span<const float> parameters) override;
   /// The same with a given workspace for the job's model. Its contents before the call do not
   /// matter, and are not used afterwards.
@@ -72,6 +87,18 @@ class Learner final : public Trainer {
   Learner(Job job, const std::string& agent_name, std::shared_ptr<const Dataset> data,
           std::size_t dimension);
 
+  struct Privacy {
+    explicit Privacy(PrivacyPlan made) : plan(std::move(made)) {}
+
+    PrivacyPlan plan;
+    std::shared_ptr<PrivacyBudget> budget = std::make_shared<PrivacyBudget>();
+    SecretRandom random;
+    RunId run;
+    bool has_data = true;
+  };
+
+  const Contribution& learn_privately(RoundId round, std::span<const float> parameters,
+                                      Workspace& space);
   /// The vector to vote on: the mean gradient, or the change by local steps. Empty if it is not
   /// finite.
   std::span<float> gradient_of(RoundId round, std::span<const float> parameters, Workspace& space);
@@ -103,6 +130,7 @@ class Learner final : public Trainer {
   WeightDecay decay_;
   std::optional<OwnLayers> own_layers_;  // none if the model has none
   std::unique_ptr<Workspace> own_;       // null until it is needed
+  std::unique_ptr<Privacy> privacy_;     // null unless the job is private
   SideBySide parts_;
   Contribution contribution_;
   std::string problem_;  // why data could not be read for the vote under way; "": they could

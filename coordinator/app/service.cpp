@@ -36,7 +36,8 @@ ModelFile model_file_of(const Run& run) {
   card.scales_on_boards = run.job.normalise == Normalise::Board;
   card.shared_layers_only = has_local_layers(run.job.model) || card.scales_on_boards;
   return {std::filesystem::absolute(export_path(run.config, run.job)),
-          {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config)}};
+          {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config),
+           privacy_plan(run.job)}};
 }
 
 }  // namespace

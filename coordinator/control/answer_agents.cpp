@@ -75,6 +75,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   answer.last_abstention = cleaned(m.last_abstention);
   answer.paused = m.live && m.abstaining && m.vote.abstention == Abstention::Paused;
   answer.failed = !m.last_failure.empty() || !m.misfit.empty();
+  if (m.vote.epsilon) answer.epsilon_spent = double{*m.vote.epsilon};
   answer.late = m.late;
   answer.refused = refused_by_reason(m);
   answer.resyncs = m.resyncs;

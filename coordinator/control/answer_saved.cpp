@@ -11,6 +11,7 @@
 #include "coordinator/control/run_results.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
+#include "core/job/privacy_plan.hpp"
 #include "core/model/accuracy.hpp"
 
 namespace signet {
@@ -97,6 +98,11 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.quorum = job->round.quorum;
   if (auto told = add_last_round(store, answer); !told) return told.error();
   if (auto told = add_evaluation(store, job->model.loss, answer); !told) return told.error();
+  if (const auto plan = privacy_plan(*job)) {
+    answer.privacy_epsilon = plan->epsilon;
+    answer.privacy_delta = plan->delta;
+    answer.privacy_spent = plan->epsilon_after(answer.round);
+  }
   const auto agents = store.agents();
   if (!agents) return agents.error();
   answer.agents_known = agents->size();

@@ -172,6 +172,9 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.model = figures.model;
   answer.quality = figures.quality;
   answer.rule = status.rule;
+  answer.privacy_epsilon = status.privacy_epsilon;
+  answer.privacy_delta = status.privacy_delta;
+  answer.privacy_spent = status.privacy_spent;
   answer.id = figures.id;
   answer.serving = figures.serving;
   answer.differences = figures.differences;

@@ -56,6 +56,9 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("best_model", a.best_model);
   visit.later("best_accuracy", a.best_accuracy);
   visit.later("best_loss", a.best_loss);
+  visit.later("privacy_epsilon", a.privacy_epsilon);
+  visit.later("privacy_delta", a.privacy_delta);
+  visit.later("privacy_spent", a.privacy_spent);
 }
 
 template <typename Answer, typename Visit>
@@ -129,6 +132,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("load", a.load);
   visit.later("paused", a.paused);
   visit.later("failed", a.failed);
+  visit.later("epsilon_spent", a.epsilon_spent);
 }
 
 template <typename Answer, typename Visit>

@@ -89,6 +89,9 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.one("train_loss", "gauge", "Mean loss of the last round's voters.", s.train_loss);
   out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test_accuracy);
   out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test_loss);
+  if (s.privacy_spent)
+    out.one("privacy_spent_epsilon", "gauge", "Largest epsilon that a board has spent in this run.",
+            s.privacy_spent);
   out.begin("class_accuracy_ratio", "gauge", "Accuracy per class on held-out samples.");
   for (const ClassAnswer& one : s.holdout_classes)
     if (one.accuracy) out.value(*one.accuracy, {{"class", one.name}});

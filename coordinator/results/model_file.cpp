@@ -10,14 +10,16 @@
 namespace signet {
 
 ModelFile::ModelFile(const std::string& path, Source source)
-    : files_(path, {.onnx = source.onnx}), card_(std::move(source.card)) {
+    : files_(path, {.onnx = source.onnx}),
+      card_(std::move(source.card)),
+      privacy_(std::move(source.privacy)) {
   card_.run = to_hex(source.run.value);
 }
 
 Status ModelFile::write(const ExportedModel& model, const Normalisation& normalisation,
                         const Dataset* test) const {
   ModelCard card = card_;
-  card.round = model.round.value;
+  add_rounds(model.round.value, privacy_, card);
   card.digest = to_hex(model.digest);
   card.tensors = model.tensors;
   if (card.model.loss == LossKind::Reconstruction)

@@ -8,6 +8,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
 #include "core/export/model_files.hpp"
+#include "core/job/privacy_plan.hpp"
 #include "core/model/file/model_card.hpp"
 
 namespace signet {
@@ -32,6 +33,7 @@ class ModelFile {
     RunId run;
     ModelCard card;     ///< without round, digest and normalisation, which depend on the model
     bool onnx = false;  ///< also write "NAME.onnx", for other programs
+    std::optional<PrivacyPlan> privacy = {};
   };
   ModelFile(const std::string& path, Source source);
 
@@ -46,6 +48,7 @@ class ModelFile {
  private:
   ModelFiles files_;
   ModelCard card_;
+  std::optional<PrivacyPlan> privacy_;
 };
 
 }  // namespace signet

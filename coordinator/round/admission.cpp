@@ -170,10 +170,11 @@ bool Admission::accept_data(Member& member, const Hello& hello,
   const bool unsaved = !was_ready || member.saved_samples == 0;
   if (unsaved && member.saved_samples != member.data.samples) save_agent(member);
   if (!was_ready) {
-    // Only an agent whose trainer is not connected yet has no samples.
+    // Unless the job is private, only an agent that waits for its trainer has no samples.
     const std::string with = member.data.samples > 0
                                  ? " with " + std::to_string(member.data.samples) + " samples"
-                                 : "; its trainer is not connected yet";
+                             : run_.job.privacy.enabled() ? ""
+                                                          : "; its trainer is not connected yet";
     if (std::has_single_bit(++member.joins))
       run_.out.note_on_agent(
           AgentTopic::Joined, NoteLevel::Info,

@@ -41,6 +41,8 @@ std::string text_for_agents(Job job) {
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
+  if (job_version >= 3) return "";
+  if (job.privacy.enabled()) return "privacy.epsilon";
   if (job_version >= 2) return "";
   if (std::string setting = setting_of_version_2(job); !setting.empty()) return setting;
   if (job_version >= 1) return "";

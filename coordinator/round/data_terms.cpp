@@ -26,6 +26,10 @@ Error misfit(std::string what) {
 DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_with,
                      std::span<const DataSummary* const> others) {
   DataTerms terms;
+  if (job.privacy.enabled()) {  // boards say nothing about their data
+    terms.samples_min = 0;
+    return terms;
+  }
   terms.samples_min = external_parameters(job.model) > 0 ? 0 : 1;
   terms.entries = normalised_count(job);
   terms.classes_max = job.data.classes;
@@ -75,7 +79,7 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
 DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job) {
   DataSummary all;
   for (const DataSummary& part : parts) all.samples += part.samples;
-  if (all.samples == 0 && external_parameters(job.model) > 0) return all;
+  if (job.privacy.enabled() || (all.samples == 0 && external_parameters(job.model) > 0)) return all;
   auto pooled = pool(parts);
   SIGNET_CHECK(pooled, "every ready agent has samples and the same number of entries");
   return *std::move(pooled);

@@ -15,7 +15,7 @@ namespace signet {
 
 /// Requirements for the data of an agent in this run.
 struct DataTerms {
-  std::uint64_t samples_min = 1;     ///< 0 for an external model, whose trainer may come later
+  std::uint64_t samples_min = 1;     ///< 0 for private jobs, and if a trainer may come later
   std::size_t entries = 0;           ///< number of normalised quantities
   std::vector<std::string> columns;  ///< names in their common order; empty if unknown
   std::vector<std::string> classes;  ///< classes collected so far

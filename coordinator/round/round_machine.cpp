@@ -41,6 +41,7 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       controller_(make_rate_controller(job_, replica_)),
       normalisation_(std::move(state.normalisation)),
       start_(std::move(state.start)),
+      privacy_(privacy_plan(job_)),
       rule_(make_vote_rule(job_, replica_.signs_count())),
       data_(job_),
       admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,

@@ -22,6 +22,7 @@
 #include "coordinator/round/tensor_merger.hpp"
 #include "core/base/time.hpp"
 #include "core/job/job.hpp"
+#include "core/job/privacy_plan.hpp"
 #include "core/optim/rate_controller.hpp"
 #include "core/optim/replica.hpp"
 #include "core/rules/vote_rule.hpp"
@@ -173,6 +174,8 @@ class RoundMachine {
   std::unique_ptr<RateController> controller_;
   std::optional<Normalisation> normalisation_;
   StartTerms start_;
+  std::optional<PrivacyPlan> privacy_;
+  double epsilon_reported_ = 0;  // the largest of all votes
 
   Phase phase_ = Phase::Gathering;
   std::unique_ptr<VoteRule> rule_;
@@ -181,7 +184,8 @@ class RoundMachine {
   struct OpenRound {
     Instant opened{}, deadline = kNever;
     std::uint32_t refused = 0;
-    std::uint64_t waits = 0;  // deadlines that passed without a quorum
+    std::uint64_t waits = 0;         // deadlines that passed without a quorum
+    std::size_t without_budget = 0;  // agents that have spent their privacy budget
   };
   OpenRound round_;
   Duration deadline_length_ = job_.round.deadline_max;

@@ -1,4 +1,5 @@
 // The state of a run for other modules.
+#include <algorithm>
 #include <cmath>
 
 #include "coordinator/round/round_machine.hpp"
@@ -42,6 +43,13 @@ RoundStatus RoundMachine::status(Instant now) const {
   if (const SharedUpdate last = catch_up_.last()) status.rate = last->rate;
   if (!std::isnan(last_loss_)) status.train_loss = last_loss_;
   status.loss_ratio = data_.loss_ratio();
+  if (privacy_) {
+    status.privacy_epsilon = privacy_->epsilon;
+    status.privacy_delta = privacy_->delta;
+    // A board that has restarted may have spent more than its rounds.
+    status.privacy_spent = std::max(privacy_->epsilon_after(status.round.value),
+                                    std::min(epsilon_reported_, privacy_->epsilon));
+  }
   const bool over = phase_ == Phase::Finishing || phase_ == Phase::Done;
   status.elapsed_s = over ? end_.summary().elapsed_s : end_.elapsed_s(now);
   status.why_ended = end_.summary().why;

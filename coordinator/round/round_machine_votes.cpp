@@ -94,6 +94,8 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   member.last_answer = now;
   member.abstaining = answer != Answer::Vote;
   member.vote = vote;
+  epsilon_reported_ = std::max(epsilon_reported_, double{vote.epsilon.value_or(0)});
+  if (vote.abstention == Abstention::BudgetSpent) ++round_.without_budget;
   member.vote.signs = member.vote.abstained = {};
   if (answer != Answer::Vote) {
     member.vote.overflows = {};

@@ -20,6 +20,8 @@ class RunEnd {
   double elapsed_s(Instant now) const { return clock_.seconds_at(now); }
   Instant wall_end() const;
   void count_round(bool step) { rounds_without_step_ = step ? 0 : rounds_without_step_ + 1; }
+  /// Too few agents have any privacy budget left for another round.
+  void note_spent_budget() { budget_spent_ = true; }
 
   /// Begins the end if a stop condition holds, and returns true then.
   bool begin_if_due(Instant now, const BestEvaluation& best);
@@ -43,6 +45,7 @@ class RunEnd {
   RunContext run_;
   TrainingClock clock_;
   std::uint64_t rounds_without_step_ = 0;
+  bool budget_spent_ = false;
   Instant since_ = kNever, until_ = kNever;
   RunSummary summary_;
 };

@@ -11,6 +11,7 @@
 #include "core/job/job_keys.hpp"
 #include "core/job/media_keys.hpp"
 #include "core/job/open_sizes.hpp"
+#include "core/job/privacy_keys.hpp"
 
 namespace signet {
 
@@ -215,6 +216,7 @@ Result<Job> parse(std::string_view text, const std::string& file,
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
   job_detail::derive_classes(job, given.has("data.classes"));
+  derive_privacy(job);
   derive_last_units(job);
   check_job(job, given, problems);
   check_media(job, given, problems);
@@ -304,7 +306,11 @@ std::string canonical_text(const Job& job) {
 }
 
 std::vector<std::string> changed_keys(const Job& saved, const Job& now) {
-  return job_keys().changed(job_detail::derived(saved), job_detail::derived(now));
+  auto changed = job_keys().changed(job_detail::derived(saved), job_detail::derived(now));
+  // The noise of all votes follows from their number.
+  if (saved.privacy.enabled() && saved.stop.rounds != now.stop.rounds)
+    changed.emplace_back("stop.rounds");
+  return changed;
 }
 
 std::string sample_job() {

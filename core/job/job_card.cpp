@@ -33,4 +33,9 @@ void add_data(const Normalisation& scales, ModelCard& card) {
     card.class_names.push_back(unused_class_name(card.class_names.size()));
 }
 
+void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card) {
+  card.round = rounds;
+  if (plan) card.privacy = {plan->epsilon_after(rounds), plan->delta};
+}
+
 }  // namespace signet

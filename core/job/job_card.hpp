@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/job/job.hpp"
+#include "core/job/privacy_plan.hpp"
 #include "core/model/file/model_card.hpp"
 
 namespace signet {
@@ -13,5 +14,8 @@ std::string unused_class_name(std::size_t output);
 
 /// Adds the run's normalisation of inputs and targets, and the names of columns and classes.
 void add_data(const Normalisation& scales, ModelCard& card);
+
+/// Sets the rounds of training, and the epsilon that they have cost if there is a plan.
+void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card);
 
 }  // namespace signet

@@ -7,6 +7,7 @@
 
 #include "core/config/text.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/job/privacy_checks.hpp"
 #include "core/model/accuracy.hpp"
 
 namespace signet {
@@ -306,6 +307,8 @@ void check_job(const Job& job, const config::Given& given, config::Problems& pro
   job_checks_detail::check_training(job, rules);
   job_checks_detail::check_round(job, rules);
   job_checks_detail::check_stop(job, rules);
+  for (const auto& [key, what] : privacy_conflicts(job))
+    rules.need(false, {key, "privacy.epsilon"}, what);
   rules.report();
 }
 

@@ -7,6 +7,7 @@
 #include "core/job/data_keys.hpp"
 #include "core/job/layers.hpp"
 #include "core/job/media_keys.hpp"
+#include "core/job/privacy_keys.hpp"
 #include "core/optim/sign_statistics.hpp"
 
 namespace signet {
@@ -398,6 +399,7 @@ Keys make_keys() {
        {"model", "The network and its loss."},
        {"training", "How an agent computes its vote."},
        {"vote", "How the coordinator counts the votes."},
+       {"privacy", "Differential privacy for each sample (docs/privacy.md)."},
        {"rate", "The learning rate."},
        {"round", "Number of agents, quorum and timeouts."},
        {"stop", "Stop conditions; the first one that is met ends the run."},
@@ -408,6 +410,7 @@ Keys make_keys() {
   add_sound_key(keys);
   add_model(keys);
   add_training(keys);
+  add_privacy_keys(keys);
   add_rate(keys);
   add_round(keys);
   add_stop(keys);

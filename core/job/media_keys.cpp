@@ -10,6 +10,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"
+#include "core/job/open_sizes.hpp"
 
 namespace signet {
 namespace media_keys_detail {
@@ -188,6 +189,12 @@ Status load_backbone(Job& job, const std::string& job_file, const ReadFile& read
       media, path.starts_with('/') ? path : folder_part(job_file) + path, read_file);
   if (!features)
     return Error{features.error().kind, job_file + ": model.backbone: " + features.error().message};
+  if (job.privacy.enabled() && job.model.input.empty()) {  // no board will send it
+    job.model.input = job.data.input = {*features};
+    derive_last_units(job);
+    job = decided(job, job.distribution);
+    return {};
+  }
   if (job.model.input.empty() || job.model.input == std::vector{*features}) return {};
   return Error{ErrorKind::Mismatch,
                job_file + ": model.input: is " + shape_text(job.model.input) +

@@ -62,18 +62,6 @@ Result<std::size_t> add_words(std::span<const DataSizes> boards, DataSpec& data)
   return inputs;
 }
 
-/// The form of `shape` that the first layers need.
-std::vector<std::size_t> input_for(std::vector<std::size_t> shape, const ModelSpec& model) {
-  const auto first = std::ranges::find_if(model.layers, [](const LayerSpec& layer) {
-    return has_parameters(layer.kind) || layer.kernel > 0 || layer.kind == LayerKind::Flatten;
-  });
-  const LayerKind kind = first == model.layers.end() ? LayerKind::Dense : first->kind;
-  if (kind == LayerKind::Dense) return {element_count(shape).value_or(0)};
-  if (shape.size() == 1 && is_one_dimensional(kind)) return {1, 1, shape[0]};
-  if (shape.size() == 2) shape.insert(shape.begin() + (is_one_dimensional(kind) ? 1 : 0), 1);
-  return shape;
-}
-
 bool is_valid_input(const std::vector<std::size_t>& input) {
   const auto fits = [](std::size_t extent) { return extent >= 1 && extent <= kExtentMax; };
   return (input.size() == 1 || input.size() == 3) && std::ranges::all_of(input, fits) &&
@@ -116,6 +104,17 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
 }
 
 }  // namespace open_sizes_detail
+
+std::vector<std::size_t> input_for(std::vector<std::size_t> shape, const ModelSpec& model) {
+  const auto first = std::ranges::find_if(model.layers, [](const LayerSpec& layer) {
+    return has_parameters(layer.kind) || layer.kernel > 0 || layer.kind == LayerKind::Flatten;
+  });
+  const LayerKind kind = first == model.layers.end() ? LayerKind::Dense : first->kind;
+  if (kind == LayerKind::Dense) return {element_count(shape).value_or(0)};
+  if (shape.size() == 1 && is_one_dimensional(kind)) return {1, 1, shape[0]};
+  if (shape.size() == 2) shape.insert(shape.begin() + (is_one_dimensional(kind) ? 1 : 0), 1);
+  return shape;
+}
 
 bool has_open_sizes(const Job& job) {
   return job.model.input.empty() || open_sizes_detail::open_layer(job.model) != nullptr ||

@@ -18,6 +18,9 @@ bool has_open_sizes(const Job& job);
 Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards,
                        const DataSizes& test = {});
 
+/// The form of `shape` that the first layers need.
+std::vector<std::size_t> input_for(std::vector<std::size_t> shape, const ModelSpec& model);
+
 /// The first board with the shape that most boards have. There must be at least one.
 const DataSizes& most_usual(std::span<const DataSizes> boards);
 

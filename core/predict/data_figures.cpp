@@ -74,6 +74,11 @@ TrainedModel with_data_figures(TrainedModel model, const Dataset& data) {
   return model;
 }
 
+bool admit_training_figures(ModelCard& card) {
+  if (card.model.loss == LossKind::Reconstruction) card.privacy.reset();
+  return !card.privacy;
+}
+
 TrainedModel finished_model(ModelCard card, std::vector<float> parameters, const Dataset* data) {
   auto network = Network::create(card.model);
   SIGNET_CHECK(network, "a run has made a network of this model");

@@ -16,4 +16,8 @@ TrainedModel with_data_figures(TrainedModel model, const Dataset& data);
 /// normalisation and its origin. `data` resemble the training data; none if there are no such data.
 TrainedModel finished_model(ModelCard card, std::vector<float> parameters, const Dataset* data);
 
+/// Whether figures of the training data may be added to the model. Those of a private model would
+/// break its guarantee. A reconstruction needs them for its threshold, and loses `card.privacy`.
+bool admit_training_figures(ModelCard& card);
+
 }  // namespace signet

@@ -116,10 +116,10 @@ Bytes header_of(const Vote& m) {
   Builder b;
   const auto reason = m.reason.empty() ? 0 : b.CreateString(m.reason);
   const auto overflows = vector_if_any(b, m.overflows);
-  const auto body =
-      fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
-                     static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature),
-                     m.remembers, m.carries, optional_of(m.agreement), overflows, m.pattern);
+  const auto body = fb::CreateVote(
+      b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
+      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), m.remembers,
+      m.carries, optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
 }
 
@@ -377,7 +377,7 @@ Result<Message> read(const fb::Refuse& t) {
 }
 
 Result<Message> read(const fb::Vote& t) {
-  const auto abstention = meaning(t.abstention(), Abstention::None, Abstention::Paused);
+  const auto abstention = meaning(t.abstention(), Abstention::None, Abstention::BudgetSpent);
   if (!abstention) return malformed("vote: unknown abstention " + std::to_string(t.abstention()));
   Vote m;
   m.run = {t.run()};
@@ -395,6 +395,9 @@ Result<Message> read(const fb::Vote& t) {
   if (const auto agreement = t.agreement()) m.agreement = *agreement;
   m.overflows = numbers_of(t.overflows());
   m.pattern = t.pattern();
+  if (const auto epsilon = t.epsilon()) m.epsilon = *epsilon;
+  if (m.epsilon && !(*m.epsilon >= 0 && std::isfinite(*m.epsilon)))
+    return malformed("vote: an epsilon must be finite, and not negative");
   if (!(std::abs(m.agreement.value_or(0)) <= 1))
     return malformed("vote: an agreement is from -1 to 1");
   // A number that is not finite would spoil the mean over all agents.

@@ -4,6 +4,9 @@ signet_add_tests(agent_session
           session/pausing_test.cpp session/random_events_test.cpp session/rounds_test.cpp session/slow_link_test.cpp
           session/preparation_test.cpp session/tensor_exchange_test.cpp
   LINK signet::agent_session)
+signet_add_tests(agent_privacy
+  SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
+  LINK signet::agent_privacy signet::agent_session signet::board_data signet::platform)
 signet_add_tests(agent_model SOURCES model/model_keeper_test.cpp LINK signet::agent_daemon)
 signet_add_tests(agent_follow SOURCES follow/log_reader_test.cpp follow/new_files_test.cpp follow/publishing_test.cpp
   LINK signet::agent_follow nlohmann_json::nlohmann_json)

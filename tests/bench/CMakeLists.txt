@@ -77,6 +77,9 @@ target_link_libraries(gradient_timer PRIVATE signet::agent_bench signet::platfor
 add_executable(backbone_timer EXCLUDE_FROM_ALL backbone_timer.cpp)
 target_link_libraries(backbone_timer PRIVATE signet::core_input signet::platform signet::warnings)
 
+add_executable(bench_privacy EXCLUDE_FROM_ALL privacy_bench.cpp)
+target_link_libraries(bench_privacy PRIVATE signet::agent_bench signet::agent_trainer signet::warnings)
+
 add_executable(bench_products EXCLUDE_FROM_ALL products_bench.cpp)
 target_link_libraries(bench_products PRIVATE signet::core_model signet::warnings)
 

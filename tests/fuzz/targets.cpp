@@ -10,6 +10,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"job", fuzz_job, job_seeds, 16'384},
       {"agent-config", fuzz_agent_config, agent_config_seeds, 8192},
       {"coordinator-config", fuzz_coordinator_config, coordinator_config_seeds, 8192},
+      {"ledger", fuzz_ledger, ledger_seeds, 2048},
       {"picture", fuzz_picture, picture_seeds},
       {"sound", fuzz_sound, sound_seeds, 8192},
       {"backbone", fuzz_backbone, backbone_seeds, 16'384},

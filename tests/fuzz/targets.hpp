@@ -39,6 +39,8 @@ void fuzz_agent_config(ByteView input);
 std::vector<Bytes> agent_config_seeds();
 void fuzz_coordinator_config(ByteView input);
 std::vector<Bytes> coordinator_config_seeds();
+void fuzz_ledger(ByteView input);
+std::vector<Bytes> ledger_seeds();
 void fuzz_picture(ByteView input);
 std::vector<Bytes> picture_seeds();
 void fuzz_sound(ByteView input);

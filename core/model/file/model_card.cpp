@@ -421,6 +421,10 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.run = reader.text("run");
   card.shared_layers_only = reader.text("trained") == kSharedLayers;
   card.scales_on_boards = reader.text("normalise") == "board";
+  const Json epsilon = Json::parse(reader.text("privacy_epsilon"), nullptr, false);
+  const Json delta = Json::parse(reader.text("privacy_delta"), nullptr, false);
+  if (epsilon.is_number() && delta.is_number())
+    card.privacy = {epsilon.get<double>(), delta.get<double>()};
 }
 
 /// Checks that `length` is one of the allowed ones.
@@ -491,6 +495,10 @@ Metadata to_metadata(const ModelCard& card) {
   if (!card.run.empty()) metadata.emplace_back("run", card.run);
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
   if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
+  if (card.privacy) {
+    metadata.emplace_back("privacy_epsilon", text_of(Json(card.privacy->epsilon)));
+    metadata.emplace_back("privacy_delta", text_of(Json(card.privacy->delta)));
+  }
   add_numbers(metadata, "mean", card.normalisation.mean);
   add_numbers(metadata, "deviation", card.normalisation.deviation);
   metadata.emplace_back("input", text_of(Json(card.model.input)));

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -120,6 +121,12 @@ Status PlainFile::resize(std::uint64_t size) {
 Status PlainFile::synchronise() {
   if (::fdatasync(fd_) != 0) return failed("cannot be synchronised");
   return {};
+}
+
+Status PlainFile::lock() {
+  if (::flock(fd_, LOCK_EX | LOCK_NB) == 0) return {};
+  if (errno != EWOULDBLOCK) return failed("lock");
+  return Error{ErrorKind::Unavailable, path_ + " is locked by another process"};
 }
 
 Status remove_file(const std::string& path) {

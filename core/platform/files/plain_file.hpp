@@ -34,6 +34,8 @@ class PlainFile {
   Status resize(std::uint64_t size);
   /// Returns when all written data are on the disk.
   Status synchronise();
+  /// Locks the file until it is closed. Fails with Unavailable if another process has the lock.
+  Status lock();
 
  private:
   PlainFile(std::string path, int fd) : path_(std::move(path)), fd_(fd) {}

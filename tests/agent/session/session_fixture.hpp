@@ -62,9 +62,10 @@ class OtherSide {
 /// once begun, and the session's deadline comes nearer.
 class SessionFixture {
  public:
-  explicit SessionFixture(std::uint64_t jitter_seed = 1, const std::string& name = "ada")
+  explicit SessionFixture(std::uint64_t jitter_seed = 1, const std::string& name = "ada",
+                          bool needs_privacy = false)
       : session_(std::make_unique<AgentSession>(
-            AgentSession::Identity{name, "test 1.0", jitter_seed}, now)) {}
+            AgentSession::Identity{name, "test 1.0", jitter_seed, needs_privacy}, now)) {}
 
   AgentSession& session() { return *session_; }
   OtherSide other;

@@ -282,4 +282,23 @@ TEST_CASE("the rate of local steps is lower in long runs, and falls in their sec
   CHECK(local_rate_share(spec(ControllerKind::Fixed), RoundId{399}, 400) == 1);
 }
 
+TEST_CASE("with noised votes, the rate follows the signs that the noise leaves right",
+          "[core][optim]") {
+  // rms / sqrt(K) = 0.02; round 150 has neither warm-up nor anneal.
+  const auto rate = [](double mean_square) {
+    const RunFacts facts{.parameter_rms = 0.4, .noised = true};
+    RoundStatistics s = statistics(150, mean_square);
+    s.carried = true;
+    auto first = RateController::create({}, kDimension, kRounds, facts);
+    first->rate(s);
+    auto restarted = RateController::create({}, kDimension, kRounds, {.noised = true});
+    REQUIRE(restarted->restore(first->state()));
+    return double{restarted->rate(s)};
+  };
+  CHECK(std::abs(rate(0.99) - 1.5 * 0.02) < 1e-6);
+  // atan(0.1) 2 / pi = 0.06345
+  CHECK(std::abs(rate(1.01) - 13 * std::sqrt(0.06345) * 0.02) < 1e-5);
+  CHECK(std::abs(rate(1e6) - 4 * 0.02) < 1e-6);
+}
+
 }  // namespace signet

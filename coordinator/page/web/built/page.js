@@ -30,7 +30,7 @@ function showLearning({ learning, status }) {
         unknown: ["off", "Too early to tell"],
     };
     const [mood, word] = words[learning.state] ?? ["off", learning.state];
-    byId("learning").hidden = status.round === 0 || isOver(status);
+    byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null;
     showAnswer("learning", mood, word, capital(learning.text));
 }
 function showWaiting({ status, newest: rounds }) {

@@ -42,6 +42,12 @@ function showQuality(run, boards) {
     byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
     showFacts(child(byId("quality"), ".facts"), facts);
 }
+function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spent: spent }) {
+    byId("privacy").hidden = limit === null;
+    if (limit === null)
+        return;
+    setText(byId("privacy"), `Private training: epsilon ${(spent ?? 0).toFixed(2)} of ${String(limit)} spent, delta ${(delta ?? 0).toExponential()}. Boards send no losses and no sample counts.`);
+}
 function showModel(status) {
     byId("model").hidden = !isOver(status) || status.model === "";
     setText(byId("model-file"), status.model);
@@ -79,6 +85,7 @@ function showDifferences({ differences }) {
 }
 export function showResults(run, boards) {
     showQuality(run, boards);
+    showPrivacy(run.status);
     showModel(run.status);
     showClasses(run);
     showDifferences(run.status);

@@ -66,6 +66,9 @@ export interface Status {
   best_model: string;
   best_accuracy: number | null;
   best_loss: number | null;
+  privacy_epsilon: number | null;
+  privacy_delta: number | null;
+  privacy_spent: number | null;
 }
 
 type Column = (number | null)[];

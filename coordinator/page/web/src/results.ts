@@ -40,6 +40,12 @@ function showQuality(run: Run, boards: Standing[]): void {
   showFacts(child(byId("quality"), ".facts"), facts);
 }
 
+function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spent: spent }: Status): void {
+  byId("privacy").hidden = limit === null;
+  if (limit === null) return;
+  setText(byId("privacy"), `Private training: epsilon ${(spent ?? 0).toFixed(2)} of ${String(limit)} spent, delta ${(delta ?? 0).toExponential()}. Boards send no losses and no sample counts.`);
+}
+
 function showModel(status: Status): void {
   byId("model").hidden = !isOver(status) || status.model === "";
   setText(byId("model-file"), status.model);
@@ -81,6 +87,7 @@ function showDifferences({ differences }: Status): void {
 
 export function showResults(run: Run, boards: Standing[]): void {
   showQuality(run, boards);
+  showPrivacy(run.status);
   showModel(run.status);
   showClasses(run);
   showDifferences(run.status);

@@ -1,0 +1,35 @@
+#include "agent/config/config_keys.hpp"
+
+namespace signet {
+
+void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
+  keys.number(
+      {"privacy.epsilon_max",
+       "Privacy budget of this board over all runs. If it is set, the board refuses jobs without "
+       "privacy.epsilon, and abstains when the budget is spent.",
+       "8"},
+      {0.05, 1000, ""}, [](auto& c) -> auto& { return c.privacy.epsilon_max; });
+  keys.number(
+      {"privacy.delta", "Probability that the limit of privacy.epsilon_max does not hold."},
+      {1e-12, 0.01, ""}, [](auto& c) -> auto& { return c.privacy.delta; });
+  keys.text(
+      {"privacy.ledger",
+       "File that records the spent budget; \"\" is privacy.ledger in the service's state folder.",
+       "\"/var/lib/signet-agent/privacy.ledger\""},
+      config::path_rule(), [](auto& c) -> auto& { return c.privacy.ledger; });
+}
+
+Status check_budget(const AgentConfig& config) {
+  if (!config.privacy.epsilon_max) return {};
+  if (!config.shard.empty())
+    return Error{ErrorKind::Mismatch,
+                 "data.shard: conflicts with privacy.epsilon_max, because one row more would move "
+                 "all later rows to other shards; give each board its own files"};
+  if (config.keep.samples > 0)
+    return Error{ErrorKind::Mismatch,
+                 "data.keep: a number of samples conflicts with privacy.epsilon_max, because one "
+                 "sample would displace another; give an age, such as \"90 days\""};
+  return {};
+}
+
+}  // namespace signet

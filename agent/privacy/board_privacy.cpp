@@ -1,0 +1,99 @@
+#include "agent/privacy/board_privacy.hpp"
+
+#include <cstdlib>
+#include <optional>
+#include <utility>
+
+#include "agent/trainer/private_gradient.hpp"
+#include "core/base/short_number.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+
+namespace {
+
+/// The first read takes a lock for the life of the process, so that two agents cannot spend the
+/// same budget.
+LedgerFile ledger_file(const std::string& path) {
+  const auto lock = std::make_shared<std::optional<PlainFile>>();
+  const auto read = [path, lock]() -> Result<Bytes> {
+    if (!*lock) {
+      auto file = PlainFile::open(link_target(path) + ".lock");
+      const Status locked = file ? file->lock() : Status(file.error());
+      if (!locked) return Error{ErrorKind::Unavailable, locked.error().message};
+      *lock = *std::move(file);
+    }
+    return read_file(path);
+  };
+  return {path, read, [path](ByteView text) { return write_file_atomically(path, text); }};
+}
+
+/// True for errors about files and their headers.
+bool is_independent_of_samples(const Error& error) {
+  return error.kind == ErrorKind::Missing || error.kind == ErrorKind::Denied ||
+         error.message.find("not in the header") != std::string::npos;
+}
+
+}  // namespace
+
+std::string ledger_path(const PrivacyRules& rules, const std::string& state_folder) {
+  return !rules.ledger.empty() || state_folder.empty() ? rules.ledger
+                                                       : state_folder + "/privacy.ledger";
+}
+
+Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
+  const char* folder = std::getenv("STATE_DIRECTORY");
+  const std::string path = ledger_path(rules, folder == nullptr ? "" : folder);
+  if (path.empty() && rules.epsilon_max)
+    return Error{ErrorKind::Missing,
+                 "privacy.ledger: is not set, but privacy.epsilon_max needs it when the agent does "
+                 "not run as a service; set it to the file that records the spent budget"};
+  std::optional<PrivacyLimit> limit;
+  if (rules.epsilon_max) limit = {*rules.epsilon_max, rules.delta};
+  BoardPrivacy board;
+  board.has_limit_ = limit.has_value();
+  board.has_file_ = !path.empty();
+  board.budget_ = path.empty() ? std::make_shared<PrivacyBudget>()
+                               : std::make_shared<PrivacyBudget>(ledger_file(path), limit);
+  return board;
+}
+
+Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& name,
+                                           const Load& load) const {
+  DataSpec spec = job.data;
+  spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
+  auto data = load(spec);
+  auto learner = data ? Learner::create(job, name, *std::move(data)) : data.error();
+  if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
+    log_error_lines(learner.error().message);
+    log_error(
+        "this board votes on noise alone, and spends its privacy budget, because the error could "
+        "reveal a sample; correct the data or the job, and restart the agent");
+    learner = Learner::without_data(job, name);
+  }
+  if (!learner) return learner;
+  learner->charge_to(budget_);
+  log_price(job, *learner);
+  return learner;
+}
+
+void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
+  const PrivacyPlan& plan = learner.plan_of_privacy();
+  log_info("private job: epsilon {} and delta {} over {} votes; sample rate {}, noise {}{}",
+           plan.epsilon, plan.delta, plan.votes, short_number(plan.mechanism.sample_rate),
+           plan.mechanism.noise, has_file_ ? "" : "; set privacy.ledger to keep a record of it");
+  if (const auto votes = budget_->affordable(plan); votes && *votes < plan.votes)
+    log_warning("privacy.epsilon_max allows {} more votes, and the run has {} rounds", *votes,
+                plan.votes);
+  const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
+  if (learner.data() != nullptr && learner.data()->size() < needed)
+    log_warning(
+        "this board has too few samples for the job: the noise will hide nearly all that its {} "
+        "samples could teach. It needs {} at least, and ten times as many for a good model; "
+        "collect more, use a smaller model, or raise privacy.epsilon",
+        learner.data()->size(), needed);
+}
+
+}  // namespace signet
