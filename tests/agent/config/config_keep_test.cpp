@@ -38,7 +38,7 @@ TEST_CASE("data.rename gives columns the names of the job", "[agent][config]") {
         std::map<std::string, std::string>{{"CO2_ppm", "co2"}, {"sensor.a", "a"}});
   const auto again = parse_agent_config(agent_config_text(*config), "again");
   CHECK((again && *again == *config));
-  for (const auto& [wrong, remedy] : {std::pair{R"({ sensor.a = "a" })", "in quotes"},
+  for (const auto& [wrong, remedy] : {std::pair{R"({ sensor.a = "a" })", "quote names"},
                                       {R"(["a"])", "a table such as"},
                                       {R"({ a = "" })", "1 to 256 bytes"}}) {
     const auto refused = parse_agent_config("data.rename = " + std::string(wrong), "a.toml");

@@ -159,7 +159,7 @@ TEST_CASE("unknown values are null, and equality is only reported with proof",
   FinalReport report = sample_report();
   report.summary.confirmed = 1;
   CHECK_FALSE(report.replicas_equal());
-  CHECK(report_table(report).find("not shown (1 of 2 agents") != std::string::npos);
+  CHECK(report_table(report).find("not confirmed (1 of 2 agents") != std::string::npos);
   report.summary.different = 1;
   CHECK_FALSE(report.replicas_equal());
   CHECK(report_table(report).find("NO (1 of 2 agents") != std::string::npos);

@@ -154,8 +154,8 @@ TEST_CASE("several remarks are in one line, the most serious first", "[coordinat
   conduct.weight = -2;
   conduct.opinion = {true, 0.9, -1, 0.9};
   CHECK(remark_on(conduct) ==
-        "lost 40 s ago; votes against the others (90 % of its signs are wrong); its votes count "
-        "reversed; always late");
+        "lost 40 s ago; votes against the others (90 % of its signs are wrong); its votes are "
+        "counted inverted; always late");
 }
 
 TEST_CASE("an agent without updates by broadcast, or with a shared key, is remarked on",

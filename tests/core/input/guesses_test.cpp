@@ -105,7 +105,7 @@ TEST_CASE("the column of times is the one that varies, or the one that the job n
                           "04,2025-03-01 08:50,4"})
     text += std::string("2025-01-01 00:00,2025-03-01 09:") + row + "\n";
   CHECK(values(read(spec, text)) == Floats{1, 2, 2, 3, 3, 4});
-  CHECK(reports(read(spec, text), "from 'sent', not from 'read'; data.time_column"));
+  CHECK(reports(read(spec, text), "from 'sent', not from 'read'; set data.time_column"));
   spec.series.time_columns = {"read"};
   CHECK(values(read(spec, text)) == Floats{1, 2, 2, 3});
   CHECK_FALSE(reports(read(spec, text), "data.time_column"));

@@ -340,8 +340,8 @@ TEST_CASE("an empty job file is refused with all required keys", "[core][job]") 
 TEST_CASE("a smoothness by secant is for rates that divide by it", "[core][job]") {
   const std::string secant = "[rate]\nsmoothness = \"secant\"\n";
   CHECK(error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
-        "jobs/x.toml:6: rate.smoothness: is secant, but agents take local steps, whose rate has no "
-        "L: leave it out, or use training.local_steps = 1");
+        "jobs/x.toml:6: rate.smoothness: is secant, which is not used with local steps: leave it "
+        "out, or use training.local_steps = 1");
   CHECK(error_after_smallest(secant + "controller = \"fixed\"\nvalue = 0.1\n").message ==
         "jobs/x.toml:6: rate.smoothness: is secant, which has no effect here: only rate.controller "
         "= \"guarded\" and \"paper\" divide by L");
