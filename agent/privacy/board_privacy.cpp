@@ -30,10 +30,14 @@ LedgerFile ledger_file(const std::string& path) {
   return {path, read, [path](ByteView text) { return write_file_atomically(path, text); }};
 }
 
-/// True for errors about files and their headers.
-bool is_independent_of_samples(const Error& error) {
+/// True for errors about files and their headers. Other errors may quote the job, which the
+/// coordinator chooses.
+bool is_independent_of_samples(const Error& error, const Job& job) {
+  const auto names_header = [](const std::string& text) {
+    return text.find("not in the header") != std::string::npos;
+  };
   return error.kind == ErrorKind::Missing || error.kind == ErrorKind::Denied ||
-         error.message.find("not in the header") != std::string::npos;
+         (names_header(error.message) && !names_header(canonical_text(job)));
 }
 
 }  // namespace
@@ -66,7 +70,7 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
   spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
   auto data = load(spec);
   auto learner = data ? Learner::create(job, name, *std::move(data)) : data.error();
-  if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
+  if (!learner && has_limit_ && !is_independent_of_samples(learner.error(), job)) {
     log_error_lines(learner.error().message);
     log_error(
         "this board votes on noise alone, and spends its privacy budget, because the error could "

@@ -3,18 +3,17 @@
 
 #include "agent/trainer/learner.hpp"
 #include "agent/trainer/private_gradient.hpp"
-#include "core/data/array.hpp"
 
 namespace signet {
 
 Result<Learner> Learner::without_data(const Job& job, const std::string& agent_name) {
   SIGNET_CHECK(job.privacy.enabled(), "only private votes can do without data");
   const bool classifies = job.model.loss == LossKind::SoftmaxCrossEntropy;
-  // One sample of the right shape, which is never drawn.
+  // One sample that is never drawn. It has the columns of real data, and so fails the same checks.
   const std::size_t columns = columns_count(job);
-  Dataset sample({columns}, std::vector<float>(columns),
-                 std::vector<std::int32_t>(classifies ? 1 : 0),
-                 std::vector<float>(job.data.target_columns.size()));
+  Dataset sample(
+      {columns}, std::vector<float>(columns), std::vector<std::int32_t>(classifies ? 1 : 0),
+      std::vector<float>(job.data.target_columns.size()), {.columns = named_features(job.data)});
   const auto network = Network::create(job.model);
   if (!network) return network.error();
   Learner learner(job, agent_name, std::make_shared<const Dataset>(std::move(sample)),

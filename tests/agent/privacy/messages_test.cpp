@@ -41,6 +41,8 @@ class Board {
 
   std::string ledger() const { return folder_ / "privacy.ledger"; }
 
+  std::size_t samples() const { return learner_->data() != nullptr ? learner_->data()->size() : 0; }
+
   void write(const std::string& rows) {
     REQUIRE(write_file_atomically(folder_ / "train.csv", view_bytes(rows)));
   }
@@ -57,6 +59,7 @@ class Board {
     fixture.step(DataLoaded{learner_->summary(), fixture.other.initial()});
     keep();
     fixture.welcome(0);
+    if (fixture.exit) return keep();
     learner_->set_normalisation(fixture.normalisation);
   }
 
@@ -150,6 +153,31 @@ TEST_CASE("tables that differ in one row give equal messages, but for the noised
     CHECK(sent_with(std::string(kHeader) + row) == usual);
   }
   CHECK(sent_with(kHeader) == usual);
+}
+
+TEST_CASE("a bad row does not keep a board from using the others", "[privacy]") {
+  Board board(table(5) + "1,secret,3,4,5,6,0\n1,2,3,4,5,6,77\n1,2\n1,2,3,4,5,6,2\n",
+              test::private_job_text());
+  board.join();
+  CHECK(board.samples() == 6);
+}
+
+TEST_CASE("wrong columns or odd classes of a coordinator do not show who has usable rows",
+          "[privacy]") {
+  const std::string job = test::private_job_text();
+  const auto with_columns = [&](const std::string& rows, std::vector<std::string> columns) {
+    Board board(rows, job);
+    board.fixture.normalisation.columns = std::move(columns);
+    board.fixture.normalisation.classes = {"other"};
+    return board.whole_run();
+  };
+  const std::vector<std::string> wrong{"x"}, reversed{"f", "e", "d", "c", "b", "a"};
+  CHECK(with_columns(table(1), wrong) == with_columns(kHeader, wrong));
+  CHECK(with_columns(table(1), reversed) == with_columns(kHeader, reversed));
+
+  std::string odd = job;
+  odd.replace(odd.find("classes = 3"), 11, R"(classes = ["x", "y", "not in the header"])");
+  CHECK(Board(table(1), odd).whole_run() == Board(table(1) + "1,2,3,4,5,6,x\n", odd).whole_run());
 }
 
 TEST_CASE("without privacy, the same comparison finds the row", "[privacy]") {
