@@ -249,6 +249,32 @@ test("the page keeps the result of a run whose coordinator has ended", async () 
   }
 });
 
+test("a private run shows its epsilon, also after a restart, and no loss", async () => {
+  const fleet = new Fleet(2);
+  fleet.write("job.toml", `name = "private"
+data = { format = "csv", classes = 3, label = "label" }
+model.layers = [{ type = "dense" }]
+privacy = { epsilon = 3, sample_rate = 0.01, ranges = { a = [0, 4], b = [0, 4], c = [0, 4] } }
+stop.rounds = 100000
+round = { agents = 2, heartbeat_s = 0.2 }
+`);
+  try {
+    await fleet.startCoordinator();
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    await shows(pages, "private-waiting", "#privacy", /epsilon 0\.00 of 3 spent, delta 1e-5/);
+    for (const index of [0, 1]) fleet.startBoard(index);
+    await soon("rounds", async () => (await rounds(pages.phone)) > 200);
+    await fleet.stop(fleet.coordinator, "SIGKILL");
+    const before = await rounds(pages.phone);
+    await fleet.startCoordinator();
+    await soon("more rounds", async () => (await rounds(pages.phone)) > before + 200);
+    await shows(pages, "private", "#privacy", /epsilon (?!0\.00)\d\.\d\d of 3 spent/);
+    assert.doesNotMatch(await text(pages.laptop, "#run"), /Training loss|Is it learning|\b0 samples/);
+  } finally {
+    await fleet.end();
+  }
+});
+
 test("a thousand boards and a million rounds are quick to load and to search", async () => {
   const server = spawn(process.env.SIGNET_MANY_BOARDS, ["[served]"], { stdio: ["pipe", "pipe", "inherit"] });
   try {
