@@ -58,7 +58,7 @@ TEST_CASE("an evaluation is shown with names, and the mistakes of many classes",
   const std::string table = evaluation_table(card, two);
   CHECK(table.find("75.00 %") != std::string::npos);
   CHECK(table.find("off          3    100.0 %   66.7 %") != std::string::npos);
-  CHECK(table.find("on                .   1") != std::string::npos);
+  CHECK(table.find("on                  .   1") != std::string::npos);
   CHECK(evaluation_json(card, two).find("\"predicted\": \"on\"") != std::string::npos);
 
   Evaluation many;

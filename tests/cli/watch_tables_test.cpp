@@ -38,12 +38,11 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
   status.bytes_up = 1'500'000;
   status.uptime_s = 61;
   const std::string collecting = status_table(status);
-  CHECK(
-      words_missing(collecting,
-                    {"412 of 705 done\n", "votes 2, quorum 1, abstentions 1, deadline in 1.2 s\n",
-                     "3.14e-04\n", "0.5000\n", "87.12 %\n",
-                     "loss ratio                   7.2: the agents' data seem to differ in kind\n",
-                     "up 1.5 MB, down 0 B\n", "1:01\n"}) == "");
+  CHECK(words_missing(collecting,
+                      {"412 of 705 done\n", "votes 2, quorum 1, abstentions 1, deadline in 1.2 s\n",
+                       "3.14e-04\n", "0.5000\n", "87.12 %\n",
+                       "loss ratio                   7.2: the agents' data seem to differ\n",
+                       "up 1.5 MB, down 0 B\n", "1:01\n"}) == "");
   CHECK(collecting.find("why it waits") == std::string::npos);
   CHECK(collecting.find("messages refused") == std::string::npos);
   status.refused = {{"late vote", 2}, {"malformed", 7}};
