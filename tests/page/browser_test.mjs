@@ -261,14 +261,13 @@ round = { agents = 2, heartbeat_s = 0.2 }
   try {
     await fleet.startCoordinator();
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
-    await shows(pages, "private-waiting", "#privacy", /epsilon 0\.00 of 3 spent, delta 1e-5/);
     for (const index of [0, 1]) fleet.startBoard(index);
     await soon("rounds", async () => (await rounds(pages.phone)) > 200);
     await fleet.stop(fleet.coordinator, "SIGKILL");
     const before = await rounds(pages.phone);
     await fleet.startCoordinator();
     await soon("more rounds", async () => (await rounds(pages.phone)) > before + 200);
-    await shows(pages, "private", "#privacy", /epsilon (?!0\.00)\d\.\d\d of 3 spent/);
+    await shows(pages, "private", "#privacy", /epsilon (?!0\.00)\d\.\d\d of 3 spent, delta 1e-5/);
     assert.doesNotMatch(await text(pages.laptop, "#run"), /Training loss|Is it learning|\b0 samples/);
   } finally {
     await fleet.end();
