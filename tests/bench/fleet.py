@@ -255,13 +255,14 @@ FIGURES = [
     ("memory_mb", "memory in a long run, MB", ".0f"), ("join_s", "all boards have joined, s", ".1f"),
     ("restart_s", "all are back after a restart, s", ".1f"), ("restart_processor_s", "  processor time, s", ".1f"),
     ("status_s", "signet status (slowest of 10), s", ".2f"), ("agents_s", "signet agents, s", ".2f"),
-    ("page_s", "data of the page, s", ".2f"), ("metrics_s", "metrics, s", ".2f"), ("log_lines", "lines in the log", ".0f")]
+    ("page_s", "data of the page, s", ".2f"), ("metrics_s", "metrics, s", ".2f"),
+    ("log_lines", "lines in the log", ".0f")]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="./dev bench fleet", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", required=True, type=os.path.abspath, help="build folder (./dev fills it in)")
+    parser.add_argument("--build", required=True, help="build folder (./dev fills it in)")
     parser.add_argument("--json", metavar="FILE", help="write the figures as JSON")
     parser.add_argument("--log", metavar="FILE", help="keep the coordinator's log of the last fleet")
     parser.add_argument("--agents", default="100,1000,10000", help="sizes of the fleets; 10,000 boards need 8 GB")
@@ -272,6 +273,7 @@ def main() -> None:
                         help="seconds between heartbeats, with timeouts to match, for a slow or busy machine")
     parser.add_argument("--quick", action="store_true", help="leave out step 3, which takes the longest")
     options = parser.parse_args()
+    options.build = os.path.abspath(options.build)
     rows = [measure(options, int(agents)) for agents in options.agents.split(",")]
     for key, label, form in FIGURES:
         if key in rows[0]:

@@ -39,6 +39,7 @@ FleetBoard::FleetBoard(BoardSite& site, std::uint32_t number, const std::string&
       number_(number),
       keys_(std::move(keys)),
       session_({name, "bench_fleet", hash_text(name)}, steady_now()) {
+  site_.deadlines.push_back(session_.deadline());
   site_.unconnected.push_back(number_);
 }
 
@@ -123,11 +124,13 @@ bool FleetBoard::take_event() {
 void FleetBoard::step(const AgentEvent& event) {
   AgentActions actions;
   session_.step(steady_now(), event, actions);
+  site_.deadlines[number_] = session_.deadline();
   for (AgentAction& action : actions) {
     if (const auto* message = std::get_if<Send>(&action)) send(*message->frames);
     if (std::holds_alternative<Reconnect>(action)) disconnect();
     if (auto* data = std::get_if<LoadData>(&action)) to_load_ = std::move(data->job);
     if (auto* train = std::get_if<Train>(&action)) to_train_ = std::move(*train);
+    if (std::holds_alternative<Exit>(action)) ++site_.ended;
     if (const auto* exit = std::get_if<Exit>(&action); exit && exit->ending != Ending::Finished) {
       std::fprintf(stderr, "a board has ended: %s\n", exit->text.c_str());
       failed_ = true;

@@ -20,7 +20,8 @@ struct BoardSite {
   /// Random votes, which the boards send in turn in place of those from gradients.
   std::vector<Contribution> votes = {};
   std::deque<std::uint32_t> unconnected = {};  ///< boards that wait for their turn to connect
-  std::size_t connecting = 0;
+  std::size_t connecting = 0, ended = 0;
+  std::vector<Instant> deadlines = {};  ///< of all sessions; searching the boards is too slow
   bool holding = false;  ///< gradients do not finish, so that boards only send heartbeats
   std::uint64_t sent = 0, received = 0;  ///< messages
 };

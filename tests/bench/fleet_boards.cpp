@@ -47,7 +47,7 @@ class Fleet {
 
   /// Returns when all boards have ended, or the input is closed.
   int run() {
-    while (running_) {
+    while (running_ && site_.ended < boards_.size()) {
       for (; !site_.unconnected.empty() && site_.connecting < kConnectingMax;
            site_.unconnected.pop_front())
         boards_[site_.unconnected.front()].connect();
@@ -79,12 +79,8 @@ class Fleet {
   void serve_deadlines() {
     const Instant now = steady_now();
     next_tick_ = now + std::chrono::milliseconds(kTickMs);
-    bool all_ended = true;
-    for (FleetBoard& board : boards_) {
-      if (now >= board.session().deadline()) board.serve();
-      all_ended = all_ended && board.session().ended();
-    }
-    if (all_ended) running_ = false;
+    for (std::size_t i = 0; i < boards_.size(); ++i)
+      if (now >= site_.deadlines[i]) boards_[i].serve();
   }
 
   void take_order() {
