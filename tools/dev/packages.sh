@@ -73,6 +73,8 @@ page  nodejs                   checks the sources of the page, and runs its test
 npm   npm                      installs the tools for them
 browser chromium               opens the page
 metrics prometheus             reads its metrics, and checks the alerts
+helm  openssl                  makes the keys of a Kubernetes for the test of the chart
+helm  iproute2                 sets up its network
 asan  clang                    the compiler with the sanitizers
 asan  libclang-rt-dev          the sanitizers themselves
 arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
