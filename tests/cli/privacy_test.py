@@ -12,7 +12,7 @@ from pathlib import Path
 
 from workbench import ROOT, Workbench, main
 
-JOB = re.search(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S).group(1)
+JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
 
 
 class Privacy(Workbench):
