@@ -86,9 +86,9 @@ FleetCommandOptions::FleetCommandOptions(CLI::App& app) : raw_(std::make_unique<
   token->add_flag("--list", raw_->list, "List the tokens that are not used up");
   token->add_option("--revoke", raw_->withdraw, "Withdraw the token with this number, or all")
       ->type_name("NUMBER");
-  auto* revoke = app.add_subcommand("revoke", "Exclude an agent: its key is no longer accepted.");
+  auto* revoke = app.add_subcommand("revoke", "Revoke an agent's key.");
   revoke->add_option("name", raw_->revoke.name, "The agent's name")->required()->type_name("NAME");
-  auto* rename = app.add_subcommand("rename", "Give an agent another name; its key stays.");
+  auto* rename = app.add_subcommand("rename", "Rename an agent; it keeps its key.");
   rename->add_option("name", raw_->rename.name, "The agent's name")->required()->type_name("OLD");
   rename->add_option("to", raw_->rename.to, "Its new name")->required()->type_name("NEW");
   for (auto* command : {token, revoke, rename})

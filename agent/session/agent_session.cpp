@@ -298,9 +298,8 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
           : kAskFirst;
   if (!catch_up_.active && broadcast_.due() != kNever && broadcast_.missed(replica_->next_round()))
     out_.note(NoteLevel::Warning,
-              "no update comes over the coordinator's port " + std::to_string(update_port_) +
-                  ", so that each has to be asked for, and rounds take longer: let "
-                  "that port through the firewalls between, too");
+              "no updates arrive from the coordinator's port " + std::to_string(update_port_) +
+                  ", which slows down the rounds; open that port in the firewall");
   broadcast_.settle();
   catch_up_.active = true;
   catch_up_.requested_from = replica_->next_round();
@@ -449,7 +448,7 @@ void AgentSession::end_when_final(Instant now) {
 
 template <typename T>
 void AgentSession::on_message(Instant /*now*/, const T& /*message*/) {
-  out_.note(NoteLevel::Debug, "a message that only an agent sends");
+  out_.note(NoteLevel::Debug, "unexpected message type from the coordinator");
 }
 
 std::string AgentSession::status_line() const {

@@ -35,9 +35,9 @@ void AgentSession::rejoin_after_silence(Instant now) {
   if (unconfirmed_.bytes > 0 && ++unconfirmed_.silences >= 2) {
     out_.note(NoteLevel::Warning,
               "a vote of " + std::to_string(unconfirmed_.bytes) +
-                  " bytes was not heard within round.silence_s, " +
+                  " bytes was not acknowledged within round.silence_s, " +
                   std::to_string(unconfirmed_.silences) +
-                  " times in a row: where the link is that slow, raise round.silence_s in the job");
+                  " times in a row: if the link is that slow, raise round.silence_s in the job");
   }
   rejoin(now, "the coordinator is silent");
 }

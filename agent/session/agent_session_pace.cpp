@@ -12,7 +12,7 @@ void AgentSession::on(Instant now, const AllowanceChanged& event) {
   paused_by_trainer_ = event.by_trainer;
   if (allowance_.pace != Pace::Slow) rest_until_ = kNever;
   if (allowance_.pace != before.pace || (event.by_trainer && allowance_ != before))
-    out_.note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "trains at full pace again"
+    out_.note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "training at full speed again"
                                : allowance_.pace == Pace::Paused ? "pauses: " + allowance_.why
                                                                  : why_at_rest());
   reconsider(now);

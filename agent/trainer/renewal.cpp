@@ -41,7 +41,7 @@ Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
       aligned = data->of_classes(order.classes);
       if (aligned.size() == 0) return misfit("no sample has a class of the run");
       remark = std::to_string(data->size() - aligned.size()) +
-               " samples are left out, for the run did not begin with their classes " +
+               " samples are left out, because the run did not begin with their classes " +
                names_text(unknown);
     }
     if (auto done = aligned.align(order); !done) return done.error();

@@ -115,9 +115,9 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
     const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
     notes.push_back({NoteLevel::Warning,
                      "agent " + member.name + ": " + member.outlying +
-                         (left_out ? "; these figures are left out of the normalisation"
-                                   : "; no majority shows which boards are right, so that the "
-                                     "normalisation may suit none") +
+                         (left_out ? "; these statistics are left out of the normalisation"
+                                   : "; there is no majority to show which boards are right, so "
+                                     "the normalisation may fit none of them") +
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
                          "its data are right, set data.normalise = \"board\""});
   }
@@ -161,8 +161,8 @@ std::optional<Note> DataComparison::compare_losses(const Roster::Participants& p
   if (!advises_ || !likeness_.unequal()) return std::nullopt;
   advises_ = false;
   return Note{NoteLevel::Warning,
-              "the agents' data seem to differ in kind: some have a larger loss than others, round "
-              "after round; data.distribution = \"unequal\" or \"auto\" is made for that"};
+              "the agents' data seem to differ in kind: some consistently have a larger loss than "
+              "others; data.distribution = \"unequal\" or \"auto\" handles this"};
 }
 
 }  // namespace signet

@@ -65,12 +65,12 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   add_classes(data.classes, classes);
   const bool full = !data.classes.empty() && classes.size() > terms.classes_max;
   if (full || (terms.begun && !data.classes.empty() && classes.size() != terms.classes.size()))
-    return misfit("has the classes " + names_text(data.classes) + "; the run has " +
-                  names_text(terms.classes) +
-                  (full ? ", and its model can tell only " + std::to_string(terms.classes_max) +
-                              " apart: correct the labels, or give the last layer more units"
-                        : ", which were gathered when it began: correct the labels, or begin the "
-                          "run anew"));
+    return misfit(
+        "has the classes " + names_text(data.classes) + "; the run has " +
+        names_text(terms.classes) +
+        (full ? ", and its model can tell only " + std::to_string(terms.classes_max) +
+                    " apart: correct the labels, or give the last layer more units"
+              : ", which were gathered when it began: correct the labels, or start a new run"));
   auto ordered = in_order(data, terms.columns);
   if (!ordered) return misfit("has other columns: " + ordered.error().message);
   return ordered;

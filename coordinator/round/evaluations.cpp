@@ -70,10 +70,9 @@ void Evaluations::open(Instant now, CatchUpServer& snapshots) {
 bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   if (!fits_model(holdout.sums, run_.job.model)) {
     ++member.refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
-    run_.out.refuse(member.peer,
-                    {RefusalReason::Malformed,
-                     "what it says of its held-out samples is not of this job's classes",
-                     run_.replica.next_round()});
+    run_.out.refuse(member.peer, {RefusalReason::Malformed,
+                                  "its held-out results do not match the job's classes",
+                                  run_.replica.next_round()});
     return false;
   }
   const std::uint64_t told = member.data.held_out.value_or(0);

@@ -169,7 +169,7 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const Holdout& ho
 // Messages that only a coordinator sends.
 template <typename T>
 void RoundMachine::on_message(Instant now, const PeerId& peer, const T& /*message*/) {
-  on(now, PeerGarbage{peer, "a message that only a coordinator sends"});
+  on(now, PeerGarbage{peer, "unexpected message type from an agent"});
 }
 
 // --- the end --------------------------------------------------------------------------------

@@ -77,7 +77,7 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
     notes.push_back({NoteLevel::Warning,
                      "the starting model was trained on the columns " + names_text(file.columns) +
                          ", but this run has " + names_text(run.columns) +
-                         ": give them the same names, or the first layer has to learn anew"});
+                         ": give them the same names, or the first layer must be retrained"});
   if (!start.keeps_scales) return;
   const Normalisation of_data = run;
   keep_scales(known, file.mean, file.deviation, run.mean, run.deviation);

@@ -46,7 +46,7 @@ TEST_CASE("a board that gets too hot abstains, is seen to, and votes again when 
 
   warm.put_zone(0, "cpu-thermal", "60000");
   require_soon(scene, [&] { return agent(scene, 1).at("state") == "voting"; });
-  CHECK(agents[1].says("trains at full pace again"));
+  CHECK(agents[1].says("training at full speed again"));
   await_rounds(scene, coordinator, stands, 20);
   cool.put_zone(0, "cpu-thermal", "60000");
   finish_soon(scene, coordinator, agents);

@@ -124,7 +124,7 @@ TEST_CASE("a coordinator with other keys than those in the token is refused", "[
   coordinator = scene.start_and_wait();
   auto joining = scene.join(0, token);
   require_exit(scene, joining, 7);
-  CHECK(words_missing(joining.err(), {"does not have the coordinator's key"}) == "");
+  CHECK(words_missing(joining.err(), {"key does not match the token"}) == "");
 }
 
 TEST_CASE("a key file that others may read stops the board and the coordinator", "[system][keys]") {

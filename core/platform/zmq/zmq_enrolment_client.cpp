@@ -88,15 +88,13 @@ class Asker {
 
   Error other_key() const {
     return {ErrorKind::Denied, address_ +
-                                   ": the server there does not have the coordinator's key "
-                                   "that the token names; is the token of another coordinator, or "
-                                   "of one that has made new keys since?"};
+                                   ": the server's key does not match the token; the token is from "
+                                   "a different coordinator, or its keys have changed"};
   }
   Error no_answer() const {
-    return {ErrorKind::Unavailable,
-            address_ +
-                ": no answer; is the coordinator running, is the port open to this board, and does "
-                "a firewall stand between?"};
+    return {ErrorKind::Unavailable, address_ +
+                                        ": no answer; check that the coordinator is running and "
+                                        "that no firewall blocks the port"};
   }
 
   std::string address_;

@@ -149,7 +149,7 @@ TEST_CASE("the beginning and the end of a pause are logged once each", "[agent][
   allow(fixture, Pace::Full);
   note();
   CHECK(said == std::vector<std::string>{"pauses: too hot (82 C)", "slowed: under-voltage",
-                                         "trains at full pace again"});
+                                         "training at full speed again"});
 }
 
 }  // namespace signet

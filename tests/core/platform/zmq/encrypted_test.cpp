@@ -284,8 +284,8 @@ TEST_CASE("a board without an answer, or with one from another server, gets an e
                                        text_bytes("please"), kPatience);
   REQUIRE_FALSE(other);
   CHECK(other.error().kind == ErrorKind::Denied);
-  CHECK(words_missing(other.error().message,
-                      {enrolment_address, "does not have the coordinator's key"}) == "");
+  CHECK(words_missing(other.error().message, {enrolment_address, "key does not match the token"}) ==
+        "");
   const auto silent = request_enrolment({enrolment_address, fleet.server.public_key}, own,
                                         text_bytes("please"), std::chrono::milliseconds(200));
   REQUIRE_FALSE(silent);
