@@ -33,8 +33,9 @@ std::string shown_votes(const StatusAnswer& s) {
 
 std::string shown_ratio(const std::optional<double>& ratio) {
   if (!ratio) return "-";
-  return fmt::format("{:.1f}: the agents' data seem {}", *ratio,
-                     *ratio < DataLikeness::kUnequal ? "alike" : "to differ");
+  return fmt::format(
+      "{:.1f}: the agents' {}", *ratio,
+      *ratio < DataLikeness::kUnequal ? "losses are similar" : "data seem to differ");
 }
 
 std::string shown_state(const StatusAnswer& s) {

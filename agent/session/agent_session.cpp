@@ -235,7 +235,7 @@ void AgentSession::apply_pending(Instant now) {
     ++resyncs_;
     out_.note(NoteLevel::Warning, "this replica differs at round " +
                                       std::to_string(replica_->next_round().value) +
-                                      "; taking a snapshot");
+                                      "; fetching the coordinator's model");
     return;
   }
 }
@@ -435,7 +435,8 @@ void AgentSession::end_when_final(Instant now) {
     // The replica belongs to a history that the coordinator lost in a power cut and repeated.
     replica_bad_ = true;
     ++resyncs_;
-    out_.note(NoteLevel::Warning, "this replica is not the final one; taking a snapshot");
+    out_.note(NoteLevel::Warning,
+              "this replica is not the final one; fetching the coordinator's model");
     return advance(now);
   }
   if (equal && begun_)

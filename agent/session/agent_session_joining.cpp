@@ -92,7 +92,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                              "this board has privacy.epsilon_max, and refuses jobs without "
                              "privacy; set privacy.epsilon in the job");
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
-      return end_.refuse_job(welcome.run, "the private job asks for facts about the data");
+      return end_.refuse_job(welcome.run,
+                             "the job is private, but needs sizes or results from the data");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     // If only stop conditions or times have changed, data, replica and momentum are kept.
@@ -235,7 +236,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
     case RefusalReason::WrongDigest:
       replica_bad_ = true;
       ++resyncs_;
-      out_.note(NoteLevel::Warning, said + "; taking a snapshot");
+      out_.note(NoteLevel::Warning, said + "; fetching the coordinator's model");
       return advance(now);
     case RefusalReason::Malformed:
       if (!joining_.joined()) return end_.exit(Ending::Refused, said);

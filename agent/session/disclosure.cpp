@@ -49,8 +49,8 @@ struct Cause {
 constexpr auto kDataCauses = std::to_array<Cause>({
     {"data.path: is not set", "data.path is not set"},
     {"trainer.socket:", "trainer.socket is not set, or cannot be opened"},
-    {"a label of its own", "nearly each sample has a label of its own"},
-    {"a word of its own", "nearly each sample has a word of its own in a column"},
+    {"a label of its own", "nearly every sample has a label of its own"},
+    {"a word of its own", "nearly every sample has a word of its own in a column"},
     {"no sample has a class of the run", "no sample has a class of the run"},
     {"is not a number from", "a label is none of the job's classes"},
     {"is not a number", "a value is not a number"},
@@ -148,7 +148,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   }
   if (!begun_ && is_free_text(exact.classes.size(), exact.samples))
     return Error{ErrorKind::Mismatch,
-                 "nearly each sample has a label of its own (" +
+                 "nearly every sample has a label of its own (" +
                      std::to_string(exact.classes.size()) + " labels, " +
                      std::to_string(exact.samples) +
                      " samples), and \"gather\" would send them all; correct data.label in the "

@@ -40,8 +40,9 @@ void WaitingBoards::receive(Instant now, const PeerMessage& event, CoordinatorAc
   if (std::holds_alternative<Goodbye>(event.message)) return remove_peer(event.peer);
   const auto* hello = std::get_if<Hello>(&event.message);
   if (hello == nullptr) {
-    actions.emplace_back(
-        SendTo{event.peer, encode(Refuse{RefusalReason::UnknownPeer, "say hello first", {}})});
+    actions.emplace_back(SendTo{
+        event.peer,
+        encode(Refuse{RefusalReason::UnknownPeer, "unknown agent; send a hello first", {}})});
     return;
   }
   // Without keys, anybody can invent names.

@@ -102,8 +102,8 @@ void RoundMachine::on(Instant now, const PeerMessage& event) {
   // A new connection may have the routing id of a closed one. The member must therefore have the
   // name of the key.
   if (proven && hello == nullptr && member != nullptr && member->name != event.name)
-    return out_.refuse(event.peer,
-                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(event.peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                                    replica_.next_round()});
   if (member != nullptr) roster_.message_received(*member, now);
   // With keys, the name is that of the key, not that of the message.
   if (hello != nullptr) return join(now, event.peer, *hello, event.name);
@@ -155,14 +155,15 @@ void RoundMachine::on(Instant now, const StopRequested& /*event*/) {
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Tensors& report) {
   if (const Member* member = roster_.find(peer))
     return merger_.add(*member, report, out_.actions());
-  out_.refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+  out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                     replica_.next_round()});
 }
 
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Holdout& holdout) {
   Member* member = roster_.find(peer);
   if (member == nullptr)
-    return out_.refuse(peer,
-                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                              replica_.next_round()});
   if (evaluations_.add(now, *member, holdout)) check_stop(now);
 }
 

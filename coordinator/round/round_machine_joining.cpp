@@ -85,8 +85,8 @@ void RoundMachine::on(Instant /*now*/, const AgentRenamed& event) {
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUpRequest& request) {
   Member* member = roster_.find(peer);
   if (member == nullptr || !begun())
-    return out_.refuse(peer,
-                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                              replica_.next_round()});
   // The agent requests the update for its last vote: the broadcast did not arrive.
   if (request.has_replica && member->votes > 0 && request.next_round == member->vote.round)
     member->asked_since_vote = true;
@@ -94,21 +94,22 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
       !fetches_start(*member) && !std::exchange(member->differs, true) &&
       std::has_single_bit(++member->resyncs))
     out_.note_on_agent(AgentTopic::Snapshot, NoteLevel::Info,
-                       "agent " + member->name + " takes a snapshot");
+                       "agent " + member->name + " fetches the current model");
   for (auto& frames : catch_up_.answer(request, replica_, deadline_ms()))
     out_.add(SendTo{peer, std::move(frames)});
 }
 
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const FileRequest& request) {
   if (roster_.find(peer) != nullptr) return out_.send(peer, answer_file_request(job_, request));
-  out_.refuse(peer, {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+  out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                     replica_.next_round()});
 }
 
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbeat& beat) {
   Member* member = roster_.find(peer);
   if (member == nullptr)
-    return out_.refuse(peer,
-                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                              replica_.next_round()});
   member->busy = beat.activity == Activity::Training || beat.activity == Activity::CatchingUp;
   member->heat_c = beat.heat_c;
   member->load = beat.load;

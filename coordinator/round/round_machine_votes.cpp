@@ -67,8 +67,8 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote) {
   Member* member = roster_.find(peer);
   if (member == nullptr)
-    return out_.refuse(peer,
-                       {RefusalReason::UnknownPeer, "say hello first", replica_.next_round()});
+    return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
+                              replica_.next_round()});
   if (auto objection = objection_to(*member, vote)) {
     const RefusalReason reason = objection->reason;
     // Agents of signet 0.1.0 fetch a given model after their first vote was refused.

@@ -21,7 +21,7 @@ namespace {
 constexpr std::uint64_t kSizingFailuresLogged = 64;
 
 Refuse hello_needed() {
-  return {RefusalReason::UnknownPeer, "say hello first", {}};
+  return {RefusalReason::UnknownPeer, "unknown agent; send a hello first", {}};
 }
 
 }  // namespace

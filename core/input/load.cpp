@@ -124,8 +124,8 @@ class DatasetBuilder final : public RowSink {
     const std::uint64_t own = sharded_ ? expected_ / storage_.shards + 1 : expected_;
     const std::size_t width = element_count(shape_).value_or(0);
     // The estimate for a compressed file may be far too high.
-    const auto rows =
-        static_cast<std::size_t>(std::min<std::uint64_t>(own, (std::size_t{1} << 28) / width));
+    const auto rows = static_cast<std::size_t>(
+        std::min<std::uint64_t>(own, (std::size_t{1} << 28) / std::max<std::size_t>(width, 1)));
     if (of_bytes) return bytes_.emplace(width, storage_).prepare(rows);
     floats_.emplace(width, storage_).prepare(rows);
   }

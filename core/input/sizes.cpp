@@ -57,14 +57,14 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
     return " (" + std::to_string(names.size()) + " in " + std::to_string(samples) + " samples); ";
   };
   if (is_free_text(sizes.classes.size(), samples))
-    return Error{ErrorKind::Mismatch, path + ": nearly each sample has a label of its own" +
+    return Error{ErrorKind::Mismatch, path + ": nearly every sample has a label of its own" +
                                           counts(sizes.classes) +
                                           "correct data.label in the job, or list the classes in "
                                           "data.classes"};
   for (const auto& [column, words] : sizes.words)
     if (is_free_text(words.size(), samples))
       return Error{ErrorKind::Mismatch,
-                   path + ": nearly each sample has a word of its own in the column " +
+                   path + ": nearly every sample has a word of its own in the column " +
                        quoted_text(column) + counts(words) +
                        "list the words in data.categories, or ignore the column"};
   return {};

@@ -233,7 +233,7 @@ class CarryCheck final : public RuleCheck {
     CarryState saved = state_;
     const auto other = saved.restore(state);
     if (!other || (state_.means && !saved.means)) {
-      closed.complain("is saved with a state of the carry that cannot be read");
+      closed.complain("has an unreadable saved carry state");
       return {};
     }
     if (closed.step && state_.carries()) {

@@ -174,7 +174,7 @@ class RemainderCheck final : public RuleCheck {
     const auto parts = split_state(state);
     VoteFeedback saved = feedback_;
     if (!parts || !saved.restore(parts->second)) {
-      closed.complain("is saved with a feedback that cannot be read");
+      closed.complain("has an unreadable saved vote feedback");
       return {};
     }
     if (!closed.step) return majority_->check(closed, parts->first);

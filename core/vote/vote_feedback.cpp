@@ -180,7 +180,7 @@ Status VoteFeedback::restore(ByteView state) {
       !std::isfinite(from_bfloat16(numbers.first_width)))
     return Error{ErrorKind::Corrupt, "the saved margin or width of votes is out of range"};
   if (numbers.paid > (due ? kPaidMax : 0) || numbers.up > (due ? kUpMax : 0))
-    return Error{ErrorKind::Corrupt, "what saved remainders of votes have to pay is out of range"};
+    return Error{ErrorKind::Corrupt, "the saved step of the vote remainders is out of range"};
   words_ = std::make_shared<Words>(planes / sizeof(Word));
   if (planes > 0) std::memcpy(words_->data(), state.data() + sizeof numbers, planes);
   foresees_ = false;

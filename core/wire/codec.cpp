@@ -354,7 +354,7 @@ Result<Message> read(const fb::Welcome& t) {
   m.name = short_text_of(t.name());
   m.digest = t.digest();
   if (!(t.holdout() >= 0 && t.holdout() < 1))
-    return malformed("welcome: a share of held-out samples is from 0 to below 1");
+    return malformed("welcome: the holdout must be from 0 to below 1");
   m.holdout = t.holdout();
   const auto terms = terms_of(t);
   if (!terms) return terms.error();
@@ -399,7 +399,7 @@ Result<Message> read(const fb::Vote& t) {
   if (m.epsilon && !(*m.epsilon >= 0 && std::isfinite(*m.epsilon)))
     return malformed("vote: an epsilon must be finite, and not negative");
   if (!(std::abs(m.agreement.value_or(0)) <= 1))
-    return malformed("vote: an agreement is from -1 to 1");
+    return malformed("vote: the agreement must be from -1 to 1");
   // A number that is not finite would spoil the mean over all agents.
   if (m.abstention == Abstention::None &&
       !(std::isfinite(m.local) && std::isfinite(m.cross) && std::isfinite(m.loss) &&
@@ -492,26 +492,26 @@ Result<Message> read_header(ByteView frame) {
   const AlignedHeader header(frame);
   if (header.is(fb::JoinIdentifier())) {
     const auto* root = header.open<fb::Join>(fb::JoinIdentifier());
-    if (root == nullptr) return malformed("join message: the verifier refused it");
+    if (root == nullptr) return malformed("join message: invalid FlatBuffers data");
     if (const auto* t = root->body_as_Hello()) return read(*t);
     if (const auto* t = root->body_as_Welcome()) return read(*t);
     if (const auto* t = root->body_as_Refuse()) return read(*t);
   } else if (header.is(fb::RoundIdentifier())) {
     const auto* root = header.open<fb::Round>(fb::RoundIdentifier());
-    if (root == nullptr) return malformed("round message: the verifier refused it");
+    if (root == nullptr) return malformed("round message: invalid FlatBuffers data");
     if (const auto* t = root->body_as_Vote()) return read(*t);
     if (const auto* t = root->body_as_Update()) return read(*t);
     if (const auto* t = root->body_as_Holdout()) return read(*t);
   } else if (header.is(fb::CatchUpIdentifier())) {
     const auto* root = header.open<fb::CatchUp>(fb::CatchUpIdentifier());
-    if (root == nullptr) return malformed("catch-up message: the verifier refused it");
+    if (root == nullptr) return malformed("catch-up message: invalid FlatBuffers data");
     if (const auto* t = root->body_as_CatchUpRequest()) return read(*t);
     if (const auto* t = root->body_as_SnapshotChunk()) return read(*t);
     if (const auto* t = root->body_as_FileRequest()) return read(*t);
     if (const auto* t = root->body_as_FileChunk()) return read(*t);
   } else if (header.is(fb::PresenceIdentifier())) {
     const auto* root = header.open<fb::Presence>(fb::PresenceIdentifier());
-    if (root == nullptr) return malformed("presence message: the verifier refused it");
+    if (root == nullptr) return malformed("presence message: invalid FlatBuffers data");
     if (const auto* t = root->body_as_Heartbeat()) return read(*t);
     if (const auto* t = root->body_as_Goodbye()) return read(*t);
   }

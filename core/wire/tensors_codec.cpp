@@ -66,7 +66,7 @@ Result<Tensors> decode_tensors(ByteView frame) {
   const AlignedHeader header(frame);
   const auto* root = header.open<fb::Tensors>(fb::TensorsIdentifier(), kTablesMax);
   if (root == nullptr || root->matching() > static_cast<std::uint8_t>(TensorMatching::ByPosition))
-    return Error{ErrorKind::Malformed, "tensors: the verifier refused them"};
+    return Error{ErrorKind::Malformed, "tensors: invalid FlatBuffers data"};
   if (decoded_bytes(*root->parameters()) + decoded_bytes(*root->buffers()) > kTensorBytesMax)
     return Error{ErrorKind::Malformed,
                  "tensors: more than " + std::to_string(kTensorBytesMax) + " bytes"};

@@ -42,7 +42,7 @@ def check_back(coordinator):
 def check_no_resync(fleet):
     """Agents follow by updates alone: one that is ahead of the saved rounds would need a snapshot."""
     for process in fleet.agents.values():
-        taken = re.search(r"taking a snapshot|caught up by snapshot", text_of(process))
+        taken = re.search(r"fetching the coordinator's model|caught up by snapshot", text_of(process))
         require(taken is None, f"{process.log}: an agent was ahead of what was saved")
 
 
