@@ -115,6 +115,9 @@ step_ansible_again() {
 
   begin_step "an invalid setting is refused, and a valid one applied"
   expect_play_refused 'training.batsh' -e '{"signet_agent_config": {"training": {"batsh": 16}}}'
+  in_home "no budget" 'printf "[privacy]\nepsilon_max = 4\n" >>/etc/signet/agent.toml'
+  expect_play_refused '"msg": "agent.toml has privacy.epsilon_max'
+  inside sed -i /epsilon_max/d /etc/signet/agent.toml
   expect_undisturbed "an invalid setting" "$pid"
   expect_play "new settings" -e '{"signet_agent_config": {"coordinator": "tcp://localhost:7300",
     "data": {"rename": {"CO₂ \"a\"": "co2", "b": "c"}}, "guest": {"load": 0.99}, "training": {"batch": 16}}}'

@@ -66,7 +66,7 @@ TEST_CASE("agents that join together are saved in one transaction", "[coordinato
   REQUIRE((*store)->save_agents(agents));
   CHECK((*store)->agents()->size() == 256);
   // Each transaction appends at least one page of 4 KiB to the log.
-  CHECK(std::filesystem::file_size(folder / "state-wal") < 16 * 4096);
+  CHECK(std::filesystem::file_size(folder / "state-wal") < std::uintmax_t{16} * 4096);
 }
 
 TEST_CASE("the connections of a large fleet do not count as a flood", "[coordinator][fleet]") {
