@@ -41,6 +41,7 @@ void RoundMachine::on(Instant /*now*/, const PeerGone& event) {
 void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello) {
   const bool was_ready = member.ready;
   if (!admission_.accept_data(member, hello, normalisation_)) return wait_for_fewer(now);
+  if (!was_ready) member.last_answer = now;  // its absence is no delay of a vote
   if (admission_.expected().remove(member.name)) {
     roster_.await(member);
     // The agent has to catch up before it votes, so the deadline starts again.

@@ -52,7 +52,8 @@ TEST_CASE("parse_idx names the bytes expected and there", "[core][data][idx]") {
                "the file is truncated: copy it again"});
   Bytes longer = test::make_idx_labels(std::vector<std::uint8_t>{1, 2});
   longer.push_back(std::byte{0});
-  check_fails(parse_idx(longer, "l"), ErrorKind::Malformed, {"l: 10 bytes", "11 there", "more"});
+  check_fails(parse_idx(longer, "l"), ErrorKind::Malformed,
+              {"l: 10 bytes", "11 there", "extra bytes"});
 }
 
 TEST_CASE("parse_idx refuses every shortened file", "[core][data][idx]") {
