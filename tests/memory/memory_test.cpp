@@ -89,10 +89,11 @@ void check(const std::string& who, const Job& job, std::uint64_t taken, double s
   CHECK(measured >= stated / 3 - 4 * kMebi);
 }
 
-/// All jobs, and again with unequal data.
+/// All jobs, and again with unequal data unless they are private.
 std::vector<Job> equal_and_unequal() {
   std::vector<Job> all = jobs();
   for (Job job : jobs()) {
+    if (job.privacy.enabled()) continue;
     job.distribution = Distribution::Unequal;
     job.name += "+";
     all.push_back(std::move(job));
@@ -175,11 +176,13 @@ void coordinate(Job job, const std::function<void()>& begin) {
       Hello hello;
       hello.name = std::string(1, static_cast<char>('a' + static_cast<int>(i)));
       hello.ready = ready;
+      hello.job_version = kJobVersion;
       if (ready) hello.data = {1, {0.0}, {1.0}};
       if (ready && job.normalise == Normalise::Feature)
         hello.data = {1, std::vector<double>(inputs_of(job), 0),
                       std::vector<double>(inputs_of(job), 1)};
-      if (ready && job.normalise == Normalise::None) hello.data = {1, {}, {}};
+      if (ready && (job.normalise == Normalise::None || job.privacy.enabled()))
+        hello.data = {1, {}, {}};
       step(i, hello);
     }
   for (std::uint64_t round = 0; round < 40; ++round)

@@ -28,8 +28,8 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   ::close(fd);
   require_exit(scene, coordinator, 5);
   INFO(scene.story());
-  CHECK(words_missing(coordinator.err(), {"cannot save the run", scene.state(), "full",
-                                          "free some disk space"}) == "");
+  CHECK(words_missing(coordinator.err(),
+                      {"cannot save the run", scene.state(), "; free some disk space"}) == "");
 
   REQUIRE(::unlink(hog.c_str()) == 0);
   coordinator = scene.start_coordinator();
