@@ -23,6 +23,8 @@ fi
 # Packages that are installed there start no services.
 printf '#!/bin/sh\nexit 101\n' >"$dir/usr/sbin/policy-rc.d"
 chmod 755 "$dir/usr/sbin/policy-rc.d"
+# systemd-analyze needs this folder, and an ordinary user cannot create it.
+mkdir -p "$dir/run/systemd"
 
 mount --bind "$dir" "$dir"
 mount -t tmpfs tmpfs "$dir/tmp"
