@@ -28,9 +28,11 @@ signet_mutant(publish-before-save "an update is told before it is saved"
   coordinator/round/round_machine_rounds.cpp
 [[
   out_.add(std::move(save));
+  adapt_deadline_length();
   publish(message_of(*update, run_, deadline_ms()));
 ]]
 [[
+  adapt_deadline_length();
   publish(message_of(*update, run_, deadline_ms()));
   out_.add(std::move(save));
 ]])
@@ -153,7 +155,8 @@ signet_mutant(no-deadline "a round waits for everybody"
 signet_mutant(deadline-not-renewed "a round without a quorum does not look again later"
   coordinator/round/round_machine_rounds.cpp
 [[  note_wait();
-  round_.deadline = now + deadline_length();]]
+  adapt_deadline_length();
+  round_.deadline = now + deadline_length_;]]
 [[  note_wait();]])
 signet_mutant(pause-is-an-answer-for-good "an agent that paused may not vote in the round any more"
   coordinator/round/round_machine_votes.cpp

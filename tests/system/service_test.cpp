@@ -127,7 +127,7 @@ TEST_CASE("a coordinator that loads data requests more time, and is ready when i
   const SlowFile labels(scene.data() + "/t10k-labels-idx1-ubyte");
   auto coordinator = scene.start_coordinator();  // after a failure, and a wait of a second
   ::unsetenv("RUNTIME_DIRECTORY");
-  require_soon(scene, [&] { return manager.heard("STATUS=waits 1 s"); });
+  require_soon(scene, [&] { return manager.heard("STATUS=waiting 1 s"); });
   require_soon(scene, [&] { return manager.heard("EXTEND_TIMEOUT_USEC="); });
   nap(1500);  // It has waited, and reads the labels.
   CHECK_FALSE(manager.heard("READY=1"));

@@ -25,7 +25,7 @@ step_first_boot() {
     mkdir -p /boot/firmware /media
     ln -s /boot/firmware /media/bootfs
     systemctl disable signet-serve'
-  inside install -D -m 644 /root/train.csv "$agent_data/train.csv"
+  in_home "the data cannot be copied" "install -D -m 644 train.csv $agent_data/train.csv"
   run_guide card "$root" $fleet_guide
   stop_serving
   leave_device reboot
@@ -69,7 +69,7 @@ step_ansible_login() {
 # Runs the guide's command with all output, and fails the test if a token is in it or in the journal.
 play() { # [OPTION...]
   local code=0
-  inside env HOME=/root bash -c "cd ~; $(commands_of $fleet_guide ansible) -vvv --diff \"\$@\"" play "$@" \
+  inside bash -c "export HOME=~root; cd ~; $(commands_of $fleet_guide ansible) -vvv --diff \"\$@\"" play "$@" \
     >"$device_work/play.log" 2>&1 </dev/null || code=$?
   if { cat "$device_work/play.log" && inside journalctl --no-pager; } | grep -E 'signet1[a-z2-7]{40}' >/dev/null; then
     device_fail "a token is in the output of Ansible or in the journal"
@@ -93,8 +93,8 @@ step_ansible_join() {
   expect "--check has installed the agent" test ! -e "$device_disk/usr/bin/signet-agent"
   in_home "no token" 'mv token token.valid; signet token --uses 5 --expires 1s --address tcp://laptop.local:7300 >token'
   expect_play_refused '"msg": ".*token 2 has expired'
-  inside mv /root/token.valid /root/token
-  inside install -D -m 644 /root/train.csv "$agent_data/train.csv"
+  in_home "no token" 'mv token.valid token'
+  in_home "the data cannot be copied" "install -D -m 644 train.csv $agent_data/train.csv"
   inside touch $fleet_ledger
   expect_play "the first run"
   expect_soon "the board is not connected" 30 agent_is board idle
@@ -107,7 +107,7 @@ step_ansible_again() {
   local pid
   begin_step "a second run changes nothing, and needs no token"
   pid=$(property signet-agent MainPID)
-  inside rm /root/token
+  in_home "no token" 'rm token'
   expect_play "the second run"
   grep -qE '^board +: ok=[0-9]+ +changed=0 ' "$device_work/play.log" || play_failed "the second run has changed something"
   expect_undisturbed "the second run" "$pid"
