@@ -1,7 +1,6 @@
 #include "agent/data/data_file.hpp"
 
 #include <array>
-#include <cstdlib>
 #include <filesystem>
 #include <random>
 #include <system_error>
@@ -10,14 +9,10 @@
 #include "core/base/digest.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/process/environment.hpp"
 
 namespace signet {
 namespace main_data_file {
-
-std::string value_of(const char* variable) {
-  const char* value = std::getenv(variable);
-  return value == nullptr ? "" : value;
-}
 
 std::string in_megabytes(std::uint64_t bytes) {
   return std::to_string(bytes / 1'000'000) + " MB";
@@ -78,10 +73,8 @@ Status DataFile::keep(const std::string& path) {
 }
 
 Result<std::string> data_file_folder() {
-  using main_data_file::value_of;
-  if (const std::string state = value_of("STATE_DIRECTORY"); !state.empty()) return state;
-  std::string folder = value_of("XDG_CACHE_HOME");
-  if (folder.empty() && !value_of("HOME").empty()) folder = value_of("HOME") + "/.cache";
+  if (const std::string state = service_state_folder(); !state.empty()) return state;
+  std::string folder = user_cache_folder();
   if (folder.empty())
     return Error{
         ErrorKind::Missing,
@@ -103,7 +96,7 @@ void remove_unfinished_data_files(const std::string& folder) {
 }
 
 std::string kept_data_file() {
-  const std::string state = main_data_file::value_of("STATE_DIRECTORY");
+  const std::string state = service_state_folder();
   return state.empty() ? "" : state + "/data.cache";
 }
 

@@ -1,6 +1,5 @@
 #include "agent/doctor/last_refusal.hpp"
 
-#include <cstdlib>
 #include <filesystem>
 #include <system_error>
 
@@ -8,6 +7,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/environment.hpp"
 
 namespace signet {
 
@@ -15,16 +15,9 @@ namespace last_refusal_detail {
 
 constexpr std::size_t kNoteBytesMax = 4096;
 
-std::string variable(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 std::string cache_folder() {
-  if (const std::string cache = variable("XDG_CACHE_HOME"); !cache.empty())
-    return cache + "/signet-agent";
-  const std::string home = variable("HOME");
-  return home.empty() ? "" : home + "/.cache/signet-agent";
+  const std::string caches = user_cache_folder();
+  return caches.empty() ? "" : caches + "/signet-agent";
 }
 
 }  // namespace last_refusal_detail

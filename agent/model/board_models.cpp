@@ -1,31 +1,26 @@
 #include "agent/model/board_models.hpp"
 
-#include <cstdlib>
 #include <filesystem>
 
 #include "core/base/name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/environment.hpp"
 
 namespace signet {
 
 namespace {
 
-/// "" without a service.
-std::string state_folder() {
-  const char* folder = std::getenv("STATE_DIRECTORY");
-  return folder == nullptr ? "" : folder;
-}
-
 std::string newest_path(const ModelRules& rules, const std::string& agent_name) {
   if (!rules.file.empty()) return rules.file;
-  if (!state_folder().empty()) return state_folder() + "/model.safetensors";
+  if (!service_state_folder().empty()) return service_state_folder() + "/model.safetensors";
   // The coordinator may have chosen the name.
   return (is_name(agent_name) ? agent_name : "model") + std::string(kModelSuffix);
 }
 
 void report_failure(const std::string& path, const Error& error) {
-  const bool in_sandbox = !state_folder().empty() && !path.starts_with(state_folder() + "/");
+  const bool in_sandbox =
+      !service_state_folder().empty() && !path.starts_with(service_state_folder() + "/");
   const std::string remedy =
       error.kind == ErrorKind::Mismatch ? ""
       : in_sandbox ? "; a service may only write there after `systemctl edit signet-agent` with "
@@ -38,7 +33,7 @@ void report_failure(const std::string& path, const Error& error) {
 }  // namespace
 
 BoardModels::BoardModels(const ModelRules& rules, const std::string& agent_name)
-    : copies_newest_(!rules.file.empty() || !state_folder().empty()),
+    : copies_newest_(!rules.file.empty() || !service_state_folder().empty()),
       // Programs of other users read the files of a service.
       options_{.onnx = rules.onnx, .is_public = copies_newest_},
       newest_(newest_path(rules, agent_name), options_) {}

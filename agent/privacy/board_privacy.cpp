@@ -1,6 +1,5 @@
 #include "agent/privacy/board_privacy.hpp"
 
-#include <cstdlib>
 #include <optional>
 #include <utility>
 
@@ -9,6 +8,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/environment.hpp"
 
 namespace signet {
 
@@ -48,8 +48,7 @@ std::string ledger_path(const PrivacyRules& rules, const std::string& state_fold
 }
 
 Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
-  const char* folder = std::getenv("STATE_DIRECTORY");
-  const std::string path = ledger_path(rules, folder == nullptr ? "" : folder);
+  const std::string path = ledger_path(rules, service_state_folder());
   if (path.empty() && rules.epsilon_max)
     return Error{ErrorKind::Missing,
                  "privacy.ledger: is not set, but privacy.epsilon_max needs it when the agent does "

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,17 +16,13 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/environment.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
 namespace feature_cache_detail {
 
 constexpr std::string_view kSuffix = ".features";
-
-std::string variable(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
 
 /// Identifies the contents of a file without reading it; none if it is no regular file.
 std::optional<std::uint64_t> key_of(const std::string& path) {
@@ -154,10 +149,8 @@ class RecordFile final : public FeatureCache {
 }  // namespace feature_cache_detail
 
 Result<std::string> feature_cache_folder() {
-  using feature_cache_detail::variable;
-  if (std::string state = variable("STATE_DIRECTORY"); !state.empty()) return state;
-  std::string caches = variable("XDG_CACHE_HOME");
-  if (caches.empty() && !variable("HOME").empty()) caches = variable("HOME") + "/.cache";
+  if (std::string state = service_state_folder(); !state.empty()) return state;
+  const std::string caches = user_cache_folder();
   if (caches.empty()) return Error{ErrorKind::Missing, "neither XDG_CACHE_HOME nor HOME is set"};
   for (const std::string& folder : {caches, caches + "/signet"})
     if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST)
