@@ -323,7 +323,9 @@ std::optional<Failure> prepare_run(Run& run) {
   if (run.job.normalise == Normalise::Board)
     if (const auto possible = explain_board_scales(run); !possible)
       return Failure{ExitCode::Configuration, possible.error()};
-  if (!run.evaluator && !run.job.evaluate.holdout)
+  if (!run.evaluator && run.job.privacy.enabled())
+    log_info("there are no test data, so the model will not be evaluated: give some with --data");
+  else if (!run.evaluator && !run.job.evaluate.holdout)
     log_info(
         "there are no test data, so the model will not be evaluated: {}set evaluate.holdout = 0.1 "
         "in the job",

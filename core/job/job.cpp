@@ -290,8 +290,9 @@ Status check_test_data(const Job& job, bool has_test_data) {
   if (has_test_data || job.evaluate.holdout) return {};
   if (!job.stop.target_accuracy && !job.stop.patience) return {};
   return Error{ErrorKind::Mismatch,
-               "stop.target_accuracy and stop.patience need test data; give --data, set "
-               "evaluate.holdout = 0.1 in the job, or remove these keys"};
+               std::string("stop.target_accuracy and stop.patience need test data; give --data, ") +
+                   (job.privacy.enabled() ? "" : "set evaluate.holdout = 0.1 in the job, ") +
+                   "or remove these keys"};
 }
 
 std::size_t normalised_count(const Job& job) {

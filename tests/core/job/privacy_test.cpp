@@ -94,6 +94,11 @@ TEST_CASE("privacy settings without an epsilon are an error, and the rounds cann
         std::string::npos);
   const Job job = *parse_job(text + "privacy.epsilon = 1\n", "job");
   const Job longer = *with_overrides(job, {{}, {}, 2000});
+  Job patient = job;
+  patient.stop.patience = 3;
+  CHECK(check_test_data(patient, false)
+            .error()
+            .message.ends_with("give --data, or remove these keys"));
   CHECK(changed_keys(job, longer) == std::vector<std::string>{"stop.rounds"});
   const PrivacyPlan plan = privacy_plan(longer).value_or(PrivacyPlan());
   CHECK(plan.mechanism.sample_rate == 0.02);

@@ -32,7 +32,7 @@ function showQuality(run, boards) {
     else if (!evaluated && run.status.state === "killed")
         showAnswer("quality", "off", "Not known", "The run was interrupted before its last model was evaluated.");
     else if (!evaluated)
-        showAnswer("quality", "off", "Not known", "The last model was not evaluated. That needs test data, or evaluate.holdout = 0.1 in the job.");
+        showAnswer("quality", "off", "Not known", `The last model was not evaluated. That needs test data${run.status.privacy_epsilon === null ? ", or evaluate.holdout = 0.1 in the job" : ""}.`);
     else if (weak.length > 0)
         showAnswer("quality", "wait", figure, worse.join(" "));
     else if (q.trivial === "")

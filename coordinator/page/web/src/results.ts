@@ -32,7 +32,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.${outvoted}`];
   if (q.warnings.length > 0) showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", [...q.warnings, ...worse].join(" "));
   else if (!evaluated && run.status.state === "killed") showAnswer("quality", "off", "Not known", "The run was interrupted before its last model was evaluated.");
-  else if (!evaluated) showAnswer("quality", "off", "Not known", "The last model was not evaluated. That needs test data, or evaluate.holdout = 0.1 in the job.");
+  else if (!evaluated) showAnswer("quality", "off", "Not known", `The last model was not evaluated. That needs test data${run.status.privacy_epsilon === null ? ", or evaluate.holdout = 0.1 in the job" : ""}.`);
   else if (weak.length > 0) showAnswer("quality", "wait", figure, worse.join(" "));
   else if (q.trivial === "") showAnswer("quality", "off", figure, "There is no trivial answer to compare with.");
   else showAnswer("quality", "good", figure, "It is at least as good as the trivial answer.");
