@@ -82,7 +82,7 @@ struct StatusAnswer {
   std::vector<ColumnDifference> differences;  ///< the largest first
   std::string best_model;  ///< path of an earlier model with a better result than `model`, or ""
   std::optional<double> best_accuracy, best_loss;  ///< of best_model
-  /// Of a private job: its limits, and the largest epsilon that a board has spent in this run.
+  /// The limits of a private job, and the largest epsilon that a board has spent in this run.
   std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
 };
 

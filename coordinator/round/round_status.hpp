@@ -45,7 +45,7 @@ struct RoundStatus {
   std::optional<double> loss_ratio;
   /// Refused messages since this process started.
   std::map<RefusalReason, std::uint64_t> refused;
-  /// Of a private job: its limits, and the largest epsilon that a board has spent.
+  /// The limits of a private job, and the largest epsilon that a board has spent.
   std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
   double elapsed_s = 0;   ///< training time, over all restarts
   std::string why_ended;  ///< empty while the run continues

@@ -33,7 +33,7 @@ const ColumnRange* format_range(const DataSpec& data) {
 /// Adds the moments of a uniform distribution.
 void add_moments(const ColumnRange* range, std::vector<float>& means,
                  std::vector<float>& deviations) {
-  SIGNET_CHECK(range != nullptr, "check_privacy() has found a range for each column");
+  SIGNET_CHECK(range != nullptr, "privacy_conflicts() has found a range for each column");
   means.push_back(static_cast<float>((range->low + range->high) / 2));
   deviations.push_back(static_cast<float>((range->high - range->low) / (2 * std::numbers::sqrt3)));
 }

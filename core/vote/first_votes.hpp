@@ -22,8 +22,7 @@ namespace signet {
 ///
 /// Two figures separate the causes. VoterTrust estimates how often a voter is right from the
 /// mismatches between voters. Its steadiness is how often it repeats its own signs: random votes do
-/// not, whereas an honest agent with other data does. tests/remarks measures the error rates, and
-/// docs/reliability.md states them.
+/// not, whereas an honest agent with other data does. tests/remarks measures the error rates.
 ///
 /// Cost of observe(): that of VoterTrust, for at most kVotersMost voters. Memory: at most 32 KiB
 /// per voter, released after the last of these rounds. Deterministic; not thread-safe.

@@ -11,7 +11,7 @@
 
 namespace signet::bench {
 
-/// What the boards of one process share.
+/// Settings and state that the boards of one process share.
 struct BoardSite {
   std::string coordinator, server_key;
   zmq::context_t context{1, 65'535};

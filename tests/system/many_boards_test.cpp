@@ -41,7 +41,7 @@ Process boot_card(KeysScene& scene, int code, const std::string& timeout_s = "60
   return joining;
 }
 
-/// What a board with a new key is told over the port of agents; "" if it is enrolled.
+/// Asks to enrol a new key over the agents' port. Returns the refusal, or "" if it is enrolled.
 std::string ask_to_join(const JoinToken& token) {
   const JoinKey key = join_key_of(hash_secret(token.secret));
   KeyPair keys;

@@ -1,4 +1,4 @@
-// What a board sends in a private job, with its real readers, learner and session.
+// Tests the messages of a board in a private job, using the real readers, learner and session.
 #include <string>
 #include <vector>
 
