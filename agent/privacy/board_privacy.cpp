@@ -93,7 +93,7 @@ void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
-        "this board has too few samples for the job: the noise will hide nearly all that its {} "
+        "this board has too few samples for the job: the noise will hide most of what its {} "
         "samples could teach. It needs {} at least, and ten times as many for a good model; "
         "collect more, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);

@@ -70,8 +70,7 @@ double coarse_mean_square(std::span<const float> values) {
 }
 
 // Over a run, the clipped gradients of a fleet add up to agents * votes * sample_rate * samples at
-// most, and its noise to noise * sqrt(agents * votes * dimension). Models stay near guessing unless
-// the first is at least as large as the second.
+// most, and its noise to noise * sqrt(agents * votes * dimension). The result makes both equal.
 std::size_t samples_needed(const PrivacyPlan& plan, std::size_t dimension, std::size_t agents) {
   const double votes = static_cast<double>(agents) * static_cast<double>(plan.votes);
   const double samples = plan.mechanism.noise / plan.mechanism.sample_rate *

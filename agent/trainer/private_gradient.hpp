@@ -38,8 +38,8 @@ PrivateGradient private_gradient(Mechanism mechanism, const ModelSpec& model,
 /// The mean square of a private gradient, rounded to 12 bits. Noise alone gives about 1.
 double coarse_mean_square(std::span<const float> values);
 
-/// A board needs about this number of samples to teach a model with `dimension` trained parameters
-/// anything, in a fleet of `agents` like it.
+/// With fewer samples on each of `agents` boards, the noise of a run outweighs its gradients.
+/// `dimension` is the number of trained parameters.
 std::size_t samples_needed(const PrivacyPlan& plan, std::size_t dimension, std::size_t agents);
 
 }  // namespace signet
