@@ -23,6 +23,8 @@ constexpr int kEnrolmentQueue = 4;      // queued messages per board
 constexpr int kWaitingRequests = 64;    // for enrolment, of all boards
 constexpr int kSubscriptionMax = 4096;  // bytes; ours have 1, handshakes fewer than 1000
 // Connections that wait to be accepted, as after a restart. Linux limits it to net.core.somaxconn.
+// Only with keys: without them, each stranger's connection may bring a full queue of messages, and
+// libzmq's default of 100 slows their arrival.
 constexpr int kBacklog = 65'535;
 
 /// libzmq deletes any file at the path before it listens there.
@@ -210,13 +212,13 @@ class Coordinator final : public CoordinatorTransport {
     if (options.encryption) {
       serve_encrypted(router, options.encryption->keys, kAgentsDomain);
       serve_encrypted(updates, options.encryption->keys, kFleetDomain);
+      for (zmq::socket_t* socket : {&router, &updates}) socket->set(opt::backlog, kBacklog);
       zmq::socket_t enrolment(*context_, zmq::socket_type::router);
       set_common_options(enrolment, kEnrolmentMax, kEnrolmentQueue, frame_extra_);
       enrolment.set(opt::router_mandatory, true);
       serve_encrypted(enrolment, options.encryption->keys, kEnrolmentDomain);
       enrolment_socket_.open(std::move(enrolment), frame_extra_);
     }
-    for (zmq::socket_t* socket : {&router, &updates}) socket->set(opt::backlog, kBacklog);
     router_.open(std::move(router), frame_extra_);
     updates_.open(std::move(updates));
   }
