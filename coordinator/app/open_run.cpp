@@ -136,7 +136,7 @@ bool has_begun(Store& store) {
 Result<std::optional<Job>> saved_job(const Run& run) {
   const std::string state = state_path(run.config, run.job);
   if (run.options.fresh || !exists(state)) return std::optional<Job>();
-  const auto store = open_saved_run(state);
+  const auto store = run.options.check ? open_unless_running(state) : open_saved_run(state);
   if (!store && store.error().kind == ErrorKind::Unavailable && run.options.check)
     return std::optional<Job>();
   if (!store) return store.error();

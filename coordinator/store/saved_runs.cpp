@@ -12,6 +12,7 @@
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/store/run_folders.hpp"
 #include "coordinator/store/set_aside.hpp"
+#include "coordinator/store/sqlite_store.hpp"
 #include "core/export/model_files.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
@@ -70,19 +71,28 @@ RunResult unreadable(const std::string& id, const Error& error) {
   return run;
 }
 
-}  // namespace saved_run_detail
-
-Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file) {
+Result<std::shared_ptr<Store>> open_file_or_copy(const std::string& state_file,
+                                                 const SqliteOptions& options) {
   const Status writable = check_writable(state_file);
-  if (!writable && writable.error().kind == ErrorKind::Denied)
-    return saved_run_detail::open_copy(state_file);
-  auto store = Store::open(state_file, Durability::Snapshot);
+  if (!writable && writable.error().kind == ErrorKind::Denied) return open_copy(state_file);
+  auto store = open_sqlite_store(state_file, Durability::Snapshot, options);
   if (!store) return store.error();
   return std::shared_ptr<Store>(*std::move(store));
 }
 
+}  // namespace saved_run_detail
+
+Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file) {
+  return saved_run_detail::open_file_or_copy(state_file, {});
+}
+
+Result<std::shared_ptr<Store>> open_unless_running(const std::string& state_file) {
+  constexpr std::chrono::milliseconds kForAnotherReader{200};
+  return saved_run_detail::open_file_or_copy(state_file, {.lock_wait = kForAnotherReader});
+}
+
 Result<SavedRun> read_saved_run(const std::string& state_file) {
-  auto store = open_saved_run(state_file);
+  auto store = open_unless_running(state_file);
   if (!store && store.error().kind == ErrorKind::Unavailable)
     return Error{ErrorKind::Unavailable,
                  state_file +

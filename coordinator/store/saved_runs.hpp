@@ -16,6 +16,9 @@ namespace signet {
 /// Store::open().
 Result<std::shared_ptr<Store>> open_saved_run(const std::string& state_file);
 
+/// Like open_saved_run(), for a file that a coordinator may be using: fails without a long wait.
+Result<std::shared_ptr<Store>> open_unless_running(const std::string& state_file);
+
 /// State of a run without a coordinator, from its state file.
 struct SavedRun {
   StatusAnswer status;

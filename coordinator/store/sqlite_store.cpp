@@ -132,12 +132,12 @@ class SqliteStore final : public Store {
 };
 
 Status SqliteStore::start(Durability durability, const SqliteOptions& options) {
-  // The timeout is for short accesses by other tools, not for another coordinator. Without the
-  // exclusive mode, SQLite would need shared memory beside the file. The rollback journal of a new
-  // file must be deleted permanently: if it reappeared after a power cut, SQLite would undo the
-  // run.
-  if (auto set = file_.execute("PRAGMA busy_timeout = 200; PRAGMA locking_mode = EXCLUSIVE;"
-                               " PRAGMA synchronous = EXTRA");
+  // Without the exclusive mode, SQLite would need shared memory beside the file. The rollback
+  // journal of a new file must be deleted permanently: if it reappeared after a power cut, SQLite
+  // would undo the run.
+  if (auto set =
+          file_.execute("PRAGMA busy_timeout = " + std::to_string(options.lock_wait.count()) +
+                        "; PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = EXTRA");
       !set)
     return set;
   if (file_.read_only())

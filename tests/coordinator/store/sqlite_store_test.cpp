@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <thread>
 
 #include "coordinator/store/sqlite_handle.hpp"
 #include "coordinator/store/sqlite_schema.hpp"
@@ -147,6 +148,17 @@ TEST_CASE("a round whose bytes rotted is Corrupt and named", "[coordinator][stor
     CHECK(words_missing(visited.error().message,
                         {folder / "state", "round 6", "checksum", "restore a copy"}) == "");
   }
+}
+
+TEST_CASE("a coordinator waits for a reader that has its state file", "[coordinator][store]") {
+  const TemporaryFolder folder;
+  auto reader = Store::open(folder / "state", Durability::Snapshot);
+  REQUIRE(reader);
+  const std::jthread reading([&] {
+    std::this_thread::sleep_for(std::chrono::milliseconds(400));
+    reader->reset();
+  });
+  CHECK(Store::open(folder / "state", Durability::Round));
 }
 
 TEST_CASE("an incomplete snapshot is ignored", "[coordinator][store]") {
