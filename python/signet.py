@@ -130,15 +130,20 @@ class Trainer:
         start = np.array(parameters, np.float64).reshape(-1)
         gradient = mean(start)[0].reshape(-1)
 
-        def slope(at: int) -> float:
+        def slope(at: int, step: float) -> float:
             above, below = start.copy(), start.copy()
-            step = 1e-6 * max(1.0, abs(float(start[at])))
+            step *= max(1.0, abs(float(start[at])))
             above[at] += step
             below[at] -= step
             return (mean(above)[1] - mean(below)[1]) / (above[at] - below[at])
 
+        def compared(at: int) -> Tuple[float, float]:
+            # The larger step may cross a kink, as of a ReLU; the smaller has more rounding error.
+            value = float(gradient[at])
+            return min(slope(at, 1e-6), slope(at, 1e-8), key=lambda one: abs(one - value)), value
+
         drawn = np.random.default_rng(seed).integers(start.size, size=coordinates)
-        return _largest_error([(slope(int(at)), float(gradient[at])) for at in drawn])
+        return _largest_error([compared(int(at)) for at in drawn])
 
     def _finish(self, agent: _Agent, about: dict[str, Any]) -> None:
         """If the run ends with this trainer's last round, it still needs the statistics."""

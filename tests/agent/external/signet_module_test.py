@@ -68,6 +68,12 @@ class Checks(unittest.TestCase):
 
         self.assertAlmostEqual(signet.Trainer(doubled, 3, 10).check(at), 0.5, places=5)
 
+    def test_a_kink_beside_the_parameters_is_no_error(self):
+        def relu(weights, about):
+            return signet.Part((weights > 0).astype(float), float(np.maximum(weights, 0).sum()), 1)
+
+        self.assertLess(signet.Trainer(relu, 2, 10).check(np.array([3e-7, 0.5])), 1e-6)
+
 
 if __name__ == "__main__":
     unittest.main()
