@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""One fault in each of many short runs, and what it cost: the table of docs/reliability.md. See ./dev help.
+"""Injects one fault in each of many short runs, and prints its cost. See ./dev help and docs/reliability.md.
 
 The cost is the longest time without a new round while the fault lasts; waits are the defaults of a job.
 """
