@@ -115,7 +115,7 @@ std::variant<FleetCommand, ExitNow> FleetCommandOptions::command() const {
   if (raw_->rename_command->parsed()) command.order = raw_->rename;
   const bool makes = !make.name.empty() || !make.addresses.empty() || raw_->uses || raw_->expires;
   if ((raw_->list ? 1 : 0) + (raw_->withdraw ? 1 : 0) + (makes ? 1 : 0) > 1)
-    append_line(message, "--list, --revoke and the options of a new token do not go together");
+    append_line(message, "--list, --revoke and the options of a new token cannot be combined");
   if (raw_->list) command.order = ListTokens{};
   if (raw_->withdraw) {
     std::optional<std::int64_t> number;

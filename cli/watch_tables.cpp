@@ -193,7 +193,7 @@ std::string status_table(const StatusAnswer& s) {
   std::string text = table_row("job", s.job) + table_row("run", shown_run(s)) +
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
-  if (!s.waiting.empty()) text += table_row("why it waits", s.waiting);
+  if (!s.waiting.empty()) text += table_row("reason", s.waiting);
   text += optional_row("PROBLEM", s.problem);
   const bool runs = is_open_state(s.state);
   text += table_row("agents",

@@ -33,7 +33,8 @@ PackedVote pack_signs(std::span<const float> values, std::uint64_t seed) {
 }
 
 PackedVote majority_of(std::span<const PackedVote> votes, std::size_t count, std::uint64_t seed) {
-  if (votes.empty() || count == 0) throw SignetError("a majority needs a vote and a value");
+  if (votes.empty() || count == 0)
+    throw SignetError("a majority needs at least one vote with at least one value");
   std::vector<SignVector> signs;  // The tally keeps pointers to them.
   signs.reserve(votes.size());
   for (const PackedVote& vote : votes) signs.push_back(library_vote_detail::signs_of(vote, count));

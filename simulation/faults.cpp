@@ -79,7 +79,7 @@ Result<Fault> parse_fault(std::string_view text) {
       }
   }
   return Error{ErrorKind::Malformed, "'" + std::string(text) +
-                                         "' is no fault; expected KIND:SUBJECT:COUNT, such as "
+                                         "' is not a fault; expected KIND:SUBJECT:COUNT, such as "
                                          "loss:2:17 or store-crash:coordinator:3"};
 }
 

@@ -81,7 +81,8 @@ BoardState BoardWatch::see(const GuestRules& rules) {
 // The user has configured this rule: warns each time the state becomes unknown.
 void BoardWatch::remark_on_metered(const Status& known) {
   if (!known && !metered_warned_)
-    log_warning("guest.metered: {}; taken as not metered", known.error().message);
+    log_warning("guest.metered: {}; assuming that the connection is not metered",
+                known.error().message);
   metered_warned_ = !known;
 }
 

@@ -82,17 +82,17 @@ CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
       ->allow_extra_args(false)
       ->excludes(token);
   join->add_option("--config", options.config_file,
-                   "Configuration file to write; default: /etc/signet/agent.toml. The key pair "
-                   "goes beside it")
+                   "Configuration file to write; default: /etc/signet/agent.toml. The key pair is "
+                   "saved next to it")
       ->type_name("FILE");
   join->add_option("--name", options.name,
-                   "Name in the fleet; default: the token's, else the host's name")
+                   "Name of this board; default: the name in the token, or the host name")
       ->type_name("NAME");
   join->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
       ->type_name("DIR");
   join->add_flag("--no-start", do_not_start, "Do not enable or start the service");
   join->add_option("--timeout-s", options.timeout_s,
-                   "Wait so many seconds for the coordinator; default: 60")
+                   "Time in seconds to wait for the coordinator; default: 60")
       ->type_name("S")
       ->check(CLI::Range(0.1, 3600.0));
   join->set_version_flag("--version", std::string("signet-agent ") + kVersion);

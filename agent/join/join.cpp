@@ -76,7 +76,8 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   const std::string by_hand = "signet-agent run --config " + options.config_file;
   if (config.data_path.empty() && config.trainer_socket.empty()) {
     log_warning(
-        "set path in [data] of {} to this board's training data; then start it: {}. For a model of "
+        "set path in [data] of {} to this board's training data, then start the agent: {}. For a "
+        "model of "
         "your own, add --trainer COMMAND instead",
         options.config_file, by_hand);
     return ExitCode::Done;
@@ -84,12 +85,12 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   // The service only reads its default configuration file.
   const bool of_service = options.config_file == JoinOptions{}.config_file;
   if (!options.start || !of_service || !is_root() || !exists("/run/systemd/system")) {
-    log_info("start it: {}", by_hand);
+    log_info("start the agent: {}", by_hand);
     return ExitCode::Done;
   }
   if (auto started = start_service(); !started)
     return join_failed(ExitCode::Other, started.error());
-  log_info("{} runs, and starts with the board", kService);
+  log_info("{} is running, and starts at boot", kService);
   return ExitCode::Done;
 }
 
@@ -169,7 +170,7 @@ ExitCode join_with_file(JoinOptions& options) {
         {erased.error().kind, erased.error().message +
                                   "\nthe board has joined, but the token is still in " + *file +
                                   "; delete that file"});
-  log_info("{} is deleted", *file);
+  log_info("{} was deleted", *file);
   return ExitCode::Done;
 }
 

@@ -50,7 +50,7 @@ Status check_not_joined(const AgentConfig& before, const std::string& config_fil
   if (before.server_key.empty()) return {};
   return Error{ErrorKind::Denied, config_file +
                                       ": this board has joined a fleet already; to join " +
-                                      "anew, delete this file and " + key_path_of(config_file)};
+                                      "again, delete this file and " + key_path_of(config_file)};
 }
 
 }  // namespace signet

@@ -72,8 +72,8 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
   if (!learner && has_limit_ && !is_independent_of_samples(learner.error(), job)) {
     log_error_lines(learner.error().message);
     log_error(
-        "this board votes on noise alone, and spends its privacy budget, because the error could "
-        "reveal a sample; correct the data or the job, and restart the agent");
+        "this board votes on noise alone, and spends its privacy budget, because reporting the "
+        "error could reveal a sample; correct the data or the job, and restart the agent");
     learner = Learner::without_data(job, name);
   }
   if (!learner) return learner;

@@ -344,7 +344,7 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
     return Failure{code_of(run, state.error()),
                    about_file(state_path(run.config, run.job), state.error())};
   if (state->next_round > RoundId{0})
-    log_info("going on with run {} at round {}", to_hex(state->run.value), state->next_round.value);
+    log_info("resuming run {} at round {}", to_hex(state->run.value), state->next_round.value);
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
       return Failure{ExitCode::Data,

@@ -12,9 +12,10 @@ namespace {
 
 std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) {
   if (!std::holds_alternative<StopRun>(order))
-    return order_failed({ErrorKind::Denied,
-                         "it was started with `run`, and trains only that job; `signet-coordinator "
-                         "serve` takes one job after another"});
+    return order_failed(
+        {ErrorKind::Denied,
+         "this coordinator was started with `run`, and trains only that job; `signet-coordinator "
+         "serve` takes one job after another"});
   log_info("stopping the run on request; the same command continues it");
   service.order_stop(true);
   return std::nullopt;

@@ -129,7 +129,7 @@ void Server::continue_active_run() {
   if (number && *number == 0) return;
   auto request = number ? folders_.request(*number) : number.error();
   if (!request) {
-    log_error("the last run is not continued: {}", request.error().message);
+    log_error("cannot resume the last run: {}", request.error().message);
     return idle_->set_problem(request.error().message);
   }
   task_ = Task{*number, std::move(*request), false};
@@ -259,7 +259,7 @@ void Server::finish(bool may_continue, const std::string& problem) {
     if (auto saved = folders_.set_active(0); !saved) log_error("{}", saved.error().message);
   const bool retries = may_continue && !problem.empty();
   retry_at_ = retries ? steady_now() + kRetryAfter : kNever;
-  if (retries) log_warning("{} is tried again in a minute", run_name(number));
+  if (retries) log_warning("retrying {} in a minute", run_name(number));
   service_.order_stop(false);
   idle_->set_starting(std::nullopt);
   idle_->set_problem(retries ? problem : "");

@@ -89,7 +89,7 @@ Status Service::open_control() {
   const std::string path = control_path(config_, {});
   remove_dead_sockets(folder_of(path), ".signet" + std::string(kControlSuffix));
   if (auto opened = transport_->open_control(path); !opened) return opened;
-  log_info("signet status and agents may ask at {}", path);
+  log_info("the control socket is {}", path);
   return {};
 }
 

@@ -87,7 +87,7 @@ Result<SavedResults> saved_results(Store& store) {
 Result<StatusAnswer> answer_saved_status(Store& store) {
   const auto header = store.header();
   if (!header) return header.error();
-  if (!*header) return Error{ErrorKind::Missing, "no run was begun in this state file"};
+  if (!*header) return Error{ErrorKind::Missing, "this state file contains no run"};
   const auto job = parse_job((*header)->job_text, "saved job");
   if (!job) return job.error();
   StatusAnswer answer;

@@ -40,7 +40,8 @@ Result<AgentsAnswer> read_agents(std::string_view answer) {
   for (const Json& one : *agents)
     if (auto read = read_agent(one, result.agents.emplace_back()); !read) return read.error();
   // More agents can only be requested after the last name.
-  if (result.more && result.agents.empty()) return no_answer("more agents than it tells");
+  if (result.more && result.agents.empty())
+    return no_answer("\"more\" is true, but there are no agents");
   return result;
 }
 

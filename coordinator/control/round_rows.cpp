@@ -100,7 +100,8 @@ Result<RoundRows> read_rounds(std::string_view answer) {
     each_round_field(rows.rounds.emplace_back(), fields);
     if (!fields.wrong.empty()) return no_answer("\"" + fields.wrong + "\" is missing or wrong");
   }
-  if (rows.more && rows.rounds.empty()) return no_answer("more rounds than it has");
+  if (rows.more && rows.rounds.empty())
+    return no_answer("\"more\" is true, but there are no rounds");
   return rows;
 }
 

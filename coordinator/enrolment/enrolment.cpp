@@ -123,9 +123,9 @@ Enrolment::Decision Enrolment::decide(const std::string& key, const EnrolRequest
                                       std::int64_t unix_time) const {
   if (request.version != kEnrolmentProtocol)
     return refusal(EnrolVerdict::Version,
-                   "this coordinator enrols boards by version " +
-                       std::to_string(kEnrolmentProtocol) + ", the board asks by version " +
-                       std::to_string(request.version) + "; use programs of one release");
+                   "this coordinator uses enrolment protocol " +
+                       std::to_string(kEnrolmentProtocol) + ", but the board uses " +
+                       std::to_string(request.version) + "; use the same release on both");
   const FleetToken* token = token_of(hash_secret(request.secret));
   if (token == nullptr)
     return refusal(EnrolVerdict::BadToken,

@@ -50,7 +50,7 @@ EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRe
   if (auto saved = change(*decision.change); !saved) {
     if (logged_refusals_.admits(now)) note = "a board was not enrolled: " + saved.error().message;
     return {kEnrolmentProtocol, EnrolVerdict::TryLater, "",
-            "the coordinator could not save it; its log says why"};
+            "the coordinator could not save the enrolment; its log says why"};
   }
   note = enrolled_note(decision.answer.name, *fleet_.token_of(hash_secret(request.secret)));
   return decision.answer;

@@ -161,7 +161,7 @@ std::optional<Note> DataComparison::compare_losses(const Roster::Participants& p
   if (!advises_ || !likeness_.unequal()) return std::nullopt;
   advises_ = false;
   return Note{NoteLevel::Warning,
-              "the agents' data seem to differ in kind: some consistently have a larger loss than "
+              "the agents' data seem to differ: some consistently have a larger loss than "
               "others; data.distribution = \"unequal\" or \"auto\" handles this"};
 }
 

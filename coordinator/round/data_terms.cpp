@@ -58,8 +58,7 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
                   " samples and " + std::to_string(terms.entries));
   if (terms.targets_scaled != 0 && data.target_mean.size() != terms.targets_scaled)
     return misfit("has " + std::to_string(data.target_mean.size()) +
-                  " targets that it can normalise, and the run " +
-                  std::to_string(terms.targets_scaled) +
+                  " targets to normalise, but the run has " + std::to_string(terms.targets_scaled) +
                   "; if its version is older than the coordinator's, update it");
   std::vector<std::string> classes = terms.classes;
   add_classes(data.classes, classes);
@@ -68,8 +67,8 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
     return misfit(
         "has the classes " + names_text(data.classes) + "; the run has " +
         names_text(terms.classes) +
-        (full ? ", and its model can tell only " + std::to_string(terms.classes_max) +
-                    " apart: correct the labels, or give the last layer more units"
+        (full ? ", and its model has room for only " + std::to_string(terms.classes_max) +
+                    " classes: correct the labels, or give the last layer more units"
               : ", which were gathered when it began: correct the labels, or start a new run"));
   auto ordered = in_order(data, terms.columns);
   if (!ordered) return misfit("has other columns: " + ordered.error().message);

@@ -123,10 +123,10 @@ bool Evaluations::close() {
 bool Evaluations::compare(const BoardEvaluation& closed) {
   const auto verdict = holdout_best_.judge(run_.job.model.loss, closed.boards);
   if (verdict == HoldoutBest::Verdict::Anew)
-    run_.out.note(NoteLevel::Info,
-                  "after round " + std::to_string(closed.round.value) +
-                      " mostly other boards evaluated the model, so the search for the best model "
-                      "starts again");
+    run_.out.note(NoteLevel::Info, "after round " + std::to_string(closed.round.value) +
+                                       " the set of boards that evaluate the model has changed, so "
+                                       "the search for the best model "
+                                       "starts again");
   best_ = holdout_best_.evaluation();
   run_.out.add(SaveHoldout{holdout_best_.state()});
   return verdict != HoldoutBest::Verdict::NotBetter;

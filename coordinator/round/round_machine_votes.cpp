@@ -44,13 +44,13 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
   if (vote.round > open)
     return no(RefusalReason::EarlyVote, "round " + std::to_string(vote.round.value) +
                                             " is not open yet; round " +
-                                            std::to_string(open.value) + " is");
+                                            std::to_string(open.value) + " is open");
   if (member.answered && !member.paused)
     return no(RefusalReason::RepeatedVote, "already voted in this round");
   if (vote.digest != replica_.digest())
-    return no(RefusalReason::WrongDigest, "voted at parameters " + to_hex(vote.digest) + "; x_" +
-                                              std::to_string(open.value) + " is " +
-                                              to_hex(replica_.digest()));
+    return no(RefusalReason::WrongDigest,
+              "voted on the model " + to_hex(vote.digest) + ", but the model of round " +
+                  std::to_string(open.value) + " is " + to_hex(replica_.digest()));
   if (vote.abstention != Abstention::None) return std::nullopt;
   if (vote.signs.size() != sign_bytes(replica_.signs_count()))
     return no(RefusalReason::Malformed, std::to_string(vote.signs.size()) +
@@ -60,7 +60,8 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
   if (!vote.overflows.empty() && vote.overflows.size() != overflow_bytes(replica_.signs_count()))
     return no(RefusalReason::Malformed, "the overflows do not fit the number of parameters");
   if (!vote.abstained.empty() && job_.training.zero != ZeroRule::Abstain)
-    return no(RefusalReason::Malformed, "abstentions, but the job's zero rule is not 'abstain'");
+    return no(RefusalReason::Malformed,
+              "the vote has abstentions, but training.zero is not 'abstain'");
   return std::nullopt;
 }
 

@@ -98,7 +98,7 @@ Status SqliteFleetStore::start() {
   if (*tables == 0) return create();
   const auto application = number_of("PRAGMA application_id");
   if (!application) return application.error();
-  if (*application != kApplicationId) return not_a_fleet_file("is no fleet file of Signet");
+  if (*application != kApplicationId) return not_a_fleet_file("is not a Signet fleet file");
   const auto version = number_of("PRAGMA user_version");
   if (!version) return version.error();
   if (*version != kVersion)

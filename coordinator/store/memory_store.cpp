@@ -69,7 +69,7 @@ Result<std::optional<RunHeader>> MemoryStore::header() {
 }
 
 Status MemoryStore::begin_run(const RunHeader& header) {
-  if (disk_->written_.header) return corrupt_memory("a run has begun in it before");
+  if (disk_->written_.header) return corrupt_memory("it already contains a run");
   if (auto room = take_room(); !room) return room;
   disk_->written_.header = header;
   synchronise();
@@ -77,14 +77,14 @@ Status MemoryStore::begin_run(const RunHeader& header) {
 }
 
 Status MemoryStore::save_normalisation(ByteView normalisation) {
-  if (!disk_->written_.header) return corrupt_memory("no run has begun in it");
+  if (!disk_->written_.header) return corrupt_memory("it contains no run");
   if (auto room = take_room(); !room) return room;
   disk_->written_.header->normalisation = to_bytes(normalisation);
   return {};
 }
 
 Status MemoryStore::save_job(const std::string& job_text) {
-  if (!disk_->written_.header) return corrupt_memory("no run has begun in it");
+  if (!disk_->written_.header) return corrupt_memory("it contains no run");
   if (auto room = take_room(); !room) return room;
   disk_->written_.header->job_text = job_text;
   return {};

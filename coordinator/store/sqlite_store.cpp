@@ -103,7 +103,7 @@ class SqliteStore final : public Store {
                                          "; restore a copy, or move the file away to start over"};
   }
   Status change_run(Status changed) const {
-    if (changed && file_.rows_changed() == 0) return corrupt("no run has begun in it");
+    if (changed && file_.rows_changed() == 0) return corrupt("it contains no run");
     return changed;
   }
   Result<std::optional<RoundId>> last_in_file();
@@ -199,7 +199,7 @@ Result<std::optional<RunHeader>> SqliteStore::header() {
 Status SqliteStore::begin_run(const RunHeader& header) {
   const auto present = this->header();
   if (!present) return present.error();
-  if (*present) return corrupt("a run has begun in it before");
+  if (*present) return corrupt("it already contains a run");
   if (auto saved =
           file_.run("INSERT INTO run (id, run, job, dimension, normalisation)"
                     " VALUES (1, ?, ?, ?, ?)",

@@ -29,9 +29,9 @@ const char* objection_to_host(std::string_view host) {
   if (!std::ranges::all_of(host, [marks](char c) {
         return is_letter_or_digit(c) || marks.find(c) != std::string_view::npos;
       }))
-    return "its host has a character that hosts cannot have";
+    return "its host contains an invalid character";
   if (!bracketed && !is_letter_or_digit(host.front()))
-    return "its host begins with a character that hosts cannot begin with";
+    return "its host begins with an invalid character";
   return nullptr;
 }
 

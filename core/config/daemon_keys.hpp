@@ -37,7 +37,7 @@ Status set_over(const KeyTable<S>& keys, std::initializer_list<Override> overrid
 template <typename S>
 void add_log_level(KeyTable<S>& keys) {
   keys.template word<std::string>(
-          {"log.level", "Least severe events to log."},
+          {"log.level", "Minimum level of the messages to log."},
           {{"debug", "debug"}, {"info", "info"}, {"warning", "warning"}, {"error", "error"}},
           [](auto& c) -> auto& { return c.log_level; })
       .may_change = true;

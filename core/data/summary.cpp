@@ -113,7 +113,7 @@ std::optional<Error> check_parts(std::span<const DataSummary> parts) {
     if (part.variance.size() != part.mean.size())
       return Error{ErrorKind::Mismatch, name + " has " + std::to_string(part.mean.size()) +
                                             " means and " + std::to_string(part.variance.size()) +
-                                            " variances; both must be as many"};
+                                            " variances; these numbers must be equal"};
     if (part.mean.size() != parts[0].mean.size())
       return Error{ErrorKind::Mismatch, name + " has " + std::to_string(part.mean.size()) +
                                             " entries, summary 0 has " +
@@ -382,11 +382,13 @@ Status check_normalisation(const DataSummary& summary, const Normalisation& norm
   const std::size_t entries = normalisation.mean.size();
   if (entries > 1 && entries != features)
     return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(entries) +
-                                          " features came for data of " + std::to_string(features)};
+                                          " features does not fit data with " +
+                                          std::to_string(features)};
   const std::size_t scaled = normalisation.target_mean.size();
   if (scaled != 0 && scaled != targets)
     return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(scaled) +
-                                          " targets came for data of " + std::to_string(targets)};
+                                          " targets does not fit data with " +
+                                          std::to_string(targets)};
   if (auto ordered = in_order(summary, normalisation.columns); !ordered) return ordered.error();
   return {};
 }

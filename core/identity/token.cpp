@@ -145,10 +145,10 @@ std::string to_text(const JoinToken& token) {
 Result<JoinToken> parse_token(std::string_view text) {
   const std::string tidy = tidied(text);
   if (!tidy.starts_with(kPrefix) || tidy.size() <= kPrefix.size())
-    return bad_token("is none: it begins with signet1, as `signet token` prints it");
+    return bad_token("does not begin with signet1; copy it as `signet token` prints it");
   std::string_view rest = std::string_view(tidy).substr(kPrefix.size());
   if (!rest.starts_with(kTokenVersion))
-    return bad_token("is of another version than this program reads; use programs of one release");
+    return bad_token("has an unsupported version; use the same release as the coordinator");
   const auto bytes = from_base32(rest.substr(kTokenVersion.size()));
   const std::string damaged = "is damaged: a part is missing or wrong; copy all of it again";
   if (!bytes || bytes->size() < kSumBytes) return bad_token(damaged);

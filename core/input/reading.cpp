@@ -48,7 +48,7 @@ void Reading::remark(const std::string& text) {
 
 Error out_of_memory(const std::string& file) {
   return {ErrorKind::Full, file +
-                               ": there is not enough memory to read it; use fewer data, or on a "
+                               ": there is not enough memory to read it; use less data, or on a "
                                "board lower data.memory"};
 }
 

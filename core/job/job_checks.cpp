@@ -233,14 +233,14 @@ void check_training(const Job& job, Rules& rules) {
   rules.need(!told || job.rate.value > 0, {"rate.value", "rate.controller"},
              std::string("is missing, but rate.controller = ") +
                  (kind == ControllerKind::Cosine ? "\"cosine\"" : "\"fixed\"") +
-                 " needs it: the rate, such as 0.0003");
+                 " needs a learning rate, such as 0.0003");
   rules.need(told || kind == ControllerKind::InverseSqrt || job.rate.value == 0,
              {"rate.value", "rate.controller"},
              "is given, but only rate.controller = \"fixed\", \"cosine\" and \"inverse_sqrt\" use "
              "it: leave it out");
   const bool carries = vote_feedback(job) == FeedbackKind::Carry;
   rules.need(!carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
-             "is mismatch, but votes with a carry do not show who is right: use equal");
+             "is mismatch, which cannot be combined with votes with a carry: use equal");
   rules.need(!carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
              "is abstain, but votes with a carry have a sign for each parameter: use random");
   // With auto, the data may be found to be unequal.

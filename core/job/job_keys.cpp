@@ -37,7 +37,7 @@ KeyInfo input_info() {
   info.type = "list of integers";
   info.allowed = "1 to 3 of 1 to 65536 values";
   info.unit = "values";
-  info.default_text = "that of the boards' samples";
+  info.default_text = "the shape of the boards' samples";
   return info;
 }
 

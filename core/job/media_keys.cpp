@@ -90,7 +90,7 @@ Key<Job> backbone_input_key() {
                "[3, 160, 160]"};
   info.type = "list of integers";
   info.allowed = "1 or 3 channels, and a height and width of 1 to 2048";
-  info.default_text = "that of its file, else [3, 224, 224]";
+  info.default_text = "from the backbone file, else [3, 224, 224]";
   return {info, read_backbone_input,
           [](const Job& job) { return sizes_text(job.data.media.backbone_input); }};
 }
@@ -150,7 +150,7 @@ void add_backbone_keys(config::KeyTable<Job>& keys) {
   config::KeyInfo digest{"model.backbone_digest",
                          "Expected digest of the backbone file; it is saved with the run.",
                          "\"0123456789abcdef\""};
-  digest.default_text = "that of its file";
+  digest.default_text = "computed from the file";
   const auto is_digest = [](std::string_view text) {
     return text.size() == 16 && text.find_first_not_of("0123456789abcdef") == text.npos;
   };

@@ -84,13 +84,14 @@ std::vector<std::size_t> shape_of(const DataSpec& data) {
 void add_privacy_keys(config::KeyTable<Job>& keys) {
   keys.number(
       {"privacy.epsilon",
-       "Train with differential privacy: the limit of the whole run. A smaller value protects "
+       "Enables differential privacy, with this epsilon for the whole run. A smaller value "
+       "protects "
        "each sample better, and costs more accuracy.",
        "3"},
       {0.05, 100, ""}, [](auto& job) -> auto& { return job.privacy.epsilon; });
   keys.number(
           {"privacy.delta",
-           "Probability that the limit does not hold. Keep it below 1 / samples of a board.",
+           "Probability that the guarantee does not hold. Keep it below 1 / samples of a board.",
            "1e-6"},
           {1e-12, 0.01, ""}, [](auto& job) -> auto& { return job.privacy.delta; })
       .default_text = "1e-5";

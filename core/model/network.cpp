@@ -228,8 +228,8 @@ Status Network::append(std::unique_ptr<Layer> layer, const std::vector<LayerSpec
     const std::size_t size = elements_of(block.shape);
     if (size > kElementsMax - dimension_) {
       return model_error(layer_place(specs[index], index) +
-                         ": with it the model has more than the " + std::to_string(kElementsMax) +
-                         " parameters allowed");
+                         ": with this layer, the model has more than the " +
+                         std::to_string(kElementsMax) + " parameters allowed");
     }
     blocks_.push_back({prefix + std::string(block.role), block.shape, dimension_, size});
     body_->bounds.push_back(starting_bound(block, is_before_relu(specs, index)));

@@ -90,7 +90,7 @@ Status set_log_level(std::string_view name) {
     return {};
   }
   return Error{ErrorKind::Malformed, "log level \"" + std::string(name) +
-                                         "\" is none of debug, info, warning, error, off"};
+                                         "\" is not one of debug, info, warning, error, off"};
 }
 
 bool log_enabled(LogLevel level) {

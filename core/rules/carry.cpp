@@ -205,10 +205,10 @@ class CarryRule final : public CountingRule {
     state_.begin_search();
     const bool throughout = disagreement.own - disagreement.between > Disagreement::kMeanExcess;
     notes.push_back({NoteLevel::Info,
-                     "the agents' data differ: their signs mismatch in " +
-                         mismatch_text(disagreement.between) + ", those of " +
-                         (throughout ? "each agent's" : "one agent's") + " own micro-batches in " +
+                     "the agents' data differ: " + mismatch_text(disagreement.between) +
+                         " of the signs differ between agents, but only " +
                          mismatch_text(throughout ? disagreement.own : disagreement.highest) +
+                         " within the batches of " + (throughout ? "each agent" : "one agent") +
                          "; votes with a carry replace the plain majority from round " +
                          std::to_string(round.value + 1 + VoteMeans::kProbes)});
   }

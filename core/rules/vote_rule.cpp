@@ -17,7 +17,7 @@ Result<std::pair<ByteView, ByteView>> split_state(ByteView state) {
   std::uint32_t size = 0;
   if (state.size() >= sizeof size) std::memcpy(&size, state.data(), sizeof size);
   if (state.size() < sizeof size || state.size() - sizeof size < size)
-    return Error{ErrorKind::Corrupt, "the saved state of rate and weights is cut off"};
+    return Error{ErrorKind::Corrupt, "the saved state of rate and weights is truncated"};
   return std::pair(state.subspan(sizeof size, size), state.subspan(sizeof size + size));
 }
 

@@ -18,7 +18,7 @@ std::string text_in(const flatbuffers::String* text) {
 }
 
 Error no_enrolment(const char* what) {
-  return {ErrorKind::Malformed, std::string("the bytes are no ") + what + " of an enrolment"};
+  return {ErrorKind::Malformed, std::string("invalid enrolment ") + what};
 }
 
 }  // namespace

@@ -63,7 +63,8 @@ int main(int argc, char** argv) {
   Figure1 figure;
   std::size_t threads = 2;
   CLI::App app("Writes the data of figure 1 of the MH-signSGD paper as JSON.");
-  app.add_option("--seed", figure.seed, "Of starting points and noise")->capture_default_str();
+  app.add_option("--seed", figure.seed, "Seed of the starting points and the noise")
+      ->capture_default_str();
   app.add_option("--iterations", figure.iterations)
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();

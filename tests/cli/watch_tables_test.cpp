@@ -43,7 +43,7 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
                        "3.14e-04\n", "0.5000\n", "87.12 %\n",
                        "loss ratio                   7.2: the agents' data seem to differ\n",
                        "up 1.5 MB, down 0 B\n", "1:01\n"}) == "");
-  CHECK(collecting.find("why it waits") == std::string::npos);
+  CHECK(collecting.find("reason") == std::string::npos);
   CHECK(collecting.find("messages refused") == std::string::npos);
   status.refused = {{"late vote", 2}, {"malformed", 7}};
   CHECK(words_missing(status_table(status), {"messages refused", "2 late vote, 7 malformed\n"}) ==

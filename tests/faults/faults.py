@@ -63,7 +63,7 @@ def coordinator_killed(fleet, seconds):
     fleet.coordinator.wait()
     fleet.start_coordinator()
     pause = longest_pause(fleet, seconds)
-    require("going on with run" in text_of(fleet.coordinator), "a run goes on where it was")
+    require("resuming run" in text_of(fleet.coordinator), "a run goes on where it was")
     require(fleet.must_round() > before, "a run goes on where it was")
     return pause, "all agents came back"
 

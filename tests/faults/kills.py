@@ -29,7 +29,7 @@ def await_instant(fleet, rng, since):
 
 def goes_on_at(coordinator):
     """Where a coordinator that was started after a kill said that it goes on; None if it did not live to say so."""
-    found = re.search(r"going on with run .* at round (\d+)", text_of(coordinator))
+    found = re.search(r"resuming run .* at round (\d+)", text_of(coordinator))
     return int(found[1]) if found else None
 
 

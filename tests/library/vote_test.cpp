@@ -52,7 +52,8 @@ TEST_CASE("votes that cannot be used are refused with the reason", "[library]") 
   CHECK_THROWS_WITH(pack_signs({}, 1), "there are no values to pack");
   CHECK_THROWS_WITH(pack_signs(odd, 1),
                     "value 1 is not finite and has no sign; leave this vote out");
-  CHECK_THROWS_WITH(majority_of({}, 9, 1), "a majority needs a vote and a value");
+  CHECK_THROWS_WITH(majority_of({}, 9, 1),
+                    "a majority needs at least one vote with at least one value");
   CHECK_THROWS_WITH(majority_of(votes, 9, 1), "1 bytes of signs; dimension 9 needs 2");
   CHECK_THROWS_WITH(apply_vote(parameters, 1, bits({1})), "1 bytes of signs; dimension 9 needs 2");
   CHECK_THROWS_WITH(apply_vote(parameters, odd[1], bits({1, 0})), "the rate is not finite");

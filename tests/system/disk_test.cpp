@@ -35,7 +35,7 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   coordinator = scene.start_coordinator();
   await_rounds(scene, coordinator, round, 50);
   const auto ending = finish_soon(scene, coordinator, agents);
-  CHECK(coordinator.says("going on with run"));
+  CHECK(coordinator.says("resuming run"));
   check_as_undisturbed(knobs, ending.stopped);
 }
 

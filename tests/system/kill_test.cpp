@@ -37,7 +37,7 @@ TEST_CASE("a coordinator killed five times ends at the digest of an undisturbed 
     coordinator.kill();
     coordinator = scene.start_coordinator();
     require_soon(scene, [&] { return coordinator.says("agents may join"); });
-    CHECK(coordinator.says("going on with run"));
+    CHECK(coordinator.says("resuming run"));
   }
   const auto figures = require_finish(scene, coordinator, agents);
   CHECK(figures.at("rounds") == knobs.rounds);

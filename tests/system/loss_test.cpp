@@ -76,7 +76,7 @@ TEST_CASE("a coordinator that is stopped exits with code 0 and continues at the 
     coordinator = scene.start_coordinator();
     require_soon(scene, [&] { return coordinator.says("agents may join"); });
     CHECK(words_missing(coordinator.err(),
-                        {"going on with run",
+                        {"resuming run",
                          "at round " + std::to_string(stopped.at("rounds").get<int>()) + "\n"}) ==
           "");
   }

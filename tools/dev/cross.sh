@@ -83,7 +83,7 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
     case $1 in
       --no-tests) tests=no ;;
       --repository | --key)
-        [[ -n ${2:-} ]] || fail_usage "$1 wants a value"
+        [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --key ]]; then key=$2; else repository=$(absolute_path "$2"); fi
         shift
         ;;

@@ -153,7 +153,7 @@ read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
       amd64 | arm64 | armhf) device_arch=$1 ;;
       --daily) device_daily=yes ;;
       --release | --from)
-        [[ -n ${2:-} ]] || fail_usage "$1 wants a value"
+        [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --from ]]; then device_from=$2; else device_release=$2; fi
         shift
         ;;

@@ -158,7 +158,7 @@ step_metered() {
   inside sed -i 's/^metered = .*/metered = "pause"/' /etc/signet/agent.toml
   inside systemctl reload signet-agent
   expect_soon "the agent did not ask" 20 journal_says signet-agent \
-    'guest.metered: NetworkManager .*: it does not run; taken as not metered'
+    'guest.metered: NetworkManager .*: it does not run; assuming that the connection is not metered'
   inside sed -i 's/^metered = .*/metered = "vote"/' /etc/signet/agent.toml
   inside systemctl reload signet-agent
   end_step
@@ -221,7 +221,7 @@ step_reboot() {
   expect_soon "the coordinator did not start by itself" 30 is_active signet-coordinator
   expect_soon "the agent did not start by itself" 30 is_active signet-agent
   expect_votes "after the reboot"
-  expect "the run did not go on" journal_says signet-coordinator 'going on with run'
+  expect "the run did not go on" journal_says signet-coordinator 'resuming run'
   end_step
 }
 

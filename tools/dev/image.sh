@@ -145,7 +145,7 @@ test_images() { # ARCH
   compose down || image_fail "$1" "they cannot be removed"
   compose up -d || image_fail "$1" "they do not start again"
   eventually 120 image_votes 20 || image_fail "$1" "no rounds after a second start"
-  logs_say coordinator 'going on with run' || image_fail "$1" "the run began anew"
+  logs_say coordinator 'resuming run' || image_fail "$1" "the run began anew"
   end_images
   say "images of $1: an agent joined, voted, and went on after a restart, in $(seconds_since "$started")"
 }

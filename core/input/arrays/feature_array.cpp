@@ -31,7 +31,7 @@ Status check_file_size(const std::string& file, std::size_t there, std::size_t h
   if (there == expected) return {};
   return Error{ErrorKind::Malformed,
                file + ": " + std::to_string(expected) + " bytes expected from its header, " +
-                   std::to_string(there) + " there; " +
+                   std::to_string(there) + " found; " +
                    (there < expected ? "the file is truncated: copy it again"
                                      : "the file has extra bytes at its end: copy it again")};
 }

@@ -24,7 +24,7 @@ Result<IdxHeader> read_idx_header(ByteView bytes, const std::string& file) {
 Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   if (bytes.size() < 4)
     return idx_malformed(file, std::to_string(bytes.size()) +
-                                   " bytes there, an IDX header has at least 8; the file is "
+                                   " bytes, but an IDX header has at least 8; the file is "
                                    "truncated: copy it again");
   const auto magic = load_number<std::uint32_t>(bytes.data(), true);
   IdxHeader header;
@@ -43,7 +43,7 @@ Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   if (bytes.size() < header.size)
     return idx_malformed(file, std::to_string(header.size) + " bytes expected for its header, " +
                                    std::to_string(bytes.size()) +
-                                   " there; the file is truncated: copy it again");
+                                   " found; the file is truncated: copy it again");
   for (std::size_t i = 0; i < rank; ++i)
     header.shape.push_back(load_number<std::uint32_t>(bytes.data() + 4 + 4 * i, true));
   return header;

@@ -148,7 +148,7 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
                          "numpy.save");
   if (all.size() < 12)
     return npy_malformed(file, std::to_string(all.size()) +
-                                   " bytes there, a .npy header has at least 12; the file is "
+                                   " bytes, but a .npy header has at least 12; the file is "
                                    "truncated: copy it again");
   const int major = std::to_integer<int>(bytes[6]);
   if (major < 1 || major > 3)
@@ -160,7 +160,7 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
   if (length > all.size() - start)
     return npy_malformed(file, "a header of " + std::to_string(length) + " bytes expected, " +
                                    std::to_string(all.size() - start) +
-                                   " there; the file is truncated: copy it again");
+                                   " found; the file is truncated: copy it again");
   return all.substr(start, length);
 }
 

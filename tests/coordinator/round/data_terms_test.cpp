@@ -69,7 +69,7 @@ TEST_CASE("classes are gathered until the run begins, up to the number of output
   const DataTerms open = data_terms(job, std::nullopt, others);
   CHECK(fit_to_run(second, open));
   second.classes = {"jammed", "off"};
-  CHECK(holds(refusal(fit_to_run(second, open)), "can tell only 2 apart"));
+  CHECK(holds(refusal(fit_to_run(second, open)), "has room for only 2 classes"));
   Normalisation begun;
   begun.mean = begun.deviation = {1, 1};
   begun.classes = {"on"};

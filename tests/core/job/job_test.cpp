@@ -404,10 +404,10 @@ TEST_CASE("a rate's value is needed by fixed and cosine, optional for inverse_sq
           "[core][job]") {
   check_contradiction("rate.controller = \"fixed\"\n",
                       "jobs/x.toml:5: rate.value: is missing, but rate.controller = \"fixed\" "
-                      "needs it: the rate, such as 0.0003");
+                      "needs a learning rate, such as 0.0003");
   check_contradiction("rate.controller = \"cosine\"\n",
                       "jobs/x.toml:5: rate.value: is missing, but rate.controller = \"cosine\" "
-                      "needs it: the rate, such as 0.0003");
+                      "needs a learning rate, such as 0.0003");
   for (const std::string controller : {"guarded", "paper"})
     check_contradiction(
         "rate.value = 0.1\nrate.controller = \"" + controller + "\"\n",

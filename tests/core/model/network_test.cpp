@@ -142,7 +142,7 @@ std::vector<ErrorCase> shape_errors() {
        {"layer 0 (conv2d): kernel 2", "with padding 1048576", "268435456"}},
       {model({1, 4, 4}, {conv(1, 2, kMany)}, 10), {"layer 0 (conv2d): padding and stride"}},
       {model({1 << 14}, {dense(1 << 13), dense(1 << 14), at_line(dense(10), 9)}, 10),
-       {"layer 1 (dense): with it the model has more than the 268435456 parameters"}},
+       {"layer 1 (dense): with this layer, the model has more than the 268435456 parameters"}},
   };
 }
 

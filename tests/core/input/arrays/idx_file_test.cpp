@@ -48,7 +48,7 @@ TEST_CASE("parse_idx names the bytes expected and there", "[core][data][idx]") {
   Bytes file = raw_idx({0, 0, 8, 3, 0, 0, 0xea, 0x60, 0, 0, 0, 28, 0, 0, 0, 28});
   file.resize(1234);
   check_fails(parse_idx(file, "train-images-idx3-ubyte.gz"), ErrorKind::Malformed,
-              {"train-images-idx3-ubyte.gz: 47040016 bytes expected from its header, 1234 there; "
+              {"train-images-idx3-ubyte.gz: 47040016 bytes expected from its header, 1234 found; "
                "the file is truncated: copy it again"});
   Bytes longer = test::make_idx_labels(std::vector<std::uint8_t>{1, 2});
   longer.push_back(std::byte{0});
