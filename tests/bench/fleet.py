@@ -27,6 +27,7 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from typing import Any
 
+import fleet_plot
 import rounds
 
 OUTPUTS = 100  # of the one dense layer
@@ -264,6 +265,7 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--build", required=True, help="build folder (./dev fills it in)")
     parser.add_argument("--json", metavar="FILE", help="write the figures as JSON")
+    parser.add_argument("--plot", metavar="FILE", help="plot the figures as SVG and PNG")
     parser.add_argument("--log", metavar="FILE", help="keep the coordinator's log of the last fleet")
     parser.add_argument("--agents", default="100,1000,10000", help="sizes of the fleets; 10,000 boards need 8 GB")
     parser.add_argument("--dimension", type=int, default=100_000, help="number of parameters")
@@ -281,6 +283,8 @@ def main() -> None:
     if options.json:
         with open(options.json, "w") as file:
             json.dump(rows, file, indent=2)
+    if options.plot:
+        fleet_plot.draw(rows, options.plot)
 
 
 if __name__ == "__main__":

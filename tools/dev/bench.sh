@@ -11,11 +11,11 @@ benchmark_targets() { # PART OF NAME
     grep -F -- "$1" | sort
 }
 
-# Makes the paths of --json, --log and --beside absolute, because benchmarks run in another folder.
+# Makes the paths of --json, --log, --plot and --beside absolute, because benchmarks run in another folder.
 with_absolute_json() { # ARGUMENT... -> one a line
   local previous='' argument
   for argument in "$@"; do
-    if [[ $previous == --json || $previous == --log || $previous == --beside ]]; then argument=$(absolute_path "$argument"); fi
+    if [[ $previous =~ ^--(json|log|plot|beside)$ ]]; then argument=$(absolute_path "$argument"); fi
     printf '%s\n' "$argument"
     previous=$argument
   done
@@ -35,6 +35,7 @@ bench_rounds() { # ARGUMENT...
 # Measures one coordinator with thousands of boards.
 bench_fleet() { # ARGUMENT...
   need_packages rounds
+  if [[ " $* " == *" --plot "* ]]; then need_packages paper; fi
   build_preset "$bench_preset" signet-coordinator signet bench_fleet
   /usr/bin/python3 "$root/tests/bench/fleet.py" --build "$root/build/$bench_preset" "$@"
 }
