@@ -33,6 +33,14 @@ is_present() { # PACKAGE: installed in the version of this tree
   [[ $(installed_version "$1") == "$(dpkg-deb -f "$(package_file "$device_arch" "$1")" Version)" ]]
 }
 
+# Serves the earlier packages instead of the present ones, if their guide installs from a repository and not from files.
+offer_earlier_packages() { # TREE
+  [[ -n $(commands_of docs/boards.md source "$1") ]] || return 0
+  package_tree=$1 make_repository "$device_work/earlier" "$device_work/keys"
+  serve_repository "$device_work/earlier"
+  run_guide source "$1"
+}
+
 # A board that joined with the earlier packages, changed by hand, and a run in progress.
 step_upgrade_earlier() { # TREE
   local agent round
@@ -43,6 +51,7 @@ step_upgrade_earlier() { # TREE
   cp -a "$device_disk/etc/signet" "$device_work/before"
   round=$(round_now)
   agent=$(property signet-agent MainPID)
+  offer_packages
   run_guide source
   run_guide fleet "$root" docs/upgrading.md
   run_guide upgrade "$root" docs/upgrading.md
@@ -103,6 +112,7 @@ test_upgrade_from() {
   begin_device "$tree"
   mapfile -t libraries < <(dependencies_of_packages "$tree/build/packages/$device_arch"/*.deb)
   install_from_debian "${libraries[@]}"
+  offer_earlier_packages "$tree"
   step_install "$tree"
   step_vote
   step_upgrade_earlier
