@@ -224,6 +224,11 @@ Result<Job> job_for(const SimulateCommand& command, const Job& job,
     return Error{ErrorKind::Mismatch, "round.quorum is " + std::to_string(job.round.quorum) +
                                           ", but --boards has only " +
                                           std::to_string(paths.size()) + "; lower it"};
+  if (job.round.agents > paths.size())
+    log_info(
+        "the job has round.agents = {}, but --boards has {}: a real run waits for {} boards unless "
+        "you change that key",
+        job.round.agents, paths.size(), job.round.agents);
   return with_overrides(job, {static_cast<std::int64_t>(paths.size()), {}, {}});
 }
 

@@ -205,7 +205,8 @@ void AgentDaemon::look_for_trouble() {
         config_.coordinator, times);
   log_warning(
       "each connection to {} is closed at once{}: the coordinator's key does not match server_key, "
-      "or only one side uses encryption",
+      "or only one side uses encryption; start the coordinator in the folder of its signet.fleet, "
+      "or join again",
       config_.coordinator, times);
 }
 

@@ -12,6 +12,7 @@
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/doctor/look_at_budget.hpp"
 #include "agent/finder/finder.hpp"
+#include "core/input/sources.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/data_files.hpp"
@@ -122,6 +123,9 @@ Finding look_at_own_data(const CheckContext& context) {
   DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
   files.renamed = context.config.renamed;
   Finding finding = look_at_data(context.config.data_path, files, context.config.keep.any());
+  if (!denied && finding.level == Level::Problem && !exists(context.config.data_path) &&
+      !stands_for_files(context.config.data_path, list_folder))
+    finding.text = context.config.data_path + " does not exist";
   if (!denied || !context.limited) return finding;
   return {"data", Level::Unseen, context.config.data_path + " is not readable by this user"};
 }

@@ -10,6 +10,7 @@
 #include "agent/join/enrol.hpp"
 #include "agent/join/joined_config.hpp"
 #include "agent/join/token_file.hpp"
+#include "core/input/sources.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
@@ -77,8 +78,7 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   if (config.data_path.empty() && config.trainer_socket.empty()) {
     log_warning(
         "set path in [data] of {} to this board's training data, then start the agent: {}. For a "
-        "model of "
-        "your own, add --trainer COMMAND instead",
+        "model of your own, add --trainer COMMAND instead",
         options.config_file, by_hand);
     return ExitCode::Done;
   }
@@ -100,12 +100,20 @@ ExitCode refused_for_now(const JoinOptions& options) {
   return options.boot_folders.empty() ? ExitCode::Refused : ExitCode::Network;
 }
 
+/// Not an error, because a logger may create the data later.
+void warn_if_missing(const std::string& data_path, const std::string& config_file) {
+  if (exists(data_path) || stands_for_files(data_path, list_folder)) return;
+  log_warning("{} does not exist; put the data there, or correct path in [data] of {}", data_path,
+              config_file);
+}
+
 /// Enrols the board, and saves the new `config`.
 ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentConfig& config) {
   if (auto once = check_not_joined(config, options.config_file); !once)
     return join_failed(ExitCode::Configuration, once.error());
   if (auto writable = check_writable(options.config_file); !writable)
-    return join_failed(ExitCode::Configuration, writable.error());
+    return join_failed(ExitCode::Configuration,
+                       {writable.error().kind, "--config: " + writable.error().message});
   const std::string key_file = key_path_of(options.config_file);
   const auto keys = key_pair_at(key_file);
   if (!keys) return join_failed(ExitCode::Configuration, keys.error());
@@ -122,8 +130,10 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
         answer->verdict == EnrolVerdict::TryLater ? refused_for_now(options) : ExitCode::Refused,
         {ErrorKind::Denied, "the coordinator answers: " + answer->text});
   const std::string here = std::filesystem::current_path().string();
-  if (options.data_path)
+  if (options.data_path) {
+    warn_if_missing(*options.data_path, options.config_file);
     options.data_path = path_from(options.config_file, *options.data_path, here);
+  }
   config = joined_config(config, options, token, path_from(options.config_file, key_file, here));
   const std::string text = agent_config_text(config);
   if (auto saved = write_public_file(options.config_file, view_bytes(text)); !saved)

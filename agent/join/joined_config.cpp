@@ -49,8 +49,9 @@ AgentConfig joined_config(const AgentConfig& before, const JoinOptions& options,
 Status check_not_joined(const AgentConfig& before, const std::string& config_file) {
   if (before.server_key.empty()) return {};
   return Error{ErrorKind::Denied, config_file +
-                                      ": this board has joined a fleet already; to join " +
-                                      "again, delete this file and " + key_path_of(config_file)};
+                                      ": this board has joined a fleet already; to change its data "
+                                      "or address, edit this file. To join again, delete it and " +
+                                      key_path_of(config_file)};
 }
 
 }  // namespace signet

@@ -345,6 +345,10 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
                    about_file(state_path(run.config, run.job), state.error())};
   if (state->next_round > RoundId{0})
     log_info("resuming run {} at round {}", to_hex(state->run.value), state->next_round.value);
+  if (run.folder.empty() && state->next_round.value >= run.job.stop.rounds)
+    log_info(
+        "this run has done its rounds already; raise stop.rounds to continue it, or begin a new "
+        "run with --fresh");
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
       return Failure{ExitCode::Data,

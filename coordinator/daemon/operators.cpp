@@ -40,8 +40,11 @@ std::vector<std::string> Operators::addresses_for_boards() const {
   SIGNET_CHECK(at, "the transport listens there");
   const bool everywhere = at->host == "*" || at->host == "0.0.0.0" || at->host == "[::]";
   if (!everywhere) return {listening};
+  auto hosts = own_hosts();
+  if (at->host == "0.0.0.0")  // IPv4 only
+    std::erase_if(hosts, [](const std::string& host) { return host.starts_with('['); });
   std::vector<std::string> addresses;
-  for (const std::string& host : own_hosts())
+  for (const std::string& host : hosts)
     if (const std::string one = Endpoint{host, at->port}.text();
         config::connect_rule().accepts(one))
       addresses.push_back(one);

@@ -184,7 +184,8 @@ Result<std::vector<FleetChange>> Enrolment::make_token(const SecretHash& hash,
   if (!name.empty() && !is_name(name)) return no_name(name);
   if (auto valid = check_limits(limits.value_or(TokenLimits{}), name); !valid) return valid.error();
   if (key_by_name_.contains(name))
-    return Error{ErrorKind::Denied, taken(name) + "; revoke it first, or choose another name"};
+    return Error{ErrorKind::Denied,
+                 taken(name) + "; run `signet revoke " + name + "` first, or choose another name"};
   const FleetToken token{hash, next_number_, name, "", limits};
   auto alike = open_tokens();
   std::erase_if(alike,

@@ -43,6 +43,7 @@ class Simulate(Workbench):
         result = self.simulate("--boards", "boards", "--test", "test.csv", "--compare", "--export", "m.onnx")
         self.assertEqual(result["agents"], 2)
         self.assertIn("these files are ignored: 'README'", result["log"])
+        self.assertIn("round.agents = 4, but --boards has 2", result["log"])
         test, held_out = result["compare"]["test"], result["compare"]["held_out"]
         self.assertEqual(list(test["boards"]), ["cellar", "living-room"])
         self.assertEqual(test["samples"], 450)
@@ -114,6 +115,8 @@ class Simulate(Workbench):
         self.assertIn("--test: there is no t.csv", refusal("--boards", "boards", "--test", "t.csv", code=4))
         (self.folder / "empty").mkdir()
         self.assertIn("has no boards", refusal("--boards", "empty", code=4))
+        self.write("job.toml", "")
+        self.assertIn("job.toml: is empty", refusal("--boards", "boards", code=3))
         self.write("job.toml", job(*CLASSIFIER, more="[round]\nquorum = 3\n"))
         self.assertIn("round.quorum is 3, but --boards has only 2", refusal("--boards", "boards", code=3))
         self.write("job.toml", job(*CLASSIFIER, more=""))

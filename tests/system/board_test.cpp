@@ -70,8 +70,8 @@ TEST_CASE("doctor reports each problem with its exit code and a remedy", "[syste
   REQUIRE(::chmod(scene.key(0).c_str(), 0600) == 0);
 
   replace_in(scene.config(0), scene.data(), scene / "nowhere");
-  CHECK(words_missing(report(scene, 0, 4), {"problem  data", "no training data", "put this"}) ==
-        "");
+  CHECK(words_missing(report(scene, 0, 4),
+                      {"problem  data", "nowhere does not exist", "put this"}) == "");
   write_text(scene.config(0), whole);
 
   const std::string key = line_of(whole, "server_key = ");

@@ -107,7 +107,10 @@ TEST_CASE("problems when a board joins are reported with a remedy", "[system][ke
   CHECK(words_missing(taken.err(), {"'agent-0' is enrolled already", "--name"}) == "");
   auto nowhere = scene.join(1, token, {"--config", scene / "no/such/agent.toml"});
   require_exit(scene, nowhere, 3);
-  CHECK(words_missing(nowhere.err(), {"does not exist"}) == "");
+  CHECK(words_missing(nowhere.err(), {"--config", "does not exist"}) == "");
+  auto mistyped = scene.join(2, scene.token(), {"--data", scene / "logs.csv"});
+  require_exit(scene, mistyped, 0);
+  CHECK(words_missing(mistyped.err(), {"logs.csv does not exist", "path in [data]"}) == "");
   const std::string unreachable = scene.token({"--address", scene.address()});
   coordinator.kill();
   auto nobody = scene.join(1, unreachable, {"--timeout-s", "1"});

@@ -79,7 +79,11 @@ class WindowStep final : public RowFilter {
     const std::string disorder = "the time goes backwards at " + std::to_string(backwards_) +
                                  " rows, each of which begins a new series; put the rows in order, "
                                  "or set data.group or data.time_column";
+    // A model's window is fixed.
+    const std::string more_rows =
+        gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
     const std::string remedy = 2 * backwards_ > count_ ? disorder
+                               : !reading().answers    ? more_rows
                                : gap.empty() ? "set fewer data.window.rows, or give more data"
                                              : "a series ends at a gap" + gap +
                                                    ": set data.gap_s, or fewer data.window.rows";
