@@ -250,7 +250,7 @@ void CoordinatorDaemon::spare_disk() {
   next_disk_look_ = Instant::min();
   if (!std::exchange(held_logged_, true))
     log_warning(
-        "the daily limit of disk writes is reached, so rounds are delayed; to write "
+        "the coordinator has written as much as it may in a day, so rounds are delayed; to write "
         "more, raise writes_gb_per_day in its configuration");
   step(RoundsHeld{full_until});
 }

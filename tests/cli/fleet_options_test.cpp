@@ -38,8 +38,8 @@ TEST_CASE("signet token creates, lists and withdraws tokens", "[cli]") {
   CHECK(std::get<WithdrawToken>(command_of({"token", "--revoke", "all"}).order).number == 0);
   check_usage({"token", "--revoke", "0"}, "1 or more");
   check_usage({"token", "--revoke", "x"}, "--revoke");
-  check_usage({"token", "--revoke", "3", "--list"}, "do not go together");
-  check_usage({"token", "--list", "--name", "ada"}, "do not go together");
+  check_usage({"token", "--revoke", "3", "--list"}, "cannot be combined");
+  check_usage({"token", "--list", "--name", "ada"}, "cannot be combined");
 }
 
 TEST_CASE("signet token takes a number of boards and a time", "[cli]") {
@@ -54,7 +54,7 @@ TEST_CASE("signet token takes a number of boards and a time", "[cli]") {
   for (const char* text : {"0", "65536"}) check_usage({"token", "--uses", text}, "1 to 65535");
   check_usage({"token", "--uses", "many"}, "--uses");
   check_usage({"token", "--uses", "2", "--name", "ada"}, "is for one board");
-  check_usage({"token", "--list", "--uses", "2"}, "do not go together");
+  check_usage({"token", "--list", "--uses", "2"}, "cannot be combined");
 }
 
 TEST_CASE("signet revoke and rename take names", "[cli]") {

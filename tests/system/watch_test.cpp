@@ -72,7 +72,7 @@ TEST_CASE("signet status and agents describe a run, a killed agent and a killed 
   require_exit(scene, order, 6);
   CHECK(words_missing(order.err(), {socket, "was killed"}) == "");
   coordinator = scene.start_coordinator();
-  require_soon(scene, [&] { return coordinator.says("may ask at " + socket); });
+  require_soon(scene, [&] { return coordinator.says("the control socket is " + socket); });
   CHECK(status(scene).at("round").get<std::uint64_t>() >= rounds);
   CHECK(agent(scene, 1).at("state") == "lost");
   CHECK(agent(scene, 1).at("heard_s").is_null());
@@ -154,7 +154,7 @@ TEST_CASE("a killed coordinator's socket does not hide the one that runs in its 
   knobs.agents = 1;
   Scene scene(knobs);
   auto killed = scene.start_coordinator({"--state", scene / "killed.signet"});
-  require_soon(scene, [&] { return killed.says("may ask at"); });
+  require_soon(scene, [&] { return killed.says("the control socket is " + (scene / "killed")); });
   killed.kill();
   REQUIRE(is_socket(scene / "killed.signet.control"));
   auto coordinator = scene.start_coordinator();

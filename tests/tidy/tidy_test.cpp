@@ -57,7 +57,7 @@ TEST_CASE("every test that the page on security names is there", "[tidy]") {
     if (file.path == "docs/security.md") page = file.text;
     if (starts_with(file.path, "tests") && is_cpp(file.path)) tests += file.text;
   }
-  const std::size_t table = page.find("| | tests"), end = page.find("\n\n", table);
+  const std::size_t table = page.find("| guarantee | tests"), end = page.find("\n\n", table);
   REQUIRE(end != std::string::npos);
   std::size_t names = 0;
   for (std::size_t quote = page.find('"', table); quote < end; quote = page.find('"', quote + 1)) {

@@ -71,7 +71,7 @@ TEST_CASE("a board joins once", "[agent][join]") {
   const auto again = check_not_joined(joined_config({}, {}, two_addresses(), "/k"), "agent.toml");
   REQUIRE_FALSE(again);
   CHECK(again.error().kind == ErrorKind::Denied);
-  CHECK(again.error().message.find("delete this file and agent.key") != std::string::npos);
+  CHECK(again.error().message.find("delete it and agent.key") != std::string::npos);
 }
 
 }  // namespace signet

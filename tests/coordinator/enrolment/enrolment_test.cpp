@@ -159,8 +159,8 @@ TEST_CASE("a request of another version is refused with both named", "[coordinat
   request.version = 9;
   const auto answer = enrol(fleet, key_of("ada"), request);
   CHECK(answer.verdict == EnrolVerdict::Version);
-  CHECK(answer.text.find("version 1") != std::string::npos);
-  CHECK(answer.text.find("version 9") != std::string::npos);
+  CHECK(answer.text.find("protocol 1") != std::string::npos);
+  CHECK(answer.text.find("board uses 9") != std::string::npos);
 }
 
 TEST_CASE("a board that is enrolled keeps its name with a second token",

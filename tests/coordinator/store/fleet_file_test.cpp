@@ -72,7 +72,7 @@ TEST_CASE("other files are refused as fleet files and not changed", "[coordinato
   const auto other = open_fleet_file(state);
   REQUIRE_FALSE(other);
   CHECK(other.error().kind == ErrorKind::Mismatch);
-  CHECK(other.error().message.find("no fleet file of Signet") != std::string::npos);
+  CHECK(other.error().message.find("not a Signet fleet file") != std::string::npos);
   const std::string text = folder / "notes";
   REQUIRE(write_file_atomically(text, view_bytes(std::string(5000, 'x'))));
   CHECK_FALSE(open_fleet_file(text));

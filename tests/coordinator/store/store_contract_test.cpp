@@ -51,7 +51,7 @@ TEMPLATE_TEST_CASE("a second run is not begun in the same store", "[coordinator]
   const auto begun = (*store)->begin_run(other);
   REQUIRE_FALSE(begun);
   CHECK(begun.error().kind == ErrorKind::Corrupt);
-  CHECK(begun.error().message.find(site.name() + ": a run has begun") == 0);
+  CHECK(begun.error().message.find(site.name() + ": it already contains a run") == 0);
   CHECK((*(*store)->header())->run == sample_header().run);
 }
 
@@ -62,7 +62,7 @@ TEMPLATE_TEST_CASE("job and normalisation are not saved before a run has begun",
   for (const auto& saved : {(*store)->save_job("x"), (*store)->save_normalisation({})}) {
     REQUIRE_FALSE(saved);
     CHECK(saved.error().kind == ErrorKind::Corrupt);
-    CHECK(saved.error().message.find(site.name() + ": no run has begun") == 0);
+    CHECK(saved.error().message.find(site.name() + ": it contains no run") == 0);
   }
 }
 

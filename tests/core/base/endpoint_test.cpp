@@ -39,14 +39,14 @@ TEST_CASE("a malformed endpoint is refused with its text, the reason and an exam
       {"tcp://host:-1", "0 to 65535"},
       {"tcp://host:7300x", "0 to 65535"},
       {"tcp://host: 1", "0 to 65535"},
-      {"tcp://a*b:7300", "a character"},
-      {"tcp://a%b:7300", "a character"},
-      {"tcp://host/x:7300", "a character"},
+      {"tcp://a*b:7300", "an invalid character"},
+      {"tcp://a%b:7300", "an invalid character"},
+      {"tcp://host/x:7300", "an invalid character"},
       {"tcp://[::1:7300", "needs brackets"},
-      {"tcp://no host:7300", "a character"},
-      {"tcp://_pi:7300", "begins with a character"},
-      {"tcp://.pi:7300", "begins with a character"},
-      {"tcp://-pi:7300", "begins with a character"},
+      {"tcp://no host:7300", "an invalid character"},
+      {"tcp://_pi:7300", "begins with an invalid character"},
+      {"tcp://.pi:7300", "begins with an invalid character"},
+      {"tcp://-pi:7300", "begins with an invalid character"},
   };
   for (const auto& [text, reason] : cases) {
     INFO(text);

@@ -88,9 +88,9 @@ TEST_CASE("a token with any character wrong, missing or too many is refused", "[
 
 TEST_CASE("the error for an invalid token describes the problem", "[core][identity]") {
   const std::string text = to_text(some_token());
-  CHECK(why_not("").find("begins with signet1") != std::string::npos);
-  CHECK(why_not("hello").find("begins with signet1") != std::string::npos);
-  CHECK(why_not("signet2" + text.substr(7)).find("another version") != std::string::npos);
+  CHECK(why_not("").find("does not begin with signet1") != std::string::npos);
+  CHECK(why_not("hello").find("does not begin with signet1") != std::string::npos);
+  CHECK(why_not("signet2" + text.substr(7)).find("unsupported version") != std::string::npos);
   CHECK(why_not(text.substr(0, 40)).find("copy all of it again") != std::string::npos);
   CHECK(why_not("signet1").find("copy all of it again") != std::string::npos);
   CHECK(why_not("signet1!!!!").find("copy all of it again") != std::string::npos);

@@ -44,7 +44,7 @@ TEST_CASE("parse_idx_labels reads one byte a label", "[core][data][idx]") {
   CHECK(*labels == std::vector<std::int64_t>{3, 0, 255});
 }
 
-TEST_CASE("parse_idx names the bytes expected and there", "[core][data][idx]") {
+TEST_CASE("parse_idx names the bytes expected and found", "[core][data][idx]") {
   Bytes file = raw_idx({0, 0, 8, 3, 0, 0, 0xea, 0x60, 0, 0, 0, 28, 0, 0, 0, 28});
   file.resize(1234);
   check_fails(parse_idx(file, "train-images-idx3-ubyte.gz"), ErrorKind::Malformed,
@@ -53,7 +53,7 @@ TEST_CASE("parse_idx names the bytes expected and there", "[core][data][idx]") {
   Bytes longer = test::make_idx_labels(std::vector<std::uint8_t>{1, 2});
   longer.push_back(std::byte{0});
   check_fails(parse_idx(longer, "l"), ErrorKind::Malformed,
-              {"l: 10 bytes", "11 there", "extra bytes"});
+              {"l: 10 bytes", "11 found", "extra bytes"});
 }
 
 TEST_CASE("parse_idx refuses every shortened file", "[core][data][idx]") {

@@ -147,7 +147,7 @@ TEST_CASE("parse_npy refuses every shortened file", "[core][data][npy]") {
   Bytes longer = whole;
   longer.push_back(std::byte{1});
   check_fails(parse_npy(longer, "a.npy"), ErrorKind::Malformed,
-              {"136 bytes expected", "137 there"});
+              {"136 bytes expected", "137 found"});
 }
 
 TEST_CASE("parse_npy refuses sizes that overflow", "[core][data][npy]") {

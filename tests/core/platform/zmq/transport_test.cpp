@@ -286,7 +286,7 @@ TEST_CASE("invalid addresses are refused with the reason", "[core][platform][tra
   for (const auto& [listen, updates, kind, reason] : std::vector<Case>{
            {"127.0.0.1:7300", "", ErrorKind::Malformed, "tcp://192.168.1.10:7300"},
            {"tcp://127.0.0.1:0", "nonsense", ErrorKind::Malformed, "\"nonsense\""},
-           {"tcp://no host:7300", "", ErrorKind::Malformed, "a character"},
+           {"tcp://no host:7300", "", ErrorKind::Malformed, "an invalid character"},
            {"tcp://192.0.2.1:7300", "", ErrorKind::Unavailable, "no such address"},
            {"tcp://127.0.0.1:65535", "", ErrorKind::Malformed, "the next ports are needed"}}) {
     INFO(listen);
