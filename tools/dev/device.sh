@@ -92,8 +92,9 @@ boot_device() {
   hold_container &
   device_nspawn=$!
   # "degraded" under qemu: some units of systemd itself do not work there.
-  eventually 120 system_is_up ||
+  if ! eventually 120 boot_is_over || container_ended; then
     fail "systemd did not come up in the container; it said: $(tail -n 5 "$root/build/device-$device_arch.console.log")"
+  fi
   say "  systemd is up after $(seconds_since "$started")"
 }
 
@@ -102,6 +103,8 @@ find_leader() {
   device_leader=$(awk '{ print $1 }' "/proc/$device_nspawn/task/$device_nspawn/children" 2>/dev/null)
   [[ -n $device_leader ]]
 }
+
+boot_is_over() { container_ended || system_is_up; }
 
 system_is_up() {
   local state
