@@ -169,7 +169,7 @@ Status LocalConnection::send(ByteView first, ByteView second, Instant deadline) 
       done += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
       if (!local_socket_detail::wait_for(fd_, POLLOUT, deadline))
-        return local_socket_detail::broken("did not accept a message in time");
+        return local_socket_detail::broken("did not take a message in time");
     } else if (errno != EINTR) {
       return local_socket_detail::broken("closed the connection");
     }
