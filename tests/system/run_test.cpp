@@ -67,7 +67,8 @@ TEST_CASE("the saved model matches the report", "[system]") {
   REQUIRE(file);
   const auto parameters = parameters_from_safetensors(*file, network->blocks());
   REQUIRE(parameters);
-  CHECK(to_hex(digest(std::span<const float>(*parameters))) == figures.at("digest"));
+  CHECK(to_hex(digest(std::span<const float>(*parameters))) ==
+        figures.at("digest").get<std::string>());
 }
 
 /// What a program of another kind reads of the file before its tensors.
