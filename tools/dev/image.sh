@@ -107,7 +107,7 @@ stop_of() { # SERVICE -> its exit code
 
 logs_say() { in_podman podman logs "$(container "$1")" 2>&1 | grep -E "$2" >/dev/null; } # SERVICE PATTERN
 
-# compose.yaml as it stands, but for the number of the port: the coordinator waits longer after each start without data,
+# compose.yaml as it stands, but for its name and port: the coordinator waits longer after each start without data,
 # the agent joins by itself, both end when they are told to, and a second start goes on with the run.
 test_images() { # ARCH
   local started name code
@@ -130,7 +130,8 @@ test_images() { # ARCH
     ln -s "$root/build/images/$name-$1.tar" "$image_work/signet-test/$name-amd64.tar"
     image_line 2 "$name" || image_fail "$1" "they cannot be loaded"
   done
-  sed 's/"7300:7300"/"127.0.0.1::7300"/' "$root/build/images/compose.yaml" >"$image_work/signet-test/compose.yaml"
+  sed 's/"7300:7300"/"127.0.0.1::7300"/; s/^name: .*/name: signet-test/' "$root/build/images/compose.yaml" \
+    >"$image_work/signet-test/compose.yaml"
   image_line 3 || image_fail "$1" "they do not start"
   eventually 60 logs_say coordinator 'waiting 2 s: the last 2 starts ended within a minute' ||
     image_fail "$1" "the coordinator does not wait before it starts again without data"

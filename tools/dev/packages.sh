@@ -74,6 +74,7 @@ npm   npm                      installs the tools for them
 browser chromium               opens the page
 metrics prometheus             reads its metrics, and checks the alerts
 helm  openssl                  makes the keys of a Kubernetes for the test of the chart
+helm  catatonit                is the first process of its pods
 helm  iproute2                 sets up its network
 asan  clang                    the compiler with the sanitizers
 asan  libclang-rt-dev          the sanitizers themselves
