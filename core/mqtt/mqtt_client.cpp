@@ -83,10 +83,12 @@ std::string MqttClient::error_text() const {
   if (wrong_host_)
     return "the broker's certificate is not for the host '" + broker_.host +
            "'; use a name from the certificate in the setting mqtt";
-  if (outcome_ == MOSQ_ERR_TLS)
+  // Newer versions of libmosquitto report a failed handshake as EPROTO.
+  if (outcome_ == MOSQ_ERR_TLS ||
+      (broker_.encrypted && outcome_ == MOSQ_ERR_ERRNO && errno_ == EPROTO))
     return "encryption failed: this system does not trust the broker's certificate (on Debian, "
-           "copy it into "
-           "/usr/local/share/ca-certificates as a .crt file and run update-ca-certificates), or "
+           "copy it into /usr/local/share/ca-certificates as a .crt file and run "
+           "update-ca-certificates), or "
            "this port is not encrypted";
   if (outcome_ == MOSQ_ERR_ERRNO && errno_ != 0) return std::generic_category().message(errno_);
   if (outcome_ == MOSQ_ERR_ERRNO || outcome_ == MOSQ_ERR_CONN_LOST ||
