@@ -240,7 +240,7 @@ void warn_of_small_boards(const Job& job, const Network& network, const Simulate
       boards, [&](const SimulatedBoard& board) { return board.data->size() < needed; });
   if (small > 0)
     log_warning(
-        "{} of {} boards have too few samples for this private job: each needs {} at least, and "
+        "{} of {} boards have too few samples for this private job: each needs at least {}, and "
         "ten times as many for a good model",
         small, boards.size(), needed);
 }

@@ -228,7 +228,7 @@ void AgentDaemon::found(const Result<std::vector<std::string>>& addresses) {
   if (!addresses) return;
   for (const std::string& address : *addresses) log_debug("announced: {}", address);
   if (auto used = transport_.use_found(*addresses); !used)
-    log_warning("cannot use the discovered address: {}", used.error().message);
+    log_warning("cannot use the address found by mDNS: {}", used.error().message);
 }
 
 void AgentDaemon::step(const AgentEvent& event) {

@@ -179,7 +179,7 @@ Result<Dataset> BoardData::read() {
   auto all = find_sources(spec_, {path_}, Part::Train, files.list, true);
   if (!all || all->files == files_) return data;
   all->remarks.push_back(
-      "rotated files are read as well, because the current ones are not enough: " +
+      "also reading rotated files, because the current ones have too few data: " +
       data.error().message);
   auto with_rotated = read(*std::move(all), files);
   return with_rotated ? std::move(with_rotated) : std::move(data);

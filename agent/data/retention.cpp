@@ -129,7 +129,7 @@ std::string Retention::doubt_of_age(const File& file) {
   // This does not depend on the clock, which may be wrong.
   return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
              ? ""
-             : "its age is within data.keep of the newest file";
+             : "it is not older than the newest file by more than data.keep";
 }
 
 /// The times of the rows, or else the names, must agree with the times of the last changes.
@@ -156,7 +156,8 @@ std::string Retention::doubt_of_order(const File& file) {
 void Retention::delete_old(const std::vector<std::string>& columns,
                            const std::map<std::string, std::string>& header_files) {
   std::map<std::string, std::string> doubts;
-  for (const auto& [table, path] : header_files) doubts[path] = "newer files need its header";
+  for (const auto& [table, path] : header_files)
+    doubts[path] = "newer files have no header of their own";
   // All files are judged first, because one may need the header of another.
   for (const File& file : files_) {
     if (file.selected || doubts.contains(file.stamp.path)) continue;

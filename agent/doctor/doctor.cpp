@@ -100,8 +100,9 @@ Finding look_at_kernels() {
     }
     const std::string text = std::string(table.name) + "; self-test passed";
     if (wrong.empty()) return {"kernels", Level::Ok, text};
-    return {"kernels", Level::Warning, text + "; self-test failed for" + wrong,
-            "the processor or its memory may be failing: test it before trusting this board"};
+    return {
+        "kernels", Level::Warning, text + "; self-test failed for" + wrong,
+        "the processor or the memory may be failing; test the hardware before you use this board"};
   }
   return {"kernels", Level::Problem,
           wrong.empty() ? "SIGNET_KERNELS names no kernels that this machine supports"

@@ -89,8 +89,7 @@ void LogReader::add_bytes(std::string_view bytes, bool is_old) {
   taken_ = 0;
   are_old_ = is_old;
   if (splitter_.dropped() > dropped && !is_old)
-    followed_.warn(file_ +
-                   ": a line of more than 1 MB is ignored; check the program that writes it");
+    followed_.warn(file_ + ": ignoring a line of more than 1 MB; check the program that writes it");
 }
 
 bool LogReader::read_earlier() {

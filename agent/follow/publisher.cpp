@@ -31,8 +31,9 @@ std::vector<MqttMessage> Publisher::take_messages(bool all) {
   const std::lock_guard lock(mutex_);
   std::vector<MqttMessage> messages = sensors_.configurations(all);
   if (const std::uint64_t dropped = backlog_.take(messages); dropped > 0)
-    log_warning("the oldest {} predictions were not published, because the broker was away or slow",
-                dropped);
+    log_warning(
+        "the oldest {} predictions were not published, because the broker was unreachable or slow",
+        dropped);
   stalled_ = false;
   taken_.notify_all();
   return messages;

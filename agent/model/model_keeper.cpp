@@ -27,7 +27,8 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
   if (rules_.every == Duration::zero()) {
     if (has_local_layers())
       log_warning(
-          "no model is stored, and the local layers of this board will be lost: set model.every_s "
+          "the model is not saved, so the local layers of this board will be lost: set "
+          "model.every_s "
           "above 0");
     return;
   }

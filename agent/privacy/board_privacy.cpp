@@ -94,7 +94,7 @@ void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
         "this board has too few samples for the job: the noise will hide most of what its {} "
-        "samples could teach. It needs {} at least, and ten times as many for a good model; "
+        "samples could teach. It needs at least {}, and ten times as many for a good model; "
         "collect more, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);
 }

@@ -436,7 +436,7 @@ void AgentSession::end_when_final(Instant now) {
     replica_bad_ = true;
     ++resyncs_;
     out_.note(NoteLevel::Warning,
-              "this replica is not the final one; fetching the coordinator's model");
+              "this board's model is not the final one; fetching the coordinator's model");
     return advance(now);
   }
   if (equal && begun_)

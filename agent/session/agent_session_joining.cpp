@@ -93,7 +93,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                              "privacy; set privacy.epsilon in the job");
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
       return end_.refuse_job(welcome.run,
-                             "the job is private, but needs sizes or results from the data");
+                             "the job is private, but asks boards for the sizes of their data or "
+                             "for held-out results");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     // If only stop conditions or times have changed, data, replica and momentum are kept.

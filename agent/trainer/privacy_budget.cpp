@@ -25,7 +25,7 @@ Status PrivacyBudget::load() {
     if (!parsed)
       return Error{ErrorKind::Unavailable,
                    "the privacy ledger is damaged: " + file_->path +
-                       "; restore it from a backup, or delete it to forget all that was spent"};
+                       "; restore it from a backup, or delete it to reset the spent budget"};
     ledger = *std::move(parsed);
   }
   loss_ = ledger.loss();

@@ -24,11 +24,11 @@ Error misfit(const std::string& what) {
 
 Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
   using namespace renewal_detail;
-  if (data->size() == 0) return misfit("there are no samples any more");
+  if (data->size() == 0) return misfit("no samples are left");
   if (data->features_count() != data_->features_count() ||
       data->targets_count() != data_->targets_count() ||
       data->labels().empty() != data_->labels().empty())
-    return misfit("the samples have other features, targets or labels than before");
+    return misfit("the features, targets or labels of the samples have changed");
   const DataNotes& of_run = data_->notes();
   Normalisation order;
   order.columns = of_run.columns;

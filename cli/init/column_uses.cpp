@@ -122,12 +122,12 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
     if (command.anomalies) return "text is not used for anomaly detection";
     if (words > kWordsMax) return "too many different values for a category";
     if (words > 2 && kRowsPerWord * words > rows)
-      return "too many different values for so few examples";
+      return "too many different values for the number of rows";
     return "";
   }
   if (!column.has_numbers()) return "it holds times";
   if (is_identifier(column)) return "it is named like an identifier";
-  if (is_counter(column)) return "it counts rows or time";
+  if (is_counter(column)) return "it is a row number or a counter";
   const std::vector<double> values = column.sorted_values();
   if (values.empty()) return "it has no values";
   // A constant 0 is a sensor at rest, which other boards may see change.
@@ -179,7 +179,8 @@ class Chooser {
     for (const std::size_t place : *places) {
       const SurveyedColumn& column = survey_.columns[place];
       if (given_[place].value_or(use) != use)
-        return mismatch(option, "another option names " + config::quoted(column.name) + ", too");
+        return mismatch(option, "another option names " + config::quoted(column.name) +
+                                    ", too; a column can have only one role");
       if (const std::string why = misfit(column, use); !why.empty())
         return mismatch(option, "the column " + config::quoted(column.name) + " " + why);
       given_[place] = use;

@@ -128,7 +128,7 @@ Status check_table(const InitCommand& command, const Job& job, const DataFiles& 
   for (const std::string& line : reservations(data->notes())) findings.warnings.push_back(line);
   if (held < kGroupMin)
     findings.warnings.push_back(fmt::format(
-        "a board reports no results on fewer than {} held-out samples; collect more data, raise "
+        "a board needs at least {} held-out samples to report a result; collect more data, raise "
         "evaluate.holdout, or use test data",
         kGroupMin));
   return {};
@@ -144,7 +144,7 @@ Status try_job(const InitCommand& command, const std::string& text, const DataFi
   if (!sizes) return sizes.error();
   DataSizes others;
   if (job->data.gathers_classes && sizes->classes.size() == 1) {
-    findings.warnings.push_back("these data have only the class " +
+    findings.warnings.push_back("this board has only the class " +
                                 config::quoted(sizes->classes[0]) +
                                 "; other boards must provide the other classes");
     others.classes = {sizes->classes[0] + " and another"};

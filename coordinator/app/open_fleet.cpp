@@ -34,7 +34,8 @@ Result<OpenedFleet> open_fleet(const std::string& path, const std::string& liste
       steady_now());
   if (!registrar) return registrar.error();
   const Enrolment& members = (*registrar)->fleet();
-  log_info("encrypted; the fleet in {} has {}", path, counted(members.names().size(), "agent"));
+  log_info("connections are encrypted; the fleet in {} has {}", path,
+           counted(members.names().size(), "agent"));
   const Gate gate = [&members](const std::string& key) { return members.name_of(key) != nullptr; };
   const Gate may_enrol = [&members](const std::string& key) { return members.may_enrol(key); };
   return OpenedFleet{std::move(*store),

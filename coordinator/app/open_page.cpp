@@ -126,7 +126,7 @@ void OpenedPage::show_rounds(Store& store) const {
   const auto header = store.header();
   feed->begin_run(header && *header ? (*header)->dimension : 0, steady_now());
   if (const Status read = remember_rounds(store, *feed); !read)
-    log_warning("the page lacks earlier rounds: {}", read.error().message);
+    log_warning("the page cannot show earlier rounds: {}", read.error().message);
 }
 
 void OpenedPage::wait_for_viewers() const {

@@ -221,8 +221,8 @@ StartTerms take_start_terms(Run& run, const RunState& state) {
   const Status read = read_given(run);
   if (read && run.given->parameters == state.parameters) return std::move(run.given->terms);
   log_warning(
-      "{}; the run has its parameters, but not its normalisation and its order of columns and "
-      "classes: restore the file, or start over with --fresh",
+      "{}; the run keeps the starting model's parameters, but not its normalisation or its order "
+      "of columns and classes: restore the file, or start over with --fresh",
       read ? "model.start: " + run.job.start + " has changed" : read.error().message);
   return {};
 }

@@ -32,7 +32,7 @@ void open_for_operators(Service& service, const Run& run) {
 void list_earlier_runs(Service& service, const Run& run) {
   RunResult own = entry_of(run);
   auto runs = list_runs(service.folder(), WhichRuns::SetAside, own.id);
-  if (!runs) return log_warning("earlier runs are not listed: {}", runs.error().message);
+  if (!runs) return log_warning("cannot list earlier runs: {}", runs.error().message);
   runs->push_back(std::move(own));
   service.set_runs(std::move(*runs));
 }

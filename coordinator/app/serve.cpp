@@ -333,7 +333,7 @@ std::optional<std::string> Server::carry_out(const BeginUpload& /*order*/) {
   return number_answer(upload_);
 }
 
-constexpr const char* kOtherUpload = "another `signet start` has begun meanwhile; try again";
+constexpr const char* kOtherUpload = "another `signet start` is in progress; try again";
 
 std::optional<std::string> Server::carry_out(const UploadPart& order) {
   if (upload_ == 0 || order.upload != upload_) return refusal(kOtherUpload);

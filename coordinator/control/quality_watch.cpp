@@ -134,7 +134,7 @@ Result<Quality> read_quality(ByteView saved) {
   // State files may have this key under its other name.
   if (json.contains("round")) json["evaluated_round"] = Json(json["round"]);
   if (!from_json_value(json, quality))
-    return Error{ErrorKind::Corrupt, "the saved quality of the model cannot be read"};
+    return Error{ErrorKind::Corrupt, "the saved evaluation results cannot be read"};
   return quality;
 }
 

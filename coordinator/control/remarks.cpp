@@ -12,7 +12,7 @@ std::string absence(const Conduct& c) {
   if (!c.failure.empty()) return "gave up: " + c.failure;
   if (c.state == AgentState::Lost)
     return c.heard_s ? "lost " + time_text(*c.heard_s) + " ago"
-                     : "not back since the coordinator was started";
+                     : "has not reconnected since the coordinator started";
   const bool silent =
       c.state != AgentState::Left && c.heard_s && *c.heard_s >= kSilentHeartbeats * c.heartbeat_s;
   return silent ? "silent for " + time_text(*c.heard_s) : "";

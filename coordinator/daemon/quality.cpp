@@ -18,7 +18,7 @@ Status CoordinatorDaemon::restore_quality() {
 void CoordinatorDaemon::save_quality() {
   const Bytes bytes = saved_quality(quality_.quality(parts_.machine));
   if (auto done = parts_.store.save_quality(bytes); !done)
-    log_warning("the quality of the model was not saved: {}", done.error().message);
+    log_warning("the evaluation results were not saved: {}", done.error().message);
 }
 
 CoordinatorDaemon::TestResult CoordinatorDaemon::test_result(

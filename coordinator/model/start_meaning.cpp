@@ -40,7 +40,7 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   if (!has_same_features(job.data.media, card.data.media))
     warnings.emplace_back(
         "the starting model was trained with a different data.sound or model.backbone: use the "
-        "same settings, or its layers must be retrained");
+        "same settings, or expect to retrain its layers");
   const std::size_t columns = card.columns_count();
   const bool same_count = columns == columns_count(job);
   if (!same_count && card.normalisation.mean.size() > 1) return;

@@ -86,7 +86,8 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
       "boards_paused", "gauge", "Number of paused boards.",
       static_cast<std::uint64_t>(std::ranges::count(snapshot.agents, true, &AgentAnswer::paused)));
   out.one("step_size", "gauge", "Learning rate of the last round.", s.rate);
-  out.one("train_loss", "gauge", "Mean loss of the last round's voters.", s.train_loss);
+  out.one("train_loss", "gauge", "Mean training loss of the boards that voted in the last round.",
+          s.train_loss);
   out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test_accuracy);
   out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test_loss);
   if (s.privacy_spent)

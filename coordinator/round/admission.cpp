@@ -73,11 +73,12 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     const bool taken = joined.error().kind == ErrorKind::Denied;
     if (taken) check_holder(now, name);
     if (taken && !shared) note_claim(now, *run_.roster.find_name(name));
-    const std::string why = taken && shared ? "another board uses the key of '" + name +
-                                                  "', too, as after copying an SD card; on one of "
-                                                  "both delete the key file, and join with a new "
-                                                  "token (signet token)"
-                                            : joined.error().message;
+    const std::string why = taken && shared
+                                ? "another board uses the key of '" + name +
+                                      "', too, for example after copying an SD card; on one of "
+                                      "them, delete the key file, and join with a new "
+                                      "token (signet token)"
+                                : joined.error().message;
     run_.out.refuse(peer, {taken ? RefusalReason::NameTaken : RefusalReason::Malformed, why, {}});
     return nullptr;
   }
@@ -105,10 +106,11 @@ bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& n
   if (std::exchange(member->displaced, member->peer) != peer) return false;
   member->returned = now;
   if (++member->returns != kReturnsOfTwo) return false;
-  run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
-                         "two boards use the key of agent " + name +
-                             ", as after copying an SD card, and only one of them can vote: on one "
-                             "delete the key file, and join with a new token (signet token)");
+  run_.out.note_on_agent(
+      AgentTopic::Shared, NoteLevel::Warning,
+      "two boards use the key of agent " + name +
+          ", for example after copying an SD card, and only one of them can vote: on one of them, "
+          "delete the key file, and join with a new token (signet token)");
   return true;
 }
 
@@ -151,7 +153,7 @@ bool Admission::accept_data(Member& member, const Hello& hello,
     // Nothing but the order of arrival says who is right.
     if (!begun_with && !others.empty() && why.starts_with("has other columns"))
       why +=
-          "; the run has the columns of the boards that came first, unless the job lists them "
+          "; the run takes its columns from the first boards that join, unless the job lists them "
           "in data.features";
     refuse_data(member, std::move(why));
     return false;

@@ -116,8 +116,8 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
     notes.push_back({NoteLevel::Warning,
                      "agent " + member.name + ": " + member.outlying +
                          (left_out ? "; these statistics are left out of the normalisation"
-                                   : "; there is no majority to show which boards are right, so "
-                                     "the normalisation may fit none of them") +
+                                   : "; no majority of boards agrees, so the normalisation may be "
+                                     "wrong for all of them") +
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
                          "its data are right, set data.normalise = \"board\""});
   }

@@ -58,7 +58,8 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
                                             std::to_string(replica_.signs_count()) + " needs " +
                                             std::to_string(sign_bytes(replica_.signs_count())));
   if (!vote.overflows.empty() && vote.overflows.size() != overflow_bytes(replica_.signs_count()))
-    return no(RefusalReason::Malformed, "the overflows do not fit the number of parameters");
+    return no(RefusalReason::Malformed,
+              "the number of overflow bits does not match the number of parameters");
   if (!vote.abstained.empty() && job_.training.zero != ZeroRule::Abstain)
     return no(RefusalReason::Malformed,
               "the vote has abstentions, but training.zero is not 'abstain'");

@@ -69,7 +69,7 @@ Status TensorMerger::check(const ExternalTensors& report) const {
       !same_layout(report.parameters, tensors_->parameters))
     return Error{ErrorKind::Mismatch, "its parameters have other names or shapes than the run's"};
   if (open_->bytes + tensor_bytes(report) > kReportBytesMax)
-    return Error{ErrorKind::Full, "the memory limit for merging tensors is reached"};
+    return Error{ErrorKind::Full, "merging the tensors would exceed the memory limit"};
   return {};
 }
 

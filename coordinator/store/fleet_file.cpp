@@ -56,7 +56,7 @@ class SqliteFleetStore final : public FleetStore {
   Status create();
   Error not_a_fleet_file(const std::string& what) const {
     return {ErrorKind::Mismatch, file_.path() + ": " + what +
-                                     "; it was left as it is, choose another path with --fleet"};
+                                     "; it was left as it is; choose another path with --fleet"};
   }
   Error damaged_token() const {
     return {ErrorKind::Corrupt, file_.path() + ": a token in it is damaged; restore a copy"};

@@ -88,7 +88,7 @@ Status RunFolders::receive(const UploadPart& part) const {
   const auto size = file->size();
   if (!size) return size.error();
   if (*size != part.offset)
-    return Error{ErrorKind::Malformed, part.name + ": its parts were not sent in order"};
+    return Error{ErrorKind::Malformed, part.name + ": the parts of the file arrived out of order"};
   return file->write_at(part.offset, std::array{view_bytes(part.content)});
 }
 
@@ -180,9 +180,9 @@ ReadFile read_copies(std::string folder, RunRequest request) {
           request = std::move(request)](const std::string& path) -> Result<Bytes> {
     const auto found = std::ranges::find(request.files, path);
     if (found == request.files.end())
-      return Error{ErrorKind::Missing, path +
-                                           ": was not sent with the job; use the signet of the "
-                                           "coordinator's release"};
+      return Error{
+          ErrorKind::Missing,
+          path + ": was not sent with the job; use the same release of signet as the coordinator"};
     const auto index = static_cast<std::size_t>(found - request.files.begin());
     return read_file(folder + "/" + request.copy_of_file(index));
   };

@@ -97,7 +97,7 @@ class Finder {
       if (!has_other_compression(name)) return false;
       found_.remarks.push_back(
           folder + name +
-          " is ignored, because only gzip can be read; expand it, or compress it with gzip");
+          " is ignored, because only gzip is supported; decompress it, or recompress it with gzip");
       return true;
     });
     sort_oldest_first(chosen);

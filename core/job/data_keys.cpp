@@ -200,7 +200,8 @@ Key<Job> normalise_key() {
   info.type = "word";
   info.allowed = config::join(words);
   info.default_text =
-      "feature for csv and npy with model.input = [features] or data.window, else all";
+      "\"feature\" for csv and npy data if model.input is [features] or data.window is set; "
+      "otherwise \"all\"";
   return {info,
           [](Job& job, const Value& value, const Place& place) {
             if (const auto word = config::read_word(value, words, place))

@@ -227,7 +227,8 @@ void check_training(const Job& job, Rules& rules) {
              "themselves: leave it out");
   rules.need(job.normalise != Normalise::Board || external_parameters(job.model) == 0,
              {"data.normalise"},
-             "is board, but only the trainer of an external model reads the data: leave it out");
+             "is board, which does not work with an external model, whose trainer reads the data: "
+             "leave it out");
   const auto kind = job.rate.controller;
   const bool told = kind == ControllerKind::Fixed || kind == ControllerKind::Cosine;
   rules.need(!told || job.rate.value > 0, {"rate.value", "rate.controller"},

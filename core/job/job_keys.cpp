@@ -142,7 +142,8 @@ void add_local(Keys& keys) {
   keys.number(
       by_distribution("training.noise",
                       "Range of the random noise added before taking signs, relative to the mean "
-                      "absolute value. With noise, a larger value is more likely to keep its sign.",
+                      "absolute value. With noise, large entries are more likely to keep their "
+                      "sign than small ones.",
                       "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
   keys.number(
@@ -211,7 +212,8 @@ void add_training(Keys& keys) {
       [](auto& job) -> auto& { return job.training.micro_batches; });
   keys.custom(balance_key());
   keys.number(
-      {"training.momentum", "Weight of earlier gradients in a vote (local_steps = 1)."},
+      {"training.momentum",
+       "Weight of earlier gradients in a vote; only used with local_steps = 1."},
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
   keys.word<ZeroRule>(
       {"training.zero", "How to vote when a gradient is exactly 0."},
@@ -224,7 +226,8 @@ void add_training(Keys& keys) {
        {},
        {},
        {},
-       "with auto and without model.start: 3 / samples of the fleet, at most 0.001; otherwise 0"},
+       "3 / samples of the fleet (at most 0.001) if data.distribution is \"auto\" and there is no "
+       "model.start; otherwise 0"},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
@@ -370,7 +373,8 @@ void add_state(Keys& keys) {
       .may_change = true;
   keys.word<Durability>(
           {"state.durability",
-           "What survives a power cut: the last published round, or the last snapshot (faster)."},
+           "What survives a power cut: every published round, or only the last snapshot, which is "
+           "faster."},
           {{"round", Durability::Round}, {"snapshot", Durability::Snapshot}},
           [](auto& job) -> auto& { return job.state.durability; })
       .may_change = true;

@@ -77,8 +77,9 @@ Status set_input(std::span<const DataSizes> boards, Job& job) {
   shape[0] += *words;
   job.model.input = input_for(shape, job.model);
   if (is_valid_input(job.model.input)) return {};
-  return misfit("model.input: the samples have the shape " + shape_text(shape) +
-                ", which no model takes; set model.input in the job, or use fewer features");
+  return misfit(
+      "model.input: the samples have the shape " + shape_text(shape) +
+      ", which is not a valid model input; set model.input in the job, or use fewer features");
 }
 
 Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job& job) {

@@ -98,7 +98,7 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
   conflicts.refuse(job.normalise == Normalise::Board, "data.normalise",
                    "one sample would change the scale of all others", "remove it");
   conflicts.refuse(job.data.outliers == OutlierRule::Replace, "data.outliers",
-                   "one sample would change others", "remove it; clipping limits outliers");
+                   "one sample would affect the others", "remove it; clipping limits outliers");
   conflicts.refuse(job.training.balance_classes, "training.balance_classes",
                    "it uses exact counts of the classes", "remove it");
   conflicts.refuse(std::holds_alternative<BySecant>(job.rate.smoothness), "rate.smoothness",
@@ -108,7 +108,8 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
 void check_rule(const Job& job, Conflicts& conflicts) {
   const TrainingSpec& training = job.training;
   const auto own_rule = [&](bool found, const char* key) {
-    conflicts.refuse(found, key, "private jobs vote on one noised gradient with a carry",
+    conflicts.refuse(found, key,
+                     "private jobs always use votes with a carry on one noised gradient",
                      "remove it");
   };
   own_rule(job.distribution == Distribution::Unequal, "data.distribution");

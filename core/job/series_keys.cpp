@@ -109,7 +109,7 @@ Key<Job> gap_key() {
   info.type = "number";
   info.allowed = config::allowed_text(range);
   info.unit = "s";
-  info.default_text = "3 times the usual";
+  info.default_text = "3 times the median interval";
   return {info,
           [](Job& job, const Value& value, const Place& place) {
             if (const auto seconds = config::read_number(value, range, place))

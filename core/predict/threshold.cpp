@@ -37,7 +37,8 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
   if (quantiles->empty()) {
     const std::string text =
         options.model +
-        ": has no threshold for anomalies, because it was not evaluated on normal data; use a "
+        ": has no threshold for anomalies, because the model was not evaluated on normal data; use "
+        "a "
         "board's copy of the model, or name a file of normal data: --normal FILE";
     if (options.false_alarms) return Error{ErrorKind::Missing, text};
     io.warn(text);

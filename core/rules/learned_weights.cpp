@@ -22,7 +22,7 @@ Note note_on_sign(const Voter& voter) {
   if (voter.weight > 0) return {NoteLevel::Info, who + " agrees with the others: its votes count"};
   if (voter.weight == 0)
     return {NoteLevel::Warning,
-            who + " agrees with the others by chance only: its votes do not count"};
+            who + " agrees with the others no more than by chance: its votes do not count"};
   return {NoteLevel::Warning, who +
                                   " differs from the others in most of its signs: its votes count "
                                   "reversed; its data may be of another kind"};

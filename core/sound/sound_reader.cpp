@@ -232,7 +232,7 @@ Result<std::unique_ptr<SoundReader>> SoundReader::open(SoundBytes bytes) {
         std::make_unique<detail::WavStream>(std::move(bytes), std::move(start), *header));
   if (bytes.size == 0 && !header->data_bytes)
     return Error{ErrorKind::Mismatch,
-                 "is a stream in an encoding that only files may have; record it with `arecord -f "
+                 "uses an encoding that cannot be read from a stream; record it with `arecord -f "
                  "S16_LE`"};
   return detail::open_held(bytes, std::move(start));
 }

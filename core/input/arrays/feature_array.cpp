@@ -23,8 +23,7 @@ Status check_file_size(const std::string& file, std::size_t there, std::size_t h
   const std::size_t room = std::numeric_limits<std::size_t>::max() - header_bytes;
   const auto count = element_count(shape);
   if (!count || *count > room / element_bytes)
-    return Error{ErrorKind::Malformed, file + ": its header claims a shape of " +
-                                           shape_text(shape) +
+    return Error{ErrorKind::Malformed, file + ": its header gives the shape " + shape_text(shape) +
                                            ", more than this machine can address; the header is "
                                            "damaged: copy the file again"};
   const std::size_t expected = header_bytes + *count * element_bytes;

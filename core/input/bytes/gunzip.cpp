@@ -87,7 +87,8 @@ Gunzipper::~Gunzipper() = default;
 Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
   State& state = *state_;
   if (!state.inflater.ready())
-    return Error{ErrorKind::Full, state.file + ": no memory to expand it; free some and try again"};
+    return Error{ErrorKind::Full,
+                 state.file + ": not enough memory to decompress it; free some and try again"};
   const auto more = state.next_member(packed, last);
   if (!more) return more.error();
   if (!*more) return Bytes();

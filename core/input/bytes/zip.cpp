@@ -98,9 +98,10 @@ Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) 
     const unsigned flags = number_at<std::uint16_t>(bytes, at + 8);
     const unsigned method = number_at<std::uint16_t>(bytes, at + 10);
     if ((flags & 1U) != 0 || (method != 0 && method != 8))
-      return Error{ErrorKind::Mismatch, file + ": " + quoted_text(entry.name) +
-                                            " is encrypted or packed in an unusual way; save it "
-                                            "with numpy.savez or numpy.savez_compressed"};
+      return Error{ErrorKind::Mismatch,
+                   file + ": " + quoted_text(entry.name) +
+                       " is encrypted or uses an unsupported compression; save it "
+                       "with numpy.savez or numpy.savez_compressed"};
     entry.deflated = method == 8;
     entry.checksum = number_at<std::uint32_t>(bytes, at + 16);
     const auto [size, packed_size, offset] =
@@ -130,7 +131,8 @@ Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
   } else {
     z_stream stream{};
     if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)  // negative: raw deflate data without a header
-      return Error{ErrorKind::Full, name + ": no memory to expand it; free some and try again"};
+      return Error{ErrorKind::Full,
+                   name + ": not enough memory to decompress it; free some and try again"};
     // zlib does not modify its input; builds without ZLIB_CONST need the cast.
     stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(entry.packed.data()));
     stream.avail_in = static_cast<uInt>(entry.packed.size());

@@ -59,7 +59,7 @@ class Vocabulary {
     return (counted ? std::to_string(unknown_) + " of " + std::to_string(cells_) + " " : "") +
            "rows have a word in column " + quoted_text(category_.column) +
            " that is not in data.categories, such as " + quoted_text(first_unknown_) +
-           "; all inputs of the column are 0 for them";
+           "; in these rows, all inputs of the column are 0";
   }
 
  private:

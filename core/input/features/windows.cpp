@@ -76,9 +76,10 @@ class WindowStep final : public RowFilter {
     const std::string length = std::to_string(series_.rows);
     const std::string gap =
         gap_s_ < kNoGap ? " of more than " + value_text(double{gap_s_}) + " s" : "";
-    const std::string disorder = "the time goes backwards at " + std::to_string(backwards_) +
-                                 " rows, each of which begins a new series; put the rows in order, "
-                                 "or set data.group or data.time_column";
+    const std::string disorder =
+        "the time goes backwards at " + std::to_string(backwards_) +
+        " rows, and a new series begins at each of them; put the rows in order, "
+        "or set data.group or data.time_column";
     // A model's window is fixed.
     const std::string more_rows =
         gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
@@ -98,8 +99,8 @@ class WindowStep final : public RowFilter {
     if (unused_ > rows_ / 20)
       reading().notes.remarks.push_back(
           std::to_string(unused_) + " of " + std::to_string(rows_) +
-          " rows are in no sample, because their series have fewer than " + length + " rows; " +
-          remedy);
+          " rows are in no sample, because they belong to series shorter than " + length +
+          " rows; " + remedy);
     return {};
   }
 

@@ -68,8 +68,9 @@ class Recording {
   Status add(const Clip& clip, std::size_t recorded_rate) {
     if (clips_ == 0 && recorded_rate < spec_.rate)
       reading_.remark("recordings at " + std::to_string(recorded_rate) +
-                      " Hz lack the high frequencies of the job's " + std::to_string(spec_.rate) +
-                      " Hz; record at that rate or more, or lower the rate in data.sound");
+                      " Hz lack high frequencies, because the job's sample rate is " +
+                      std::to_string(spec_.rate) +
+                      " Hz; record at the job's rate or more, or lower the rate in data.sound");
     const std::string start = seconds_of_samples(clip.start, spec_.rate);
     InputRow row{.line = ++clips_, .features = log_mel_.compute(clip.samples)};
     row.label_text = source_.label;

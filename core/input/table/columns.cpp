@@ -133,8 +133,9 @@ class ColumnFinder {
       return place;
     }
     if (taken_ && count == 0 && spec_.table.interval_ms == 0 && names_long_table(names_, spec_))
-      taken_ = mismatch("the table has a line for each reading, not a column for each sensor",
-                        "set data.interval, such as \"5min\", to combine the readings");
+      taken_ =
+          mismatch("the table has one line for each reading, instead of one column for each sensor",
+                   "set data.interval, such as \"5min\", to combine the readings");
     if (taken_)
       taken_ =
           mismatch("the " + what + " column " + quoted_text(name) + " is " +

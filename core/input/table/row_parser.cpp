@@ -145,7 +145,7 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order)
     return Error{ErrorKind::Malformed, place(record) + quoted_text(row.time_text) +
-                                           " has day and month in an unexpected order; correct "
+                                           " has day and month in the wrong order; correct "
                                            "data.dates in the job, or write dates as 2024-05-31"};
   if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
     return Error{ErrorKind::Malformed,

@@ -23,7 +23,7 @@ struct ColumnContent {
 
 /// End of the error about a date such as 05/06/2024.
 inline constexpr std::string_view kWhichIsTheDay =
-    ": the day may be the first or the second number of the date; say which in the job: data.dates "
+    ": the order of day and month is ambiguous; set it in the job: data.dates "
     "= \"day_first\" or \"month_first\"";
 
 bool names_time(const std::string& name);

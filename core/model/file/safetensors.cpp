@@ -34,7 +34,7 @@ std::optional<Error> foreign_format(ByteView file) {
       {"\x89HDF\r\n", "an HDF5 file, such as a Keras model"},
       {"GGUF", "a GGUF file"},
       {"\x93NUMPY", "a NumPy array"},
-      {"\x1f\x8b", "compressed with gzip; expand it first"},
+      {"\x1f\x8b", "compressed with gzip; decompress it first"},
   };
   const std::string_view text(reinterpret_cast<const char*>(file.data()), file.size());
   // The length of a header may look like any of them, but the header itself begins with a brace.

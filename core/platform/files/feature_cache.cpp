@@ -102,8 +102,7 @@ class RecordFile final : public FeatureCache {
     const Status written = write(key->second, features);
     failed_ = !written;
     if (failed_)
-      log_warning("the features of further photos will be computed again next time: {}",
-                  written.error().message);
+      log_warning("cannot cache the features of more photos: {}", written.error().message);
   }
 
  private:

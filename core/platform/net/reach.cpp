@@ -55,7 +55,7 @@ Error not_found(const std::string& host, int why) {
   return {ErrorKind::Missing,
           "the name " + host + " is not known (" + ::gai_strerror(why) + "); " +
               (mdns ? "names that end with .local need the package libnss-mdns (sudo apt install "
-                      "libnss-mdns), and the other machine avahi-daemon"
+                      "libnss-mdns), and avahi-daemon on the other machine"
                     : "check the network and the spelling of the host name")};
 }
 

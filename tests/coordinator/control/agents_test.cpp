@@ -149,7 +149,7 @@ TEST_CASE("agents from before a restart are lost until they return", "[coordinat
   const AgentAnswer ada = agent_of(fixture, "ada");
   CHECK(ada.state == "lost");
   CHECK_FALSE(ada.heard_s);
-  CHECK(ada.remark == "not back since the coordinator was started");
+  CHECK(ada.remark == "has not reconnected since the coordinator started");
   fixture.join("ada");
   CHECK(agent_of(fixture, "ada").state == "voting");
 }

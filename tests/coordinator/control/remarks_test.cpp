@@ -48,7 +48,7 @@ TEST_CASE("a lost agent has a remark with the time of its silence", "[coordinato
   conduct.heard_s = 7200;
   CHECK(remark_on(conduct) == "lost 2 h ago");
   conduct.heard_s.reset();
-  CHECK(remark_on(conduct) == "not back since the coordinator was started");
+  CHECK(remark_on(conduct) == "has not reconnected since the coordinator started");
   conduct.failure = "the data are gone";
   CHECK(remark_on(conduct) == "gave up: the data are gone");
 }

@@ -56,8 +56,8 @@ TEST_CASE("recordings at different rates give the same features", "[data][sound]
   REQUIRE(features.size() == 96);
   for (std::size_t i = 32; i < 96; ++i) CHECK(features[i] == Approx(features[i % 32]).margin(0.05));
   CHECK(reservations(data->notes()) ==
-        Lines{"recordings at 4000 Hz lack the high frequencies of the job's 8000 Hz; record at "
-              "that rate or more, or lower the rate in data.sound"});
+        Lines{"recordings at 4000 Hz lack high frequencies, because the job's sample rate is 8000 "
+              "Hz; record at the job's rate or more, or lower the rate in data.sound"});
 }
 
 TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound]") {
