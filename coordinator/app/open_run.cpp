@@ -82,7 +82,7 @@ void warn_of_little_room(const Run& run) {
   const auto room = room_for(state);
   const std::uint64_t needed = room_needed(run);
   if (room && *room < needed)
-    log_warning("{} MB are free in {}, and this run may need {}: free some disk space",
+    log_warning("only {} MB are free in {}, but this run may need {} MB: free some disk space",
                 *room / 1'000'000, folder_of(state), needed / 1'000'000);
 }
 

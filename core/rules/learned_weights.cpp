@@ -24,8 +24,8 @@ Note note_on_sign(const Voter& voter) {
     return {NoteLevel::Warning,
             who + " agrees with the others no more than by chance: its votes do not count"};
   return {NoteLevel::Warning, who +
-                                  " differs from the others in most of its signs: its votes count "
-                                  "reversed; its data may be of another kind"};
+                                  " disagrees with the other agents on most signs, so its votes "
+                                  "are inverted; check whether its data differ from theirs"};
 }
 
 /// A closed round changes the weights of the next one, so that a vote is counted when it arrives.

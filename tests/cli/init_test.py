@@ -58,7 +58,7 @@ class Init(Workbench):
                                        "features": ["co2", "rain"], "categories": ["door"]})
         self.assertEqual((job["name"], job["round"]["agents"], job["evaluate"]["holdout"]), ("state", 2, 0.1))
         for line in (r"id +left out +it is named like an identifier", r"time +time +usually 1h",
-                     r"n +left out +it counts", r"note +left out +too many different values",
+                     r"n +left out +it is a row number", r"note +left out +too many different values",
                      r"spare +left out +it has no values",
                      r"floor +left out +it is constant", r"door +category +2 words: 'open', 'shut'"):
             self.assertRegex(self.log, line)

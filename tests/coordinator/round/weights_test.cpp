@@ -80,7 +80,7 @@ TEST_CASE("RoundMachine weights votes by the agents' mismatches, and logs revers
     CHECK(fixture.saved.back()->voters == 5);
   }
   CHECK(fixture.warned(
-      "agent mal differs from the others in most of its signs: its votes count reversed"));
+      "agent mal disagrees with the other agents on most signs, so its votes are inverted"));
   CHECK(fixture.warnings.size() == 1);
   CHECK(fixture.member(kLiar).weight < 0);
   for (const auto& name : kHonest) CHECK(fixture.member(name).weight > 0);
