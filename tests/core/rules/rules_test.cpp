@@ -143,7 +143,7 @@ TEST_CASE("learned weights reverse a liar, and count unknown voters equally", "[
     std::ranges::copy(election.play(round).notes, std::back_inserter(notes));
   CHECK(election.agents[4].weight < 0);
   REQUIRE(notes.size() == 1);
-  CHECK(notes[0].text.starts_with("agent v5 differs from the others"));
+  CHECK(notes[0].text.starts_with("agent v5 disagrees with the other agents"));
   CHECK(election.play(20).statistics.voters == 4);
 
   for (const Voter& agent : election.agents) election.rule->rename(agent.name, "old " + agent.name);
