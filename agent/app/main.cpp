@@ -93,8 +93,8 @@ void warn_of_odd_holdout(const Dataset& data, double share) {
   const double ratio = static_cast<double>(held) / (share * static_cast<double>(data.size()));
   if (ratio < 0.5 || ratio > 2)
     log_warning(
-        "{} of {} samples are held out, far from evaluate.holdout = {}, because most samples are "
-        "duplicates; collect more data, or give the coordinator test data",
+        "{} of {} samples are held out, far from evaluate.holdout = {}, because there are few "
+        "distinct samples; collect more data, or give the coordinator test data",
         held, data.size(), share);
 }
 
