@@ -3,13 +3,14 @@
 import argparse
 import json
 import os
-import socket
 import statistics
 import struct
 import subprocess
 import tempfile
 import time
 from pathlib import Path
+
+from rounds import free_ports
 
 COLUMNS = 5
 HIDDEN = 64
@@ -38,12 +39,6 @@ def rows(first: int, count: int) -> str:
     return "".join(f"{1_750_000_000 + i}{values}\n" for i in range(first, first + count))
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
 def memory_mb(pid: int) -> float:
     line = next(each for each in Path(f"/proc/{pid}/status").read_text().splitlines() if each.startswith("VmHWM"))
     return int(line.split()[1]) * 1024 / 1e6
@@ -58,7 +53,7 @@ def await_text(path: Path, text: str) -> None:
 
 
 def measure(folder: Path, agent: str, options: argparse.Namespace, started: list[subprocess.Popen[bytes]]) -> None:
-    port, log = str(free_port()), folder / "log.csv"
+    port, log = str(free_ports()), folder / "log.csv"
     write_model(folder / "model.safetensors", options.window)
     log.write_text("time," + ",".join(f"c{i}" for i in range(COLUMNS)) + "\n" + rows(0, options.old))
     (folder / "broker.conf").write_text(f"listener {port} 127.0.0.1\nallow_anonymous true\n")

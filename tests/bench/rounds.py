@@ -13,7 +13,6 @@ import argparse
 import json
 import os
 import shutil
-import socket
 import sqlite3
 import statistics
 import subprocess
@@ -22,6 +21,9 @@ import tempfile
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, "..", "support"))
+from ports import free_ports  # noqa: E402
+
 PEER = os.path.join(HERE, "peer_pyzmq.py")
 OUTPUTS = 1000  # of the one dense layer
 DURABILITY = {"off": "snapshot", "on": "round"}  # of a round -> the job's word for it
@@ -41,20 +43,6 @@ stop = {{ rounds = {rounds} }}
 state = {{ snapshot_every = 1000000, durability = "{durability}" }}
 evaluate = {{ every = 0 }}
 """
-
-
-def free_ports():
-    """A port whose two successors are free as well."""
-    while True:
-        with socket.socket() as first, socket.socket() as second, socket.socket() as third:
-            first.bind(("127.0.0.1", 0))
-            port = first.getsockname()[1]
-            try:
-                second.bind(("127.0.0.1", port + 1))
-                third.bind(("127.0.0.1", port + 2))
-            except (OSError, OverflowError):
-                continue
-            return port
 
 
 def start(*command):

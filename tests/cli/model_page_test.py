@@ -2,7 +2,6 @@
 signet-agent and signet-coordinator. Blocks below <!-- model-test: NAME --> are run; python ones need NumPy."""
 
 import os
-import random
 import re
 import shutil
 import subprocess
@@ -11,6 +10,9 @@ import tempfile
 import unittest
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+sys.path.insert(0, os.path.join(ROOT, "tests", "support"))
+from ports import free_ports  # noqa: E402
+
 PROGRAMS = os.pathsep.join(os.path.abspath(folder) for folder in sys.argv[1:])
 BLOCK = re.compile(r"<!-- model-test: ([\w-]+) -->\n```(\w+)\n(.*?)```(?:\n\n```text\n(.*?)```)?", re.S)
 
@@ -37,9 +39,7 @@ class ModelPage(unittest.TestCase):
     def test_the_commands_do_what_the_page_says(self):
         with open(os.path.join(ROOT, "docs", "model.md"), encoding="utf-8") as page:
             blocks = BLOCK.findall(page.read())
-        # Other tests may run beside this one: not on the default port.
-        port = random.randrange(20000, 32000, 10)
-        at = f"tcp://127.0.0.1:{port}"
+        at = f"tcp://127.0.0.1:{free_ports()}"
         out = {}
         with tempfile.TemporaryDirectory() as folder:
             for name, language, text, _ in blocks:

@@ -3,7 +3,6 @@
 import json
 import random
 import re
-import socket
 import struct
 import subprocess
 import sys
@@ -12,15 +11,16 @@ from pathlib import Path
 
 from workbench import ROOT, Workbench, main
 
+sys.path.insert(0, str(ROOT / "tests/support"))
+from ports import free_ports  # noqa: E402
+
 JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
 
 
 class Privacy(Workbench):
     def setUp(self):
         super().setUp()
-        with socket.socket() as free:
-            free.bind(("127.0.0.1", 0))
-            self.address = f"tcp://127.0.0.1:{free.getsockname()[1]}"
+        self.address = f"tcp://127.0.0.1:{free_ports()}"
         rng = random.Random(1)
         for name in ("boards/a.csv", "boards/b.csv", "boards/c.csv", "test.csv"):
             rows = [(round(rng.uniform(15, 30), 1), rng.randrange(400, 1600)) for _ in range(2000)]

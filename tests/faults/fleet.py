@@ -10,13 +10,15 @@ import os
 import random
 import shutil
 import signal
-import socket
 import sqlite3
 import struct
 import subprocess
 import sys
 import tempfile
 import time
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "support"))
+from ports import free_ports  # noqa: E402
 
 CLASSES, SIDE = 4, 8
 
@@ -84,16 +86,6 @@ def write_data(folder, samples=800, tests=400):
             file.write(struct.pack(">2I", 2049, count) + bytes(labels))
 
 
-def free_port():
-    """A port whose successor is free as well, below those that the system gives to connections."""
-    while True:
-        port = random.SystemRandom().randrange(20_000, 32_000)
-        with contextlib.suppress(OSError), socket.socket() as first, socket.socket() as second:
-            first.bind(("127.0.0.1", port))
-            second.bind(("127.0.0.1", port + 1))
-            return port
-
-
 class Fleet:
     """One run: its folder, its coordinator and its agents. A context manager that ends all its processes."""
 
@@ -102,7 +94,7 @@ class Fleet:
         self.knobs = KNOBS | knobs
         self.agents_count = self.knobs["agents"]
         self.folder = os.path.join(options.folder, name)
-        self.port = free_port()
+        self.port = free_ports()
         self.address = f"tcp://127.0.0.1:{self.port}"
         self.listen = self.address
         # A socket's path must be short, and a build folder's may be long.

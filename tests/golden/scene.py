@@ -1,17 +1,20 @@
 """A run with real programs in a scratch folder, for the writer of golden runs and for their test."""
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import shutil
 import socket
 import struct
 import subprocess
+import sys
 import tempfile
 import time
 from pathlib import Path
 from typing import Any, Callable, NamedTuple
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_ports  # noqa: E402
 
 BOARDS = ("attic", "cellar", "garage")
 WAIT_S = 90
@@ -74,15 +77,6 @@ def wait_for(condition: Callable[[], object], what: str) -> None:
         time.sleep(0.01)
 
 
-def free_port() -> int:
-    """Below the ports that the system gives to connections, one of which could take it before the coordinator."""
-    for port in range(12000 + os.getpid() % 7000, 20000):
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            return port
-    raise OSError("no free port below 20000")
-
-
 class Scene:
     """A scratch folder with the files of `sources`. After an exception, it prints the logs of its programs."""
 
@@ -93,7 +87,7 @@ class Scene:
         for source in sources:
             for file in filter(Path.is_file, source.iterdir()):
                 shutil.copy(file, self.folder)
-        self.address = f"tcp://127.0.0.1:{free_port()}"
+        self.address = f"tcp://127.0.0.1:{free_ports()}"
 
     def __enter__(self) -> Scene:
         return self

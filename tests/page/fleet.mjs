@@ -1,5 +1,6 @@
 // A fleet on this machine, in a folder of its own: a coordinator and its boards.
 import { execFile, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync, openSync, closeSync, mkdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -19,12 +20,29 @@ export async function soon(what, look, seconds = 60) {
   }
 }
 
-export async function freePort() {
-  const server = createServer();
-  await new Promise((done) => server.listen(0, "127.0.0.1", done));
-  const { port } = server.address();
-  await new Promise((done) => server.close(done));
-  return port;
+/** A server on a port of this machine, or null if the port is in use. */
+function listen(port) {
+  return new Promise((done) => {
+    const server = createServer().once("error", () => done(null));
+    server.listen(port, "127.0.0.1", () => done(server.unref()));
+  });
+}
+
+async function isFree(port) {
+  const server = await listen(port);
+  if (server) await new Promise((done) => server.close(done));
+  return server !== null;
+}
+
+/** The first of three consecutive free ports, which no other test gets while this process runs (see CONTRIBUTING.md). */
+export async function freePorts() {
+  for (let tries = 0; tries < 1000; tries++) {
+    const port = 20000 + 4 * randomInt(3000);
+    const reservation = await listen(port + 3);
+    if (reservation && (await isFree(port)) && (await isFree(port + 1)) && (await isFree(port + 2))) return port;
+    reservation?.close();
+  }
+  throw new Error("no free ports between 20000 and 32000");
 }
 
 /** Points around one corner of a cube for each class. */
@@ -90,8 +108,8 @@ export class Fleet {
   }
 
   async startCoordinator(words = ["run", "job.toml", "--data", "data", "--state", "run.signet"]) {
-    this.port ??= await freePort();
-    this.pagePort ??= await freePort();
+    this.port ??= await freePorts();
+    this.pagePort ??= await freePorts();
     const pages = () => this.log().split("a browser shows this run at").length;
     this.coordinator = this.start(
       join(programs, "coordinator", "signet-coordinator"),

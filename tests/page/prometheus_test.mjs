@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { Fleet, freePort, soon } from "./fleet.mjs";
+import { Fleet, freePorts, soon } from "./fleet.mjs";
 
 const monitoring = join(import.meta.dirname ?? new URL(".", import.meta.url).pathname, "../../coordinator/deploy/monitoring");
 
@@ -30,7 +30,7 @@ test("Prometheus reads the metrics, the alerts and the dashboard's queries", asy
     assert.equal(answer.headers.get("content-type"), "text/plain; version=0.0.4");
     promtool(["check", "metrics"], await answer.text());
 
-    const port = await freePort();
+    const port = await freePorts();
     const at = `127.0.0.1:${port}`;
     writeFileSync(join(fleet.folder, "prometheus.yml"), `global: { scrape_interval: 1s, evaluation_interval: 1s }
 rule_files: ["${monitoring}/signet-alerts.yml"]

@@ -8,15 +8,13 @@
 #include <string>
 #include <vector>
 
-#include <arpa/inet.h>
-#include <netinet/in.h>
 #include <nlohmann/json.hpp>
-#include <sys/socket.h>
 
 #include "coordinator/store/fleet_file.hpp"
 #include "core/platform/net/keys.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/ports.hpp"
 #include "tests/support/synthetic.hpp"
 #include "tests/system/process.hpp"
 #include "tests/system/programs.hpp"
@@ -72,18 +70,6 @@ inline Words program(const char* path) {
   return words;
 }
 
-/// An address of this machine as the socket calls want it.
-inline sockaddr loopback(unsigned port) {
-  sockaddr_in at = {};
-  at.sin_family = AF_INET;
-  at.sin_port = htons(static_cast<std::uint16_t>(port));
-  at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  sockaddr address = {};
-  static_assert(sizeof at == sizeof address);
-  std::memcpy(&address, &at, sizeof at);
-  return address;
-}
-
 /// A command with more options; those that it has get the new values.
 inline Words with_options(Words command, const Words& more) {
   for (std::size_t i = 0; i < more.size(); ++i) {
@@ -95,38 +81,6 @@ inline Words with_options(Words command, const Words& more) {
     }
   }
   return command;
-}
-
-/// A socket that listens at a port of this machine; not open when the port is taken.
-class PortHolder {
- public:
-  explicit PortHolder(unsigned port) : fd_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
-    const sockaddr address = loopback(port);
-    const int again = 1;  // as libzmq does: connections of before do not count
-    ::setsockopt(fd_, SOL_SOCKET, SO_REUSEADDR, &again, sizeof again);
-    open_ = ::bind(fd_, &address, sizeof address) == 0 && ::listen(fd_, 1) == 0;
-  }
-  ~PortHolder() { ::close(fd_); }
-  PortHolder(const PortHolder&) = delete;
-  PortHolder& operator=(const PortHolder&) = delete;
-
-  bool open() const { return open_; }
-
- private:
-  int fd_;
-  bool open_ = false;
-};
-
-/// A free port whose next two are free too. Below those that the system gives to connections, and
-/// tests that run at the same time begin to look at different places.
-inline unsigned free_ports() {
-  static unsigned next = 0;
-  for (int tries = 0; tries < 1000; ++tries) {
-    const unsigned port = 20'000 + (static_cast<unsigned>(::getpid()) * 16 + 4 * next++) % 12'000;
-    if (PortHolder(port).open() && PortHolder(port + 1).open() && PortHolder(port + 2).open())
-      return port;
-  }
-  SIGNET_CHECK(false, "no free ports between 20000 and 32000");
 }
 
 inline void write_text(const std::string& path, const std::string& text) {

@@ -9,13 +9,16 @@ import csv
 import gzip
 import json
 import os
-import socket
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
 import output
 from study import add_seeds, seeds_of
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/support"))
+from ports import free_ports  # noqa: E402
 
 # name: function of sklearn.metrics, column of `signet predict`
 METRICS = {
@@ -35,15 +38,10 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     add_seeds(parser)
 
 
-def free_address() -> str:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return f"tcp://127.0.0.1:{probe.getsockname()[1]}"
-
-
 def train(binaries: Path, folder: Path, seed: int, work: Path) -> Path:
     """Returns the model file."""
-    boards, address, model = sorted((folder / "boards").iterdir()), free_address(), work / "model.safetensors"
+    boards, model = sorted((folder / "boards").iterdir()), work / "model.safetensors"
+    address = f"tcp://127.0.0.1:{free_ports()}"
     commands: list[list] = [
         [binaries / "coordinator/signet-coordinator", "run", folder / "job.toml", "--listen", address, "--page", "",
          "--seed", str(seed), "--agents", str(len(boards)), "--export", model],

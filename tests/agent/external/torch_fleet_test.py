@@ -2,7 +2,6 @@
 
 import json
 import os
-import random
 import subprocess
 import sys
 import tempfile
@@ -17,8 +16,10 @@ except ImportError:
 HERE = os.path.abspath(__file__)
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), "../../../python"))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), "../../support"))
 
 import signet  # noqa: E402
+from ports import free_ports  # noqa: E402
 
 nn, loss = torch.nn, torch.nn.functional.cross_entropy
 torch.set_num_threads(1)
@@ -84,7 +85,7 @@ class Fleet(unittest.TestCase):
         with open("job.toml", "w", encoding="utf-8") as job:
             job.write(JOB)
         signet.save(Model(), "start.safetensors")
-        address, trainer = f"tcp://127.0.0.1:{random.randrange(20000, 32000, 10)}", f"'{sys.executable}' '{HERE}'"
+        address, trainer = f"tcp://127.0.0.1:{free_ports()}", f"'{sys.executable}' '{HERE}'"
         run = ("signet-coordinator", "run", "job.toml", "--listen", address, "--page", "", "--json", "report.json")
         for name in "hold", "0", "1":
             os.mkdir(name)

@@ -2,7 +2,6 @@
 folders of signet-agent, signet-coordinator and signet."""
 
 import os
-import random
 import re
 import subprocess
 import sys
@@ -10,6 +9,9 @@ import tempfile
 import unittest
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
+sys.path.insert(0, os.path.join(ROOT, "tests", "support"))
+from ports import free_ports  # noqa: E402
+
 PROGRAMS = os.pathsep.join(os.path.abspath(folder) for folder in sys.argv[2:])
 BLOCK = re.compile(r"<!-- (\w+)-test: (\w+) -->\n```\w+\n(.*?)```(?:\n\n```text\n(.*?)```)?", re.S)
 SKIPPED = 4
@@ -30,7 +32,7 @@ class Page(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.folder = scratch.name
-        self.port = random.randrange(20000, 32000, 10)
+        self.port = free_ports()
         self.environment = dict(os.environ, PATH=PROGRAMS + os.pathsep + os.environ["PATH"], LC_ALL="C.UTF-8",
                                 PYTHONPATH=os.path.join(ROOT, "python"), PYTHONDONTWRITEBYTECODE="1",
                                 OPENBLAS_NUM_THREADS="1")

@@ -17,6 +17,7 @@
 #include "core/base/random.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/transport.hpp"
+#include "tests/support/ports.hpp"
 
 namespace signet::test {
 
@@ -157,7 +158,10 @@ class RudePort {
     // The coordinator that takes the port over may, while connections of before linger.
     const int yes = 1;
     ::setsockopt(fd_, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    SIGNET_CHECK(bind_somewhere() && ::listen(fd_, 8) == 0, "a port");
+    const unsigned port = free_ports();
+    const sockaddr address = loopback(port);
+    SIGNET_CHECK(::bind(fd_, &address, sizeof address) == 0 && ::listen(fd_, 8) == 0, "a port");
+    endpoint_ = "tcp://127.0.0.1:" + std::to_string(port);
     thread_ = std::thread([this] { serve(); });
   }
   ~RudePort() {
@@ -172,23 +176,6 @@ class RudePort {
   int served() const { return served_; }
 
  private:
-  /// Not a port that the system gives to connections: an agent that connects to it from itself
-  /// would occupy it.
-  bool bind_somewhere() {
-    for (unsigned i = 0; i < 1000; ++i) {
-      const unsigned port = 20'000 + (static_cast<unsigned>(::getpid()) * 8 + i) % 12'000;
-      sockaddr_in at = {};
-      at.sin_family = AF_INET;
-      at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-      at.sin_port = htons(static_cast<std::uint16_t>(port));
-      sockaddr address = {};
-      std::memcpy(&address, &at, sizeof at);
-      endpoint_ = "tcp://127.0.0.1:" + std::to_string(port);
-      if (::bind(fd_, &address, sizeof address) == 0) return true;
-    }
-    return false;
-  }
-
   void serve() {
     Rng rng(3);
     for (int client = ::accept(fd_, nullptr, nullptr); client >= 0;

@@ -247,17 +247,12 @@ TEST_CASE("the last message before a transport goes still leaves", "[core][platf
 }
 
 TEST_CASE("updates get the port after the control port", "[core][platform][transport]") {
-  bool opened = false;
-  for (int port = 20'000; port < 30'000 && !opened; port += 17) {
-    const auto address = "tcp://127.0.0.1:" + std::to_string(port);
-    const auto coordinator = CoordinatorTransport::open({address, "", kMessageMax, 4});
-    if (!coordinator) continue;
-    opened = true;
-    CHECK((*coordinator)->agent_endpoint() == address);
-    CHECK((*coordinator)->update_port() == port + 1);
-    CHECK((*coordinator)->update_endpoint() == "tcp://127.0.0.1:" + std::to_string(port + 1));
-  }
-  CHECK(opened);
+  const unsigned port = free_ports();
+  const auto address = "tcp://127.0.0.1:" + std::to_string(port);
+  const auto coordinator = open_coordinator(address);
+  CHECK(coordinator->agent_endpoint() == address);
+  CHECK(coordinator->update_port() == port + 1);
+  CHECK(coordinator->update_endpoint() == "tcp://127.0.0.1:" + std::to_string(port + 1));
 }
 
 TEST_CASE("a port in use is Unavailable and names address and remedy",
