@@ -69,23 +69,24 @@ void WaitingBoards::remove_peer(const PeerId& peer) {
     if (is_current(*at)) boards_.erase(at->second);
 }
 
-AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> connected,
+AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> heard,
                                    std::span<const AgentAnswer> last_run, const Enrolment* fleet,
                                    std::string_view after) {
   NextNames next(after);
-  next.add(connected, &AgentAnswer::name);
+  next.add(heard, &AgentAnswer::name);
   fleet == nullptr ? next.add(last_run, &AgentAnswer::name) : next.add(*fleet);
   AgentsAnswer answer;
   for (const std::string& name : next.names()) {
     answer.more = answer.agents.size() == kAgentsPerAnswer;
     if (answer.more) break;
     const AgentAnswer* before = waiting_boards_detail::named(last_run, name);
-    const AgentAnswer* here = waiting_boards_detail::named(connected, name);
+    const AgentAnswer* here = waiting_boards_detail::named(heard, name);
     AgentAnswer& agent = answer.agents.emplace_back(before != nullptr ? *before : AgentAnswer());
     agent.name = name;
     agent.state = here != nullptr ? here->state : to_string(AgentState::Absent);
     if (here != nullptr) agent.heard_s = here->heard_s;
     if (!agent.remark.empty()) agent.remark.insert(0, "in the last run: ");
+    if (here != nullptr && here->failed) agent = *here;
     if (fleet != nullptr) agent.key = fleet->names().contains(name) ? "enrolled" : "revoked";
   }
   return answer;

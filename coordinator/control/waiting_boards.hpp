@@ -45,9 +45,10 @@ class WaitingBoards {
   Instant next_check_{};
 };
 
-/// Like answer_agents(), without an open run: the `connected` agents, the other ones of the
-/// `fleet`, and those of the last run with their results. Both lists must be sorted by name.
-AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> connected,
+/// Like answer_agents(), without an open run: the `heard` agents, which are connected or have
+/// failed, the other ones of the `fleet`, and those of the last run with their results. Both lists
+/// must be sorted by name.
+AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> heard,
                                    std::span<const AgentAnswer> last_run, const Enrolment* fleet,
                                    std::string_view after);
 

@@ -7,11 +7,34 @@
 #include "coordinator/control/words.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
 #include "coordinator/store/saved_rounds.hpp"
+#include "core/config/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
+
+namespace {
+
+AgentAnswer connected_agent(AgentState state, Duration since_heard) {
+  AgentAnswer agent;
+  agent.state = to_string(state);
+  agent.heard_s = seconds(since_heard);
+  return agent;
+}
+
+AgentAnswer failed_agent(const std::string& error) {
+  Conduct conduct;
+  conduct.state = AgentState::Left;
+  conduct.failure = config::printable(error);
+  AgentAnswer agent;
+  agent.state = to_string(conduct.state);
+  agent.failed = true;
+  agent.remark = remark_on(conduct);
+  return agent;
+}
+
+}  // namespace
 
 IdleDaemon::IdleDaemon(LoopParts parts) : parts_(std::move(parts)), worker_(parts_.waker) {
   guard_.begin();
@@ -139,23 +162,25 @@ StatusAnswer IdleDaemon::status(Instant now) const {
   return answer;
 }
 
-std::vector<AgentAnswer> IdleDaemon::connected(std::string_view after, Instant now) const {
+std::vector<AgentAnswer> IdleDaemon::heard_agents(std::string_view after, Instant now) const {
   std::vector<AgentAnswer> agents;
-  const auto add = [&](const auto& boards, const auto& state_of) {
-    for (auto at = boards.upper_bound(std::string(after));
-         at != boards.end() && agents.size() <= kAgentsPerAnswer; ++at) {
-      AgentAnswer& agent = agents.emplace_back();
-      agent.name = at->first;
-      agent.state = to_string(state_of(at->second));
-      agent.heard_s = seconds(now - at->second.last_heard);
-    }
+  const auto add = [&](const auto& by_name, const auto& answer_of) {
+    const std::size_t most = agents.size() + kAgentsPerAnswer;
+    for (auto at = by_name.upper_bound(std::string(after));
+         at != by_name.end() && agents.size() <= most; ++at)
+      agents.emplace_back(answer_of(at->second)).name = at->first;
   };
   if (sizing_) {
-    add(sizing_->boards(), [](const Sizing::Board& board) {
-      return board.sizes ? AgentState::Ready : AgentState::Loading;
+    add(sizing_->boards(), [&](const Sizing::Board& board) {
+      return connected_agent(board.sizes ? AgentState::Ready : AgentState::Loading,
+                             now - board.last_heard);
     });
+    add(sizing_->failures(), failed_agent);
+    std::ranges::sort(agents, {}, &AgentAnswer::name);
   } else {
-    add(boards_.boards(), [](const WaitingBoards::Board&) { return AgentState::Idle; });
+    add(boards_.boards(), [&](const WaitingBoards::Board& board) {
+      return connected_agent(AgentState::Idle, now - board.last_heard);
+    });
   }
   return agents;
 }
@@ -163,7 +188,7 @@ std::vector<AgentAnswer> IdleDaemon::connected(std::string_view after, Instant n
 AgentsAnswer IdleDaemon::agents(std::string_view after, Instant now) const {
   std::span<const AgentAnswer> before;
   if (last_ && !starting_) before = last_->agents;
-  return answer_waiting_agents(connected(after, now), before, parts_.operators.fleet(), after);
+  return answer_waiting_agents(heard_agents(after, now), before, parts_.operators.fleet(), after);
 }
 
 Result<RoundRows> IdleDaemon::rounds(RoundId first) {

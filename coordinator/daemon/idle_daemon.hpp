@@ -46,8 +46,8 @@ class IdleDaemon final : public RunView {
  private:
   void step(const CoordinatorEvent& event);
   std::size_t boards_expected() const;
-  /// Those after a name, one more than an answer may have.
-  std::vector<AgentAnswer> connected(std::string_view after, Instant now) const;
+  /// The connected and failed agents after a name: all, or more than an answer may have.
+  std::vector<AgentAnswer> heard_agents(std::string_view after, Instant now) const;
   std::string status_line(Instant now) const;
   void changed() const;
 

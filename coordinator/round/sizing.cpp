@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "coordinator/roster/roster.hpp"
 #include "coordinator/round/admission.hpp"
 #include "coordinator/round/agents_job.hpp"
 #include "coordinator/round/file_server.hpp"
@@ -65,7 +66,7 @@ void Sizing::receive(Instant now, const PeerMessage& event) {
   const auto known = names_.find(event.peer);
   const bool joined = known != names_.end() && (event.name.empty() || event.name == known->second);
   const auto* goodbye = std::get_if<Goodbye>(&event.message);
-  if (goodbye != nullptr && joined) leave(known->second, *goodbye);
+  if (goodbye != nullptr && joined) leave(known->second, *goodbye, !event.name.empty());
   if (goodbye != nullptr) return;
   if (!joined) return out_.refuse(event.peer, hello_needed());
   Board& board = boards_.at(known->second);
@@ -118,15 +119,19 @@ void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
   out_.send(peer, welcome);
 }
 
-void Sizing::leave(const std::string& name, const Goodbye& goodbye) {
+void Sizing::leave(const std::string& name, const Goodbye& goodbye, bool has_key) {
   const bool failed = goodbye.reason == GoodbyeReason::Failed;
-  if (++failures_ <= kSizingFailuresLogged || std::has_single_bit(failures_))
+  if (++goodbyes_ <= kSizingFailuresLogged || std::has_single_bit(goodbyes_))
     out_.note(failed ? NoteLevel::Warning : NoteLevel::Info,
               "agent " + name + " left: " + goodbye.text);
-  remove(name);
+  const std::string own_name = name;  // `name` is an entry of names_
+  remove(own_name);
+  // Without keys, anybody can invent names.
+  if (failed && (has_key || failures_.size() < kUnreadyMax)) failures_[own_name] = goodbye.text;
 }
 
 void Sizing::remove(const std::string& name) {
+  failures_.erase(name);
   const auto board = boards_.find(name);  // `name` may be an entry of names_
   if (board == boards_.end()) return;
   answered_ -= board->second.sizes ? 1U : 0U;

@@ -38,13 +38,15 @@ class Sizing {
   };
   /// The connected agents by their names.
   const std::map<std::string, Board>& boards() const { return boards_; }
+  /// The error with which each agent has left, by its name, until it says hello again.
+  const std::map<std::string, std::string>& failures() const { return failures_; }
   /// Number of agents whose sizes are still needed.
   std::size_t missing() const;
 
  private:
   void receive(Instant now, const PeerMessage& event);
   void join(Instant now, const PeerId& peer, const Hello& hello, const std::string& key_name);
-  void leave(const std::string& name, const Goodbye& goodbye);
+  void leave(const std::string& name, const Goodbye& goodbye, bool has_key);
   void remove(const std::string& name);
   void try_finish();
   void note_other_shapes(const DataSizes& usual);
@@ -55,9 +57,10 @@ class Sizing {
   RunOutbox out_;
   std::map<std::string, Board> boards_;
   std::map<PeerId, std::string> names_;
+  std::map<std::string, std::string> failures_;
   std::size_t answered_ = 0;  // boards with sizes
   Instant next_check_ = kNever;
-  std::uint64_t too_old_ = 0, failures_ = 0;
+  std::uint64_t too_old_ = 0, goodbyes_ = 0;
   std::optional<Result<Job>> result_;
 };
 

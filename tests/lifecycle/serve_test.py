@@ -139,6 +139,22 @@ class Serve(unittest.TestCase):
         self.served.finish()
         self.assertIn("model.input = [2]\n", self.served.command("runs", "2", "--job").stdout)
 
+    def test_a_board_that_cannot_give_its_sizes_is_shown_with_its_error(self) -> None:
+        attic = self.fleet.boards[0]
+        log = os.path.join(attic.folder, "logs", "log.csv")
+        shutil.move(log, log + "-saved")
+        write_text(log, "a,b\n1,2\n")
+        self.served.start_text(without_sizes(JOB))
+        wait_for("the board to fail", lambda: self.states() == {"attic": "left", "cellar": "ready"}, 0.2)
+        failed, other = self.served.ask("agents")["agents"]
+        self.assertEqual((failed["failed"], failed["key"], other["failed"]), (True, "enrolled", False))
+        self.assertRegex(self.served.command("agents").stdout, "attic +left .* gave up: .*not in the header")
+        self.assertEqual(attic.agent.process.wait(60), DATA)
+        shutil.move(log + "-saved", log)
+        self.fleet.start_board(attic)
+        self.served.await_rounds()
+        self.assertFalse(any(agent["failed"] for agent in self.served.ask("agents")["agents"]))
+
     def test_run_gathers_open_sizes_and_obeys_stop(self) -> None:
         self.fleet.end_coordinator(signal.SIGTERM)
         write_text(os.path.join(self.fleet.home, "open.toml"), without_sizes(JOB))

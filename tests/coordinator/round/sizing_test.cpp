@@ -1,10 +1,12 @@
 #include "coordinator/round/sizing.hpp"
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "coordinator/roster/roster.hpp"
 #include "coordinator/round/file_server.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/wire/codec.hpp"
@@ -107,6 +109,39 @@ TEST_CASE("Sizing waits for an agent that still reads, until it answers, leaves 
   }
   REQUIRE((fleet.sizing.result() && *fleet.sizing.result()));
   CHECK((*fleet.sizing.result())->model.outputs == classes);
+}
+
+TEST_CASE("Sizing keeps the error of an agent until it returns, is revoked or is renamed",
+          "[coordinator][round]") {
+  Fleet fleet;
+  fleet.hello("ada");
+  fleet.step(PeerMessage{"ada", Goodbye{{}, GoodbyeReason::Stopped, "SIGTERM", {}}});
+  fleet.hello("cy");
+  fleet.step(PeerMessage{"cy", Goodbye{{}, GoodbyeReason::Failed, "a file is damaged", {}}});
+  fleet.now += std::chrono::hours(1);
+  fleet.step(TimePassed{});
+  CHECK(fleet.sizing.failures() == std::map<std::string, std::string>{{"cy", "a file is damaged"}});
+  SECTION("it returns") {
+    fleet.hello("cy");
+  }
+  SECTION("it is revoked") {
+    fleet.step(AgentRevoked{"cy"});
+  }
+  SECTION("it is renamed") {
+    fleet.step(AgentRenamed{"cy", "di"});
+  }
+  CHECK(fleet.sizing.failures().empty());
+}
+
+TEST_CASE("Sizing keeps a limited number of errors from agents without keys",
+          "[coordinator][round]") {
+  Fleet fleet;
+  for (std::size_t i = 0; i < kUnreadyMax + 5; ++i) {
+    const std::string name = "invented-" + std::to_string(i);
+    fleet.hello(name);
+    fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Failed, "no data", {}}});
+  }
+  CHECK(fleet.sizing.failures().size() == kUnreadyMax);
 }
 
 TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized answers",
