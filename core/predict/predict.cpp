@@ -37,7 +37,7 @@ class Run final : public SampleSink {
     if (sources->files.size() > 1 || (first != nullptr && first->file_is_sample)) format_.file = "";
     Status done = stream_samples(spec_, *sources, io_.files, *this);
     if (done) done = write("");
-    sum_up();
+    if (!output_ended_) sum_up();  // otherwise the counts cover only a part of the data
     return done || output_ended_ ? code_ : fail(ExitCode::Data, done.error());
   }
 

@@ -159,11 +159,12 @@ TEST_CASE("predict names the files of several tables, and columns that are missi
 }
 
 TEST_CASE("predict ends without an error when its output is closed", "[core][predict]") {
-  Machine machine = machine_with(threshold_model(), {"a,b\n1,2\n", "1,2\n", "1,2\n", "1,2\n"});
+  Machine machine = machine_with(threshold_model(), {"a,b\n1,\n", "1,2\n", "1,2\n", "1,2\n"});
   machine.readers_patience = 1;
   CHECK(machine.run(options_of()) == ExitCode::Done);
   CHECK(machine.pieces_read == 2);
   CHECK(machine.errors.empty());
+  CHECK_FALSE(has(machine.warnings, "missing values"));
 }
 
 TEST_CASE("predict reads arrays as well as tables", "[core][predict]") {
