@@ -68,7 +68,7 @@ void Joining::wait_for_run() {
   hello_open_ = false;
   waiting_reason_.clear();
   if (!std::exchange(no_run_, true))
-    out_.note(NoteLevel::Info, "the coordinator has no run; waiting for one");
+    out_.note(NoteLevel::Info, "waiting for the coordinator to start a run");
 }
 
 bool Joining::name_taken(Instant now, const std::string& why) {

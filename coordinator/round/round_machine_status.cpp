@@ -68,14 +68,13 @@ std::string RoundMachine::status_line() const {
   if (phase_ == Phase::Gathering)
     return "waiting for agents: " + std::to_string(roster_.ready_count()) + " of " +
            std::to_string(job_.round.agents) + " are ready";
+  if (phase_ == Phase::Finishing)
+    return "the run is over (" + end_.summary().why + "); waiting for agents to confirm the model";
   if (phase_ == Phase::Voting) {
     if (!std::isnan(last_loss_)) text += ", loss " + short_number(last_loss_);
     text += ", " + std::to_string(roster_.answered_count()) + " of " +
             std::to_string(roster_.live_count()) + " agents answered";
   }
-  if (phase_ == Phase::Finishing)
-    text += ", over (" + end_.summary().why + "), " + std::to_string(end_.summary().confirmed) +
-            " of " + count_text(end_.summary().agents, "agent") + " said goodbye";
   return text;
 }
 

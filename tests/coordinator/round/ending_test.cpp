@@ -61,6 +61,8 @@ TEST_CASE("a run ends after its rounds: it is saved first, then announced",
   REQUIRE(final);
   CHECK(final->next_round == RoundId{2});
   CHECK(final->digest == told->digest);
+  CHECK(fixture.machine().status_line() ==
+        "the run is over (2 rounds done); waiting for agents to confirm the model");
   // No round after the last one.
   fixture.vote("ada");
   CHECK(fixture.last_to<Refuse>("ada")->reason == RefusalReason::LateVote);
