@@ -73,8 +73,10 @@ std::uint64_t room_needed(const Run& run) {
   constexpr std::uint64_t kParameterCopies = 6, kAnyRun = 10'000'000;
   constexpr std::uint64_t kBytesPerRound = 100, kRoundsKept = 300'000;  // see Thinning
   const std::uint64_t d = run.network->dimension();
+  const std::uint64_t updates_kept =
+      std::min(2 * run.job.state.snapshot_every, run.job.stop.rounds);
   return kAnyRun + kBytesPerRound * std::min(run.job.stop.rounds, kRoundsKept) +
-         kParameterCopies * sizeof(float) * d + 2 * run.job.state.snapshot_every * (d / 8 + 512);
+         kParameterCopies * sizeof(float) * d + updates_kept * (d / 8 + 512);
 }
 
 void warn_of_little_room(const Run& run) {

@@ -17,6 +17,7 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   auto coordinator = scene.start_coordinator();
   auto agents = scene.start_agents();
   const auto round = await_rounds(scene, coordinator, 0, 20);
+  CHECK(coordinator.says("this run may need"));
 
   // Something else takes all the room that is left, to the last byte.
   const std::string hog = disk / "hog";
@@ -37,6 +38,18 @@ TEST_CASE("a coordinator with a full disk exits with code 5, and continues after
   const auto ending = finish_soon(scene, coordinator, agents);
   CHECK(coordinator.says("resuming run"));
   check_as_undisturbed(knobs, ending.stopped);
+}
+
+TEST_CASE("a short run with rare snapshots gives no warning about disk space", "[system]") {
+  JobKnobs knobs;
+  knobs.agents = 1;
+  knobs.rounds = 5;
+  knobs.snapshot_every = 1'000'000'000;
+  Scene scene(knobs);
+  auto coordinator = scene.start_coordinator();
+  const auto agents = scene.start_agents();
+  require_exit(scene, coordinator, 0);
+  CHECK_FALSE(coordinator.says("this run may need"));
 }
 
 TEST_CASE("the limit of disk writes holds up the rounds of an ordinary user with keys",
