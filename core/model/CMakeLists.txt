@@ -17,8 +17,12 @@ set_source_files_properties(products/products.cpp PROPERTIES SKIP_UNITY_BUILD_IN
 # The kernel is compiled for each instruction set, and the best one is chosen at the start; a build for this
 # machine alone needs its own level only. Sums may be contracted: only signs of gradients leave a machine.
 set(products -ffp-contract=fast)
-# gcc 13 and later do not contract a loop with a single sum, so a prediction would depend on the size of its batch.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+# All sums must be contracted, or a prediction would depend on the size of its batch.
+if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
+  # With "fast", it depends on the optimiser which sums are contracted.
+  set(products -ffp-contract=on)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  # These versions do not contract a loop with a single sum.
   list(APPEND products --param=avoid-fma-max-bits=0)
 endif()
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "armv7")
