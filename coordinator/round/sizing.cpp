@@ -119,15 +119,15 @@ void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
   out_.send(peer, welcome);
 }
 
-void Sizing::leave(const std::string& name, const Goodbye& goodbye, bool has_key) {
+void Sizing::leave(std::string name, const Goodbye& goodbye, bool has_key) {
   const bool failed = goodbye.reason == GoodbyeReason::Failed;
   if (++goodbyes_ <= kSizingFailuresLogged || std::has_single_bit(goodbyes_))
     out_.note(failed ? NoteLevel::Warning : NoteLevel::Info,
               "agent " + name + " left: " + goodbye.text);
-  const std::string own_name = name;  // `name` is an entry of names_
-  remove(own_name);
+  remove(name);
   // Without keys, anybody can invent names.
-  if (failed && (has_key || failures_.size() < kUnreadyMax)) failures_[own_name] = goodbye.text;
+  if (failed && (has_key || failures_.size() < kUnreadyMax))
+    failures_[std::move(name)] = goodbye.text;
 }
 
 void Sizing::remove(const std::string& name) {

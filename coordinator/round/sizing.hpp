@@ -46,7 +46,7 @@ class Sizing {
  private:
   void receive(Instant now, const PeerMessage& event);
   void join(Instant now, const PeerId& peer, const Hello& hello, const std::string& key_name);
-  void leave(const std::string& name, const Goodbye& goodbye, bool has_key);
+  void leave(std::string name, const Goodbye& goodbye, bool has_key);
   void remove(const std::string& name);
   void try_finish();
   void note_other_shapes(const DataSizes& usual);
