@@ -28,8 +28,7 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
     if (has_local_layers())
       log_warning(
           "the model is not saved, so the local layers of this board will be lost: set "
-          "model.every_s "
-          "above 0");
+          "model.every_s above 0");
     return;
   }
   if (std::exchange(agent_name_, agent_name) != agent_name && files_)

@@ -197,14 +197,11 @@ class RudePort {
 class SilentPort {
  public:
   SilentPort() : fd_(::socket(AF_INET, SOCK_STREAM, 0)) {
-    sockaddr_in at = {};
-    at.sin_family = AF_INET;
-    at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    sockaddr address = {};
-    std::memcpy(&address, &at, sizeof at);
+    sockaddr address = loopback(0);
     SIGNET_CHECK(::bind(fd_, &address, sizeof address) == 0 && ::listen(fd_, 8) == 0, "a port");
     socklen_t size = sizeof address;
     ::getsockname(fd_, &address, &size);
+    sockaddr_in at = {};
     std::memcpy(&at, &address, sizeof at);
     endpoint_ = "tcp://127.0.0.1:" + std::to_string(ntohs(at.sin_port));
   }
