@@ -42,11 +42,11 @@ std::vector<double> unknown_moments(std::size_t entries) {
 
 constexpr const char* kSeeLog = "; see the board's log";
 
-struct Cause {
+struct Phrase {
   std::string_view found, sent;
 };
 /// The first row whose words are in the message of a reader gives the cause.
-constexpr auto kDataCauses = std::to_array<Cause>({
+constexpr auto kDataCauses = std::to_array<Phrase>({
     {"data.path: is not set", "data.path is not set"},
     {"trainer.socket:", "trainer.socket is not set, or cannot be opened"},
     {"a label of its own", "nearly every sample has a label of its own"},
@@ -68,7 +68,7 @@ constexpr auto kDataCauses = std::to_array<Cause>({
 });
 
 std::string_view cause_of(const Error& error) {
-  for (const Cause& cause : kDataCauses)
+  for (const Phrase& cause : kDataCauses)
     if (error.message.find(cause.found) != std::string::npos) return cause.sent;
   switch (error.kind) {
     case ErrorKind::Malformed: return "a data file is malformed";

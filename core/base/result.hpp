@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <new>
 #include <optional>
 #include <string>
@@ -24,9 +25,33 @@ enum class ErrorKind {
 /// Name of a kind as in logs, for example "Mismatch".
 const char* to_string(ErrorKind kind);
 
+/// The exact cause of a failure, for code that must tell causes apart. The values are in
+/// core/base/cause.hpp; zero means that none is given.
+enum class Cause : std::uint8_t;
+
+/// A place in a file. Lines and columns count from 1; 0 means unknown.
+struct FilePlace {
+  std::string file;
+  std::uint64_t line = 0, column = 0;
+};
+
+/// `message` is the whole text for people, with the place and the remedy. Code reads the other
+/// fields, and never searches the message.
 struct Error {
+  // Defined in result.cpp, because thousands of inlined copies would enlarge the programs.
+  Error();
+  Error(ErrorKind error_kind, std::string text, Cause exact_cause = {});
+  Error(const Error& other);
+  Error(Error&& other) noexcept;
+  Error& operator=(const Error& other);
+  Error& operator=(Error&& other) noexcept;
+  ~Error();
+
   ErrorKind kind = ErrorKind::Malformed;
+  Cause cause{};
   std::string message;
+  FilePlace place;
+  std::string remedy;  ///< empty, or the end of `message`
 };
 
 /// A value, or an error. A type of our own because it must be [[nodiscard]]: gcc 12 does not warn
