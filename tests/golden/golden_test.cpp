@@ -5,30 +5,19 @@
 #include "coordinator/store/store.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
-#include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/golden_files.hpp"
 #include "tests/golden/packed.hpp"
 #include "tests/golden/v1.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/same_message.hpp"
-#include "tests/support/source_folder.hpp"
 
 namespace signet {
 namespace golden_test {
 
 using namespace test;
-
-std::string golden_file(const std::string& name) {
-  return std::string(kSourceFolder) + "/tests/golden/" + name;
-}
-
-Bytes golden_bytes(const std::string& name) {
-  auto file = read_file(golden_file(name));
-  if (!file) FAIL(file.error().message);
-  return *std::move(file);
-}
 
 TEST_CASE("every message of version 1 is decoded with its original content", "[golden][wire]") {
   for (const auto& [name, message] : v1::messages()) {

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import socket
 import struct
@@ -57,11 +58,20 @@ def read_answer(stream: Any) -> bytes:
     return answer
 
 
+def header_of(data: bytes) -> tuple[dict[str, Any], int]:
+    """The header of a safetensors file, and the offset of its values."""
+    start = 8 + int.from_bytes(data[:8], "little")
+    return json.loads(data[8:start]), start
+
+
+def metadata_of(path: Path) -> dict[str, str]:
+    return dict(header_of(path.read_bytes())[0]["__metadata__"])
+
+
 def tensors_of(path: Path) -> dict[str, tuple[float, ...]]:
     """The values of a safetensors file."""
     data = path.read_bytes()
-    start = 8 + int.from_bytes(data[:8], "little")
-    header = json.loads(data[8:start])
+    header, start = header_of(data)
     del header["__metadata__"]
     places = {name: tensor["data_offsets"] for name, tensor in header.items()}
     return {name: struct.unpack_from(f"<{(end - begin) // 4}f", data, start + begin)
@@ -79,14 +89,16 @@ def wait_for(condition: Callable[[], object], what: str) -> None:
 class Scene:
     """A scratch folder with the files of `sources`. After an exception, it prints the logs of its programs."""
 
-    def __init__(self, programs: Programs, *sources: Path) -> None:
+    def __init__(self, programs: Programs, *sources: Path, folder: Path | None = None) -> None:
         self.programs = programs
-        self.folder = Path(tempfile.mkdtemp(prefix="signet-golden-"))
+        self.folder = folder or Path(tempfile.mkdtemp(prefix="signet-golden-"))
+        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.folder / "cache")}
         self.processes: list[subprocess.Popen[bytes]] = []
         for source in sources:
             for file in filter(Path.is_file, source.iterdir()):
                 shutil.copy(file, self.folder)
         self.address = f"tcp://127.0.0.1:{free_ports()}"
+        (self.folder / "coordinator.toml").write_text('listen_updates = "tcp://127.0.0.1:0"\npage = ""\n')
 
     def __enter__(self) -> Scene:
         return self
@@ -99,23 +111,32 @@ class Scene:
 
     def _start(self, name: str, *command: str) -> subprocess.Popen[bytes]:
         with open(self.folder / f"{name}.log", "ab") as log:
-            self.processes.append(subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log))
+            self.processes.append(
+                subprocess.Popen(command, cwd=self.folder, env=self.environment, stdout=log, stderr=log))
         return self.processes[-1]
 
     def start_coordinator(self, *options: str) -> subprocess.Popen[bytes]:
-        (self.folder / "coordinator.toml").write_text('listen_updates = "tcp://127.0.0.1:0"\npage = ""\n')
         return self._start("coordinator", self.programs.coordinator, "run", "job.toml", "--config", "coordinator.toml",
                            "--listen", self.address, "--state", "run.signet", *options)
 
-    def start_agents(self, tables: Path | None = None) -> None:
+    def serve(self) -> subprocess.Popen[bytes]:
+        """Starts `signet-coordinator serve`, and waits until it answers."""
+        coordinator = self._start("coordinator", self.programs.coordinator, "serve", "--config", "coordinator.toml",
+                                  "--listen", self.address)
+        wait_for(lambda: self._run("status", "--control", "serve.signet.control").returncode == 0, "the coordinator")
+        return coordinator
+
+    def start_agent(self, board: str, *options: str) -> subprocess.Popen[bytes]:
+        (self.folder / f"{board}.toml").write_text(
+            f'model.file = "{board}.safetensors"\ntrainer.socket = "{self.folder}/{board}.sock"\n'
+            f'privacy.ledger = "{board}.ledger"\nguest.too_hot_c = 150\n')
+        return self._start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
+                           "--coordinator", self.address, *options)
+
+    def start_agents(self, tables: Path | None = None) -> list[subprocess.Popen[bytes]]:
         """With the tables in this folder, or else for trainers."""
-        for board in BOARDS:
-            (self.folder / f"{board}.toml").write_text(
-                f'model.file = "{board}.safetensors"\ntrainer.socket = "{self.folder}/{board}.sock"\n'
-                "guest.too_hot_c = 150\n")
-            data = ["--data", str(tables / f"{board}.csv")] if tables else []
-            self._start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
-                        "--coordinator", self.address, *data)
+        return [self.start_agent(board, *(["--data", str(tables / f"{board}.csv")] if tables else []))
+                for board in BOARDS]
 
     def connect_trainer(self, board: str) -> socket.socket:
         link = socket.socket(socket.AF_UNIX)
@@ -133,20 +154,25 @@ class Scene:
         codes = [process.wait(WAIT_S) for process in self.processes]
         assert not any(codes), f"exit codes {codes}"
 
+    def _run(self, *command: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([self.programs.cli, *command], cwd=self.folder, env=self.environment,
+                              capture_output=True, text=True, timeout=WAIT_S, check=False)
+
+    def signet(self, *command: str) -> str:
+        """The output of a command of `signet`, which must succeed."""
+        done = self._run(*command)
+        assert done.returncode in (0, 9, 10, 11), done.stderr  # The last three are states of a saved run.
+        return done.stdout
+
     def ask(self, *command: str) -> list[Any]:
         """The JSON documents that a command of `signet` prints."""
-        done = subprocess.run([self.programs.cli, *command, "--json"], cwd=self.folder, capture_output=True, text=True,
-                              timeout=WAIT_S, check=False)
-        assert done.returncode in (0, 9, 10, 11), done.stderr  # The last three are states of a saved run.
-        documents, rest = [], done.stdout.strip()
+        documents, rest = [], self.signet(*command, "--json").strip()
         while rest:
             document, end = json.JSONDecoder().raw_decode(rest)
             documents.append(document)
             rest = rest[end:].lstrip()
         return documents
 
-    def saved_run(self) -> dict[str, Any]:
-        """All that `signet` reads in the state file, except the path of the model."""
-        answers = {question: self.ask(question, "--state", "run.signet") for question in ("status", "agents", "rounds")}
-        del answers["status"][0]["model"]
-        return answers
+    def saved_run(self, state: str = "run.signet") -> dict[str, Any]:
+        """All that `signet` reads in the state file."""
+        return {question: self.ask(question, "--state", state) for question in ("status", "agents", "rounds")}

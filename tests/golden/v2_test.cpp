@@ -1,4 +1,4 @@
-// The messages, the fleet file and the saved jobs of version 2. runs_test.py has its runs and
+// The messages, the fleet file and the saved jobs of version 2. v2_runs_test.py has its runs and
 // models.
 #include "tests/golden/v2.hpp"
 
@@ -9,29 +9,19 @@
 #include "coordinator/store/fleet_file.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/job/job.hpp"
-#include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/golden_files.hpp"
 #include "tests/golden/packed.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/same_message.hpp"
-#include "tests/support/source_folder.hpp"
 
 namespace signet::test::v2 {
 
-std::string path_of(const std::string& name) {
-  return std::string(kSourceFolder) + "/tests/golden/v2/" + name;
-}
-
-Bytes bytes_of(const std::string& name) {
-  auto file = read_file(path_of(name));
-  if (!file) FAIL(file.error().message);
-  return *std::move(file);
-}
-
 std::string saved_job(const std::string& run) {
   const TemporaryFolder folder;
-  std::filesystem::copy_file(path_of(run + "/stopped/run.signet"), folder / "run.signet");
+  std::filesystem::copy_file(golden_file("v2/" + run + "/stopped/run.signet"),
+                             folder / "run.signet");
   const auto store = Store::open(folder / "run.signet", Durability::Round);
   if (!store) FAIL(store.error().message);
   const auto header = (*store)->header();
@@ -48,7 +38,7 @@ Job parsed(const std::string& text) {
 TEST_CASE("every message of version 2 is decoded with its original content", "[golden][wire]") {
   for (const auto& [name, message] : messages()) {
     INFO(name);
-    const Bytes file = bytes_of(name + ".frames");
+    const Bytes file = golden_bytes("v2/" + name + ".frames");
     const auto read = decode(unpacked(file));
     REQUIRE(read);
     CHECK(same_message(*read, message));
@@ -56,7 +46,8 @@ TEST_CASE("every message of version 2 is decoded with its original content", "[g
 }
 
 TEST_CASE("the enrolment of version 2 is decoded with its original content", "[golden][wire]") {
-  const auto request = decode_enrol_request(unpacked(bytes_of("enrol-request.frames")).at(0));
+  const auto request =
+      decode_enrol_request(unpacked(golden_bytes("v2/enrol-request.frames")).at(0));
   REQUIRE(request);
   CHECK(request->version == 1);
   CHECK(request->secret == enrol_request().secret);
@@ -65,7 +56,7 @@ TEST_CASE("the enrolment of version 2 is decoded with its original content", "[g
   CHECK(request->software == "signet 0.2.0");
   CHECK(request->key == key('a'));
 
-  const auto answer = decode_enrol_answer(unpacked(bytes_of("enrol-answer.frames")).at(0));
+  const auto answer = decode_enrol_answer(unpacked(golden_bytes("v2/enrol-answer.frames")).at(0));
   REQUIRE(answer);
   CHECK(answer->version == 1);
   CHECK(answer->verdict == EnrolVerdict::BadName);
@@ -75,7 +66,7 @@ TEST_CASE("the enrolment of version 2 is decoded with its original content", "[g
 
 TEST_CASE("the fleet file of version 2 has its boards and tokens", "[golden][store]") {
   const TemporaryFolder folder;
-  std::filesystem::copy_file(path_of("signet.fleet"), folder / "signet.fleet");
+  std::filesystem::copy_file(golden_file("v2/signet.fleet"), folder / "signet.fleet");
   const auto fleet = open_fleet_file(folder / "signet.fleet");
   if (!fleet) FAIL(fleet.error().message);
   const auto record = (*fleet)->load();

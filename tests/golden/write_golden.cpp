@@ -6,7 +6,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v2.hpp"
+#include "tests/golden/v3.hpp"
 
 namespace signet::test {
 
@@ -15,19 +15,17 @@ namespace {
 Status write_fleet(const std::string& path) {
   const auto fleet = open_fleet_file(path);
   if (!fleet) return fleet.error();
-  for (const FleetChange& change : v2::fleet_changes())
+  for (const FleetChange& change : v3::fleet_changes())
     if (auto done = (*fleet)->save(change); !done) return done;
   return {};
 }
 
 Status write_all(const std::string& folder) {
-  std::vector<std::pair<std::string, std::vector<Bytes>>> files{
-      {"enrol-request", {encode(v2::enrol_request())}},
-      {"enrol-answer", {encode(v2::enrol_answer())}}};
-  for (const auto& [name, message] : v2::messages()) files.emplace_back(name, encode(message));
-  for (const auto& [name, frames] : files)
-    if (auto done = write_file_atomically(folder + "/" + name + ".frames", packed(frames)); !done)
+  for (const auto& [name, message] : v3::messages()) {
+    const Bytes file = packed(encode(message));
+    if (auto done = write_file_atomically(folder + "/" + name + ".frames", file); !done)
       return done;
+  }
   return write_fleet(folder + "/signet.fleet");
 }
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 import contextlib
 import io
 import json
-import math
 import shutil
 import socket
 import sys
@@ -13,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from golden_case import GoldenTest
 from scene import (ABSTAIN, BOARDS, HEADER, TRAIN, WAIT_S, Programs, Scene, read_answer, read_message, round_of,
                    tensors_of, type_of)
 
@@ -49,23 +49,6 @@ def conversation_of(state: str, board: str) -> Conversation:
 
 def golden_json(path: str) -> Any:
     return json.loads((GOLDEN / path).read_text())
-
-
-class GoldenTest(unittest.TestCase):
-    def assert_contains(self, now: Any, before: Any, tolerance: float = 0, path: str = "") -> None:
-        """Objects may have more keys than before."""
-        if isinstance(before, dict):
-            for key, value in before.items():
-                self.assertIn(key, now, path)
-                self.assert_contains(now[key], value, tolerance, f"{path}/{key}")
-        elif isinstance(before, list):
-            self.assertEqual(len(now), len(before), path)
-            for index, value in enumerate(before):
-                self.assert_contains(now[index], value, tolerance, f"{path}/{index}")
-        elif isinstance(before, float):
-            self.assertTrue(math.isclose(now, before, rel_tol=tolerance), f"{path}: {now}, before {before}")
-        else:
-            self.assertEqual(now, before, path)
 
 
 class SavedRuns(GoldenTest):

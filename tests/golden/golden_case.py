@@ -1,0 +1,29 @@
+"""Compares today's answers with those of a release."""
+from __future__ import annotations
+
+import math
+import unittest
+from typing import Any
+
+#: Keys with texts for people, which later versions may reword.
+TEXTS = ("ended", "problem", "remark", "trivial", "waiting", "warnings")
+
+
+class GoldenTest(unittest.TestCase):
+    def assert_contains(self, now: Any, before: Any, tolerance: float = 0, path: str = "") -> None:
+        """Objects may have more keys than before."""
+        if isinstance(before, dict):
+            for key, value in before.items():
+                self.assertIn(key, now, path)
+                if key in TEXTS and isinstance(value, (str, list)):
+                    self.assertIsInstance(now[key], type(value), f"{path}/{key}")
+                else:
+                    self.assert_contains(now[key], value, tolerance, f"{path}/{key}")
+        elif isinstance(before, list):
+            self.assertEqual(len(now), len(before), path)
+            for index, value in enumerate(before):
+                self.assert_contains(now[index], value, tolerance, f"{path}/{index}")
+        elif isinstance(before, float):
+            self.assertTrue(math.isclose(now, before, rel_tol=tolerance), f"{path}: {now}, before {before}")
+        else:
+            self.assertEqual(now, before, path)
