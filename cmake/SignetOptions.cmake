@@ -24,6 +24,7 @@ if(SIGNET_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # Relative paths, so that all clones share the cache. Without the sloppiness it takes no precompiled headers.
   set(CMAKE_CXX_COMPILER_LAUNCHER
       ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      LC_ALL=C.UTF-8  # as in ./dev, because ccache keeps separate results for each locale
       CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${SIGNET_CCACHE})
 endif()
 
