@@ -13,6 +13,12 @@ target_link_libraries(signet_simulated_boards
 
 add_subdirectory(baselines)
 
+# The definitions of the voting rules, which the referee applies to every coordinate of every round.
+add_library(signet_rule_check STATIC rule_check.cpp)
+add_library(signet::rule_check ALIAS signet_rule_check)
+target_link_libraries(signet_rule_check PUBLIC signet::rules PRIVATE signet::warnings)
+signet_hot(signet_rule_check)
+
 add_library(signet_simulation STATIC
   faults.cpp simulation.cpp simulation_agents.cpp simulation_coordinator.cpp simulation_network.cpp simulation_processes.cpp
   liars.cpp referee.cpp shared_link.cpp
@@ -20,7 +26,7 @@ add_library(signet_simulation STATIC
 add_library(signet::simulation ALIAS signet_simulation)
 target_link_libraries(signet_simulation
   PUBLIC signet::agent_session signet::baselines signet::evaluator signet::simulation_parts
-         signet::memory_store signet::persistence signet::round
+         signet::memory_store signet::persistence signet::round signet::rule_check
   PRIVATE signet::config signet::warnings)
 
 add_subdirectory(paper)

@@ -16,7 +16,7 @@
 #include "core/job/job.hpp"
 #include "core/optim/rate_controller.hpp"
 #include "core/optim/replica.hpp"
-#include "core/rules/rule_check.hpp"
+#include "simulation/rule_check.hpp"
 
 namespace signet {
 

@@ -1,4 +1,4 @@
-add_library(signet_rules STATIC counting_rule.cpp round_statistics.cpp rule_check.cpp table.cpp vote_rule.cpp
+add_library(signet_rules STATIC counting_rule.cpp round_statistics.cpp table.cpp vote_rule.cpp
   weight_decay.cpp carry_state.cpp carry.cpp learned_weights.cpp majority.cpp remainder.cpp)
 add_library(signet::rules ALIAS signet_rules)
 target_link_libraries(signet_rules

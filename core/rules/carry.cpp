@@ -7,7 +7,6 @@
 #include <cmath>
 #include <utility>
 
-#include "core/base/random.hpp"
 #include "core/rules/carry_state.hpp"
 #include "core/rules/counting_rule.hpp"
 #include "core/rules/round_statistics.hpp"
@@ -20,11 +19,6 @@ namespace {
 
 // A board counts at most as this many times the samples of the median board.
 constexpr std::uint64_t kSamplesMost = 32;
-
-std::uint32_t dither_of(std::uint64_t seed, RoundId round) {
-  constexpr std::uint64_t kDitherSeed = 0x6361727279;
-  return static_cast<std::uint32_t>(mix(mix(seed, kDitherSeed), round.value));
-}
 
 /// Uses another encoder until the terms ask for a carry. Memory: d floats from then on.
 class CarryEncoder final : public VoteEncoder {
@@ -151,7 +145,7 @@ class CarryRule final : public CountingRule {
       trusted.push_back(voter);
       votes.push_back(&voter->signs);
     }
-    RoundOutcome outcome{state_.means->decide(votes, dither_of(job_.seed, round)),
+    RoundOutcome outcome{state_.means->decide(votes, state_.dither(round)),
                          carried_statistics_of(round, trusted)};
     for (const std::string& name : state_.pulls.observe(pulling, outcome.majority.signs))
       outcome.notes.push_back(
@@ -218,74 +212,6 @@ class CarryRule final : public CountingRule {
   bool older_logged_ = false;
 };
 
-class CarryCheck final : public RuleCheck {
- public:
-  /// `majority` checks the rounds without a carry or a step.
-  CarryCheck(std::uint64_t seed, CarryState state, std::unique_ptr<RuleCheck> majority)
-      : seed_(seed), state_(std::move(state)), majority_(std::move(majority)) {}
-  std::unique_ptr<RuleCheck> clone() const override {
-    return std::make_unique<CarryCheck>(seed_, state_, majority_->clone());
-  }
-
-  int weight(const Voter& voter) const override { return state_.counts(voter) ? 1 : 0; }
-  bool carries() const override { return state_.carries(); }
-  ByteView check(const CheckedRound& closed, ByteView state) override {
-    CarryState saved = state_;
-    const auto other = saved.restore(state);
-    if (!other || (state_.means && !saved.means)) {
-      closed.complain("has an unreadable saved carry state");
-      return {};
-    }
-    if (closed.step && state_.carries()) {
-      check_step(closed, *saved.means);
-    } else {
-      majority_->check(closed, {});
-    }
-    if (closed.step && state_.carries()) check_units(closed, *saved.means);
-    state_ = std::move(saved);
-    return *other;
-  }
-
- private:
-  // The definition at MeanPass.
-  void check_step(const CheckedRound& closed, const VoteMeans& saved) const {
-    const VoteMeans& before = *state_.means;
-    const std::vector<int> sums = closed.sums();
-    const auto votes =
-        static_cast<std::size_t>(std::ranges::count(closed.voters, 1, &Voter::weight));
-    const std::uint32_t dither = dither_of(seed_, closed.round);
-    for (std::size_t i = 0; i < sums.size(); ++i) {
-      const auto noise = static_cast<int>((dither + kDitherStep * i) % kFactorOne);
-      const int sum = before.mean(i) * before.keep() + sums[i] * before.gain(i / 64, votes);
-      const int mean = std::clamp((sum + noise) >> 12, -kMeanMax, kMeanMax);
-      const int owed = before.remainder(i) + mean;
-      const int left =
-          std::clamp(owed - (owed >= 0 ? kMeanStep : -kMeanStep), -kMeanStep, kMeanStep - 1);
-      if (closed.signs->positive(i) != (owed >= 0) || saved.mean(i) != mean ||
-          saved.remainder(i) != left)
-        return closed.complain("is not the outcome of the mean of its votes at coordinate " +
-                               std::to_string(i));
-    }
-  }
-
-  void check_units(const CheckedRound& closed, const VoteMeans& saved) const {
-    for (std::size_t group = 0; group < saved.units().size(); ++group) {
-      const bool overflow = std::ranges::any_of(closed.voters, [&](const Voter* voter) {
-        const Overflows& own = voter->vote.overflows;
-        return state_.counts(*voter) && group / 8 < own.size() &&
-               (own[group / 8] >> group % 8 & 1) != 0;
-      });
-      const int change = overflow ? 1 : (closed.round.value + group) % 4 == 0 ? -1 : 0;
-      if (saved.units()[group] != std::clamp(state_.means->units()[group] + change, 0, 255))
-        return closed.complain("is saved with a wrong unit of group " + std::to_string(group));
-    }
-  }
-
-  std::uint64_t seed_;
-  CarryState state_;  // before the open round
-  std::unique_ptr<RuleCheck> majority_;
-};
-
 }  // namespace
 
 extern constexpr VoteRuleType kCarryRule{
@@ -298,11 +224,6 @@ extern constexpr VoteRuleType kCarryRule{
     .rule =
         [](const Job& job, std::size_t dimension, std::unique_ptr<VoteRule>& rule) {
           rule = std::make_unique<CarryRule>(job, dimension);
-        },
-    .check =
-        [](const Job& job, std::size_t dimension, std::unique_ptr<RuleCheck>& check) {
-          check =
-              std::make_unique<CarryCheck>(job.seed, CarryState(job, dimension), std::move(check));
         },
     .encoder =
         [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<VoteEncoder>& encoder) {

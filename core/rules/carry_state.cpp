@@ -4,6 +4,7 @@
 #include <cstring>
 #include <type_traits>
 
+#include "core/base/random.hpp"
 #include "core/rules/vote_rule.hpp"
 
 namespace signet {
@@ -28,7 +29,10 @@ double pull_tolerance(const Job& job) {
 }  // namespace
 
 CarryState::CarryState(const Job& job, std::size_t signs)
-    : dimension(signs), momentum(momentum_of_means(job)), pulls(signs, pull_tolerance(job)) {
+    : seed(job.seed),
+      dimension(signs),
+      momentum(momentum_of_means(job)),
+      pulls(signs, pull_tolerance(job)) {
   if (vote_feedback(job) == FeedbackKind::Carry) begin_search();
 }
 
@@ -37,6 +41,11 @@ bool CarryState::counts(const Voter& voter) const {
   if (!carries()) return true;
   if (voter.vote.pattern == 0) return voter.vote.round.value % 8 == 0;
   return has_pattern(voter.signs, voter.vote.pattern) && !pulls.is_suspect(voter.name);
+}
+
+std::uint32_t CarryState::dither(RoundId round) const {
+  constexpr std::uint64_t kDitherSeed = 0x6361727279;
+  return static_cast<std::uint32_t>(mix(mix(seed, kDitherSeed), round.value));
 }
 
 SharedBytes CarryState::state(const Bytes& other) const {

@@ -19,6 +19,8 @@ struct CarryState {
   bool carries() const { return means && !means->probing(); }
   /// Whether a vote counts in the open round.
   bool counts(const Voter& voter) const;
+  /// For VoteMeans::decide().
+  std::uint32_t dither(RoundId round) const;
   /// Leaves the plain majority.
   void begin_search() { means.emplace(dimension, momentum); }
 
@@ -27,6 +29,7 @@ struct CarryState {
   SharedBytes state(const Bytes& other) const;
   Result<ByteView> restore(ByteView state);
 
+  std::uint64_t seed;
   std::size_t dimension;
   double momentum;  ///< of VoteMeans
 

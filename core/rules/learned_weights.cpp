@@ -85,34 +85,6 @@ class LearnedWeightsRule final : public VoteRule {
   VoterTrust trust_;
 };
 
-class LearnedWeightsCheck final : public RuleCheck {
- public:
-  LearnedWeightsCheck(std::unique_ptr<RuleCheck> inner, VoterTrust trust)
-      : inner_(std::move(inner)), trust_(std::move(trust)) {}
-  std::unique_ptr<RuleCheck> clone() const override {
-    return std::make_unique<LearnedWeightsCheck>(inner_->clone(), trust_);
-  }
-
-  int weight(const Voter& voter) const override {
-    return inner_->weight(voter) * trust_.weight(voter.name);
-  }
-  double least_change(RoundId round, std::span<const double> changes) const override {
-    return inner_->least_change(round, changes);
-  }
-  ByteView check(const CheckedRound& closed, ByteView state) override {
-    const auto parts = split_state(inner_->check(closed, state));
-    trust_.observe(closed.round, named_signs(closed.voters));
-    if (!parts || !std::ranges::equal(parts->second, trust_.state()))
-      closed.complain(
-          "is saved with other reliabilities of the voters than their votes have shown");
-    return parts ? parts->first : ByteView();
-  }
-
- private:
-  std::unique_ptr<RuleCheck> inner_;
-  VoterTrust trust_;
-};
-
 }  // namespace
 
 extern constexpr VoteRuleType kLearnedWeightsRule{
@@ -122,10 +94,6 @@ extern constexpr VoteRuleType kLearnedWeightsRule{
     .rule =
         [](const Job& /*job*/, std::size_t /*dimension*/, std::unique_ptr<VoteRule>& rule) {
           rule = std::make_unique<LearnedWeightsRule>(std::move(rule));
-        },
-    .check =
-        [](const Job& /*job*/, std::size_t /*dimension*/, std::unique_ptr<RuleCheck>& check) {
-          check = std::make_unique<LearnedWeightsCheck>(std::move(check), VoterTrust());
         },
 };
 

@@ -52,37 +52,6 @@ class MajorityRule final : public CountingRule {
   }
 };
 
-class MajorityCheck final : public RuleCheck {
- public:
-  explicit MajorityCheck(TieRule tie) : tie_(tie) {}
-  std::unique_ptr<RuleCheck> clone() const override {
-    return std::make_unique<MajorityCheck>(tie_);
-  }
-
-  ByteView check(const CheckedRound& closed, ByteView state) override {
-    if (closed.voters.empty()) return state;
-    const std::vector<int> sums = closed.sums();
-    for (std::size_t i = 0; i < sums.size(); ++i) {
-      if (is_right(closed, i, sums[i])) continue;
-      closed.complain("is not the majority of its votes at coordinate " + std::to_string(i));
-      break;
-    }
-    return state;
-  }
-
- private:
-  bool is_right(const CheckedRound& closed, std::size_t i, int sum) const {
-    const bool up = closed.signs->positive(i);
-    const bool held = !closed.ties->empty() && closed.ties->positive(i);
-    if (sum != 0) return !held && up == (sum > 0);
-    if (tie_ == TieRule::Previous && closed.previous != nullptr)
-      return up == closed.previous->positive(i);
-    return held || tie_ != TieRule::Hold;
-  }
-
-  TieRule tie_;
-};
-
 }  // namespace
 
 extern constexpr VoteRuleType kMajorityRule{
@@ -92,10 +61,6 @@ extern constexpr VoteRuleType kMajorityRule{
     .rule =
         [](const Job& job, std::size_t dimension, std::unique_ptr<VoteRule>& rule) {
           rule = std::make_unique<MajorityRule>(dimension, job.round.agents);
-        },
-    .check =
-        [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<RuleCheck>& check) {
-          check = std::make_unique<MajorityCheck>(job.tie);
         },
     .encoder =
         [](const Job& job, std::size_t dimension, std::unique_ptr<VoteEncoder>& encoder) {

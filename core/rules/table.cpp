@@ -5,8 +5,6 @@
 
 namespace signet {
 
-extern const VoteRuleType kMajorityRule, kRemainderRule, kCarryRule, kLearnedWeightsRule;
-
 std::span<const VoteRuleType* const> vote_rule_types() {
   // Rules that count come before those that wrap them. Saved states depend on this order.
   static constexpr std::array kTypes{&kMajorityRule, &kRemainderRule, &kCarryRule,
@@ -19,13 +17,6 @@ std::unique_ptr<VoteRule> make_vote_rule(const Job& job, std::size_t dimension) 
   for (const VoteRuleType* type : vote_rule_types())
     if (type->used_by(job)) type->rule(job, dimension, rule);
   return rule;
-}
-
-std::unique_ptr<RuleCheck> make_rule_check(const Job& job, std::size_t dimension) {
-  std::unique_ptr<RuleCheck> check;
-  for (const VoteRuleType* type : vote_rule_types())
-    if (type->used_by(job)) type->check(job, dimension, check);
-  return check;
 }
 
 std::unique_ptr<VoteEncoder> make_vote_encoder(const Job& job, std::size_t dimension) {

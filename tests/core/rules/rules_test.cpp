@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "core/base/random.hpp"
+#include "simulation/rule_check.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/rule_jobs.hpp"
 #include "tests/support/sign_patterns.hpp"

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/job/job.hpp"
 #include "core/rules/voter.hpp"
 
 namespace signet {
@@ -43,5 +44,8 @@ class RuleCheck {
   /// the part of `state` that is not the rule's.
   virtual ByteView check(const CheckedRound& closed, ByteView state) = 0;
 };
+
+/// The check of make_vote_rule() with the same arguments.
+std::unique_ptr<RuleCheck> make_rule_check(const Job& job, std::size_t dimension);
 
 }  // namespace signet

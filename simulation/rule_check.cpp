@@ -1,0 +1,269 @@
+#include "simulation/rule_check.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/rules/carry_state.hpp"
+#include "core/rules/remainder_settings.hpp"
+#include "core/rules/table.hpp"
+
+namespace signet {
+
+namespace {
+
+/// For each of sums.size() coordinates, adds `weight` if it is set in `up`, and subtracts it if it
+/// is set in `down`.
+void add_up(int weight, std::uint32_t up, std::uint32_t down, std::span<int> sums) {
+  for (std::uint32_t b = 0; b < sums.size(); ++b)
+    sums[b] += weight * (static_cast<int>((up >> b) & 1U) - static_cast<int>((down >> b) & 1U));
+}
+
+class MajorityCheck final : public RuleCheck {
+ public:
+  explicit MajorityCheck(TieRule tie) : tie_(tie) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<MajorityCheck>(tie_);
+  }
+
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    if (closed.voters.empty()) return state;
+    const std::vector<int> sums = closed.sums();
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+      if (is_right(closed, i, sums[i])) continue;
+      closed.complain("is not the majority of its votes at coordinate " + std::to_string(i));
+      break;
+    }
+    return state;
+  }
+
+ private:
+  bool is_right(const CheckedRound& closed, std::size_t i, int sum) const {
+    const bool up = closed.signs->positive(i);
+    const bool held = !closed.ties->empty() && closed.ties->positive(i);
+    if (sum != 0) return !held && up == (sum > 0);
+    if (tie_ == TieRule::Previous && closed.previous != nullptr)
+      return up == closed.previous->positive(i);
+    return held || tie_ != TieRule::Hold;
+  }
+
+  TieRule tie_;
+};
+
+class RemainderCheck final : public RuleCheck {
+ public:
+  /// `majority` checks the rounds without a step.
+  RemainderCheck(const RemainderSettings& settings, VoteFeedback feedback,
+                 std::unique_ptr<RuleCheck> majority)
+      : settings_(settings), feedback_(std::move(feedback)), majority_(std::move(majority)) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<RemainderCheck>(settings_, feedback_, majority_->clone());
+  }
+
+  int weight(const Voter& voter) const override {
+    return settings_.is_oversized(voter, feedback_.width()) ? 0 : 1;
+  }
+  /// Half of the mean change, up to a quarter of the first round's at this round's local rate.
+  double least_change(RoundId round, std::span<const double> changes) const override {
+    double sum = 0;
+    for (const double change : changes) sum += change > 0 ? change : 0;
+    return std::min(sum / static_cast<double>(2 * changes.size()),
+                    double{feedback_.first_width()} * double{settings_.local_rate(round)} /
+                        double{settings_.local_rate(RoundId{0})} / 4);
+  }
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    const auto parts = split_state(state);
+    VoteFeedback saved = feedback_;
+    if (!parts || !saved.restore(parts->second)) {
+      closed.complain("has an unreadable saved vote feedback");
+      return {};
+    }
+    if (!closed.step) return majority_->check(closed, parts->first);
+    check_step(closed, saved);
+    feedback_ = std::move(saved);
+    return parts->first;
+  }
+
+ private:
+  void check_step(const CheckedRound& closed, const VoteFeedback& saved);
+
+  RemainderSettings settings_;
+  VoteFeedback feedback_;  // before the open round
+  std::unique_ptr<RuleCheck> majority_;
+};
+
+// r += sum of the votes; the outcome is the sign of r; r -= c times the outcome. The numbers are in
+// units of a vote, as described at VoteFeedback.
+void RemainderCheck::check_step(const CheckedRound& closed, const VoteFeedback& saved) {
+  const std::vector<int> sums = closed.sums();
+  int total = 0;
+  bool halves = false;  // the coordinator counts half votes after an abstention
+  for (const Voter* voter : closed.voters) {
+    total += std::abs(voter->weight);
+    halves = halves || (voter->weight != 0 && !voter->abstained.empty());
+  }
+  double size = 0;
+  for (const int sum : sums) size += std::abs(sum);
+  const double margin = size / total / static_cast<double>(sums.size());
+  if (!feedback_.margin()) feedback_.set_margin(margin);
+  const bool differences = feedback_.remembers();
+  const auto mean_dither = static_cast<int>(feedback_.remainders().mean_dither);
+  double means = 0;
+  const int parts = halves ? 2 : 1;
+  const int count = parts * total;
+  const VoteUnits units = feedback_.units(static_cast<std::uint64_t>(count), halves);
+  for (std::size_t i = 0; i < sums.size(); ++i) {
+    const int votes =
+        (parts * sums[i] * (1 << units.up) + static_cast<int>(units.dither)) >> units.down;
+    const int mean = feedback_.mean(i);
+    means += std::abs(mean);
+    const int renewed = ((15 * mean + mean_dither) >> 4) + std::clamp(votes, -64, 63);
+    if (saved.mean(i) != (differences && saved.remembers() ? renewed : 0))
+      return closed.complain("is saved with another mean of the votes at coordinate " +
+                             std::to_string(i));
+    const int before = feedback_.remainder(i) + ((mean + mean_dither % 4) >> 2);
+    const int r = (differences ? std::clamp(before, -128, 127) : before) + votes;
+    const bool up = r >= 0;  // an integer r stands for r + 1/2
+    const int left = std::clamp(r + (up ? -1 : 1) * static_cast<int>(units.paid), -128, 127);
+    if (closed.signs->positive(i) != up || saved.remainder(i) != left)
+      return closed.complain("is not the outcome of its votes and the feedback at coordinate " +
+                             std::to_string(i));
+  }
+  const double unanimous =
+      std::ldexp(parts * total, static_cast<int>(units.up) - static_cast<int>(units.down));
+  const double all =
+      std::min(std::hypot(margin, means / 4 / static_cast<double>(sums.size()) / unanimous),
+               VoteFeedback::kMarginMax);
+  if (std::abs(saved.margin().value_or(-1) - all) > 1e-9)
+    closed.complain("is saved with the margin " + std::to_string(saved.margin().value_or(-1)) +
+                    "; that of its votes and means is " + std::to_string(all));
+}
+
+class CarryCheck final : public RuleCheck {
+ public:
+  /// `majority` checks the rounds without a carry or a step.
+  CarryCheck(CarryState state, std::unique_ptr<RuleCheck> majority)
+      : state_(std::move(state)), majority_(std::move(majority)) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<CarryCheck>(state_, majority_->clone());
+  }
+
+  int weight(const Voter& voter) const override { return state_.counts(voter) ? 1 : 0; }
+  bool carries() const override { return state_.carries(); }
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    CarryState saved = state_;
+    const auto other = saved.restore(state);
+    if (!other || (state_.means && !saved.means)) {
+      closed.complain("has an unreadable saved carry state");
+      return {};
+    }
+    if (closed.step && state_.carries()) {
+      check_step(closed, *saved.means);
+    } else {
+      majority_->check(closed, {});
+    }
+    if (closed.step && state_.carries()) check_units(closed, *saved.means);
+    state_ = std::move(saved);
+    return *other;
+  }
+
+ private:
+  // The definition at MeanPass.
+  void check_step(const CheckedRound& closed, const VoteMeans& saved) const {
+    const VoteMeans& before = *state_.means;
+    const std::vector<int> sums = closed.sums();
+    const auto votes =
+        static_cast<std::size_t>(std::ranges::count(closed.voters, 1, &Voter::weight));
+    const std::uint32_t dither = state_.dither(closed.round);
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+      const auto noise = static_cast<int>((dither + kDitherStep * i) % kFactorOne);
+      const int sum = before.mean(i) * before.keep() + sums[i] * before.gain(i / 64, votes);
+      const int mean = std::clamp((sum + noise) >> 12, -kMeanMax, kMeanMax);
+      const int owed = before.remainder(i) + mean;
+      const int left =
+          std::clamp(owed - (owed >= 0 ? kMeanStep : -kMeanStep), -kMeanStep, kMeanStep - 1);
+      if (closed.signs->positive(i) != (owed >= 0) || saved.mean(i) != mean ||
+          saved.remainder(i) != left)
+        return closed.complain("is not the outcome of the mean of its votes at coordinate " +
+                               std::to_string(i));
+    }
+  }
+
+  void check_units(const CheckedRound& closed, const VoteMeans& saved) const {
+    for (std::size_t group = 0; group < saved.units().size(); ++group) {
+      const bool overflow = std::ranges::any_of(closed.voters, [&](const Voter* voter) {
+        const Overflows& own = voter->vote.overflows;
+        return state_.counts(*voter) && group / 8 < own.size() &&
+               (own[group / 8] >> group % 8 & 1) != 0;
+      });
+      const int change = overflow ? 1 : (closed.round.value + group) % 4 == 0 ? -1 : 0;
+      if (saved.units()[group] != std::clamp(state_.means->units()[group] + change, 0, 255))
+        return closed.complain("is saved with a wrong unit of group " + std::to_string(group));
+    }
+  }
+
+  CarryState state_;  // before the open round
+  std::unique_ptr<RuleCheck> majority_;
+};
+
+class LearnedWeightsCheck final : public RuleCheck {
+ public:
+  LearnedWeightsCheck(std::unique_ptr<RuleCheck> inner, VoterTrust trust)
+      : inner_(std::move(inner)), trust_(std::move(trust)) {}
+  std::unique_ptr<RuleCheck> clone() const override {
+    return std::make_unique<LearnedWeightsCheck>(inner_->clone(), trust_);
+  }
+
+  int weight(const Voter& voter) const override {
+    return inner_->weight(voter) * trust_.weight(voter.name);
+  }
+  double least_change(RoundId round, std::span<const double> changes) const override {
+    return inner_->least_change(round, changes);
+  }
+  ByteView check(const CheckedRound& closed, ByteView state) override {
+    const auto parts = split_state(inner_->check(closed, state));
+    trust_.observe(closed.round, named_signs(closed.voters));
+    if (!parts || !std::ranges::equal(parts->second, trust_.state()))
+      closed.complain(
+          "is saved with other reliabilities of the voters than their votes have shown");
+    return parts ? parts->first : ByteView();
+  }
+
+ private:
+  std::unique_ptr<RuleCheck> inner_;
+  VoterTrust trust_;
+};
+
+}  // namespace
+
+std::vector<int> CheckedRound::sums() const {
+  const std::size_t d = signs->dimension();
+  constexpr std::size_t kStep = 32;
+  std::vector<int> all(d, 0);
+  for (const Voter* voter : voters) {
+    for (std::size_t at = 0; at < d; at += kStep) {
+      const auto up = static_cast<std::uint32_t>(voter->signs.words()[at / 64] >> at % 64);
+      const Word none = voter->abstained.empty() ? 0 : voter->abstained.words()[at / 64];
+      const auto counts = ~static_cast<std::uint32_t>(none >> at % 64);
+      add_up(voter->weight, up & counts, ~up & counts,
+             std::span(all).subspan(at, std::min(kStep, d - at)));
+    }
+  }
+  return all;
+}
+
+std::unique_ptr<RuleCheck> make_rule_check(const Job& job, std::size_t dimension) {
+  std::unique_ptr<RuleCheck> check = std::make_unique<MajorityCheck>(job.tie);
+  if (kRemainderRule.used_by(job)) {
+    const RemainderSettings settings(job);
+    check = std::make_unique<RemainderCheck>(settings, settings.first_feedback(dimension),
+                                             std::move(check));
+  }
+  if (kCarryRule.used_by(job))
+    check = std::make_unique<CarryCheck>(CarryState(job, dimension), std::move(check));
+  if (kLearnedWeightsRule.used_by(job))
+    check = std::make_unique<LearnedWeightsCheck>(std::move(check), VoterTrust());
+  return check;
+}
+
+}  // namespace signet
