@@ -59,9 +59,8 @@ endif()
 
 # Read by ./dev mca, which compiles it by itself; a build for boards shows that it does compile.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64")
-  add_library(signet_mca_loops OBJECT EXCLUDE_FROM_ALL mca_loops.cpp mca_products.cpp mca_products_half.cpp)
+  add_library(signet_mca_loops OBJECT EXCLUDE_FROM_ALL mca_loops.cpp mca_products.cpp)
   set_target_properties(signet_mca_loops PROPERTIES UNITY_BUILD OFF)
-  set_source_files_properties(mca_products_half.cpp PROPERTIES COMPILE_OPTIONS -march=armv8.2-a+fp16)
   target_link_libraries(signet_mca_loops PRIVATE signet::base signet::warnings PkgConfig::XXHASH)
 endif()
 

@@ -17,8 +17,7 @@ struct Library {
 
 // The tests of a module may see what the module wraps.
 constexpr Library kLibraries[] = {
-    {R"re((.*intrin|arm_(neon|sve|acle))\.h)re",
-     R"re((tests/)?core/kernels/.*|tests/bench/mca_products_half\.cpp)re", "core/kernels"},
+    {R"re((.*intrin|arm_(neon|sve|acle))\.h)re", R"re((tests/)?core/kernels/.*)re", "core/kernels"},
     {R"re(zmq\w*\.(h|hpp))re", R"re((tests/)?core/platform/.*)re", "core/platform"},
     {R"re(spdlog/.*)re", R"re((tests/)?core/platform/.*)re", "core/platform"},
     {R"re((jpeglib|jerror|png)\.h)re", R"re((tests/)?core/pictures/.*)re", "core/pictures"},

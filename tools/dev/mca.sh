@@ -9,37 +9,36 @@ readonly mca_models='A53 cortex-a53
 A72 cortex-a72
 A76 neoverse-n1'
 
+readonly mca_files=(mca_loops mca_products)
+
 # Loop, most cycles on A72, most on A76.
 readonly mca_bars='group_of_16 50 28'
 
-# Matrix products may contract sums (core/model/CMakeLists.txt). Half floats need ARMv8.2.
+# Matrix products may contract sums (core/model/CMakeLists.txt).
 mca_assembly() {
-  local include=$root/build/mca/include file contracts=off processor=cortex-a72
+  local include=$root/build/mca/include file contracts=off
   mkdir -p "$include"
   # The one header of the host that may be seen: the others are another processor's.
   ln -sf "$(pkg-config --variable=includedir libxxhash)/xxhash.h" "$include/xxhash.h"
-  for file in mca_loops mca_products mca_products_half; do
-    [[ $file != mca_products_half ]] || processor=cortex-a76
-    aarch64-linux-gnu-g++ -std=c++20 -O3 -mcpu=$processor -ffp-contract=$contracts -fno-trapping-math \
+  for file in "${mca_files[@]}"; do
+    aarch64-linux-gnu-g++ -std=c++20 -O3 -mcpu=cortex-a72 -ffp-contract=$contracts -fno-trapping-math \
       -DXXH_NO_PREFETCH -DSIGNET_NEON_KERNELS -I"$root" -I"$include" -S "$root/tests/bench/$file.cpp" -o "$root/build/mca/$file.s" || return
     contracts=fast
   done
 }
 
 # An in-order model takes one turn after the other as if nothing overlapped: there, the cycles are
-# those that the busiest unit needs. Elsewhere they are a turn's share of 1000 turns. Loops of half floats do not
-# run on A53 and A72.
+# those that the busiest unit needs. Elsewhere they are a turn's share of 1000 turns.
 mca_of_model() { # MODEL -> LOOP BYTES CYCLES
   local file
-  for file in "$root"/build/mca/*.s; do
-    llvm-mca-19 -march=aarch64 -mcpu="$1" -mattr=+fullfp16 -iterations=1000 "$file" || return
+  for file in "${mca_files[@]}"; do
+    llvm-mca-19 -march=aarch64 -mcpu="$1" -iterations=1000 "$root/build/mca/$file.s" || return
   done | awk -v model="$1" '
     /Code Region/ { split($NF, region, ":") }
     /^Total Cycles:/ { cycles = $NF / 1000 }
     /^Block RThroughput:/ {
-      runs = region[1] !~ /^half_/ || model == "neoverse-n1"
       cycles = sprintf("%.1f", model == "cortex-a53" ? $NF : cycles)
-      print region[1], region[2], runs ? cycles : "-" }'
+      print region[1], region[2], cycles }'
 }
 
 mca_table() {
@@ -51,7 +50,7 @@ mca_table() {
   say "# Cycles of one turn of each NEON loop (tests/bench/mca_*.cpp), and the bytes that it reads:"
   say "# ./dev mca writes this file, ./dev mca --check compares with it. Models of llvm-mca 19 (A53:"
   say "# its busiest unit alone; A72: the A57's; A76: the Neoverse N1's) on code of g++ 12; all loads"
-  say "# hit the first-level cache. A53 and A72 have no arithmetic of half floats."
+  say "# hit the first-level cache."
   paste -d ' ' "${files[@]}" | awk '
     BEGIN { printf "%-16s %6s %8s %8s %8s\n", "loop", "bytes", "A53", "A72", "A76" }
     $1 != $4 || $4 != $7 { exit 1 }
@@ -66,8 +65,7 @@ mca_differences() { # OLD NEW
     { new[$1] = 1
       if (split(old[$1], was) == 0) { print $1 ": is not in the table"; next }
       for (i = 3; i <= 5; ++i)
-        if ($i == "-" || was[i] == "-") { if ($i != was[i]) print $1 ": runs on other processors" }
-        else if ($i > was[i] * 1.05 || $i < was[i] / 1.05) print $1 ": " $i " cycles, in the table " was[i] }
+        if ($i > was[i] * 1.05 || $i < was[i] / 1.05) print $1 ": " $i " cycles, in the table " was[i] }
     END { for (loop in old) if (!new[loop]) print loop ": is in the table alone" }' "$1" "$2"
 }
 

@@ -27,7 +27,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.M)
 # The analyzer stops after this number of nodes in a function. Its default, 225000, takes several times as long.
 ANALYZER_BOUND = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000")
 # Headers of libraries such as xxHash are the same for all processors.
-ARM_FLAGS = ("--target=aarch64-linux-gnu", "-march=armv8.2-a+fp16", "-idirafter", "/usr/include")
+ARM_FLAGS = ("--target=aarch64-linux-gnu", "-idirafter", "/usr/include")
 
 
 class Compilation(NamedTuple):
