@@ -1,25 +1,30 @@
-# Deliberate errors, each a change of one source. ./dev sim --mutants builds the simulation with each of
-# them, and fails unless it finds every one. Nothing of them is in the programs.
+# Deliberate errors, each a change of one source. ./dev sim --mutants builds the simulation or the tests of the voting
+# rules with each of them, and fails unless these find every one. Nothing of them is in the programs.
 
-# signet_mutant(NAME "what it breaks" SOURCE OLD NEW): OLD stands once in SOURCE.
+# signet_mutant(NAME "what it breaks" SOURCE OLD NEW [TAG]): OLD stands once in SOURCE. With a TAG, the tests of
+# tests/core/rules that have this tag must find it, instead of the simulation.
 function(signet_mutant name what source old new)
+  set(tag "${ARGN}")
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/mutants/${name})
   file(GENERATE OUTPUT ${folder}/old CONTENT "${old}")
   file(GENERATE OUTPUT ${folder}/new CONTENT "${new}")
-  file(APPEND ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "${name}\t${what}\n")
+  file(APPEND ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "${name}\t${what}\t${tag}\n")
   add_custom_command(OUTPUT ${folder}/mutant.cpp
     COMMAND ${CMAKE_COMMAND} -DNAME=${name} -DSOURCE=${PROJECT_SOURCE_DIR}/${source} -DFOLDER=${folder}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/mutate.cmake
     DEPENDS ${PROJECT_SOURCE_DIR}/${source} ${folder}/old ${folder}/new ${CMAKE_CURRENT_SOURCE_DIR}/mutate.cmake)
   # Its object stands before the library that has the sound one.
   add_executable(sim_mutant_${name} EXCLUDE_FROM_ALL ${folder}/mutant.cpp)
-  target_link_libraries(sim_mutant_${name} PRIVATE
-    signet_sim_main signet_faulty_fleet signet_crash_disk signet::simulation)
-  target_link_options(sim_mutant_${name} PRIVATE -s)
-  add_dependencies(sim_mutants sim_mutant_${name})
+  if(tag)
+    target_link_libraries(sim_mutant_${name} PRIVATE $<TARGET_OBJECTS:test_rules> signet_test_main signet::rule_check)
+    add_dependencies(sim_mutant_${name} test_rules)
+  else()
+    target_link_libraries(sim_mutant_${name} PRIVATE
+      signet_sim_main signet_faulty_fleet signet_crash_disk signet::simulation)
+  endif()
+  target_link_options(sim_mutant_${name} PRIVATE -s LINKER:--allow-multiple-definition)
 endfunction()
 
-add_custom_target(sim_mutants)
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "")
 
 # --- invariant 1: saved before told, and never missing ---------------------------------------
@@ -81,11 +86,6 @@ signet_mutant(feedback-forgotten "a restart forgets what majorities left out"
 signet_mutant(feedback-unpaid "a restart forgets what the last outcome takes out of the feedback"
   core/vote/vote_feedback.cpp
 [[  paid_ = numbers.paid;
-]] "")
-
-signet_mutant(carry-scales-forgotten "a restart forgets the scales of the means of votes with a carry"
-  core/vote/vote_means.cpp
-[[  scales_ = std::move(scales);
 ]] "")
 
 # --- invariant 2: equal replicas -------------------------------------------------------------
@@ -182,3 +182,79 @@ signet_mutant(leaves-early "an agent leaves before it has the last round"
 signet_mutant(leaves-at-old-snapshot "an agent leaves at a snapshot that comes again"
   agent/session/agent_session.cpp
 [[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]])
+
+# --- votes with a carry: counting and restarts -------------------------------------------------
+
+signet_mutant(carry-scales-forgotten "a restart forgets the scales of the means of votes with a carry"
+  core/vote/vote_means.cpp
+[[  scales_ = std::move(scales);
+]] "")
+signet_mutant(carry-means-forgotten "a restart forgets the means of the votes and their remainders"
+  core/vote/vote_means.cpp
+[[if (!probing()) std::memcpy(means_->data(), &state[first], words * sizeof(Word));]] "")
+signet_mutant(carry-units-forgotten "a restart forgets the units"
+  core/vote/vote_means.cpp
+[[std::memcpy(units_.data(), &state[1], groups);]] "")
+signet_mutant(carry-state-forgotten "a restart begins with a new state of the rule"
+  core/rules/carry.cpp
+[[return state_.restore(state);]] [[return CarryState(state_).restore(state);]])
+signet_mutant(carry-overflows-of-one "only the last voter's overflows change the units"
+  core/rules/carry.cpp
+[[any[i] |= own[i];]] [[any[i] = own[i];]])
+signet_mutant(carry-not-dithered "the means are rounded in the same way in every round"
+  core/rules/carry.cpp
+[[state_.dither(round)]] [[0]])
+signet_mutant(carry-step-without-quorum "a round without a step changes the means"
+  core/rules/carry.cpp
+[[state_.carries() && step ?]] [[state_.carries() ?]])
+signet_mutant(carry-figures-forgotten "a restart forgets the boards' shares and the weight decay"
+  core/rules/carry_state.cpp
+[[figures = saved;]] "" rules)
+signet_mutant(carry-bias-forgotten "a restart forgets which agents are biased"
+  core/rules/carry_state.cpp
+[[pulls.restore(inner->first)]] [[Status()]] rules)
+signet_mutant(carry-damage-unseen "damaged votes count"
+  core/signs/carry.cpp
+[[group)) <= kOffPatternMax;]] [[group)) <= 64;]] rules)
+
+# --- votes with a carry: formulas, which the referee shares with the coordinator ---------------
+
+signet_mutant(carry-not-carried "a board forgets what its signs left out"
+  core/signs/carry.cpp
+[[carry[i] += share * values[i];]] [[carry[i] = share * values[i];]] formulas)
+signet_mutant(carry-limit "a board carries 15 units at most"
+  core/signs/carry.cpp
+[[kCarryMax = 16;]] [[kCarryMax = 15;]] formulas)
+signet_mutant(carry-overflow-late "a board reports an overflow only above two units"
+  core/signs/carry.cpp
+[[std::abs(left) > unit]] [[std::abs(left) > 2 * unit]] formulas)
+signet_mutant(carry-probe-unshared "the search for the units ignores the board's share"
+  core/signs/carry.cpp
+[[std::abs(share * value)]] [[std::abs(value)]] formulas)
+signet_mutant(carry-share-ignored "small boards count as much as large ones"
+  core/rules/carry.cpp
+[[carry_.vote(vector, share(into),]] [[carry_.vote(vector, 1,]] formulas)
+signet_mutant(carry-share-uncapped "a board counts as more than 32 median boards"
+  core/rules/carry.cpp
+[[kSamplesMost = 32;]] [[kSamplesMost = 33;]] formulas)
+signet_mutant(carry-momentum-unlimited "the means follow any momentum of the job"
+  core/rules/carry_state.cpp
+[[std::clamp(job.training.momentum, 0.8, 0.95)]] [[job.training.momentum]] formulas)
+signet_mutant(carry-gain "votes add a tenth too much to the means"
+  core/vote/vote_means.cpp
+[[renewed * kMeanRms *]] [[1.1F * renewed * kMeanRms *]] formulas)
+signet_mutant(carry-scale-speed "the scales follow the means too fast"
+  core/vote/vote_means.cpp
+[[kScaleWeight = 0.05F;]] [[kScaleWeight = 0.06F;]] formulas)
+signet_mutant(carry-scale-unlimited "a scale grows beyond a unanimous vote"
+  core/vote/vote_means.cpp
+[[unit * static_cast<float>(voters));]] [[1e30F);]] formulas)
+signet_mutant(carry-unit-shrinks-early "a unit shrinks in every third round"
+  core/vote/vote_means.cpp
+[[(round + group) % 4]] [[(round + group) % 3]] formulas)
+signet_mutant(carry-rate-not-doubled "the rate is that of the plain majority"
+  core/optim/rate_controller.cpp
+[[s.carried ? 2 : 1;]] [[1;]] formulas)
+signet_mutant(carry-rate-signed "negative estimates lower the rate"
+  core/rules/round_statistics.cpp
+[[std::abs(double{voter->vote.local})]] [[double{voter->vote.local}]] formulas)

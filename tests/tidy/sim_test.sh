@@ -11,7 +11,7 @@ source "$source_folder/tools/dev/sim.sh"
 mutant() { # TEXT: of a program that runs as the mutant
   printf '#!/bin/sh\n%s\n' "$1" >"$root/mutant"
   chmod u+x "$root/mutant"
-  find_mutant "$root/mutant" 10 "$root/log" || printf 'not found'
+  "$finder" "$root/mutant" "$argument" "$root/log" || printf 'not found'
 }
 
 expect() { # WHAT PROGRAM
@@ -20,6 +20,7 @@ expect() { # WHAT PROGRAM
   [[ $said == "$1" ]] || { printf "'%s' is '%s' and not '%s'\n" "$2" "$said" "$1" && exit 1; }
 }
 
+finder=find_mutant argument=10
 expect 'seed 7' 'echo "seed 7: a round is missing"; exit 1'
 expect 'it died' 'kill -ABRT $$'
 expect 'not found' 'exit 0'
@@ -27,3 +28,9 @@ expect 'not found' 'exit 1'
 expect 'not found' 'exit 105'
 expect 'not found' 'exec /nonexistent'
 expect 'not found' 'kill -KILL $$'
+
+finder=test_mutant argument=rules
+expect '[rules]' 'echo "a_test.cpp:9: FAILED:"; exit 1'
+expect 'not found' 'exit 0'
+expect 'not found' 'echo "No test cases matched"; exit 2'
+expect 'not found' 'exec /nonexistent'

@@ -22,27 +22,44 @@ run_remarks() {
   "$root/build/dev/tests/remarks/signet-remarks" "${arguments[@]}"
 }
 
-# Every deliberate error of tests/sim/mutants.cmake must be found within so many fleets.
-run_mutants() { # [--seeds N]
-  local seeds=4000 name what found='' missed=0 all=0 folder=$root/build/dev/tests/sim log
-  if [[ ${1:-} == --seeds ]]; then seeds=${2:?"--seeds N"} && shift 2; fi
-  (($# == 0)) || fail_usage "./dev sim --mutants takes --seeds N, or nothing"
+# Every deliberate error of tests/sim/mutants.cmake must be found: within so many fleets, or by the tests with its tag.
+run_mutants() { # [--seeds N] [--only PREFIX]
+  local seeds=4000 only='' name what tag found missed=0 folder=$root/build/dev/tests/sim log mutant mutants targets=()
+  while (($# > 0)); do
+    case $1 in
+      --seeds) seeds=${2:?"--seeds N"} ;;
+      --only) only=${2:?"--only PREFIX"} ;;
+      *) fail_usage "./dev sim --mutants takes --seeds N and --only PREFIX, or nothing" ;;
+    esac
+    shift 2
+  done
   require_number --seeds "$seeds" 1 100000000
-  build_preset dev sim_mutants signet-sim
+  build_preset dev signet-sim test_rules
+  mapfile -t mutants < <(awk -v prefix="$only" 'substr($0, 1, length(prefix)) == prefix' "$folder/mutants.list")
+  ((${#mutants[@]} > 0)) || fail_usage "no deliberate error of tests/sim/mutants.cmake begins with '$only'"
+  for mutant in "${mutants[@]}"; do targets+=("sim_mutant_${mutant%%$'\t'*}"); done
+  build_preset dev "${targets[@]}"
   # Else whatever keeps them from running would count as found.
   quietly "a simulation without a deliberate error" "$folder/sound.log" "$folder/signet-sim" --seeds 100
-  while IFS=$'\t' read -r name what; do
+  quietly "the tests without a deliberate error" "$folder/sound.log" "$root/build/dev/tests/core/rules/test_rules"
+  for mutant in "${mutants[@]}"; do
+    IFS=$'\t' read -r name what tag <<<"$mutant"
     log=$folder/mutants/$name/log
-    found=$(find_mutant "$folder/sim_mutant_$name" "$seeds" "$log") || found=''
-    if [[ -z $found ]]; then
-      found='NOT FOUND'
-      missed=$((missed + 1))
+    if [[ -n $tag ]]; then
+      found=$(test_mutant "$folder/sim_mutant_$name" "$tag" "$log") || found=''
+    else
+      found=$(find_mutant "$folder/sim_mutant_$name" "$seeds" "$log") || found=''
     fi
-    all=$((all + 1))
-    printf '%-26s %-12s %s\n' "$name" "$found" "$what"
-  done <"$folder/mutants.list"
-  say "$((all - missed)) of $all deliberate errors found, each within $seeds fleets"
-  ((all > 0 && missed == 0))
+    [[ -n $found ]] || missed=$((missed + 1))
+    printf '%-26s %-12s %s\n' "$name" "${found:-NOT FOUND}" "$what"
+  done
+  say "$((${#mutants[@]} - missed)) of ${#mutants[@]} deliberate errors found, each by a test or within $seeds fleets"
+  ((missed == 0))
+}
+
+# Prints the tag if an assertion of its tests fails.
+test_mutant() { # PROGRAM TAG LOG
+  ! timeout 600 "$1" --abort "[$2]" >"$3" 2>&1 && grep -q ': FAILED:$' "$3" && printf '[%s]' "$2"
 }
 
 # The seed that finds it. A mutant that dies of a signal is found as well; the seed is then not known.

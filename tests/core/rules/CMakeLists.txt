@@ -1,1 +1,2 @@
-signet_add_tests(rules SOURCES carry_test.cpp rules_test.cpp weight_decay_test.cpp LINK signet::rule_check signet::rules)
+signet_add_tests(rules SOURCES carry_formulas_test.cpp carry_test.cpp rules_test.cpp weight_decay_test.cpp
+  LINK signet::rule_check signet::rules)
