@@ -3,7 +3,7 @@ add_library(signet_cli STATIC asking.cpp evaluation_text.cpp fleet_commands.cpp 
 add_library(signet::cli ALIAS signet_cli)
 target_link_libraries(signet_cli
   PUBLIC signet::console signet::control signet::simulation signet::predict
-  PRIVATE signet::external_trainer signet::given_model signet::onnx signet::saved_rounds signet::saved_runs signet::warnings CLI11::CLI11 nlohmann_json::nlohmann_json
+  PRIVATE signet::external_trainer signet::given_model signet::onnx signet::runs signet::warnings CLI11::CLI11 nlohmann_json::nlohmann_json
           PkgConfig::QRENCODE)
 
 add_subdirectory(init)

@@ -6,7 +6,7 @@
 #include <CLI/CLI.hpp>
 
 #include "coordinator/config/config.hpp"
-#include "coordinator/store/run_folders.hpp"
+#include "coordinator/runs/run_folders.hpp"
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/text.hpp"

@@ -11,7 +11,7 @@
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/model/given_model.hpp"
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"

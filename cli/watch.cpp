@@ -7,7 +7,7 @@
 
 #include "cli/watch_tables.hpp"
 #include "coordinator/control/protocol.hpp"
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {

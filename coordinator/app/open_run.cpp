@@ -5,8 +5,8 @@
 
 #include "coordinator/app/run.hpp"
 #include "coordinator/round/agents_job.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "coordinator/store/persistence.hpp"
-#include "coordinator/store/saved_runs.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "core/base/digest.hpp"
 #include "core/input/description.hpp"

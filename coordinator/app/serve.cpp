@@ -4,7 +4,7 @@
 
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/idle_daemon.hpp"
-#include "coordinator/store/run_folders.hpp"
+#include "coordinator/runs/run_folders.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"

@@ -6,7 +6,7 @@
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "coordinator/daemon/daemon.hpp"
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"

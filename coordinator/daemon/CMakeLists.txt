@@ -4,5 +4,5 @@ add_library(signet_coordinator_daemon STATIC answers.cpp daemon.cpp idle_daemon.
 add_library(signet::coordinator_daemon ALIAS signet_coordinator_daemon)
 target_link_libraries(signet_coordinator_daemon
   PUBLIC signet::console signet::control signet::enrolment signet::evaluator signet::page signet::persistence
-         signet::platform signet::results signet::round signet::saved_rounds signet::saved_runs
+         signet::platform signet::results signet::round signet::runs
   PRIVATE signet::warnings)

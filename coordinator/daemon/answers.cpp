@@ -4,7 +4,7 @@
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "coordinator/daemon/daemon.hpp"
-#include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/runs/saved_rounds.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 

@@ -6,7 +6,7 @@
 #include "coordinator/control/remarks.hpp"
 #include "coordinator/control/words.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
-#include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/runs/saved_rounds.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"

@@ -7,7 +7,7 @@
 #include "coordinator/control/waiting_boards.hpp"
 #include "coordinator/daemon/loop_parts.hpp"
 #include "coordinator/round/sizing.hpp"
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "core/platform/threads/worker.hpp"
 
 namespace signet {

@@ -1,8 +1,3 @@
-# Reads the figures of rounds from a store.
-add_library(signet_saved_rounds STATIC saved_rounds.cpp)
-add_library(signet::saved_rounds ALIAS signet_saved_rounds)
-target_link_libraries(signet_saved_rounds PUBLIC signet::control PRIVATE signet::warnings)
-
 # The state file of a run, and a store in memory for the simulation, which does not need SQLite.
 add_library(signet_store STATIC fleet_file.cpp round_journal.cpp set_aside.cpp sqlite_handle.cpp sqlite_round_rows.cpp
   sqlite_schema.cpp sqlite_store.cpp thinning.cpp)
@@ -10,12 +5,6 @@ add_library(signet::store ALIAS signet_store)
 target_link_libraries(signet_store
   PUBLIC signet::base signet::identity
   PRIVATE signet::platform signet::warnings PkgConfig::SQLITE)
-
-# The runs in a coordinator's folder.
-add_library(signet_saved_runs STATIC run_folders.cpp saved_runs.cpp)
-add_library(signet::saved_runs ALIAS signet_saved_runs)
-target_link_libraries(signet_saved_runs
-  PUBLIC signet::control signet::store PRIVATE signet::export signet::platform signet::warnings)
 
 add_library(signet_memory_store STATIC memory_store.cpp)
 add_library(signet::memory_store ALIAS signet_memory_store)

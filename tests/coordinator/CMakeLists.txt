@@ -7,6 +7,7 @@ add_subdirectory(model)
 add_subdirectory(mqtt)
 add_subdirectory(page)
 add_subdirectory(results)
+add_subdirectory(runs)
 add_subdirectory(store)
 signet_add_tests(roster SOURCES roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round

@@ -1,7 +1,7 @@
 signet_add_tests(store
-  SOURCES fleet_file_test.cpp kill_test.cpp memory_store_test.cpp round_journal_test.cpp saved_rounds_test.cpp sqlite_store_test.cpp
+  SOURCES fleet_file_test.cpp kill_test.cpp memory_store_test.cpp round_journal_test.cpp sqlite_store_test.cpp
           store_contract_test.cpp store_faults_test.cpp thinning_test.cpp write_budget_test.cpp
-  LINK signet::saved_rounds signet::store signet::memory_store signet::platform)
+  LINK signet::runs signet::store signet::memory_store signet::platform)
 
 # A disk that breaks. Objects, not a library: they come before the platform's files, which they stand in for.
 add_library(signet_crash_disk OBJECT crash_disk.cpp crash_files.cpp crash_vfs.cpp)

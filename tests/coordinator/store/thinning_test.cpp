@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/runs/saved_rounds.hpp"
 #include "core/base/digest.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"

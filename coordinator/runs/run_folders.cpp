@@ -1,4 +1,4 @@
-#include "coordinator/store/run_folders.hpp"
+#include "coordinator/runs/run_folders.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/runs/saved_rounds.hpp"
 
 #include <algorithm>
 #include <cmath>

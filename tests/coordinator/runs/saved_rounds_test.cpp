@@ -1,4 +1,4 @@
-#include "coordinator/store/saved_rounds.hpp"
+#include "coordinator/runs/saved_rounds.hpp"
 
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/coordinator/store/store_sites.hpp"
@@ -7,7 +7,7 @@
 namespace signet::test {
 
 TEST_CASE("saved rounds are read in parts, with the evaluations after them",
-          "[coordinator][store]") {
+          "[coordinator][runs]") {
   MemorySite site;
   const auto store = site.open();
   REQUIRE(store);

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "coordinator/control/run_orders.hpp"
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 #include "core/base/data_files.hpp"
 
 namespace signet {

@@ -1,4 +1,4 @@
-#include "coordinator/store/saved_runs.hpp"
+#include "coordinator/runs/saved_runs.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 
 #include "coordinator/control/answer_saved.hpp"
-#include "coordinator/store/run_folders.hpp"
+#include "coordinator/runs/run_folders.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "coordinator/store/sqlite_store.hpp"
 #include "core/export/model_files.hpp"
