@@ -1,4 +1,6 @@
 #include <algorithm>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,8 +52,8 @@ const std::vector<Module>& modules_of_core() {
   return modules;
 }
 
-/// Folder that `path` belongs to: two levels in core, agent and coordinator, one elsewhere.
-std::string module_of(std::string_view path) {
+/// The row of the table of dependencies for `path`: two levels of folders in core, one elsewhere.
+std::string row_of(std::string_view path) {
   const auto first = path.find('/');
   if (first == std::string_view::npos) return "";
   const auto top = path.substr(0, first);
@@ -59,32 +61,9 @@ std::string module_of(std::string_view path) {
   return std::string(path.substr(0, path.find('/', first + 1)));
 }
 
-/// True for the folders outside core/ that may access the machine through core/platform.
 bool may_see_platform(std::string_view path) {
-  for (const std::string_view folder : {"agent/app",
-                                        "agent/bench",
-                                        "agent/board",
-                                        "agent/daemon",
-                                        "agent/data",
-                                        "agent/doctor",
-                                        "agent/external",
-                                        "agent/finder",
-                                        "agent/join",
-                                        "agent/model",
-                                        "agent/privacy",
-                                        "agent/follow",
-                                        "cli",
-                                        "coordinator/app",
-                                        "coordinator/console",
-                                        "coordinator/daemon",
-                                        "coordinator/mqtt",
-                                        "coordinator/page",
-                                        "coordinator/results",
-                                        "coordinator/store",
-                                        "library",
-                                        "tests"})
-    if (starts_with(path, folder)) return true;
-  return false;
+  return std::ranges::any_of(users_of_platform(),
+                             [&](const std::string& folder) { return starts_with(path, folder); });
 }
 
 /// The state machines and the trainer are told what the configuration says; they do not read it.
@@ -95,16 +74,9 @@ bool may_see_config(std::string_view path) {
   return true;
 }
 
-/// The modules of the coordinator that its answers are drawn from.
-bool is_asked_by_control(std::string_view path) {
-  return starts_with(path, "coordinator/round") || starts_with(path, "coordinator/roster");
-}
-
 /// Empty when `path`, which lies in `from`, may include `target`; else why not.
 std::string objection(std::string_view path, const std::string& from, const std::string& target) {
-  const std::string to = module_of(target);
-  if (target.starts_with("coordinator/control/") && is_asked_by_control(path))
-    return "control/ asks the machine, which knows nothing of it";
+  const std::string to = row_of(target);
   if (from == "tests" || from == to) return "";
   if (to == "tests") return "only tests see tests";
   if (to == "cli" || to == "library") return "nobody sees " + to + "/";
@@ -135,15 +107,86 @@ bool is_module(const std::string& module) {
          std::find(others.begin(), others.end(), module) != others.end();
 }
 
+/// For each module, the modules that it includes, each with one place of such an include.
+using IncludeGraph = std::map<std::string, std::map<std::string, Finding>>;
+
+/// The modules on a way from `from` to `to`, as "a -> b -> c"; "" if there is none.
+std::string way_between(const IncludeGraph& graph, const std::string& from, const std::string& to,
+                        std::set<std::string>& visited) {
+  if (from == to) return to;
+  const auto included = graph.find(from);
+  if (!visited.insert(from).second || included == graph.end()) return "";
+  for (const auto& [next, place] : included->second)
+    if (const std::string rest = way_between(graph, next, to, visited); !rest.empty())
+      return from + " -> " + rest;
+  return "";
+}
+
 }  // namespace
+
+const std::set<std::string>& users_of_platform() {
+  static const std::set<std::string> folders{"agent/app",
+                                             "agent/bench",
+                                             "agent/board",
+                                             "agent/daemon",
+                                             "agent/data",
+                                             "agent/doctor",
+                                             "agent/external",
+                                             "agent/finder",
+                                             "agent/follow",
+                                             "agent/join",
+                                             "agent/model",
+                                             "agent/privacy",
+                                             "cli",
+                                             "coordinator/app",
+                                             "coordinator/console",
+                                             "coordinator/daemon",
+                                             "coordinator/mqtt",
+                                             "coordinator/page",
+                                             "coordinator/results",
+                                             "coordinator/runs",
+                                             "coordinator/store",
+                                             "library",
+                                             "tests"};
+  return folders;
+}
+
+std::string module_of(std::string_view path) {
+  const std::string row = row_of(path);
+  if (!is_module(row)) return "";
+  if (row != "agent" && row != "coordinator") return row;
+  return std::string(path.substr(0, path.find('/', row.size() + 1)));
+}
+
+Findings check_circles(const std::vector<SourceFile>& tree) {
+  IncludeGraph graph;
+  for (const SourceFile& file : tree) {
+    const std::string from = module_of(file.path);
+    if (!is_cpp(file.path) || from.empty() || from == "tests") continue;
+    for (const Include& include : includes_of(file))
+      if (const std::string to = module_of(include.target); include.quoted && to != from)
+        graph[from].try_emplace(to, Finding{file.path, include.line, include.target});
+  }
+  Findings findings;
+  for (const auto& [from, included] : graph) {
+    for (const auto& [to, place] : included) {
+      std::set<std::string> visited;
+      if (const std::string back = way_between(graph, to, from, visited); !back.empty())
+        findings.push_back({place.path, place.line,
+                            "includes \"" + place.message +
+                                "\": the modules form a circle: " + from + " -> " + back});
+    }
+  }
+  return findings;
+}
 
 Findings check_arrows(const SourceFile& file) {
   Findings findings;
-  const std::string from = module_of(file.path);
+  const std::string from = row_of(file.path);
   if (!is_cpp(file.path) || !is_module(from)) return findings;
   for (const auto& include : includes_of(file)) {
     if (!include.quoted || include.target.ends_with("_generated.h")) continue;
-    const std::string why = is_module(module_of(include.target))
+    const std::string why = is_module(row_of(include.target))
                                 ? objection(file.path, from, include.target)
                                 : "write the path from the repository root";
     if (!why.empty())

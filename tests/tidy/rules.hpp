@@ -1,5 +1,8 @@
 #pragma once
 
+#include <set>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "tests/tidy/source_file.hpp"
@@ -11,6 +14,16 @@ namespace signet::tidy {
 
 /// Includes point along the arrows between modules only, and are written from the repository root.
 Findings check_arrows(const SourceFile& file);
+
+/// No module includes itself through other modules. `tree` is all files.
+Findings check_circles(const std::vector<SourceFile>& tree);
+
+/// The module of a file: two levels of folders in core, agent and coordinator, one elsewhere. ""
+/// for files outside the modules.
+std::string module_of(std::string_view path);
+
+/// The folders outside core/ that may access the machine through core/platform.
+const std::set<std::string>& users_of_platform();
 
 /// A library is seen by the one module that wraps it; intrinsics by core/kernels alone.
 Findings check_libraries(const SourceFile& file);

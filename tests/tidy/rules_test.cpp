@@ -109,7 +109,6 @@ TEST_CASE("agent and coordinator include neither each other nor the machine", "[
               "may include core/platform"));
   CHECK(finds("coordinator/round/a.hpp", "core/platform/clock.hpp", "may include core/platform"));
   CHECK(finds("coordinator/control/a.cpp", "core/platform/clock.hpp", "may include core/platform"));
-  CHECK(finds("coordinator/round/a.hpp", "coordinator/control/a.hpp", "control/ asks"));
   CHECK(finds("coordinator/round/a.hpp", "core/config/table.hpp", "given values"));
   CHECK(finds("agent/trainer/a.hpp", "core/config/table.hpp", "given values"));
   CHECK(finds("simulation/simulation.cpp", "core/platform/clock.hpp", "may include core/platform"));
@@ -119,6 +118,24 @@ TEST_CASE("agent and coordinator include neither each other nor the machine", "[
   CHECK(finds("agent/daemon/daemon.cpp", "cli/cli.hpp", "nobody sees cli/"));
   CHECK(finds("library/trainer.cpp", "agent/daemon/daemon.hpp",
               "sees core/ and agent/external/ only"));
+}
+
+TEST_CASE("modules that include each other are found, also through a third one", "[tidy]") {
+  const auto file = [](const std::string& from, const std::string& to) {
+    return SourceFile{"coordinator/" + from + "/a.hpp",
+                      "#include \"coordinator/" + to + "/b.hpp\"\n"};
+  };
+  std::vector<SourceFile> tree{file("control", "store"), file("control", "round"),
+                               file("store", "round"), file("store", "store"),
+                               file("page", "control")};
+  CHECK(check_circles(tree).empty());
+  tree.push_back(file("store", "control"));
+  CHECK(check_circles(tree).size() == 2);
+  CHECK(mentions(check_circles(tree), "coordinator/store/a.hpp:1"));
+  tree.back() = file("round", "page");
+  CHECK(mentions(
+      check_circles(tree),
+      "coordinator/round -> coordinator/page -> coordinator/control -> coordinator/round"));
 }
 
 TEST_CASE("a quoted include that is not written from the root is found", "[tidy]") {

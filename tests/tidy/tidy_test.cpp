@@ -1,6 +1,8 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <set>
+#include <string>
 
 #include "tests/support/catch.hpp"
 #include "tests/support/source_folder.hpp"
@@ -37,7 +39,53 @@ std::vector<SourceFile> read_tree(const fs::path& root) {
   return tree;
 }
 
+/// The text of docs/architecture.md between `begin` and the next `end`.
+std::string part_of_architecture(const std::string& begin, const std::string& end) {
+  std::ifstream stream(fs::path(test::kSourceFolder) / "docs/architecture.md");
+  const std::string page{std::istreambuf_iterator<char>(stream), {}};
+  const std::size_t found = page.find(begin);
+  REQUIRE(found != std::string::npos);
+  const std::size_t first = found + begin.size();
+  return page.substr(first, page.find(end, first) - first);
+}
+
+/// The texts between `before` and the next backtick.
+std::set<std::string> names_after(const std::string& before, const std::string& text) {
+  std::set<std::string> names;
+  for (std::size_t at = text.find(before); at != std::string::npos;
+       at = text.find(before, at + 1)) {
+    const std::size_t first = at + before.size();
+    at = text.find('`', first);
+    REQUIRE(at != std::string::npos);
+    names.insert(text.substr(first, at - first));
+  }
+  return names;
+}
+
 }  // namespace
+
+TEST_CASE("the table of modules in architecture.md lists those of the tree", "[tidy][docs]") {
+  const auto listed = names_after("\n| `", part_of_architecture("## Modules", "\n## "));
+  std::set<std::string> missing;
+  for (const SourceFile& file : read_tree(test::kSourceFolder)) {
+    const std::string module = module_of(file.path), folder = fs::path(file.path).parent_path();
+    if (module.empty() || module == "tests") continue;
+    if (is_cpp(file.path) && !listed.contains(module)) missing.insert(module);
+    // A folder inside a module is a module too if it has its own library.
+    const bool nested = starts_with(folder, module) && file.path.ends_with("/CMakeLists.txt");
+    if (nested && !listed.contains(folder)) missing.insert(folder);
+  }
+  CHECK(missing == std::set<std::string>{});
+  for (const std::string& module : listed) {
+    INFO(module);
+    CHECK(fs::is_directory(fs::path(test::kSourceFolder) / module));
+  }
+}
+
+TEST_CASE("architecture.md names the folders that may include core/platform", "[tidy][docs]") {
+  CHECK(names_after("`", part_of_architecture("may include `core/platform`:", ".")) ==
+        users_of_platform());
+}
 
 TEST_CASE("the tree keeps the rules of the house", "[tidy]") {
   const auto tree = read_tree(test::kSourceFolder);
