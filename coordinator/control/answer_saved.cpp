@@ -61,7 +61,7 @@ Status add_last_round(Store& store, StatusAnswer& answer) {
 }
 
 Status add_evaluation(Store& store, LossKind loss, StatusAnswer& answer) {
-  const auto saved = store.quality();
+  const auto saved = store.blob(Blob::Quality);
   if (!saved) return saved.error();
   auto quality = read_quality(*saved);
   if (!quality) return quality.error();
@@ -80,7 +80,7 @@ Status add_evaluation(Store& store, LossKind loss, StatusAnswer& answer) {
 }  // namespace
 
 Result<SavedResults> saved_results(Store& store) {
-  const auto bytes = store.results();
+  const auto bytes = store.blob(Blob::Results);
   return bytes ? unpack_results(*bytes) : bytes.error();
 }
 

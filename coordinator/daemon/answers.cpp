@@ -106,7 +106,7 @@ void CoordinatorDaemon::save_results() {
   results_ = {
       rounds_ > 0 || results_.time == 0 ? unix_time() : results_.time, status(now),
       board_results(all_agents([&](std::string_view after) { return agents(after, now); }))};
-  if (auto done = parts_.store.save_results(pack_results(results_)); !done)
+  if (auto done = parts_.store.save_blob(Blob::Results, pack_results(results_)); !done)
     log_warning("the results of the boards were not saved: {}", done.error().message);
 }
 

@@ -7,7 +7,7 @@
 namespace signet {
 
 Status CoordinatorDaemon::restore_quality() {
-  const auto bytes = parts_.store.quality();
+  const auto bytes = parts_.store.blob(Blob::Quality);
   if (!bytes) return bytes.error();
   auto quality = read_quality(*bytes);
   if (!quality) return quality.error();
@@ -17,7 +17,7 @@ Status CoordinatorDaemon::restore_quality() {
 
 void CoordinatorDaemon::save_quality() {
   const Bytes bytes = saved_quality(quality_.quality(parts_.machine));
-  if (auto done = parts_.store.save_quality(bytes); !done)
+  if (auto done = parts_.store.save_blob(Blob::Quality, bytes); !done)
     log_warning("the evaluation results were not saved: {}", done.error().message);
 }
 

@@ -162,27 +162,9 @@ Status MemoryStore::save_ending(const StoredEnding& ending) {
   return {};
 }
 
-Status MemoryStore::save_holdout(ByteView state) {
+Status MemoryStore::save_blob(Blob which, ByteView content) {
   if (auto room = take_room(); !room) return room;
-  disk_->written_.holdout = to_bytes(state);
-  return {};
-}
-
-Status MemoryStore::save_tensors(ByteView tensors) {
-  if (auto room = take_room(); !room) return room;
-  disk_->written_.tensors = to_bytes(tensors);
-  return {};
-}
-
-Status MemoryStore::save_quality(ByteView quality) {
-  if (auto room = take_room(); !room) return room;
-  disk_->written_.quality = to_bytes(quality);
-  return {};
-}
-
-Status MemoryStore::save_results(ByteView results) {
-  if (auto room = take_room(); !room) return room;
-  disk_->written_.results = to_bytes(results);
+  disk_->written_.blobs[which] = to_bytes(content);
   return {};
 }
 

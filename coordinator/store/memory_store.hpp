@@ -36,7 +36,7 @@ class MemoryDisk {
     std::map<RoundId, std::shared_ptr<const StoredSnapshot>> snapshots;
     std::map<RoundId, StoredEvaluation> evaluations;
     std::optional<StoredEnding> ending;
-    Bytes holdout, tensors, quality, results;
+    std::map<Blob, Bytes> blobs;
   };
 
   Content written_, synchronised_;
@@ -67,10 +67,7 @@ class MemoryStore final : public Store {
   Status save_snapshot(const SnapshotView& snapshot) override;
   Status save_evaluation(const StoredEvaluation& evaluation) override;
   Status save_ending(const StoredEnding& ending) override;
-  Status save_holdout(ByteView state) override;
-  Status save_tensors(ByteView tensors) override;
-  Status save_quality(ByteView quality) override;
-  Status save_results(ByteView results) override;
+  Status save_blob(Blob which, ByteView content) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -79,10 +76,7 @@ class MemoryStore final : public Store {
   Result<std::vector<StoredEvaluation>> evaluations() override;
   Result<std::optional<RoundId>> last_round() override;
   Result<std::optional<StoredEnding>> ending() override { return disk_->written_.ending; }
-  Result<Bytes> holdout() override { return disk_->written_.holdout; }
-  Result<Bytes> tensors() override { return disk_->written_.tensors; }
-  Result<Bytes> quality() override { return disk_->written_.quality; }
-  Result<Bytes> results() override { return disk_->written_.results; }
+  Result<Bytes> blob(Blob which) override { return disk_->written_.blobs[which]; }
 
  private:
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk) : disk_(std::move(disk)) {}

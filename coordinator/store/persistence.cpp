@@ -102,7 +102,7 @@ Status take_given(const RunPlan& plan, RunState& state) {
 }
 
 Status restore_tensors(Store& store, RunState& state) {
-  const auto bytes = store.tensors();
+  const auto bytes = store.blob(Blob::Tensors);
   if (!bytes) return bytes.error();
   if (bytes->empty()) return {};
   auto saved = decode_tensors(*bytes);
@@ -196,7 +196,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   for (const auto& [next_round, accuracy, loss] : *evaluations)
     if (every > 0 && next_round.value % every == 0)
       state.best.add(evaluation_score(plan.job.model.loss, accuracy, loss));
-  auto holdout = store.holdout();
+  auto holdout = store.blob(Blob::Holdout);
   if (!holdout) return holdout.error();
   state.holdout = *std::move(holdout);
   if (auto restored = restore_tensors(store, state); !restored) return restored.error();
@@ -247,11 +247,11 @@ Status save(Store& store, const SaveSnapshot& action) {
 }
 
 Status save(Store& store, const SaveHoldout& action) {
-  return store.save_holdout(action.state);
+  return store.save_blob(Blob::Holdout, action.state);
 }
 
 Status save(Store& store, const SaveTensors& action) {
-  return store.save_tensors(encode_tensors({{}, {}, 0, *action.tensors}));
+  return store.save_blob(Blob::Tensors, encode_tensors({{}, {}, 0, *action.tensors}));
 }
 
 }  // namespace signet

@@ -20,18 +20,8 @@ std::uint32_t state_version();
 inline constexpr const char* kCreateEnding =
     "CREATE TABLE IF NOT EXISTS ending (id INTEGER PRIMARY KEY CHECK (id = 1),"
     " how INTEGER NOT NULL, why TEXT NOT NULL, next_round INTEGER NOT NULL, model TEXT NOT NULL)";
-inline constexpr const char* kCreateHoldout =
-    "CREATE TABLE IF NOT EXISTS holdout (id INTEGER PRIMARY KEY CHECK (id = 1),"
-    " state BLOB NOT NULL)";
-inline constexpr const char* kCreateTensors =
-    "CREATE TABLE IF NOT EXISTS tensors (id INTEGER PRIMARY KEY CHECK (id = 1),"
-    " state BLOB NOT NULL)";
-inline constexpr const char* kCreateQuality =
-    "CREATE TABLE IF NOT EXISTS quality (id INTEGER PRIMARY KEY CHECK (id = 1),"
-    " state BLOB NOT NULL)";
-inline constexpr const char* kCreateResults =
-    "CREATE TABLE IF NOT EXISTS results (id INTEGER PRIMARY KEY CHECK (id = 1),"
-    " state BLOB NOT NULL)";
+inline constexpr const char* kBlobColumns =
+    "(id INTEGER PRIMARY KEY CHECK (id = 1), state BLOB NOT NULL)";
 
 /// Checks the first 100 bytes of a file (SQLite's file format, section 1.3) without SQLite, which
 /// could create files beside it or roll back a journal. Succeeds if there is no file, or a state

@@ -24,6 +24,16 @@ constexpr std::size_t kRowSize = std::size_t{2} << 12;
 // Size at which the log is merged into the file, while no agent waits.
 constexpr std::size_t kLogMax = std::size_t{32} << 20;
 
+const char* table_of(Blob blob) {
+  switch (blob) {
+    case Blob::Holdout: return "holdout";
+    case Blob::Tensors: return "tensors";
+    case Blob::Quality: return "quality";
+    case Blob::Results: break;
+  }
+  return "results";
+}
+
 class SqliteStore final : public Store {
  public:
   /// `given`: the path of `file`, or of a symbolic link to it.
@@ -65,22 +75,7 @@ class SqliteStore final : public Store {
         evaluation.next_round.value, evaluation.test_accuracy, evaluation.test_loss);
   }
   Status save_ending(const StoredEnding& ending) override;
-  Status save_holdout(ByteView state) override {
-    return save_blob(kCreateHoldout, "INSERT OR REPLACE INTO holdout (id, state) VALUES (1, ?)",
-                     state);
-  }
-  Status save_quality(ByteView quality) override {
-    return save_blob(kCreateQuality, "INSERT OR REPLACE INTO quality (id, state) VALUES (1, ?)",
-                     quality);
-  }
-  Status save_results(ByteView results) override {
-    return save_blob(kCreateResults, "INSERT OR REPLACE INTO results (id, state) VALUES (1, ?)",
-                     results);
-  }
-  Status save_tensors(ByteView tensors) override {
-    return save_blob(kCreateTensors, "INSERT OR REPLACE INTO tensors (id, state) VALUES (1, ?)",
-                     tensors);
-  }
+  Status save_blob(Blob which, ByteView content) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
   Status figures_from(RoundId first,
                       const std::function<Status(const StoredRound&)>& visit) override;
@@ -92,10 +87,7 @@ class SqliteStore final : public Store {
     return last_in_file();
   }
   Result<std::optional<StoredEnding>> ending() override;
-  Result<Bytes> holdout() override { return blob("holdout", "SELECT state FROM holdout"); }
-  Result<Bytes> tensors() override { return blob("tensors", "SELECT state FROM tensors"); }
-  Result<Bytes> quality() override { return blob("quality", "SELECT state FROM quality"); }
-  Result<Bytes> results() override { return blob("results", "SELECT state FROM results"); }
+  Result<Bytes> blob(Blob which) override;
 
  private:
   Error corrupt(const std::string& what) const {
@@ -108,8 +100,6 @@ class SqliteStore final : public Store {
   }
   Result<std::optional<RoundId>> last_in_file();
   // Tables with one row, which are created when they are first needed.
-  Status save_blob(const char* create, const char* insert, ByteView state);
-  Result<Bytes> blob(std::string_view table, const char* select);
   Result<RoundId> oldest_needed();
   Status check_follows(RoundId round);
   Status move_rounds(RoundId oldest, RoundId end);
@@ -474,19 +464,23 @@ Status SqliteStore::save_ending(const StoredEnding& ending) {
   return transaction.commit();
 }
 
-Status SqliteStore::save_blob(const char* create, const char* insert, ByteView state) {
-  logged_ += kRowSize + state.size();
+Status SqliteStore::save_blob(Blob which, ByteView content) {
+  const std::string table = table_of(which);
+  const std::string create = "CREATE TABLE IF NOT EXISTS " + table + " " + kBlobColumns;
+  const std::string insert = "INSERT OR REPLACE INTO " + table + " (id, state) VALUES (1, ?)";
+  logged_ += kRowSize + content.size();
   SqliteTransaction transaction(file_);
   if (auto begun = transaction.begin(); !begun) return begun;
   if (auto made = file_.execute(create); !made) return made;
-  if (auto saved = file_.run(insert, state); !saved) return saved;
+  if (auto saved = file_.run(insert, content); !saved) return saved;
   return transaction.commit();
 }
 
-Result<Bytes> SqliteStore::blob(std::string_view table, const char* select) {
+Result<Bytes> SqliteStore::blob(Blob which) {
+  const std::string table = table_of(which);
   if (const auto there = has_table(table); !there || !*there)
     return there ? Result<Bytes>(Bytes()) : Result<Bytes>(there.error());
-  auto rows = file_.query(select);
+  auto rows = file_.query("SELECT state FROM " + table);
   if (!rows) return rows.error();
   const auto any = rows->next();
   if (!any) return any.error();

@@ -74,6 +74,14 @@ struct StoredEnding {
   bool operator==(const StoredEnding&) const = default;
 };
 
+/// Parts of a run's state that the store keeps as bytes, without reading them.
+enum class Blob {
+  Holdout,  ///< the state of HoldoutBest
+  Tensors,  ///< the names and buffers of an external model
+  Quality,  ///< from saved_quality()
+  Results,  ///< from pack_results()
+};
+
 /// Initial content of a state file.
 struct RunHeader {
   RunId run;
@@ -137,14 +145,8 @@ class Store {
   virtual Status save_evaluation(const StoredEvaluation& evaluation) = 0;
   /// Replaces the saved ending.
   virtual Status save_ending(const StoredEnding& ending) = 0;
-  /// Saves the state of HoldoutBest, replacing the previous one.
-  virtual Status save_holdout(ByteView state) = 0;
-  /// Saves the names and buffers of an external model, replacing the previous ones.
-  virtual Status save_tensors(ByteView tensors) = 0;
-  /// Saves the result of saved_quality(), replacing the previous one.
-  virtual Status save_quality(ByteView quality) = 0;
-  /// Saves the result of pack_results(), replacing the previous one.
-  virtual Status save_results(ByteView results) = 0;
+  /// Replaces the saved content.
+  virtual Status save_blob(Blob which, ByteView content) = 0;
 
   /// The newest snapshot with a valid digest. nullopt if there are no snapshots; Corrupt if all are
   /// damaged.
@@ -159,10 +161,7 @@ class Store {
   virtual Result<std::optional<RoundId>> last_round() = 0;          ///< the last saved round
   /// nullopt if the file is from an earlier release.
   virtual Result<std::optional<StoredEnding>> ending() = 0;
-  virtual Result<Bytes> holdout() = 0;  ///< empty: none was saved
-  virtual Result<Bytes> tensors() = 0;  ///< empty: none were saved
-  virtual Result<Bytes> quality() = 0;  ///< empty: none was saved
-  virtual Result<Bytes> results() = 0;  ///< empty: none were saved
+  virtual Result<Bytes> blob(Blob which) = 0;  ///< empty: none was saved
 };
 // Pruning: the two newest snapshots are kept. Rounds before the older one lose their signs, ties,
 // controller and agents, but keep their figures (rate, loss, voters). In a state file, the figures

@@ -208,16 +208,18 @@ TEMPLATE_TEST_CASE("the last round and the end of a run can be read later", "[co
   CHECK(**(*store)->ending() == stopped);
 }
 
-TEMPLATE_TEST_CASE("the state of evaluations by boards is replaced and saved",
-                   "[coordinator][store]", SqliteSite, MemorySite) {
+TEMPLATE_TEST_CASE("each blob is replaced and saved apart from the others", "[coordinator][store]",
+                   SqliteSite, MemorySite) {
+  const std::vector<Blob> blobs{Blob::Holdout, Blob::Tensors, Blob::Quality, Blob::Results};
   TestType site;
-  {
+  for (std::size_t i = 0; i < blobs.size(); ++i) {
     const auto store = site.open();
-    CHECK((*store)->holdout()->empty());
-    REQUIRE((*store)->save_holdout(sample_bytes(5000, 1)));
-    REQUIRE((*store)->save_holdout(sample_bytes(300, 2)));
+    CHECK((*store)->blob(blobs[i])->empty());
+    REQUIRE((*store)->save_blob(blobs[i], sample_bytes(5000, 1)));
+    REQUIRE((*store)->save_blob(blobs[i], sample_bytes(300 + i, 2)));
   }
-  CHECK(*(*site.open())->holdout() == sample_bytes(300, 2));
+  for (std::size_t i = 0; i < blobs.size(); ++i)
+    CHECK(*(*site.open())->blob(blobs[i]) == sample_bytes(300 + i, 2));
 }
 
 TEMPLATE_TEST_CASE("an evaluation replaces the earlier one of the same parameters",
