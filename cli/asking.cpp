@@ -1,25 +1,18 @@
 #include "cli/asking.hpp"
 
 #include <algorithm>
-#include <chrono>
-
-#include <CLI/CLI.hpp>
 
 #include "coordinator/config/config.hpp"
 #include "coordinator/runs/run_folders.hpp"
-#include "core/base/version.hpp"
-#include "core/config/command_line.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
-#include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"
 
 namespace signet {
 
 namespace {
 
-constexpr double kTimeoutMin = 0.1, kTimeoutMax = 3600;  // seconds
 // State folder of the packaged service.
 constexpr const char* kServiceFolder = "/var/lib/signet-coordinator";
 
@@ -61,30 +54,6 @@ std::string last_served(const std::string& folder) {
 }
 
 }  // namespace
-
-void add_asking_options(CLI::App& command, Asked& into, std::optional<std::string>& timeout) {
-  command.add_option("--state", into.state_file, "State file of the run")->type_name("FILE");
-  command
-      .add_option("--control", into.control_path,
-                  "Control socket of the coordinator; default: the socket for --state, the only "
-                  "*.signet.control in the current folder, or the service's socket")
-      ->type_name("PATH");
-  command.add_flag("--json", into.json, "Print the result as JSON");
-  command.add_option("--timeout-s", timeout, "Timeout in seconds; default: 5")->type_name("S");
-  command.set_version_flag("--version", std::string("signet ") + kVersion);
-}
-
-void check_asking_options(const std::optional<std::string>& timeout, Asked& into,
-                          std::string& message) {
-  if (into.state_file && into.control_path)
-    append_line(message, "--state and --control cannot be used together");
-  std::optional<double> seconds;
-  parse_number("--timeout-s", timeout, seconds, message);
-  if (!seconds) return;
-  if (!(*seconds >= kTimeoutMin && *seconds <= kTimeoutMax))
-    return append_line(message, "--timeout-s: is " + *timeout + "; must be 0.1 to 3600 seconds");
-  into.timeout = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(*seconds));
-}
 
 Result<std::string> only_socket(const std::vector<std::string>& found) {
   if (found.size() == 1) return found.front();
@@ -137,29 +106,31 @@ std::string folder_of_runs(const Asked& asked) {
   return here || !exists(kServiceFolder) ? "." : kServiceFolder;
 }
 
-Result<std::unique_ptr<ControlClient>> connect_to(const Asked& asked) {
+Result<CoordinatorLink> connect_to(const Asked& asked) {
   const auto path = socket_of(asked);
   if (!path) return path.error();
   auto client = ControlClient::open(*path);
   // An invalid path is an error of its own, not a question of which coordinator to ask.
   if (!client && client.error().kind == ErrorKind::Malformed)
     return Error{ErrorKind::Missing, client.error().message};
-  return client;
+  if (!client) return client.error();
+  return CoordinatorLink{std::move(*client), asked.timeout};
 }
 
-Result<std::string> ask(ControlClient& client, const std::string& question, Duration timeout) {
-  const auto answer = client.ask(view_bytes(question), timeout);
+Result<std::string> CoordinatorLink::ask(const std::string& question) const {
+  const auto answer = client->ask(view_bytes(question), timeout);
   if (!answer) return answer.error();
   return to_text(*answer);
 }
 
 ExitCode asking_failed(const Error& error) {
-  log_error_lines(error.message);
-  return error.kind == ErrorKind::Malformed ? ExitCode::Usage : ExitCode::Network;
+  return failed_with(error.kind == ErrorKind::Malformed ? ExitCode::Usage : ExitCode::Network,
+                     error);
 }
 
-ExitCode show_answer(const std::string& text) {
-  return print_out(text) ? ExitCode::Done : ExitCode::Other;
+ExitCode answer_failed(const Error& error) {
+  return failed_with(error.kind == ErrorKind::Unavailable ? ExitCode::Network : ExitCode::Other,
+                     error);
 }
 
 }  // namespace signet

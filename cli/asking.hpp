@@ -1,36 +1,29 @@
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "cli/outcome.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/config/exit_code.hpp"
 #include "core/platform/net/control_client.hpp"
 
-namespace CLI {  // NOLINT: its own name
-class App;
-}
-
 namespace signet {
+
+inline constexpr std::chrono::seconds kAnswerTimeout{5};
 
 /// Options that select a running coordinator and the format of its answer.
 struct Asked {
   std::optional<std::string> state_file;    ///< state file of the run
   std::optional<std::string> control_path;  ///< the coordinator's socket; at most one of both
   bool json = false;
-  Duration timeout = std::chrono::seconds(5);
+  Duration timeout = kAnswerTimeout;
 
   bool operator==(const Asked&) const = default;
 };
-
-/// Adds the options of Asked to a command. The timeout stays text until it is checked.
-void add_asking_options(CLI::App& command, Asked& into, std::optional<std::string>& timeout);
-/// Appends a line to `message` for each invalid option.
-void check_asking_options(const std::optional<std::string>& timeout, Asked& into,
-                          std::string& message);
 
 /// Selects the only one of `found`, the control sockets of running coordinators. Fails with Missing
 /// if there is none, and Malformed if there are several; the message contains a remedy.
@@ -46,14 +39,30 @@ Result<std::string> state_file_of(const Asked& asked);
 /// else the service's.
 std::string folder_of_runs(const Asked& asked);
 
+/// A connection to the control socket of a running coordinator.
+struct CoordinatorLink {
+  std::shared_ptr<ControlClient> client;
+  Duration timeout;
+
+  /// The text of the answer. Fails like ControlClient::ask().
+  Result<std::string> ask(const std::string& question) const;
+  /// The answer, as `read` parses it.
+  template <typename Read>
+  auto ask(const std::string& question, Read read) const -> decltype(read(question)) {
+    const auto answer = ask(question);
+    if (!answer) return answer.error();
+    return read(*answer);
+  }
+};
+
 /// Fails with Missing if no coordinator runs, Malformed if the selection is ambiguous, or like
 /// ControlClient::open().
-Result<std::unique_ptr<ControlClient>> connect_to(const Asked& asked);
-Result<std::string> ask(ControlClient& client, const std::string& question, Duration timeout);
+Result<CoordinatorLink> connect_to(const Asked& asked);
 
-/// Logs the reason and returns the exit code.
+// These functions log the error and return the exit code.
+/// No coordinator was reached: Usage if the selection is ambiguous, else Network.
 ExitCode asking_failed(const Error& error);
-/// Writes the answer to the standard output. If that fails, logs the reason and returns Other.
-ExitCode show_answer(const std::string& text);
+/// A question failed: Network if there is no answer, else Other.
+ExitCode answer_failed(const Error& error);
 
 }  // namespace signet

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/options.hpp"
+#include "cli/simulate_command.hpp"
 #include "core/config/exit_code.hpp"
 #include "core/job/job.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/options.hpp"
+#include "cli/simulate_command.hpp"
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/data/sizes.hpp"

@@ -1,27 +1,18 @@
 #include <string>
 #include <vector>
 
-#include "cli/options.hpp"
+#include "cli/orders.hpp"
+#include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace fleet_options_test {
 
+using namespace test;
 using Words = std::vector<std::string>;
 
 FleetCommand command_of(const Words& words) {
-  const auto parsed = parse_signet_options(words);
-  if (const auto* exit = std::get_if<ExitNow>(&parsed)) FAIL(exit->text);
-  REQUIRE(std::holds_alternative<FleetCommand>(parsed));
-  return std::get<FleetCommand>(parsed);
-}
-
-void check_usage(const Words& words, const std::string& part) {
-  const auto parsed = parse_signet_options(words);
-  REQUIRE(std::holds_alternative<ExitNow>(parsed));
-  INFO(std::get<ExitNow>(parsed).text);
-  CHECK(std::get<ExitNow>(parsed).code == ExitCode::Usage);
-  CHECK(std::get<ExitNow>(parsed).text.find(part) != std::string::npos);
+  return options_of<FleetCommand>(words);
 }
 
 TEST_CASE("signet token creates, lists and withdraws tokens", "[cli]") {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "agent/config/options.hpp"
-#include "cli/options.hpp"
+#include "cli/commands/options.hpp"
 #include "coordinator/config/options.hpp"
 #include "tests/support/catch.hpp"
 

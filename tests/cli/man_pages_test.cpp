@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/options.hpp"
+#include "cli/commands/options.hpp"
 #include "coordinator/config/options.hpp"
 
 namespace signet {

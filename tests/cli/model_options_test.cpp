@@ -1,32 +1,13 @@
-#include "cli/model_options.hpp"
-
 #include "cli/evaluation_text.hpp"
-#include "cli/options.hpp"
+#include "core/predict/predict.hpp"
+#include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test {
 namespace model_options_test {
 
-template <typename Command>
-Command parsed(const std::vector<std::string>& words) {
-  const auto all = parse_signet_options(words);
-  if (const auto* now = std::get_if<ExitNow>(&all)) FAIL(now->text);
-  const auto* command = std::get_if<ModelCommand>(&all);
-  REQUIRE(command != nullptr);
-  REQUIRE(std::holds_alternative<Command>(*command));
-  return std::get<Command>(*command);
-}
-
-std::string refusal(const std::vector<std::string>& words) {
-  const auto all = parse_signet_options(words);
-  const auto* now = std::get_if<ExitNow>(&all);
-  REQUIRE(now != nullptr);
-  CHECK(now->code == ExitCode::Usage);
-  return now->text;
-}
-
-TEST_CASE("commands that use a model reach their fields", "[cli]") {
-  const auto predict = parsed<PredictOptions>(
+TEST_CASE("the options of signet predict reach their fields", "[cli]") {
+  const auto predict = options_of<PredictOptions>(
       {"predict", "m", "d", "--json", "--false-alarms", "2%", "--normal", "n", "--job", "j"});
   CHECK(predict.model == "m");
   CHECK(predict.data == "d");
@@ -34,18 +15,14 @@ TEST_CASE("commands that use a model reach their fields", "[cli]") {
   CHECK(predict.false_alarms == 0.02);
   CHECK(predict.normal == "n");
   CHECK(predict.job == "j");
-  CHECK(parsed<PredictOptions>({"predict", "m"}).data == "-");
-  CHECK(parsed<EvaluateCommand>({"evaluate", "m", "d", "--json"}).json);
-  CHECK(parsed<ExportCommand>({"export", "m", "--to", "a.onnx"}).missing);
-  CHECK_FALSE(parsed<ExportCommand>({"export", "m", "--to", "a.onnx", "--no-missing"}).missing);
+  CHECK(options_of<PredictOptions>({"predict", "m"}).data == "-");
 }
 
 TEST_CASE("wrong options of commands that use a model are named", "[cli]") {
-  CHECK(refusal({"predict", "m", "--false-alarms", "2"}).find("--false-alarms: is '2'") !=
-        std::string::npos);
-  CHECK(refusal({"export", "m", "--to", "a.tflite"}).find(".onnx") != std::string::npos);
-  CHECK(refusal({"evaluate", "m"}).find("data") != std::string::npos);
-  CHECK(refusal({"predcit", "m"}).find("did you mean predict?") != std::string::npos);
+  check_usage({"predict", "m", "--false-alarms", "2"}, "--false-alarms: is '2'");
+  check_usage({"export", "m", "--to", "a.tflite"}, ".onnx");
+  check_usage({"evaluate", "m"}, "data");
+  check_usage({"predcit", "m"}, "did you mean predict?");
 }
 
 TEST_CASE("an evaluation is shown with names, and the mistakes of many classes", "[cli]") {

@@ -1,52 +1,34 @@
-#include "cli/options.hpp"
+#include "cli/asking.hpp"
 #include "cli/qr_code.hpp"
+#include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace run_options_test {
 
-using Words = std::vector<std::string>;
+using namespace test;
 
-template <typename Command>
-Command command_of(const Words& words) {
-  const auto parsed = parse_signet_options(words);
-  if (const auto* now = std::get_if<ExitNow>(&parsed)) FAIL(now->text);
-  REQUIRE(std::holds_alternative<Command>(parsed));
-  return std::get<Command>(parsed);
+TEST_CASE("signet page and stop take the options of asking, each with its timeout", "[cli]") {
+  CHECK(options_of<Asked>({"page"}) == Asked{});
+  CHECK(options_of<Asked>({"page", "--control", "c", "--json"}) == Asked{std::nullopt, "c", true});
+  CHECK(options_of<Asked>({"stop"}).timeout == std::chrono::minutes(10));
+  CHECK(options_of<Asked>({"stop", "--timeout-s", "9"}).timeout == std::chrono::seconds(9));
 }
 
-void check_refused(const Words& words, const std::string& part) {
-  const auto parsed = parse_signet_options(words);
-  REQUIRE(std::holds_alternative<ExitNow>(parsed));
-  const auto& now = std::get<ExitNow>(parsed);
-  INFO(now.text);
-  CHECK(now.code == ExitCode::Usage);
-  CHECK(now.text.find(part) != std::string::npos);
-}
-
-TEST_CASE("signet page and rounds take every option", "[cli]") {
-  CHECK(command_of<PageCommand>({"page"}) == PageCommand{});
-  PageCommand page;
-  page.asked.control_path = "c";
-  page.asked.json = true;
-  CHECK(command_of<PageCommand>({"page", "--control", "c", "--json"}) == page);
-
-  CHECK(command_of<RoundsCommand>({"rounds"}) == RoundsCommand{});
-  RoundsCommand rounds;
-  rounds.asked.state_file = "run.signet";
-  rounds.asked.timeout = std::chrono::seconds(9);
-  rounds.csv = true;
-  rounds.last = 100;
-  CHECK(command_of<RoundsCommand>({"rounds", "--state", "run.signet", "--csv", "--last", "100",
-                                   "--timeout-s", "9"}) == rounds);
+TEST_CASE("wrong options of signet start, resume and runs are named", "[cli]") {
+  check_usage({"start", "job.toml", "--agents", "0"}, "--agents: ");
+  check_usage({"resume", "0"}, "run: must be 1 or more");
+  check_usage({"resume", "--rounds", "many"}, "--rounds: is 'many'");
+  check_usage({"resume", "--seed", "1"}, "--seed");
+  check_usage({"runs", "1", "2", "--job"}, "--job: needs exactly one run");
 }
 
 TEST_CASE("wrong options of signet page and rounds are named", "[cli]") {
-  check_refused({"page", "--timeout-s", "0"}, "--timeout-s: is 0");
-  check_refused({"page", "--csv"}, "--csv");
-  check_refused({"rounds", "--csv", "--json"}, "--csv and --json cannot be used together");
-  check_refused({"rounds", "--last", "0"}, "--last: is 0; must be 1 or more");
-  check_refused({"rounds", "--last", "all"}, "--last: is 'all'");
+  check_usage({"page", "--timeout-s", "0"}, "--timeout-s: is 0");
+  check_usage({"page", "--csv"}, "--csv");
+  check_usage({"rounds", "--csv", "--json"}, "--csv and --json cannot be used together");
+  check_usage({"rounds", "--last", "0"}, "--last: is 0; must be 1 or more");
+  check_usage({"rounds", "--last", "all"}, "--last: is 'all'");
 }
 
 TEST_CASE("a link is drawn as a QR code with a light border", "[cli]") {

@@ -1,7 +1,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/options.hpp"
+#include "cli/simulate_command.hpp"
+#include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -11,20 +12,22 @@ using Words = std::vector<std::string>;
 
 SimulateCommand command_of(Words words) {
   words.insert(words.begin(), {"simulate", "job.toml"});
-  const auto parsed = parse_signet_options(words);
-  if (const auto* now = std::get_if<ExitNow>(&parsed)) FAIL(now->text);
-  REQUIRE(std::holds_alternative<SimulateCommand>(parsed));
-  return std::get<SimulateCommand>(parsed);
+  return test::options_of<SimulateCommand>(words);
 }
 
 void check_refused(Words words, const std::string& part) {
   words.insert(words.begin(), {"simulate", "job.toml"});
-  const auto parsed = parse_signet_options(words);
-  REQUIRE(std::holds_alternative<ExitNow>(parsed));
-  const auto& now = std::get<ExitNow>(parsed);
-  INFO(now.text);
-  CHECK(now.code == ExitCode::Usage);
-  CHECK(now.text.find(part) != std::string::npos);
+  test::check_usage(words, part);
+}
+
+TEST_CASE("the help of signet simulate shows research options under their own heading", "[cli]") {
+  const std::string help = std::get<ExitNow>(parse_signet_options({"simulate", "--help"})).text;
+  const std::size_t heading = help.find("\nResearch options:\n");
+  REQUIRE(heading != std::string::npos);
+  for (const std::string usual : {"--boards", "--compare", "--progress", "--version"})
+    CHECK(help.find("\n  " + usual) < heading);
+  for (const std::string research : {"--split", "--method", "--liars", "--batches"})
+    CHECK(help.find("\n  " + research, heading) != std::string::npos);
 }
 
 TEST_CASE("signet simulate takes a job and needs nothing else", "[cli]") {

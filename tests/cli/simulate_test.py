@@ -68,6 +68,14 @@ class Simulate(Workbench):
             self.assertNotIn("not measured", result["log"])
         self.assertEqual(len(list(self.folder.glob("m.*safetensors"))), 2, "the first model is kept")
 
+    def test_export_can_leave_out_the_operators_for_missing_values(self) -> None:
+        self.write_rooms()
+        self.simulate("--boards", "boards", "--export", "m.safetensors")
+        self.signet("export", "m.safetensors", "--to", "filling.onnx")
+        self.signet("export", "m.safetensors", "--to", "plain.onnx", "--no-missing")
+        self.assertIn(b"Where", (self.folder / "filling.onnx").read_bytes())
+        self.assertNotIn(b"Where", (self.folder / "plain.onnx").read_bytes())
+
     def test_sizes_follow_from_the_data_of_all_boards(self) -> None:
         self.write_rooms()
         given = self.simulate("--boards", "boards")

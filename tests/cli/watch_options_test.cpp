@@ -1,39 +1,23 @@
-#include "cli/options.hpp"
-#include "cli/watch.hpp"
+#include "cli/asking.hpp"
+#include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace watch_options_test {
 
-using Words = std::vector<std::string>;
-
-WatchCommand watch_of(const Words& words) {
-  const auto parsed = parse_signet_options(words);
-  if (const auto* now = std::get_if<ExitNow>(&parsed)) FAIL(now->text);
-  REQUIRE(std::holds_alternative<WatchCommand>(parsed));
-  return std::get<WatchCommand>(parsed);
-}
-
-void check_exit(const Words& words, ExitCode code, const std::string& part) {
-  const auto parsed = parse_signet_options(words);
-  REQUIRE(std::holds_alternative<ExitNow>(parsed));
-  const auto& now = std::get<ExitNow>(parsed);
-  INFO(now.text);
-  CHECK(now.code == code);
-  CHECK(now.text.find(part) != std::string::npos);
-}
+using namespace test;
 
 TEST_CASE("signet status and agents take every option", "[cli]") {
-  CHECK(watch_of({"status"}) == WatchCommand{});
-  WatchCommand expected;
-  expected.ask = WatchCommand::Ask::Agents;
+  CHECK(options_of<Asked>({"status"}) == Asked{});
+  Asked expected;
   expected.state_file = "run.signet";
   expected.json = true;
   expected.timeout = std::chrono::milliseconds(1500);
-  CHECK(watch_of({"agents", "--json", "--state", "run.signet", "--timeout-s", "1.5"}) == expected);
-  expected = WatchCommand{};
+  CHECK(options_of<Asked>({"agents", "--json", "--state", "run.signet", "--timeout-s", "1.5"}) ==
+        expected);
+  expected = Asked{};
   expected.control_path = "/run/s";
-  CHECK(watch_of({"status", "--control", "/run/s"}) == expected);
+  CHECK(options_of<Asked>({"status", "--control", "/run/s"}) == expected);
 }
 
 TEST_CASE("help of the watching commands names their options", "[cli]") {

@@ -31,7 +31,7 @@ constexpr Library kLibraries[] = {
     {R"re(sqlite3\.h)re", R"re((tests/)?coordinator/store/.*)re", "coordinator/store"},
     {R"re(toml\+\+/.*|toml\.hpp)re", R"re((tests/)?core/config/.*)re", "core/config"},
     {R"re(CLI/.*)re",
-     R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/.*)\.cpp)re",
+     R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/commands/(options|predict))\.cpp)re",
      "the options.cpp of each program"},
     {R"re(Eigen/.*)re", R"re((tests/)?core/(model|data|privacy)/.*)re",
      "core/model, core/data and core/privacy"},

@@ -1,26 +1,26 @@
-#include "cli/run_commands.hpp"
-
 #include <algorithm>
 #include <functional>
-#include <memory>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include <fmt/format.h>
 
-#include "cli/qr_code.hpp"
+#include "cli/commands/commands.hpp"
+#include "cli/commands/shared_options.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/round_rows.hpp"
 #include "coordinator/runs/saved_rounds.hpp"
 #include "coordinator/runs/saved_runs.hpp"
+#include "core/config/command_line.hpp"
 #include "core/platform/files/files.hpp"
-#include "core/platform/log.hpp"
-#include "core/platform/terminal.hpp"
 
 namespace signet {
 
 namespace {
+
+struct RoundsCommand {
+  Asked asked;
+  bool csv = false;                   ///< without this and asked.json: a table for people
+  std::optional<std::uint64_t> last;  ///< number of the newest rounds; none: all, or 20 in a table
+};
 
 constexpr std::uint64_t kRowsOfTable = 20;
 
@@ -31,17 +31,12 @@ struct RoundSource {
 };
 
 Result<RoundSource> from_coordinator(const Asked& asked) {
-  auto client = connect_to(asked);
-  if (!client) return client.error();
-  const std::shared_ptr<ControlClient> shared = std::move(*client);
-  const auto answer = ask(*shared, status_question(), asked.timeout);
-  if (!answer) return answer.error();
-  const auto status = read_status(*answer);
+  const auto coordinator = connect_to(asked);
+  if (!coordinator) return coordinator.error();
+  const auto status = coordinator->ask(status_question(), read_status);
   if (!status) return status.error();
-  const auto rounds = [shared, timeout = asked.timeout](std::uint64_t from) -> Result<RoundRows> {
-    const auto text = ask(*shared, rounds_question(from), timeout);
-    if (!text) return text.error();
-    return read_rounds(*text);
+  const auto rounds = [link = *coordinator](std::uint64_t from) {
+    return link.ask(rounds_question(from), read_rounds);
   };
   return RoundSource{rounds, status->round};
 }
@@ -118,48 +113,6 @@ Status print_rounds(const RoundSource& source, std::uint64_t from, const RoundsC
   return write_to_stdout(first ? "[]\n" : rounds_json_end());
 }
 
-std::string links_json(const std::vector<std::string>& links) {
-  std::string text;
-  // Links contain no characters that need escaping in JSON.
-  for (const std::string& link : links) text += (text.empty() ? "\"" : ", \"") + link + "\"";
-  return "{\"links\": [" + text + "]}\n";
-}
-
-std::string page_text(const std::vector<std::string>& links) {
-  std::string text;
-  for (const std::string& link : links) text += link + "\n";
-  const bool others_reach_it = links.front().find("?key=") != std::string::npos;
-  if (!others_reach_it) {
-    log_info(
-        "the page is only reachable from this machine; for other devices, start the coordinator "
-        "with page = \"http://0.0.0.0:7380\" in its configuration");
-  } else if (stdout_is_terminal()) {
-    text += qr_code(links.front());
-  }
-  return text;
-}
-
-}  // namespace
-
-ExitCode run_page(const PageCommand& command) {
-  const auto client = connect_to(command.asked);
-  if (!client) return asking_failed(client.error());
-  const auto answer = ask(**client, page_question(), command.asked.timeout);
-  if (!answer) return asking_failed(answer.error());
-  const auto links = read_page(*answer);
-  if (!links) {
-    log_error_lines(links.error().message);
-    return ExitCode::Other;
-  }
-  if (links->empty()) {
-    log_error(
-        "this coordinator serves no page; check its log, and whether its configuration has page = "
-        "\"\"");
-    return ExitCode::Other;
-  }
-  return show_answer(command.asked.json ? links_json(*links) : page_text(*links));
-}
-
 ExitCode run_rounds(const RoundsCommand& command) {
   const auto source = source_of(command.asked);
   if (!source) return asking_failed(source.error());
@@ -167,9 +120,36 @@ ExitCode run_rounds(const RoundsCommand& command) {
   const std::uint64_t wanted = command.last.value_or(table ? kRowsOfTable : source->done);
   const auto printed =
       print_rounds(*source, source->done - std::min(wanted, source->done), command);
-  if (printed) return ExitCode::Done;
-  log_error_lines(printed.error().message);
-  return printed.error().kind == ErrorKind::Unavailable ? ExitCode::Network : ExitCode::Other;
+  return printed ? ExitCode::Done : answer_failed(printed.error());
+}
+
+struct RoundsOptions {
+  AskingOptions asking;
+  bool csv = false;
+  std::optional<std::string> last;
+
+  RoundsCommand checked(std::string& errors) const {
+    const Asked asked = asking.checked(errors);
+    if (csv && asked.json) append_line(errors, "--csv and --json cannot be used together");
+    std::optional<std::int64_t> count;
+    parse_integer("--last", last, count, errors);
+    if (count && *count < 1) append_line(errors, "--last: is " + *last + "; must be 1 or more");
+    return {asked, csv, count};
+  }
+};
+
+}  // namespace
+
+void add_rounds_command(CommandLine& line) {
+  const auto options = std::make_shared<RoundsOptions>();
+  Command command(line, "rounds", "Show the metrics of each round.");
+  options->asking.add_to(command);
+  command.flag("--csv", options->csv, "Print all rounds as CSV");
+  command.option("--last", options->last, "N",
+                 "Show only the last N rounds; default: 20, or all with --csv or --json");
+  command.examples({"signet rounds --last 10", "signet rounds --csv > rounds.csv"});
+  command.on_parsed(
+      [options](std::string& errors) { return Call(run_rounds, options->checked(errors)); });
 }
 
 }  // namespace signet

@@ -2,17 +2,8 @@
 
 #include <optional>
 #include <string>
-#include <variant>
-#include <vector>
 
-#include "cli/fleet_options.hpp"
-#include "cli/init_options.hpp"
-#include "cli/model_options.hpp"
-#include "cli/run_options.hpp"
-#include "cli/serve_options.hpp"
-#include "cli/watch_options.hpp"
 #include "coordinator/config/options.hpp"
-#include "core/config/exit_code.hpp"
 #include "core/job/job.hpp"
 #include "simulation/simulate.hpp"
 
@@ -35,11 +26,5 @@ struct SimulateCommand {
   bool rows = false;  ///< include each round in the JSON file
   Progress progress = Progress::Auto;
 };
-
-/// Parses the arguments of `signet`, without the program's name. Help and version end with code
-/// Done; unknown words, missing values and invalid values end with Usage.
-std::variant<SimulateCommand, WatchCommand, FleetCommand, PageCommand, RoundsCommand, ModelCommand,
-             ServeCommand, InitCommand, ExitNow>
-parse_signet_options(const std::vector<std::string>& arguments);
 
 }  // namespace signet

@@ -1,0 +1,45 @@
+#include <algorithm>
+#include <iterator>
+
+#include "cli/commands/commands.hpp"
+#include "cli/commands/shared_options.hpp"
+#include "cli/watch.hpp"
+#include "cli/watch_tables.hpp"
+#include "coordinator/control/protocol.hpp"
+
+namespace signet {
+
+namespace {
+
+Result<std::string> running_agents(const CoordinatorLink& coordinator, bool json) {
+  std::vector<AgentAnswer> agents;
+  for (bool more = true; more;) {
+    const std::string after = agents.empty() ? "" : agents.back().name;
+    auto part = coordinator.ask(agents_question(after), read_agents);
+    if (!part) return part.error();
+    std::ranges::move(part->agents, std::back_inserter(agents));
+    more = part->more;
+  }
+  if (json) return agents_json(agents);
+  const auto status = coordinator.ask(status_question(), read_status);
+  if (!status) return status.error();
+  return is_open_state(status->state) ? agents_table(agents) : saved_agents_table(agents);
+}
+
+std::string saved_agents(const SavedRun& run, bool json) {
+  return json ? agents_json(run.agents, AnswerOf::StateFile) : saved_agents_table(run.agents);
+}
+
+ExitCode run_agents(const Asked& asked) {
+  return watch_run(asked, running_agents, saved_agents);
+}
+
+}  // namespace
+
+void add_agents_command(CommandLine& line) {
+  Command command(line, "agents", "List the agents and their status.");
+  command.examples({"signet agents --state rooms.signet"});
+  add_asking_action(command, run_agents);
+}
+
+}  // namespace signet

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <array>
+#include <memory>
+
+#include "cli/commands/options.hpp"
+
+namespace signet {
+
+// Each function is in the file of its command, with the command's options and its action.
+void add_init_command(CommandLine& line);
+void add_simulate_command(CommandLine& line);
+void add_status_command(CommandLine& line);
+void add_agents_command(CommandLine& line);
+void add_page_command(CommandLine& line);
+void add_rounds_command(CommandLine& line);
+void add_token_command(CommandLine& line);
+void add_revoke_command(CommandLine& line);
+void add_rename_command(CommandLine& line);
+void add_predict_command(CommandLine& line);
+void add_evaluate_command(CommandLine& line);
+void add_export_command(CommandLine& line);
+void add_start_command(CommandLine& line);
+void add_stop_command(CommandLine& line);
+void add_resume_command(CommandLine& line);
+void add_runs_command(CommandLine& line);
+
+/// In the order of the help.
+inline constexpr std::array kCommands{
+    add_init_command,   add_simulate_command, add_status_command,   add_agents_command,
+    add_page_command,   add_rounds_command,   add_token_command,    add_revoke_command,
+    add_rename_command, add_predict_command,  add_evaluate_command, add_export_command,
+    add_start_command,  add_stop_command,     add_resume_command,   add_runs_command};
+
+}  // namespace signet

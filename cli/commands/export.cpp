@@ -1,0 +1,58 @@
+#include "cli/commands/commands.hpp"
+#include "cli/commands/shared_options.hpp"
+#include "cli/outcome.hpp"
+#include "core/config/command_line.hpp"
+#include "core/config/text.hpp"
+#include "core/onnx/onnx.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/predict/predict.hpp"
+
+namespace signet {
+
+namespace {
+
+struct ExportCommand {
+  std::string model, to;
+  std::optional<std::string> job;
+  bool no_missing = false;  ///< ONNX: without the operators that replace missing values
+};
+
+ExitCode run_export(const ExportCommand& command) {
+  const auto model = load_model(command.model, command.job, read_file);
+  if (!model) return failed_with(ExitCode::Configuration, model.error());
+  Status written;
+  if (command.to.ends_with(".onnx")) {
+    if (const auto usable = check_for_onnx(model->card); !usable)
+      return failed_with(ExitCode::Configuration,
+                         {usable.error().kind, command.model + ": " + usable.error().message});
+    written = write_file_atomically(command.to, view_bytes(to_onnx(*model, !command.no_missing)));
+  } else {
+    Metadata metadata = to_metadata(model->card);
+    // Required by transformers: weights have the layout of PyTorch.
+    metadata.front().second = "pt";
+    written = write_file_atomically(command.to, to_model_file(*model, metadata));
+  }
+  return written ? ExitCode::Done : failed_with(ExitCode::Other, written.error());
+}
+
+}  // namespace
+
+void add_export_command(CommandLine& line) {
+  const auto options = std::make_shared<ExportCommand>();
+  Command command(line, "export", "Export a model for other programs.");
+  add_model_options(command, options->model, options->job);
+  command.required("--to", options->to, "FILE",
+                   "Output file: .onnx, or .safetensors (readable by Hugging Face Transformers)");
+  command.flag("--no-missing", options->no_missing,
+               "Omit the ONNX operators that fill in missing values, for runtimes that lack "
+               "them; inputs must then be complete");
+  command.examples({"signet export model.safetensors --to model.onnx"});
+  command.on_parsed([options](std::string& errors) {
+    if (!options->to.ends_with(".onnx") && !options->to.ends_with(".safetensors"))
+      append_line(errors, "--to: is " + config::quoted(options->to) +
+                              "; allowed: a file that ends in .onnx or .safetensors");
+    return Call(run_export, *options);
+  });
+}
+
+}  // namespace signet

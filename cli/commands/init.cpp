@@ -1,0 +1,105 @@
+#include "cli/init/init.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "cli/commands/commands.hpp"
+#include "core/config/command_line.hpp"
+#include "core/config/text.hpp"
+#include "core/job/job.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::int64_t kRowsMax = 65'536;
+
+std::size_t count_of(const char* option, const std::optional<std::string>& text, std::int64_t most,
+                     std::string& errors) {
+  std::optional<std::int64_t> count;
+  parse_integer(option, text, count, errors);
+  if (!count) return 0;
+  if (*count >= 1 && *count <= most) return static_cast<std::size_t>(*count);
+  append_line(errors, std::string(option) + ": is " + std::to_string(*count) + "; must be 1 to " +
+                          std::to_string(most));
+  return 0;
+}
+
+void read_ahead(const std::string& text, InitCommand& command, std::string& errors) {
+  if (!text.empty() && text.find_first_not_of("0123456789") == std::string::npos) {
+    command.ahead_rows = count_of("--ahead", text, kRowsMax, errors);
+  } else if (const auto ms = parse_time_span(text)) {
+    command.ahead_ms = *ms;
+  } else {
+    append_line(errors, "--ahead: is " + config::quoted(text) +
+                            "; allowed: a time such as 24h or 10min, or a number of rows");
+  }
+}
+
+void read_label_from(const std::string& text, InitCommand& command, std::string& errors) {
+  command.label_from = text == "file" ? LabelSource::File : LabelSource::Folder;
+  if (text != "file" && text != "folder")
+    append_line(errors, "--label-from: is " + config::quoted(text) + "; allowed: file, folder");
+}
+
+struct InitOptions {
+  InitCommand command;
+  std::vector<std::string> forecast;
+  std::optional<std::string> ahead, label_from, window, agents;
+
+  InitCommand checked(std::string& errors) {
+    const bool forecasts = !forecast.empty();
+    const std::array tasks{command.label.has_value(), label_from.has_value(),
+                           !command.targets.empty(), forecasts, command.anomalies};
+    if (std::ranges::count(tasks, true) > 1)
+      append_line(
+          errors,
+          "a model has one task: give one of --label, --label-from, --target, --forecast and "
+          "--anomalies");
+    if (forecasts != ahead.has_value())
+      append_line(errors,
+                  "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
+    if (forecasts) command.targets = forecast;
+    if (ahead) read_ahead(*ahead, command, errors);
+    if (label_from) read_label_from(*label_from, command, errors);
+    command.window = count_of("--window", window, kRowsMax, errors);
+    command.agents = count_of("--agents", agents, kAgentsMax, errors);
+    return command;
+  }
+};
+
+}  // namespace
+
+void add_init_command(CommandLine& line) {
+  const auto options = std::make_shared<InitOptions>();
+  InitCommand& into = options->command;
+  Command command(line, "init", "Generate a job file from one board's tables, sounds or photos.");
+  command.required("data", into.data, "DATA",
+                   "A table, a pattern, or a folder of tables, sounds or photos");
+  command.option("--label", into.label, "COLUMN",
+                 "Train a classifier on the labels in this column");
+  command.option("--label-from", options->label_from, "WHERE",
+                 "Take each table's label from its file name or folder name: file or folder");
+  command.repeated("--target", into.targets, "COLUMN",
+                   "Predict the number in this column; may be repeated");
+  command.repeated("--forecast", options->forecast, "COLUMN",
+                   "Forecast this column; may be repeated");
+  command.option("--ahead", options->ahead, "TIME",
+                 "Forecast horizon: a duration such as 24h, or a number of rows");
+  command.flag("--anomalies", into.anomalies,
+               "Train an anomaly detector on normal data, without labels");
+  command.repeated("--ignore", into.ignored, "COLUMN", "Ignore this column; may be repeated");
+  command.option("--group", into.group, "COLUMN",
+                 "Split the rows into one time series per value of this column");
+  command.option("--window", options->window, "ROWS",
+                 "Number of consecutive rows per sample, such as for vibration data");
+  command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
+  command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
+  command.examples({"signet init cellar.csv --label state > job.toml",
+                    "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
+                    "signet init recordings > job.toml"});
+  command.on_parsed(
+      [options](std::string& errors) { return Call(run_init, options->checked(errors)); });
+}
+
+}  // namespace signet

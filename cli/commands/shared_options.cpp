@@ -1,0 +1,69 @@
+#include "cli/commands/shared_options.hpp"
+
+#include <memory>
+
+#include "core/config/command_line.hpp"
+
+namespace signet {
+
+void AskingOptions::add_to(Command& command, std::chrono::seconds timeout) {
+  asked_.timeout = timeout;
+  command.option("--state", asked_.state_file, "FILE", "State file of the run");
+  command.option("--control", asked_.control_path, "PATH",
+                 "Control socket of the coordinator; default: the socket for --state, the only "
+                 "*.signet.control in the current folder, or the service's socket");
+  command.flag("--json", asked_.json, "Print the result as JSON");
+  command.option("--timeout-s", timeout_, "S",
+                 "Timeout in seconds; default: " + std::to_string(timeout.count()));
+  command.version_flag();
+}
+
+Asked AskingOptions::checked(std::string& errors) const {
+  constexpr double kSecondsMin = 0.1, kSecondsMax = 3600;
+  Asked asked = asked_;
+  if (asked.state_file && asked.control_path)
+    append_line(errors, "--state and --control cannot be used together");
+  std::optional<double> seconds;
+  parse_number("--timeout-s", timeout_, seconds, errors);
+  if (!seconds) return asked;
+  if (*seconds >= kSecondsMin && *seconds <= kSecondsMax)
+    asked.timeout = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(*seconds));
+  else
+    append_line(errors, "--timeout-s: is " + *timeout_ + "; must be 0.1 to 3600 seconds");
+  return asked;
+}
+
+void add_asking_action(Command& command, ExitCode (*run)(const Asked&),
+                       std::chrono::seconds timeout) {
+  const auto asking = std::make_shared<AskingOptions>();
+  asking->add_to(command, timeout);
+  command.on_parsed(
+      [asking, run](std::string& errors) { return Call(run, asking->checked(errors)); });
+}
+
+void OverrideOptions::add_to(Command& command) {
+  command.option("--agents", agents_, "N", "Override the job's round.agents");
+  command.option("--seed", seed_, "S", "Override the job's seed");
+  add_rounds_to(command);
+}
+
+void OverrideOptions::add_rounds_to(Command& command) {
+  command.option("--rounds", rounds_, "R", "Override the job's stop.rounds");
+}
+
+JobOverrides OverrideOptions::checked(std::string& errors) const {
+  JobOverrides overrides;
+  parse_integer("--agents", agents_, overrides.agents, errors);
+  parse_integer("--seed", seed_, overrides.seed, errors);
+  parse_integer("--rounds", rounds_, overrides.rounds, errors);
+  if (const auto valid = check_overrides(overrides); !valid)
+    append_line(errors, valid.error().message);
+  return overrides;
+}
+
+void add_model_options(Command& command, std::string& model, std::optional<std::string>& job) {
+  command.required("model", model, "MODEL", "Trained model (.safetensors)");
+  command.option("--job", job, "JOB", "Job file, for models without layer metadata");
+}
+
+}  // namespace signet

@@ -1,0 +1,223 @@
+#include "cli/simulate.hpp"
+
+#include <algorithm>
+
+#include "cli/commands/commands.hpp"
+#include "cli/commands/shared_options.hpp"
+#include "core/config/command_line.hpp"
+#include "core/config/nearest.hpp"
+#include "core/config/text.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::int64_t kThreadsMax = 1024;
+constexpr double kRateMin = 1e-12, kRateMax = 1000;  // as for the job's rate.value
+constexpr const char* kForLocalSteps = "is for --method fedavg, its variants and scaffold";
+constexpr const char* kForVotesToo = "is for --method vote, fedavg, its variants and scaffold";
+
+/// The options as texts, before they are checked.
+struct SimulateArguments {
+  SimulateCommand command;
+  OverrideOptions overrides;
+  std::optional<std::string> threads, rate, momentum, mu, local_steps;
+  std::optional<std::string> schedule, split, liars, presence, away, combine, batches;
+  std::string progress = "auto";
+};
+
+void add_usual_options(Command& command, SimulateArguments& raw) {
+  SimulateCommand& into = raw.command;
+  command.required("job", into.job_file, "JOB", "Job file (signet init writes one)");
+  command.option("--boards", into.boards_folder, "DIR",
+                 "Folder with one file or subfolder per board; their names become the board names");
+  command.option("--test", into.test_path, "PATH", "Folder, file or pattern of the test data");
+  command.option("--export", into.export_path, "FILE",
+                 "Save the model as NAME.safetensors; NAME.onnx saves both formats");
+  command.flag(
+      "--compare", into.compare,
+      "Compare with baselines: the trivial answer, each board alone, and Adam on the pooled data");
+  command.option("--data", into.data_path, "DIR",
+                 "Folder, file or pattern of the data to split among the boards; default for "
+                 "format idx: Debian's Fashion-MNIST");
+  raw.overrides.add_to(command);
+  command.option("--json", into.json_file, "FILE", "Write the final metrics to FILE as JSON");
+  command.flag("--rows", into.rows, "Include the metrics of each round in the --json file");
+  command.option(
+      "--threads", raw.threads, "T",
+      "Number of threads for gradients (does not affect the result); default: all cores");
+  command.option("--trainer", into.trainer, "COMMAND",
+                 "Command that computes the gradients of an external model; it is run once for "
+                 "each board (docs/trainer.md)");
+  command.option("--progress", raw.progress, "HOW",
+                 "Progress display: line, log, none, or auto (line on a terminal, otherwise log)");
+  command.version_flag();
+}
+
+void add_research_options(Command& command, SimulateArguments& raw) {
+  command.heading("Research options");
+  command.option("--split", raw.split, "SPEC",
+                 "How to split the samples among boards: equal, dirichlet:ALPHA or classes:COUNT "
+                 "(classes per board); default: equal");
+  command.option("--method", raw.command.method, "NAME",
+                 "Training method: vote, or one of the baselines " + config::join(method_names()) +
+                     "; default: vote");
+  command.option("--rate", raw.rate, "X",
+                 "Learning rate; overrides the job's rate controller, or the baseline's default");
+  command.option("--schedule", raw.schedule, "NAME",
+                 "Schedule for --rate: constant, cosine or inverse_sqrt");
+  command.option("--momentum", raw.momentum, "X",
+                 "Momentum; overrides the job's training.momentum, or the baseline's default");
+  command.option("--local-steps", raw.local_steps, "H",
+                 "Local steps per round, for fedavg, its variants and scaffold; default: 10");
+  command.option("--mu", raw.mu, "X", "Weight of FedProx's proximal term; default: 0.01");
+  command.option("--liars", raw.liars, "SPEC",
+                 "Simulate malicious agents: SHARE:KIND, such as 0.33:flip. The kinds flip, "
+                 "random, constant, collude, bias and reverse falsify votes or model updates; "
+                 "boast reports false held-out results (vote only)");
+  command.option("--combine", raw.combine, "NAME",
+                 "How fedavg, its variants and scaffold aggregate model updates: mean, median or "
+                 "trimmed (the mean without the top and bottom 20%); default: mean");
+  command.option("--presence", raw.presence, "SHARE",
+                 "Fraction of rounds in which each agent takes part; 0.33 means 5 rounds online, "
+                 "then 10 offline. For vote, fedavg, its variants and scaffold");
+  command.option("--away", raw.away, "FROM-TO",
+                 "Rounds in which the first agent is offline, such as 17-51 (counted from 0). For "
+                 "the same methods as --presence");
+  command.option("--batches", raw.batches, "LOW-HIGH",
+                 "Range of batch sizes, from the slowest board to the fastest, such as 8-256");
+}
+
+/// Stores the parsed text in `into`, or appends an error about `option` to `errors`.
+template <typename Parse, typename Into>
+void read_option(const char* option, const std::optional<std::string>& text, Parse parse,
+                 Into& into, std::string& errors) {
+  if (!text) return;
+  auto parsed = parse(*text);
+  if (!parsed) return append_line(errors, std::string(option) + ": " + parsed.error().message);
+  into = std::move(*parsed);
+}
+
+void refuse(bool given, const char* option, const std::string& why, std::string& errors) {
+  if (given) append_line(errors, std::string(option) + ": " + why);
+}
+
+/// Options for the learning, which votes and baselines share.
+struct Settings {
+  std::optional<double> rate, momentum, mu;
+  std::optional<std::int64_t> local_steps;
+  std::optional<Schedule> schedule;
+  std::optional<Combine> combine;
+};
+
+void check_vote(const Settings& settings, SimulateCommand& command, std::string& errors) {
+  refuse(settings.mu.has_value(), "--mu", "is for --method fedprox", errors);
+  refuse(settings.local_steps.has_value(), "--local-steps", kForLocalSteps, errors);
+  refuse(settings.combine.has_value(), "--combine", kForLocalSteps, errors);
+  refuse(settings.schedule && !settings.rate, "--schedule", "needs --rate", errors);
+  refuse(settings.rate && !(*settings.rate >= kRateMin && *settings.rate <= kRateMax), "--rate",
+         "must be 1e-12 to 1000", errors);
+  refuse(settings.momentum && !(*settings.momentum >= 0 && *settings.momentum < 1), "--momentum",
+         "must be 0 to below 1", errors);
+  command.vote_rate = settings.rate;
+  command.vote_momentum = settings.momentum;
+  command.vote_schedule = settings.schedule;
+}
+
+void check_baseline(const Settings& settings, Method method, SimulateCommand& command,
+                    std::string& errors) {
+  if (!has_local_steps(method)) {
+    refuse(command.options.liars.has_value(), "--liars", kForVotesToo, errors);
+    refuse(command.options.presence.share < 1, "--presence", kForVotesToo, errors);
+    refuse(command.options.presence.away.has_value(), "--away", kForVotesToo, errors);
+    refuse(settings.combine.has_value(), "--combine", kForLocalSteps, errors);
+  }
+  refuse(command.options.liars && command.options.liars->kind == LieKind::Boast, "--liars",
+         "boast is for --method vote", errors);
+  BaselineSpec spec = usual_spec(method);
+  if (settings.rate) spec.rate = *settings.rate;
+  if (settings.momentum) spec.momentum = *settings.momentum;
+  if (settings.mu) spec.mu = *settings.mu;
+  if (settings.schedule) spec.schedule = *settings.schedule;
+  if (settings.combine && has_local_steps(method)) spec.combine = *settings.combine;
+  // Negative numbers are invalid even if the option has no other limit.
+  if (settings.local_steps)
+    spec.local_steps = static_cast<std::size_t>(std::max<std::int64_t>(0, *settings.local_steps));
+  if (const auto valid = signet::check(spec); !valid) append_line(errors, valid.error().message);
+  command.options.baseline = spec;
+}
+
+void check_method(const Settings& settings, SimulateCommand& command, std::string& errors) {
+  if (command.method == "vote") return check_vote(settings, command, errors);
+  if (const auto method = parse_method(command.method))
+    return check_baseline(settings, *method, command, errors);
+  std::vector<std::string> names{"vote"};
+  names.insert(names.end(), method_names().begin(), method_names().end());
+  const auto meant = config::nearest_word(command.method, names);
+  append_line(errors, "--method: is " + config::quoted(command.method) + "; allowed: " +
+                          config::join(names) + (meant ? "; did you mean " + *meant + "?" : ""));
+}
+
+void check_threads(const std::optional<std::string>& text, SimulateOptions& options,
+                   std::string& errors) {
+  std::optional<std::int64_t> threads;
+  parse_integer("--threads", text, threads, errors);
+  options.threads = 0;
+  if (!threads) return;
+  refuse(*threads < 1 || *threads > kThreadsMax, "--threads",
+         "is " + *text + "; must be 1 to " + std::to_string(kThreadsMax), errors);
+  options.threads = static_cast<std::size_t>(std::max<std::int64_t>(0, *threads));
+}
+
+void check_board_options(const SimulateArguments& raw, std::string& errors) {
+  const SimulateCommand& command = raw.command;
+  refuse(command.boards_folder && (command.data_path || raw.split || command.overrides.agents),
+         "--boards", "cannot be combined with --data, --split and --agents", errors);
+  refuse(command.trainer && (command.boards_folder || command.test_path || command.compare),
+         "--trainer", "cannot be combined with --boards, --test and --compare", errors);
+  const std::string file = command.export_path.value_or(".onnx");
+  refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
+         "is " + config::quoted(file) + "; allowed: a file that ends in .safetensors or .onnx",
+         errors);
+}
+
+SimulateCommand check_arguments(SimulateArguments& raw, std::string& errors) {
+  SimulateCommand& command = raw.command;
+  command.overrides = raw.overrides.checked(errors);
+  check_threads(raw.threads, command.options, errors);
+  parse_progress(raw.progress, command.progress, errors);
+  read_option("--split", raw.split, parse_split, command.options.split, errors);
+  read_option("--liars", raw.liars, parse_liars, command.options.liars, errors);
+  read_option("--presence", raw.presence, parse_presence, command.options.presence.share, errors);
+  read_option("--away", raw.away, parse_away, command.options.presence.away, errors);
+  read_option("--batches", raw.batches, parse_batches, command.options.batches, errors);
+  refuse(command.rows && !command.json_file, "--rows", "needs --json", errors);
+  refuse(command.trainer && (command.data_path || raw.split || raw.batches), "--trainer",
+         "the command loads and splits the data itself; leave out --data, --split and --batches",
+         errors);
+  refuse(command.trainer && command.method != "vote", "--trainer", "is for --method vote", errors);
+  check_board_options(raw, errors);
+  Settings settings;
+  parse_number("--rate", raw.rate, settings.rate, errors);
+  parse_number("--momentum", raw.momentum, settings.momentum, errors);
+  parse_number("--mu", raw.mu, settings.mu, errors);
+  parse_integer("--local-steps", raw.local_steps, settings.local_steps, errors);
+  read_option("--schedule", raw.schedule, parse_schedule, settings.schedule, errors);
+  read_option("--combine", raw.combine, parse_combine, settings.combine, errors);
+  check_method(settings, command, errors);
+  return command;
+}
+
+}  // namespace
+
+void add_simulate_command(CommandLine& line) {
+  const auto raw = std::make_shared<SimulateArguments>();
+  Command command(line, "simulate", "Simulate a training run with a whole fleet on this machine.");
+  add_usual_options(command, *raw);
+  add_research_options(command, *raw);
+  command.examples({"signet simulate job.toml --boards logs --compare --export model.safetensors"});
+  command.on_parsed(
+      [raw](std::string& errors) { return Call(run_simulate, check_arguments(*raw, errors)); });
+}
+
+}  // namespace signet

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+
+#include "cli/asking.hpp"
+#include "coordinator/control/orders.hpp"
+#include "coordinator/control/run_orders.hpp"
+
+namespace signet {
+
+/// The coordinator answers an order for a run when it has loaded the test data, or has evaluated
+/// and written the model.
+inline constexpr std::chrono::seconds kRunOrderTimeout{600};
+
+/// Command line of `signet token`, `signet revoke` and `signet rename`.
+struct FleetCommand {
+  Asked asked;
+  Order order;
+};
+
+/// Logs the error. Returns Refused if the coordinator refuses, Network if there is no answer, else
+/// Other.
+ExitCode not_done(const Error& error);
+
+/// Sends an order whose answer is only a confirmation, and then prints `done`.
+ExitCode give_order(const FleetCommand& command, const std::string& done);
+
+/// Sends an order that starts or resumes a run, and prints the run's number with `verb`.
+ExitCode give_run_order(const CoordinatorLink& coordinator, const RunOrder& order, const char* verb,
+                        bool json);
+
+}  // namespace signet
