@@ -160,7 +160,10 @@ std::optional<Failure> Server::open(Run& run) {
     if (failed) return;
     if (is_new) {
       const auto accepted = folders_.accept(task_->request);
-      if (!accepted) return void(failed = Failure{ExitCode::State, accepted.error()});
+      if (!accepted) {
+        failed = Failure{ExitCode::State, accepted.error()};
+        return;
+      }
       number = *accepted;
       point_to(run, folders_.folder(number));
     }
@@ -171,7 +174,10 @@ std::optional<Failure> Server::open(Run& run) {
     if (saved) saved = folders_.set_active(number);
     if (!saved) failed = Failure{ExitCode::State, saved.error()};
   });
-  if (!failed) return task_->number = number, std::nullopt;
+  if (!failed) {
+    task_->number = number;
+    return std::nullopt;
+  }
   run.store.reset();
   if (is_new)
     if (auto gone = number == 0 ? folders_.clear_incoming() : folders_.remove(number); !gone)
@@ -226,7 +232,10 @@ void Server::conduct() {
     // On a new connection, agents send their hello at once.
     const Status opened =
         service_.transport().reconnect_agents(frame_max(run->network->dimension()));
-    if (!opened) return void(failure_ = Failure{ExitCode::Network, opened.error()});
+    if (!opened) {
+      failure_ = Failure{ExitCode::Network, opened.error()};
+      return;
+    }
     outcome = service_.train(*run, [] {});
   }
   if (outcome.code == ExitCode::Network)

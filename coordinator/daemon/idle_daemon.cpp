@@ -45,7 +45,10 @@ void IdleDaemon::turn() {
   parts_.waker.drain();
   parts_.reload_if_asked(service_);
   worker_.complete();
-  parts_.receive([this](const CoordinatorEvent& event) { return step(event), true; });
+  parts_.receive([this](const CoordinatorEvent& event) {
+    step(event);
+    return true;
+  });
   step(TimePassed{});
   parts_.operators.answer_question(*this);
   parts_.operators.enrol_board();
@@ -71,8 +74,7 @@ std::size_t IdleDaemon::boards_expected() const {
 
 void IdleDaemon::step(const CoordinatorEvent& event) {
   CoordinatorActions actions;
-  const bool sizes = sizing_ && !sizing_->result();
-  sizes ? sizing_->step(steady_now(), event, actions) : boards_.step(steady_now(), event, actions);
+  lobby_.step(steady_now(), event, actions);
   std::vector<PeerId> gone;
   for (const CoordinatorAction& action : actions) {
     if (const auto* to = std::get_if<SendTo>(&action))
@@ -110,16 +112,15 @@ std::optional<Result<Job>> IdleDaemon::gather_sizes(const Job& job, DataSizes te
   // On a new connection, agents send their hello at once.
   if (auto opened = parts_.transport.reconnect_agents(frame_max(0)); !opened)
     failure_ = opened.error();
-  boards_ = {};
-  sizing_.emplace(job, std::move(test));
-  while (!sizing_->result() && !parts_.must_stop() && !failure_) turn();
-  auto result = sizing_->result();
-  sizing_.reset();
+  lobby_ = Lobby(job, std::move(test));
+  while (lobby_.has_job() && !parts_.must_stop() && !failure_) turn();
+  auto result = lobby_.result();
+  if (!result) lobby_ = {};
   return result;
 }
 
 void IdleDaemon::resume() {
-  boards_ = {};
+  lobby_ = {};
   guard_.begin();
   changed();
 }
@@ -148,17 +149,16 @@ StatusAnswer IdleDaemon::status(Instant now) const {
   answer.serving = parts_.serving;
   answer.problem = problem_;
   answer.uptime_s = seconds(now - parts_.started);
-  answer.agents_live = sizing_ ? sizing_->boards().size() : boards_.boards().size();
+  answer.agents_live = lobby_.boards().size();
   if (!starting_ && !last_) answer.state = "idle";
   if (!starting_) return answer;
-  answer.state = sizing_ ? "waiting" : "starting";
+  answer.state = lobby_.has_job() ? "waiting" : "starting";
   answer.ended.clear();
-  if (!sizing_) return answer;
+  if (!lobby_.has_job()) return answer;
   answer.agents_known = answer.agents_live;
-  for (const auto& [name, board] : sizing_->boards()) answer.agents_ready += board.sizes ? 1U : 0U;
-  answer.waiting = sizing_->missing() > 0
-                       ? "waiting for " + counted(sizing_->missing(), "more agent")
-                       : "waiting for agents to read their data";
+  answer.agents_ready = lobby_.answered();
+  answer.waiting = lobby_.missing() > 0 ? "waiting for " + counted(lobby_.missing(), "more agent")
+                                        : "waiting for agents to read their data";
   return answer;
 }
 
@@ -170,18 +170,12 @@ std::vector<AgentAnswer> IdleDaemon::heard_agents(std::string_view after, Instan
          at != by_name.end() && agents.size() <= most; ++at)
       agents.emplace_back(answer_of(at->second)).name = at->first;
   };
-  if (sizing_) {
-    add(sizing_->boards(), [&](const Sizing::Board& board) {
-      return connected_agent(board.sizes ? AgentState::Ready : AgentState::Loading,
-                             now - board.last_heard);
-    });
-    add(sizing_->failures(), failed_agent);
-    std::ranges::sort(agents, {}, &AgentAnswer::name);
-  } else {
-    add(boards_.boards(), [&](const WaitingBoards::Board& board) {
-      return connected_agent(AgentState::Idle, now - board.last_heard);
-    });
-  }
+  add(lobby_.boards(), [&](const Lobby::Board& board) {
+    const AgentState with_job = board.sizes ? AgentState::Ready : AgentState::Loading;
+    return connected_agent(lobby_.has_job() ? with_job : AgentState::Idle, now - board.last_heard);
+  });
+  add(lobby_.failures(), failed_agent);
+  std::ranges::sort(agents, {}, &AgentAnswer::name);
   return agents;
 }
 
@@ -201,7 +195,7 @@ Result<RoundRows> IdleDaemon::rounds(RoundId first) {
 std::string IdleDaemon::status_line(Instant now) const {
   const StatusAnswer answer = status(now);
   if (!problem_.empty()) return "run " + answer.id + " cannot continue: " + problem_;
-  if (starting_) return sizing_ ? answer.waiting : "opening run " + answer.id;
+  if (starting_) return lobby_.has_job() ? answer.waiting : "opening run " + answer.id;
   return (last_ ? "run " + answer.id + ": " + answer.state : "no run yet") + "; " +
          counted(answer.agents_live, "agent") + " connected";
 }

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/control/waiting_boards.hpp"
+#include "coordinator/control/answer_waiting.hpp"
 #include "coordinator/daemon/loop_parts.hpp"
-#include "coordinator/round/sizing.hpp"
+#include "coordinator/round/lobby.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "core/platform/threads/worker.hpp"
 
@@ -24,7 +24,7 @@ class IdleDaemon final : public RunView {
   const std::optional<Error>& failure() const { return failure_; }
   /// Runs `work` on another thread, and turns meanwhile.
   void work_off(const std::function<void()>& work);
-  /// Turns until the boards have given a job its open sizes. Returns Sizing::result(), or nothing
+  /// Turns until the boards have given a job its open sizes. Returns Lobby::result(), or nothing
   /// after a stop or failure(). `id` is that of the run.
   std::optional<Result<Job>> gather_sizes(const Job& job, DataSizes test, const std::string& id);
 
@@ -52,8 +52,7 @@ class IdleDaemon final : public RunView {
   void changed() const;
 
   LoopParts parts_;
-  WaitingBoards boards_;
-  std::optional<Sizing> sizing_;
+  Lobby lobby_;
   std::optional<SavedRun> last_;
   std::optional<StatusAnswer> starting_;
   std::string problem_;

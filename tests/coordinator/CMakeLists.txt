@@ -16,7 +16,7 @@ signet_add_tests(round
           round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/one_port_test.cpp round/pausing_test.cpp round/restart_test.cpp round/smoothness_test.cpp
           round/feedback_test.cpp round/unequal_data_test.cpp round/votes_test.cpp
-          round/tensor_merger_test.cpp round/privacy_test.cpp round/sizing_test.cpp round/weights_test.cpp
+          round/tensor_merger_test.cpp round/privacy_test.cpp round/lobby_test.cpp round/weights_test.cpp
   LINK signet::round)
 signet_add_tests(persistence
   SOURCES persistence_test.cpp

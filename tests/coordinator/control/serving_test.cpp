@@ -1,11 +1,10 @@
-// Orders for runs, waiting boards, and the results that a run keeps.
+// Orders for runs, and the results that a run keeps.
 #include <string>
 #include <vector>
 
+#include "coordinator/control/answer.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/run_results.hpp"
-#include "coordinator/control/waiting_boards.hpp"
-#include "core/wire/codec.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -41,31 +40,6 @@ TEST_CASE("an uploaded file stays in the folder of its run", "[coordinator][cont
     REQUIRE((read && !*read));
     CHECK(read->error().message == "\"name\" is missing or wrong");
   }
-}
-
-RefusalReason answer_to(WaitingBoards& boards, Instant now, const PeerMessage& message) {
-  CoordinatorActions actions;
-  boards.step(now, message, actions);
-  const ByteView frame = std::get<SendTo>(actions.at(0)).frames.front();
-  return std::get<Refuse>(*decode({&frame, 1})).reason;
-}
-
-TEST_CASE("boards wait without a run until they are gone or silent", "[coordinator][control]") {
-  WaitingBoards boards;
-  CoordinatorActions actions;
-  const Instant start{};
-  CHECK(answer_to(boards, start, {"1", Heartbeat{}, "attic"}) == RefusalReason::UnknownPeer);
-  CHECK(answer_to(boards, start, {"1", Hello{}, "attic"}) == RefusalReason::NotBegun);
-  CHECK(answer_to(boards, start, {"2", Hello{}, "cellar"}) == RefusalReason::NotBegun);
-  CHECK(answer_to(boards, start, {"3", Hello{}, ""}) == RefusalReason::NotBegun);
-  CHECK(boards.boards().size() == 2);
-  boards.step(start + WaitingBoards::kCheckEvery, TimePassed{}, actions);
-  CHECK(actions.size() == 2);
-  boards.step(start + WaitingBoards::kCheckEvery, PeerGone{"1"}, actions);
-  CHECK(boards.boards().size() == 1);
-  CHECK(boards.boards().contains("cellar"));
-  boards.step(start + WaitingBoards::kSilence, TimePassed{}, actions);
-  CHECK(boards.boards().empty());
 }
 
 TEST_CASE("saved results fill in only what is not known", "[coordinator][control]") {

@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/control/answer_waiting.hpp"
 #include "coordinator/control/next_names.hpp"
-#include "coordinator/control/waiting_boards.hpp"
 #include "coordinator/mqtt/home_assistant.hpp"
 #include "tests/support/catch.hpp"
 
@@ -35,18 +35,6 @@ TEST_CASE("the answers of an idle coordinator have each agent once", "[coordinat
     return answer_waiting_agents(connected, earlier, nullptr, after);
   });
   CHECK(std::ranges::equal(all, agents, {}, &AgentAnswer::name, &AgentAnswer::name));
-}
-
-TEST_CASE("a waiting board stays when its earlier connection closes", "[coordinator][fleet]") {
-  WaitingBoards boards;
-  CoordinatorActions actions;
-  boards.step({}, PeerMessage{"old", Hello{}, "attic"}, actions);
-  boards.step({}, PeerMessage{"new", Hello{}, "attic"}, actions);
-  boards.step({}, PeerGone{"old"}, actions);
-  CHECK(boards.boards().contains("attic"));
-  boards.step({}, AgentRenamed{"attic", "roof"}, actions);
-  boards.step({}, PeerGone{"new"}, actions);
-  CHECK(boards.boards().empty());
 }
 
 TEST_CASE("each of 10,000 boards has a new MQTT state before the last one expires",

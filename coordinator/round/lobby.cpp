@@ -1,9 +1,10 @@
-#include "coordinator/round/sizing.hpp"
+#include "coordinator/round/lobby.hpp"
 
 #include <algorithm>
 #include <bit>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "coordinator/roster/roster.hpp"
 #include "coordinator/round/admission.hpp"
@@ -25,62 +26,67 @@ Refuse hello_needed() {
   return {RefusalReason::UnknownPeer, "unknown agent; send a hello first", {}};
 }
 
+Refuse no_run() {
+  return {RefusalReason::NotBegun, "the coordinator has no run", {}};
+}
+
 }  // namespace
 
-Sizing::Sizing(Job job, DataSizes test)
-    : job_(std::move(job)), job_text_(text_for_agents(job_)), test_(std::move(test)) {}
+Lobby::Lobby(Job job, DataSizes test)
+    : job_(std::move(job)), job_text_(text_for_agents(*job_)), test_(std::move(test)) {}
 
-std::size_t Sizing::missing() const {
-  return job_.round.agents - std::min(answered_, job_.round.agents);
+std::size_t Lobby::missing() const {
+  return job_ ? job_->round.agents - std::min(answered_, job_->round.agents) : 0;
 }
 
-Instant Sizing::deadline() const {
-  return result_ || boards_.empty() ? kNever : next_check_;
-}
-
-void Sizing::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
-  if (result_) return;
+void Lobby::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
   out_.begin_step(now, actions);
   if (const auto* message = std::get_if<PeerMessage>(&event)) receive(now, *message);
-  if (const auto* garbage = std::get_if<PeerGarbage>(&event)) out_.count_garbage(garbage->why);
+  if (const auto* garbage = std::get_if<PeerGarbage>(&event); garbage && job_)
+    out_.count_garbage(garbage->why);
   if (const auto* gone = std::get_if<PeerGone>(&event); gone && names_.contains(gone->peer))
     remove(names_.at(gone->peer));
   if (const auto* revoked = std::get_if<AgentRevoked>(&event)) remove(revoked->name);
-  // It says hello again, under its new name.
-  if (const auto* renamed = std::get_if<AgentRenamed>(&event)) remove(renamed->from);
-  if (next_check_ == kNever || now >= next_check_) {
-    next_check_ = now + job_.round.heartbeat;
-    std::vector<std::string> silent;
-    for (const auto& [name, board] : boards_)
-      if (now - board.last_heard >= job_.round.silence) silent.push_back(name);
-    for (const std::string& name : silent) remove(name);
-  }
-  try_finish();
-  if (result_) out_.summarise();
+  if (const auto* renamed = std::get_if<AgentRenamed>(&event)) rename(*renamed);
+  if (now >= next_check_) check_boards(now);
+  if (job_ && missing() == 0 && answered_ == boards_.size()) complete_job();
   out_.end_step();
 }
 
-void Sizing::receive(Instant now, const PeerMessage& event) {
+void Lobby::receive(Instant now, const PeerMessage& event) {
   if (const auto* hello = std::get_if<Hello>(&event.message))
-    return join(now, event.peer, *hello, event.name);
+    return job_ ? ask_for_sizes(now, event.peer, *hello, event.name)
+                : wait_for_run(now, event.peer, *hello, event.name);
   const auto known = names_.find(event.peer);
   const bool joined = known != names_.end() && (event.name.empty() || event.name == known->second);
   const auto* goodbye = std::get_if<Goodbye>(&event.message);
   if (goodbye != nullptr && joined) leave(known->second, *goodbye, !event.name.empty());
   if (goodbye != nullptr) return;
+  // Agents of the last run may still send. That is no reason for a line in the log.
+  if (!job_) return out_.send(event.peer, hello_needed());
   if (!joined) return out_.refuse(event.peer, hello_needed());
   Board& board = boards_.at(known->second);
   board.last_heard = now;
   if (const auto* request = std::get_if<FileRequest>(&event.message))
-    return out_.send(event.peer, answer_file_request(job_, *request));
+    return out_.send(event.peer, answer_file_request(*job_, *request));
   if (std::holds_alternative<Heartbeat>(event.message))
     out_.send(event.peer, Heartbeat{{}, {}, board.sizes ? Activity::Waiting : Activity::Loading});
 }
 
-void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
-                  const std::string& key_name) {
+void Lobby::wait_for_run(Instant now, const PeerId& peer, const Hello& hello,
+                         const std::string& key_name) {
+  const bool has_key = !key_name.empty();
+  const std::string& name = has_key ? key_name : hello.name;
+  // Without keys, anybody can invent names.
+  if (has_key || boards_.contains(name) || (is_name(name) && boards_.size() < kUnreadyMax))
+    put(name, {peer, now});
+  out_.send(peer, no_run());
+}
+
+void Lobby::ask_for_sizes(Instant now, const PeerId& peer, const Hello& hello,
+                          const std::string& key_name) {
   const std::string& name = key_name.empty() ? hello.name : key_name;
-  if (const auto refusal = refusal_of_hello(hello, key_name, job_)) {
+  if (const auto refusal = refusal_of_hello(hello, key_name, *job_)) {
     if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
       out_.note(NoteLevel::Warning, refusal->text);
     return out_.refuse(peer, *refusal);
@@ -96,16 +102,12 @@ void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
     return out_.refuse(peer, {RefusalReason::Malformed, "the run has too many agents", {}});
   // As in a run, an agent without a key waits until the holder of its name is silent.
   if (holder != boards_.end() && holder->second.peer != peer && key_name.empty() &&
-      now - holder->second.last_heard < job_.round.heartbeat * 5 / 2)
+      now - holder->second.last_heard < job_->round.heartbeat * 5 / 2)
     return out_.refuse(peer, {RefusalReason::NameTaken,
                               "another agent named " + quoted_text(name) + " is connected",
                               {}});
   const bool had_answered = holder != boards_.end() && holder->second.sizes.has_value();
-  if (names_.contains(peer)) remove(names_.at(peer));
-  remove(name);
-  boards_[name] = {peer, now, hello.sizes};
-  names_[peer] = name;
-  answered_ += hello.sizes ? 1U : 0U;
+  put(name, {peer, now, hello.sizes});
   if (hello.sizes && !had_answered)
     out_.note_on_agent(AgentTopic::Measured, NoteLevel::Info,
                        "agent " + name + " has samples of the shape " +
@@ -119,18 +121,48 @@ void Sizing::join(Instant now, const PeerId& peer, const Hello& hello,
   out_.send(peer, welcome);
 }
 
-void Sizing::leave(std::string name, const Goodbye& goodbye, bool has_key) {
+void Lobby::leave(std::string name, const Goodbye& goodbye, bool has_key) {
+  remove(name);
+  if (!job_) return;
   const bool failed = goodbye.reason == GoodbyeReason::Failed;
   if (++goodbyes_ <= kSizingFailuresLogged || std::has_single_bit(goodbyes_))
     out_.note(failed ? NoteLevel::Warning : NoteLevel::Info,
               "agent " + name + " left: " + goodbye.text);
-  remove(name);
   // Without keys, anybody can invent names.
   if (failed && (has_key || failures_.size() < kUnreadyMax))
     failures_[std::move(name)] = goodbye.text;
 }
 
-void Sizing::remove(const std::string& name) {
+void Lobby::rename(const AgentRenamed& event) {
+  const auto board = boards_.find(event.from);
+  // An agent that has the job says hello again, and learns its new name from the welcome.
+  if (job_ || board == boards_.end()) return remove(event.from);
+  put(event.to, board->second);
+}
+
+void Lobby::check_boards(Instant now) {
+  next_check_ = now + (job_ ? job_->round.heartbeat : kCheckEvery);
+  const Duration silence = job_ ? job_->round.silence : kSilence;
+  std::vector<std::string> silent;
+  for (const auto& [name, board] : boards_) {
+    if (now - board.last_heard >= silence)
+      silent.push_back(name);
+    else if (!job_ && board.last_heard != now)
+      out_.send(board.peer, no_run());
+  }
+  for (const std::string& name : silent) remove(name);
+}
+
+/// Replaces the boards that have this name or this connection.
+void Lobby::put(const std::string& name, Board board) {
+  if (names_.contains(board.peer)) remove(names_.at(board.peer));
+  remove(name);
+  answered_ += board.sizes ? 1U : 0U;
+  names_[board.peer] = name;
+  boards_[name] = std::move(board);
+}
+
+void Lobby::remove(const std::string& name) {
   failures_.erase(name);
   const auto board = boards_.find(name);  // `name` may be an entry of names_
   if (board == boards_.end()) return;
@@ -139,20 +171,26 @@ void Sizing::remove(const std::string& name) {
   boards_.erase(board);
 }
 
-void Sizing::try_finish() {
-  if (missing() > 0 || answered_ < boards_.size()) return;
+void Lobby::complete_job() {
   std::vector<DataSizes> all;
   for (const auto& [name, board] : boards_) all.push_back(board.sizes.value_or(DataSizes{}));
   note_other_shapes(most_usual(all));
-  result_ = with_sizes(job_, all, test_);
-  if (!*result_) return;
-  out_.note(NoteLevel::Info, "the boards' data give the model the input " +
-                                 shape_text((*result_)->model.input) + " and " +
-                                 count_text((*result_)->model.outputs, "output"));
-  for (const auto& [name, board] : boards_) out_.send(board.peer, hello_needed());
+  result_ = with_sizes(*job_, all, test_);
+  if (*result_) {
+    out_.note(NoteLevel::Info, "the boards' data give the model the input " +
+                                   shape_text((*result_)->model.input) + " and " +
+                                   count_text((*result_)->model.outputs, "output"));
+    for (const auto& [name, board] : boards_) out_.send(board.peer, hello_needed());
+  }
+  out_.summarise();
+  job_.reset();
+  boards_.clear();
+  names_.clear();
+  failures_.clear();
+  answered_ = 0;
 }
 
-void Sizing::note_other_shapes(const DataSizes& usual) {
+void Lobby::note_other_shapes(const DataSizes& usual) {
   std::vector<std::string> others;
   for (const auto& [name, board] : boards_)
     if (board.sizes && board.sizes->shape != usual.shape) others.push_back(name);

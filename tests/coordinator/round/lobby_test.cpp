@@ -1,4 +1,4 @@
-#include "coordinator/round/sizing.hpp"
+#include "coordinator/round/lobby.hpp"
 
 #include <chrono>
 #include <map>
@@ -13,7 +13,7 @@
 #include "tests/support/catch.hpp"
 
 namespace signet {
-namespace sizing_test {
+namespace lobby_test {
 
 Job open_job() {
   auto job = parse_job(R"(name = "open"
@@ -26,14 +26,14 @@ round.agents = 2)",
 }
 
 struct Fleet {
-  Sizing sizing{open_job()};
+  Lobby lobby{open_job(), {}};
   Instant now{std::chrono::seconds(50)};
   std::vector<std::pair<PeerId, Message>> sent;  ///< in the last step
   std::string log;
 
   void step(const CoordinatorEvent& event) {
     CoordinatorActions actions;
-    sizing.step(now, event, actions);
+    lobby.step(now, event, actions);
     sent.clear();
     for (const CoordinatorAction& action : actions) {
       if (const auto* note = std::get_if<Note>(&action)) {
@@ -57,7 +57,46 @@ struct Fleet {
   bool logged(const std::string& words) const { return log.find(words) != std::string::npos; }
 };
 
-TEST_CASE("Sizing sends the open job, and completes it from the answers", "[coordinator][round]") {
+RefusalReason answer_to(Lobby& lobby, Instant now, const PeerMessage& message) {
+  CoordinatorActions actions;
+  lobby.step(now, message, actions);
+  const ByteView frame = std::get<SendTo>(actions.at(0)).frames.front();
+  return std::get<Refuse>(*decode({&frame, 1})).reason;
+}
+
+TEST_CASE("boards wait without a run until they are gone or silent", "[coordinator][round]") {
+  Lobby lobby;
+  CoordinatorActions actions;
+  const Instant start{};
+  CHECK(answer_to(lobby, start, {"1", Heartbeat{}, "attic"}) == RefusalReason::UnknownPeer);
+  CHECK(answer_to(lobby, start, {"1", Hello{}, "attic"}) == RefusalReason::NotBegun);
+  CHECK(answer_to(lobby, start, {"2", Hello{}, "cellar"}) == RefusalReason::NotBegun);
+  CHECK(answer_to(lobby, start, {"3", Hello{}, ""}) == RefusalReason::NotBegun);
+  CHECK(lobby.boards().size() == 2);
+  lobby.step(start + Lobby::kCheckEvery, TimePassed{}, actions);
+  CHECK(actions.size() == 2);
+  lobby.step(start + Lobby::kCheckEvery, PeerGone{"1"}, actions);
+  CHECK(lobby.boards().size() == 1);
+  CHECK(lobby.boards().contains("cellar"));
+  lobby.step(start + Lobby::kSilence, TimePassed{}, actions);
+  CHECK(lobby.boards().empty());
+}
+
+TEST_CASE("a waiting board stays when its earlier connection closes", "[coordinator][round]") {
+  Lobby lobby;
+  CoordinatorActions actions;
+  lobby.step({}, PeerMessage{"old", Hello{}, "attic"}, actions);
+  lobby.step({}, PeerMessage{"new", Hello{}, "attic"}, actions);
+  lobby.step({}, PeerGone{"old"}, actions);
+  CHECK(lobby.boards().contains("attic"));
+  lobby.step({}, AgentRenamed{"attic", "roof"}, actions);
+  CHECK(lobby.boards().size() == 1);
+  CHECK(lobby.boards().contains("roof"));
+  lobby.step({}, PeerGone{"new"}, actions);
+  CHECK(lobby.boards().empty());
+}
+
+TEST_CASE("Lobby sends the open job, and completes it from the answers", "[coordinator][round]") {
   Fleet fleet;
   fleet.hello("ada");
   const Welcome welcome = std::get<Welcome>(fleet.sent.at(0).second);
@@ -68,26 +107,29 @@ TEST_CASE("Sizing sends the open job, and completes it from the answers", "[coor
   fleet.hello("ada", DataSizes{{3}, {"off"}});
   fleet.step(PeerMessage{"ada", Heartbeat{}});
   CHECK(std::get<Heartbeat>(fleet.sent.at(0).second).activity == Activity::Waiting);
-  CHECK(fleet.sizing.missing() == 1);
-  REQUIRE_FALSE(fleet.sizing.result());
+  CHECK(fleet.lobby.missing() == 1);
+  REQUIRE_FALSE(fleet.lobby.result());
 
   fleet.hello("bob", DataSizes{{3}, {"idle", "on"}});
-  REQUIRE((fleet.sizing.result() && *fleet.sizing.result()));
-  CHECK((*fleet.sizing.result())->model.input == std::vector<std::size_t>{3});
-  CHECK((*fleet.sizing.result())->model.outputs == 3);
+  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
+  CHECK((*fleet.lobby.result())->model.input == std::vector<std::size_t>{3});
+  CHECK((*fleet.lobby.result())->model.outputs == 3);
   REQUIRE(fleet.sent.size() == 3);  // the welcome, and a request for a hello to each
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
-  CHECK(fleet.sizing.deadline() == kNever);
+  CHECK_FALSE(fleet.lobby.has_job());
+  fleet.hello("ada");  // while the run is being opened
+  CHECK(fleet.refusal() == RefusalReason::NotBegun);
+  CHECK(fleet.lobby.boards().size() == 1);
 }
 
-TEST_CASE("Sizing waits for an agent that still reads, until it answers, leaves or is silent",
+TEST_CASE("Lobby waits for an agent that still reads, until it answers, leaves or is silent",
           "[coordinator][round]") {
   Fleet fleet;
   fleet.hello("cy");
   fleet.now += std::chrono::seconds(6);
   fleet.hello("ada", DataSizes{{3}, {"off"}});
   fleet.hello("bob", DataSizes{{3}, {"on"}});
-  REQUIRE_FALSE(fleet.sizing.result());
+  REQUIRE_FALSE(fleet.lobby.result());
   std::size_t classes = 2;
   SECTION("it answers") {
     fleet.hello("cy", DataSizes{{4}, {"idle"}});
@@ -102,16 +144,14 @@ TEST_CASE("Sizing waits for an agent that still reads, until it answers, leaves 
     fleet.step(AgentRevoked{"cy"});
   }
   SECTION("it is silent") {
-    while (fleet.sizing.deadline() != kNever) {
-      fleet.now = fleet.sizing.deadline();
-      fleet.step(TimePassed{});
-    }
+    fleet.now += open_job().round.silence - std::chrono::seconds(6);
+    fleet.step(TimePassed{});
   }
-  REQUIRE((fleet.sizing.result() && *fleet.sizing.result()));
-  CHECK((*fleet.sizing.result())->model.outputs == classes);
+  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
+  CHECK((*fleet.lobby.result())->model.outputs == classes);
 }
 
-TEST_CASE("Sizing keeps the error of an agent until it returns, is revoked or is renamed",
+TEST_CASE("Lobby keeps the error of an agent until it returns, is revoked or is renamed",
           "[coordinator][round]") {
   Fleet fleet;
   fleet.hello("ada");
@@ -120,7 +160,7 @@ TEST_CASE("Sizing keeps the error of an agent until it returns, is revoked or is
   fleet.step(PeerMessage{"cy", Goodbye{{}, GoodbyeReason::Failed, "a file is damaged", {}}});
   fleet.now += std::chrono::hours(1);
   fleet.step(TimePassed{});
-  CHECK(fleet.sizing.failures() == std::map<std::string, std::string>{{"cy", "a file is damaged"}});
+  CHECK(fleet.lobby.failures() == std::map<std::string, std::string>{{"cy", "a file is damaged"}});
   SECTION("it returns") {
     fleet.hello("cy");
   }
@@ -130,10 +170,10 @@ TEST_CASE("Sizing keeps the error of an agent until it returns, is revoked or is
   SECTION("it is renamed") {
     fleet.step(AgentRenamed{"cy", "di"});
   }
-  CHECK(fleet.sizing.failures().empty());
+  CHECK(fleet.lobby.failures().empty());
 }
 
-TEST_CASE("Sizing keeps a limited number of errors from agents without keys",
+TEST_CASE("Lobby keeps a limited number of errors from agents without keys",
           "[coordinator][round]") {
   Fleet fleet;
   for (std::size_t i = 0; i < kUnreadyMax + 5; ++i) {
@@ -141,10 +181,10 @@ TEST_CASE("Sizing keeps a limited number of errors from agents without keys",
     fleet.hello(name);
     fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Failed, "no data", {}}});
   }
-  CHECK(fleet.sizing.failures().size() == kUnreadyMax);
+  CHECK(fleet.lobby.failures().size() == kUnreadyMax);
 }
 
-TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized answers",
+TEST_CASE("Lobby refuses older agents, taken names, strangers and oversized answers",
           "[coordinator][round]") {
   Fleet fleet;
   fleet.hello("old", {}, 0);
@@ -157,7 +197,7 @@ TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized ans
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
   fleet.hello("bob", DataSizes{{3}, {}, kClassesMax + 1});
   CHECK(fleet.refusal() == RefusalReason::Malformed);
-  CHECK(fleet.sizing.missing() == 1);
+  CHECK(fleet.lobby.missing() == 1);
 }
 
 TEST_CASE("answer_file_request gives the job's backbone in chunks, and no other file",
@@ -178,5 +218,5 @@ TEST_CASE("answer_file_request gives the job's backbone in chunks, and no other 
   CHECK(std::get<Refuse>(answer_file_request(job, {"00", 0})).reason == RefusalReason::WrongRun);
 }
 
-}  // namespace sizing_test
+}  // namespace lobby_test
 }  // namespace signet
