@@ -17,7 +17,7 @@ blocks_without_mark() { # FILE
 unused_marks() { # FILE
   local name
   sed -nE 's/^<!-- device-test: ([a-z]+) -->$/\1/p' "$1" | while read -r name; do
-    grep -qE "(run_guide|readme_line|commands_of [^ ]+) $name\>" "$source_folder"/tools/dev/*.sh || printf '%s: %s\n' "$1" "$name"
+    grep -qE "(run_guide|readme_line|commands_of [^ ]+) $name\>" "$source_folder"/{tools/dev,tests/device}/*.sh || printf '%s: %s\n' "$1" "$name"
   done
 }
 

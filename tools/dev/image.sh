@@ -119,7 +119,7 @@ test_images() { # ARCH
   trap 'exit 130' INT
   trap 'exit 143' TERM
   if [[ $1 != "$(dpkg --print-architecture)" ]]; then
-    # For eventually() of device.sh.
+    # For eventually() of tests/device/device.sh.
     # shellcheck disable=SC2034
     device_slow=4
     register_emulator "$1"
