@@ -5,6 +5,7 @@
 
 #include "coordinator/app/run.hpp"
 #include "coordinator/round/agents_job.hpp"
+#include "coordinator/runs/find_model.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/set_aside.hpp"
@@ -215,6 +216,17 @@ Result<RunState> open_state(Run& run) {
   return recover_from(run, state);
 }
 
+/// The run continues with the present path of its model, because its folder may have moved.
+Status update_model_path(const Run& run, RunId id) {
+  auto ending = run.store->ending();
+  if (!ending) return ending.error();
+  if (!*ending) return {};
+  const std::string model =
+      find_model(state_path(run.config, run.job), (*ending)->model, to_hex(id.value));
+  return std::exchange((*ending)->model, model) == model ? Status()
+                                                         : run.store->save_ending(**ending);
+}
+
 /// The state file only has the parameters of a given model until the run begins, so that the rest
 /// is read again after a restart.
 StartTerms take_start_terms(Run& run, const RunState& state) {
@@ -345,6 +357,8 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
   if (!state)
     return Failure{code_of(run, state.error()),
                    about_file(state_path(run.config, run.job), state.error())};
+  if (auto updated = update_model_path(run, state->run); !updated)
+    return Failure{ExitCode::State, updated.error()};
   if (state->next_round > RoundId{0})
     log_info("resuming run {} at round {}", to_hex(state->run.value), state->next_round.value);
   if (run.folder.empty() && state->next_round.value >= run.job.stop.rounds)

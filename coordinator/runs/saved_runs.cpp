@@ -10,10 +10,10 @@
 #include <sys/stat.h>
 
 #include "coordinator/control/answer_saved.hpp"
+#include "coordinator/runs/find_model.hpp"
 #include "coordinator/runs/run_folders.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "coordinator/store/sqlite_store.hpp"
-#include "core/export/model_files.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
@@ -41,27 +41,6 @@ Result<std::shared_ptr<Store>> open_copy(const std::string& state_file) {
     std::default_delete<Store>()(opened);
     remove();
   });
-}
-
-/// The file that was written to `path` by `run`. A later run may have given it a dated name. "" if
-/// it is gone.
-std::string find_model(const std::string& path, const std::string& run) {
-  if (path.empty()) return "";
-  const auto there = read_labels(path);
-  if (exists(path) && (!there || there->run().empty() || there->run() == run)) return path;
-  const std::string folder = folder_of(path), name = std::filesystem::path(path).filename();
-  auto others = names_in(folder, kModelSuffix);
-  if (!others) return "";
-  const bool best = name.ends_with(".best.safetensors");
-  std::ranges::reverse(*others);  // the newest first
-  for (const std::string& other : *others) {
-    if (!is_dated_name(other) || other.ends_with(".best.safetensors") != best ||
-        other.find(".diverged.") != std::string::npos)
-      continue;
-    const auto labels = read_labels(folder + "/" + other);
-    if (labels && labels->run() == run) return labels->path;
-  }
-  return "";
 }
 
 RunResult unreadable(const std::string& id, const Error& error) {
@@ -108,8 +87,8 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   const auto results = saved_results(**store);
   if (!results) return results.error();
   status->id = id_of_run(state_file);
-  status->model = saved_run_detail::find_model(status->model, status->run);
-  status->best_model = saved_run_detail::find_model(status->best_model, status->run);
+  status->model = find_model(state_file, status->model, status->run);
+  status->best_model = find_model(state_file, status->best_model, status->run);
   RunResult result = with_figures({status->id}, *status, *agents);
   result.time = results->time > 0 ? results->time : last_change(state_file);
   result.state_file = std::filesystem::absolute(state_file).lexically_normal();

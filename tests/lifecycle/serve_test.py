@@ -115,6 +115,8 @@ class Serve(unittest.TestCase):
         self.assertRegex(self.served.command("runs", "1", "2").stdout, r"rate\.value +0\.05 +0\.01")
         self.assertIn("stop.rounds = 12\n", self.served.command("runs", "1", "--job").stdout)
         self.assertEqual(len(self.served.ask("rounds")), 9)
+        rows = self.served.command("rounds", "--csv", "--last", "2").stdout.splitlines()
+        self.assertEqual([row.split(",")[0] for row in rows], ["round", "7", "8"])
 
         self.served.restart(signal.SIGKILL)
         self.assertEqual(self.served.ask("runs", "1", "2"), listed)
@@ -124,6 +126,28 @@ class Serve(unittest.TestCase):
         self.served.await_status("the deleted run to go", id="1")
         self.fleet.end_coordinator(signal.SIGTERM)
         self.assertEqual(json.loads(self.fleet.signet("runs", "1", "--json")), {"runs": [one]})
+
+    def test_models_are_named_in_the_new_folder_after_a_copy_or_a_move(self) -> None:
+        self.served.start(JOB, "--rounds", "6")
+        self.served.await_idle("done")
+        for name in ("copied", "moved"):
+            self.fleet.end_coordinator(signal.SIGTERM)
+            old, self.fleet.home = self.fleet.home, os.path.join(self.fleet.folder, name)
+            shutil.copytree(old, self.fleet.home)
+            if name == "moved":
+                shutil.rmtree(old)
+            self.served = Served(self.fleet)
+            model = os.path.join(self.fleet.home, "runs", "1", JOB.name + ".safetensors")
+            self.assertEqual(json.loads(self.fleet.signet("runs", "--json"))["runs"][0]["model"], model)
+            self.served.begin()
+            self.assertEqual(self.served.ask("status")["model"], model)
+            self.assertEqual(self.served.ask("runs")["runs"][0]["model"], model)
+        self.fleet.end_coordinator(signal.SIGTERM)
+        for board in self.fleet.boards:  # The resumed run then writes no new model.
+            board.agent.end(signal.SIGTERM)
+        self.served.begin()
+        self.served.ask("resume", "--rounds", "9")
+        self.assertEqual(self.served.ask("status")["model"], model)
 
     def test_open_sizes_come_from_the_boards_also_after_a_kill(self) -> None:
         self.served.start_text(without_sizes(JOB), "--agents", "3")
