@@ -107,6 +107,9 @@ std::optional<Failure> Server::begin() {
     return Failure{ExitCode::Network, opened.error()};
   if (auto cleared = folders_.clear_incoming(); !cleared)
     return Failure{ExitCode::State, cleared.error()};
+  // For runs of a release that did not record them. The coordinator also starts on a full disk.
+  if (auto reserved = folders_.reserve_numbers(); !reserved)
+    log_warning("{}", reserved.error().message);
   auto runs = list_runs(service_.folder(), WhichRuns::All);
   if (!runs) return Failure{ExitCode::State, runs.error()};
   runs_ = std::move(*runs);
@@ -171,6 +174,7 @@ std::optional<Failure> Server::open(Run& run) {
     if (failed || !task_->ordered) return;
     Status saved = folders_.save_request(number, task_->request);
     if (saved) saved = folders_.save_failure(number, "");
+    if (saved && is_new) saved = folders_.reserve_numbers();
     if (saved) saved = folders_.set_active(number);
     if (!saved) failed = Failure{ExitCode::State, saved.error()};
   });

@@ -15,6 +15,7 @@ namespace signet {
 namespace run_folders_detail {
 
 constexpr const char* kRequest = "/request.json";
+constexpr const char* kLast = "/last";
 constexpr const char* kFailure = "/failure.txt";
 
 /// 0 unless `text` is a number as std::to_string() writes it.
@@ -22,6 +23,20 @@ std::uint64_t number_in(std::string_view text) {
   std::uint64_t number = 0;
   std::from_chars(text.data(), text.data() + text.size(), number);
   return std::to_string(number) == text ? number : 0;
+}
+
+/// 0 if there is no such file.
+Result<std::uint64_t> read_number_file(const std::string& path) {
+  if (!exists(path)) return std::uint64_t{0};
+  const auto bytes = read_file(path);
+  if (!bytes) return bytes.error();
+  const std::string text = to_text(*bytes);
+  return number_in(text.substr(0, text.find('\n')));
+}
+
+Status write_number_file(const std::string& path, std::uint64_t number) {
+  const std::string text = std::to_string(number) + "\n";
+  return write_file_atomically(path, view_bytes(text));
 }
 
 Status remove_folder(const std::string& path) {
@@ -74,6 +89,21 @@ Result<std::vector<std::uint64_t>> RunFolders::numbers() const {
   return numbers;
 }
 
+Result<std::uint64_t> RunFolders::highest_number() const {
+  const auto present = numbers();
+  if (!present) return present.error();
+  const auto last = run_folders_detail::read_number_file(root_ + run_folders_detail::kLast);
+  if (!last) return last.error();
+  return present->empty() ? *last : std::max(*last, present->back());
+}
+
+Status RunFolders::reserve_numbers() const {
+  const auto highest = highest_number();
+  if (!highest) return highest.error();
+  if (*highest == 0) return {};
+  return run_folders_detail::write_number_file(root_ + run_folders_detail::kLast, *highest);
+}
+
 Status RunFolders::clear_incoming() const {
   return run_folders_detail::remove_folder(incoming());
 }
@@ -93,9 +123,9 @@ Status RunFolders::receive(const UploadPart& part) const {
 }
 
 Result<std::uint64_t> RunFolders::accept(const RunRequest& request) const {
-  const auto taken = numbers();
-  if (!taken) return taken.error();
-  std::uint64_t number = taken->empty() ? 1 : taken->back() + 1;
+  const auto highest = highest_number();
+  if (!highest) return highest.error();
+  std::uint64_t number = *highest + 1;
   while (exists(folder(number))) ++number;
   if (auto done = run_folders_detail::synchronise_files(incoming()); !done) return done.error();
   const std::string text = request_text(request);
@@ -134,17 +164,12 @@ Status RunFolders::save_failure(std::uint64_t number, const std::string& why) co
 }
 
 Result<std::uint64_t> RunFolders::active() const {
-  const std::string path = root_ + "/active";
-  if (!exists(path)) return std::uint64_t{0};
-  const auto bytes = read_file(path);
-  if (!bytes) return bytes.error();
-  const std::string text = to_text(*bytes);
-  return run_folders_detail::number_in(text.substr(0, text.find('\n')));
+  return run_folders_detail::read_number_file(root_ + "/active");
 }
 
 Status RunFolders::set_active(std::uint64_t number) const {
-  const std::string path = root_ + "/active", text = std::to_string(number) + "\n";
-  const Status saved = write_file_atomically(path, view_bytes(text));
+  const std::string path = root_ + "/active";
+  const Status saved = run_folders_detail::write_number_file(path, number);
   // A run can also be stopped on a full disk.
   return !saved && number == 0 ? remove_file(path) : saved;
 }

@@ -15,6 +15,7 @@ namespace signet {
 ///     N/          job.toml, files/ and data/ as they were sent; request.json; state file; model
 ///     incoming/   an upload that was not accepted yet
 ///     active      the number of the run to continue after a restart
+///     last        the highest number that a run has had
 ///
 /// Changes are on the disk when a function returns. Functions fail like write_file_atomically().
 class RunFolders {
@@ -28,6 +29,9 @@ class RunFolders {
   std::uint64_t number_of(const RunResult& run) const;
   /// In ascending order.
   Result<std::vector<std::uint64_t>> numbers() const;
+
+  /// Records the numbers of the present runs, so that no later run gets them if they are deleted.
+  Status reserve_numbers() const;
 
   /// Deletes an earlier upload.
   Status clear_incoming() const;
@@ -53,6 +57,9 @@ class RunFolders {
   Result<SavedRun> read(std::uint64_t number) const;
 
  private:
+  /// Of present and deleted runs; 0 if there are none.
+  Result<std::uint64_t> highest_number() const;
+
   std::string root_;
 };
 

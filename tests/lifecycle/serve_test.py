@@ -42,7 +42,7 @@ class Serve(unittest.TestCase):
         self.fleet.enrol_boards(self.served.control)
 
     def numbers(self) -> list[str]:
-        return sorted(set(os.listdir(os.path.join(self.fleet.home, "runs"))) - {"active"})
+        return sorted(set(os.listdir(os.path.join(self.fleet.home, "runs"))) - {"active", "last"})
 
     def states(self) -> dict[str, str]:
         return {agent["name"]: agent["state"] for agent in self.served.ask("agents")["agents"]}
@@ -126,6 +126,21 @@ class Serve(unittest.TestCase):
         self.served.await_status("the deleted run to go", id="1")
         self.fleet.end_coordinator(signal.SIGTERM)
         self.assertEqual(json.loads(self.fleet.signet("runs", "1", "--json")), {"runs": [one]})
+
+    def test_the_number_of_a_deleted_run_is_not_used_again(self) -> None:
+        def train() -> str:
+            number = self.served.start(JOB, "--rounds", "3")
+            self.served.await_idle("done")
+            return number
+
+        runs = os.path.join(self.fleet.home, "runs")
+        shutil.rmtree(os.path.join(runs, train()))
+        self.assertEqual(train(), "2")
+        os.remove(os.path.join(runs, "last"))  # Earlier releases do not write this file.
+        self.served.restart(signal.SIGTERM)
+        shutil.rmtree(os.path.join(runs, "2"))
+        self.served.restart(signal.SIGKILL)
+        self.assertEqual(train(), "3")
 
     def test_models_are_named_in_the_new_folder_after_a_copy_or_a_move(self) -> None:
         self.served.start(JOB, "--rounds", "6")

@@ -34,7 +34,7 @@ coordinator_files() {
   files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged
-  files runs/active runs/incoming/job.toml runs/{1,12}/{job.toml,request.json,windows.signet,files/1-a.onnx,data/t/test.csv}
+  files runs/{active,last} runs/incoming/job.toml runs/{1,12}/{job.toml,request.json,windows.signet,files/1-a.onnx,data/t/test.csv}
   models runs/1/windows runs/12/windows{,.best}
   cp "$golden/v1/model.safetensors" small.safetensors
 }
