@@ -10,11 +10,16 @@ namespace signet {
 void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello,
                         const std::string& key_name) {
   if (!admission_.check_hello(peer, hello, key_name)) return;
+  const bool has_replica = hello.run == run_;
+  const bool too_late = phase_ == Phase::Finishing && !hello.ready && !has_replica;
+  // This agent was started again after it had exited at the end. It waits for the next run, because
+  // another goodbye would make it exit again.
+  if (too_late && end_.has_left(key_name.empty() ? hello.name : key_name))
+    return out_.send(peer, Refuse{RefusalReason::NotBegun, "the run is over", {}});
   const std::size_t live_before = roster_.live_count();
   const Admission::Claim claim = admission_.claim_name(now, peer, hello, key_name);
   // This agent takes no part in the end, and is told before it loads its data.
-  const bool has_replica = hello.run == run_;
-  if (phase_ == Phase::Finishing && !hello.ready && !has_replica) out_.send(peer, end_.goodbye());
+  if (too_late) out_.send(peer, end_.goodbye());
   // If the peer had another name before, the open round may have waited for that agent.
   if (phase_ == Phase::Voting) try_close(now);
   Member* member = admission_.admit(now, peer, hello, claim);
@@ -123,7 +128,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbe
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Goodbye& goodbye) {
   Member* member = roster_.find(peer);
   if (member == nullptr) return;
-  if (!end_.confirm(goodbye)) admission_.note_goodbye(*member, goodbye);
+  if (!end_.confirm(member->name, goodbye)) admission_.note_goodbye(*member, goodbye);
   roster_.leave(*member);
   wait_for_fewer(now);
 }

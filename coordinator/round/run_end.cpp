@@ -68,9 +68,12 @@ Goodbye RunEnd::goodbye() const {
           0};
 }
 
-bool RunEnd::confirm(const Goodbye& goodbye) {
-  if (run_.phase != RunPhase::Finishing || goodbye.reason != GoodbyeReason::Finished ||
-      goodbye.round != run_.replica.next_round() || goodbye.run != run_.id)
+bool RunEnd::confirm(const std::string& name, const Goodbye& goodbye) {
+  if (run_.phase != RunPhase::Finishing) return false;
+  // Without keys, anybody can invent names.
+  if (left_.size() < kAgentsMax) left_.insert(name);
+  if (goodbye.reason != GoodbyeReason::Finished || goodbye.round != run_.replica.next_round() ||
+      goodbye.run != run_.id)
     return false;
   ++(goodbye.digest == run_.replica.digest() ? summary_.confirmed : summary_.different);
   return true;

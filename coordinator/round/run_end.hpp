@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "coordinator/round/best_evaluation.hpp"
@@ -31,7 +32,9 @@ class RunEnd {
   /// An agent has joined after the end began.
   void add_agent() { ++summary_.agents; }
   /// Counts the goodbye of an agent. False if it does not refer to the end of this run.
-  bool confirm(const Goodbye& goodbye);
+  bool confirm(const std::string& name, const Goodbye& goodbye);
+  /// True if this agent has said goodbye since the end began.
+  bool has_left(const std::string& name) const { return left_.contains(name); }
   /// True while goodbyes are awaited, until due() at most. `absent`: agents from before a restart
   /// are not back yet; they may lack the last update.
   bool waits(Instant now, bool absent);
@@ -47,6 +50,7 @@ class RunEnd {
   std::uint64_t rounds_without_step_ = 0;
   bool budget_spent_ = false;
   Instant since_ = kNever, until_ = kNever;
+  std::set<std::string> left_;
   RunSummary summary_;
 };
 

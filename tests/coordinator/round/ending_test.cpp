@@ -190,6 +190,30 @@ TEST_CASE("a board that comes when the run is over learns it before its welcome"
   CHECK(fixture.summaries[0].confirmed == 2);
 }
 
+TEST_CASE("an agent that exits at the end and is started again waits for the next run",
+          "[coordinator][round]") {
+  RoundFixture fixture = pair_fixture(short_job());
+  one_round(fixture);
+  one_round(fixture);
+  Goodbye goodbye = final_goodbye(fixture);
+  goodbye.digest = fixture.machine().replica().digest();
+  fixture.tell(RoundFixture::peer_of("ada"), goodbye);
+  fixture.tell("late", RoundFixture::hello_of("eve", false));
+  fixture.tell("late", Goodbye{kRoundRun, GoodbyeReason::Stopped, "took no part", {}, 0, 0, 0});
+  for (const std::string name : {"ada", "eve", "ada"}) {
+    fixture.tell("new process of " + name, RoundFixture::hello_of(name, false));
+    REQUIRE(fixture.sent.size() == 1);
+    const auto* answer = std::get_if<Refuse>(&fixture.sent[0].message);
+    REQUIRE(answer != nullptr);
+    CHECK(answer->reason == RefusalReason::NotBegun);
+  }
+  // The end does not wait for them.
+  fixture.tell(RoundFixture::peer_of("bob"), goodbye);
+  REQUIRE(fixture.summaries.size() == 1);
+  CHECK(fixture.summaries[0].agents == 2);
+  CHECK(fixture.summaries[0].confirmed == 2);
+}
+
 TEST_CASE("a goodbye of another round does not confirm the end", "[coordinator][round]") {
   RoundFixture fixture = pair_fixture(short_job());
   one_round(fixture);
