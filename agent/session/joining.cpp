@@ -1,5 +1,9 @@
 #include "agent/session/joining.hpp"
 
+#include <algorithm>
+
+#include "core/data/keys.hpp"
+
 namespace signet {
 
 namespace {
@@ -26,6 +30,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.software = identity_.software;
   hello.one_connection = hello.sends_tensors = hello.carries = true;
   hello.job_version = kJobVersion;
+  for (const DataKey& key : data_keys()) hello.job_version = std::max(hello.job_version, key.since);
   out_.send(hello);
   const bool answered = !std::exchange(hello_open_, true);
   const bool refused = answered && !waiting_reason_.empty();

@@ -19,7 +19,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
-#include "core/job/media_keys.hpp"
+#include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/files/data_files.hpp"

@@ -13,7 +13,8 @@
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"
 #include "core/input/media/survey_sounds.hpp"
-#include "core/job/media_keys.hpp"
+#include "core/job/data_values.hpp"
+#include "core/job/media_checks.hpp"
 
 namespace signet {
 namespace media_job_detail {
@@ -98,7 +99,9 @@ Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sour
   const SoundSpec sound = suggested_sound(*survey, !classes);
   const std::vector<std::size_t> shape = sound_shape(sound);
   JobDraft draft = begin_draft("sounds", "audio", classes, sources);
-  draft.data.push_back({"sound", sound_text(sound)});
+  DataSpec data;
+  data.media.sound = sound;
+  draft.data.push_back({"sound", toml_value(data_key("sound"), data)});
   draft.samples =
       std::max(draft.samples, static_cast<std::size_t>(survey->total_s / sound.seconds));
   draft.layers = classes ? series_network(shape.back()) : autoencoder(shape.front() * shape.back());

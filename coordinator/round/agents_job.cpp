@@ -2,28 +2,12 @@
 
 #include <utility>
 
+#include "core/data/keys.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/rules/table.hpp"
 
 namespace signet {
-
-namespace {
-
-std::string setting_of_version_2(const Job& job) {
-  const DataSpec& data = job.data;
-  if (data.format == "audio") return "data.format = \"audio\"";
-  if (data.media.has_backbone()) return "model.backbone";
-  if (data.series.forecasts()) return "data.ahead";
-  if (!data.table.categories.empty()) return "data.categories";
-  if (!data.table.header.empty()) return "data.header";
-  if (data.table.label_from != LabelSource::Column) return "data.label_from";
-  if (data.table != TableSpec{}) return "data.interval";
-  if (job.model.input.empty()) return "no model.input";
-  return has_open_sizes(job) ? "a last layer without units" : "";
-}
-
-}  // namespace
 
 std::string text_for_agents(Job job) {
   // The first release does not know model.start, and takes no patience without an accuracy.
@@ -41,10 +25,13 @@ std::string text_for_agents(Job job) {
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
-  if (job_version >= 3) return "";
-  if (job.privacy.enabled()) return "privacy.epsilon";
+  if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
+  if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
+  for (const DataKey& key : data_keys())
+    if (job_version < key.since && key.is_set(job.data)) return std::string(key.path);
   if (job_version >= 2) return "";
-  if (std::string setting = setting_of_version_2(job); !setting.empty()) return setting;
+  if (job.model.input.empty()) return "no model.input";
+  if (has_open_sizes(job)) return "a last layer without units";
   if (job_version >= 1) return "";
   if (job.normalise == Normalise::Board) return "data.normalise = \"board\"";
   if (job.training.weight_decay > 0.0) return "training.weight_decay";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/check.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 
@@ -107,6 +108,27 @@ std::string form_text(const KeyInfo& key) {
   return text;
 }
 
+void append_header(std::string& out, const Section& section) {
+  if (section.name.empty()) return;
+  out += '\n';
+  if (!section.description.empty()) append_comment(out, section.description);
+  out += "[" + section.name + "]\n";
+}
+
+void append_key(std::string& out, const Shown& key) {
+  out += '\n';
+  append_comment(out, key.info->description);
+  append_comment(out, form_text(*key.info));
+  const std::string name(name_of(key.info->path));
+  const bool unset = key.value.empty() || key.info->unset_in_sample;
+  out += unset ? "# " + name + " = " + key.info->example : name + " = " + key.value;
+  out += '\n';
+}
+
+constexpr std::string_view kResearchHeading =
+    "\n# ---- Research keys ----\n"
+    "# The keys below are for studies of the algorithm. Usual jobs do not need them.\n";
+
 std::string escape_cell(const std::string& text) {
   std::string out;
   for (const char c : text) {
@@ -129,23 +151,18 @@ std::string sample_text(std::string_view title, std::span<const Section> section
                         std::span<const Shown> keys) {
   std::string out;
   append_comment(out, title);
-  for (const auto& section : sections) {
-    if (!section.name.empty()) {
-      out += '\n';
-      if (!section.description.empty()) append_comment(out, section.description);
-      out += "[" + section.name + "]\n";
-    }
-    for (const auto& [info, value] : keys) {
-      if (key_info_detail::table_of(info->path) != section.name) continue;
-      out += '\n';
-      append_comment(out, info->description);
-      append_comment(out, key_info_detail::form_text(*info));
-      const std::string name(key_info_detail::name_of(info->path));
-      if (value.empty()) out += "# ";
-      out += name + " = ";
-      out += value.empty() ? info->example : value;
-      out += '\n';
-    }
+  const Section* open = nullptr;
+  for (const bool research : {false, true}) {
+    const auto belongs = [research](const Shown& key) { return key.info->research == research; };
+    if (research && std::ranges::any_of(keys, belongs)) out += key_info_detail::kResearchHeading;
+    for (const Section& section : sections)
+      for (const Shown& key : keys) {
+        if (!belongs(key) || key_info_detail::table_of(key.info->path) != section.name) continue;
+        SIGNET_CHECK(open == nullptr || open <= &section, "a sample never returns to a table");
+        if (open != &section) key_info_detail::append_header(out, section);
+        open = &section;
+        key_info_detail::append_key(out, key);
+      }
   }
   return out;
 }

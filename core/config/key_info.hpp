@@ -25,6 +25,10 @@ struct KeyInfo {
   bool required = false;          ///< a file must contain this key
   bool may_change =
       false;  ///< may change when a saved run restarts; a service applies it on SIGHUP
+  /// The canonical text omits the default, so that earlier versions can read it.
+  bool omit_default = false;
+  bool unset_in_sample = false;  ///< the sample has only the example, as a comment
+  bool research = false;  ///< for studies of the algorithm: documented apart from the other keys
 };
 
 /// A [table] of the file; "" is for the keys before the first header.
@@ -66,17 +70,12 @@ struct Shown {
   std::string value;  ///< TOML; "" if it is not set: the example is shown as a comment
 };
 
-/// Text of a commented configuration file.
+/// Text of a commented configuration file. Research keys come last. TOML cannot return to a table,
+/// so only the last section with other keys may have both kinds.
 std::string sample_text(std::string_view title, std::span<const Section> sections,
                         std::span<const Shown> keys);
 
-/// Markdown table with rows such as "| `training.batch`
-///
-/// integer, 1 to 65536 samples
-///
-/// 64
-///
-/// Samples ... |".
+/// Markdown table with a row for each key: path, type and limits, default, description.
 std::string markdown_table(std::span<const KeyInfo* const> keys);
 
 }  // namespace signet::config

@@ -110,11 +110,7 @@ class KeyTable {
                   if (auto checked = read_texts(value, rule, place))
                     field(into) = std::move(*checked);
                 },
-                [field](const S& from) {
-                  std::vector<std::string> items;
-                  for (const auto& item : field(from)) items.push_back(toml_text(item));
-                  return "[" + join(items) + "]";
-                }});
+                [field](const S& from) { return toml_texts(field(from)); }});
   }
 
   /// A key with its own format; `info` must contain the type and limits.
@@ -181,10 +177,11 @@ class KeyTable {
     return sample_text(title_, sections_, shown);
   }
 
-  /// The keys as a Markdown table for docs/configuration.md.
-  std::string markdown() const {
+  /// The research keys, or all others, as a Markdown table for docs/configuration.md.
+  std::string markdown(bool research = false) const {
     std::vector<const KeyInfo*> infos;
-    for (const auto& each : keys_) infos.push_back(&each.info);
+    for (const auto& each : keys_)
+      if (each.info.research == research) infos.push_back(&each.info);
     return markdown_table(infos);
   }
 
@@ -198,6 +195,11 @@ class KeyTable {
   }
 
   KeyInfo& add(Key<S> key) {
+    if (key.info.omit_default)
+      key.write = [write = key.write, omitted = key.write(S{})](const S& from) {
+        const std::string text = write(from);
+        return text == omitted ? std::string() : text;
+      };
     if (key.info.default_text.empty()) key.info.default_text = key.write(S{});
     keys_.push_back(std::move(key));
     return keys_.back().info;

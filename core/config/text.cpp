@@ -63,6 +63,18 @@ std::string toml_text(std::string_view text) {
   return out + '"';
 }
 
+std::string toml_texts(std::span<const std::string> texts) {
+  std::string out;
+  for (const std::string& text : texts) out += (out.empty() ? "" : ", ") + toml_text(text);
+  return "[" + out + "]";
+}
+
+std::string toml_sizes(std::span<const std::size_t> sizes) {
+  std::string out;
+  for (const std::size_t size : sizes) out += (out.empty() ? "" : ", ") + std::to_string(size);
+  return "[" + out + "]";
+}
+
 std::string toml_number(double value) {
   SIGNET_CHECK(std::isfinite(value), "only finite numbers are ever written");
   const double size = std::fabs(value);

@@ -20,6 +20,10 @@ std::string quoted(std::string_view text);
 /// A quoted TOML string; parsing it gives the same bytes.
 std::string toml_text(std::string_view text);
 
+/// TOML lists on one line.
+std::string toml_texts(std::span<const std::string> texts);
+std::string toml_sizes(std::span<const std::size_t> sizes);
+
 /// The shortest decimal that is parsed to the same bits, as valid TOML. `value` must be finite.
 std::string toml_number(double value);
 

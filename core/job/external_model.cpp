@@ -4,7 +4,10 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "core/data/names.hpp"
+#include "core/model/shape.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -42,7 +45,7 @@ void expand_external_model(config::Table& document) {
   const auto type = find_key(*model, "type");
   if (type == model->end()) return;
   const auto* word = std::get_if<std::string>(&type->value.data);
-  if (word == nullptr || *word != layer_kind_name(LayerKind::External)) return;
+  if (word == nullptr || lower_case(*word) != layer_kind_name(LayerKind::External)) return;
   const std::size_t line = type->line;
   config::Table layer;
   move_key("type", *model, layer);
@@ -50,6 +53,34 @@ void expand_external_model(config::Table& document) {
   add_unless_given(*model, "layers", {config::List{{std::move(layer), line}}, line});
   add_unless_given(*model, "input", {config::List{{std::int64_t{1}, line}}, line});
   add_unless_given(*model, "loss", {std::string(loss_kind_name(LossKind::Reconstruction)), line});
+}
+
+void add_external_keys(config::KeyTable<Job>& keys) {
+  static const std::vector words{std::string(layer_kind_name(LayerKind::External))};
+  const auto never_written = [](const Job& /*job*/) { return std::string(); };
+  keys.custom(
+      {{.path = "model.type",
+        .description = "With external, your own program trains the model (docs/trainer.md). "
+                       "Replaces model.layers, model.input and model.loss; needs "
+                       "model.parameters and model.start.",
+        .example = "\"external\"",
+        .type = "word",
+        .allowed = config::join(words)},
+       [](Job& /*job*/, const config::Value& value, const config::Place& place) {
+         config::read_word(value, words, place);
+       },
+       never_written});
+  keys.custom(
+      {{.path = "model.parameters",
+        .description = "Number of parameters of an external model.",
+        .example = "101770",
+        .type = "integer",
+        .allowed = config::allowed_text(config::IntegerRange{1, kElementsMax, "parameters"})},
+       [](Job& /*job*/, const config::Value& /*value*/, const config::Place& place) {
+         place.refuse(
+             "is given, but model.type is not \"external\": set it, or leave this key out");
+       },
+       never_written});
 }
 
 }  // namespace signet

@@ -9,7 +9,7 @@
 #include "core/job/external_model.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/job/job_keys.hpp"
-#include "core/job/media_keys.hpp"
+#include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_keys.hpp"
 
@@ -60,7 +60,7 @@ void derive_classes(Job& job, bool given) {
       units == 0 && std::ranges::count(job.model.layers, LayerKind::Dense, &LayerSpec::kind) > 0;
   const bool in_paths = format.file_is_sample || job.data.table.label_from != LabelSource::Column;
   if (!given && classifies && (in_paths || open)) {
-    job.data.gathers_classes = format.supports("gather");
+    job.data.gathers_classes = format.has_class_names();
     job.data.classes = kClassesMax;
   }
   if (job.data.gathers_classes) job.data.classes = open ? kClassesMax : units;
@@ -220,6 +220,7 @@ Result<Job> parse(std::string_view text, const std::string& file,
   derive_last_units(job);
   check_job(job, given, problems);
   check_media(job, given, problems);
+  check_keys_of_format(job.data, given, problems);
   if (!problems.none()) return problems.to_error();
   job_detail::derive(job);
   return job;
@@ -297,6 +298,12 @@ Status check_test_data(const Job& job, bool has_test_data) {
                std::string("stop.target_accuracy and stop.patience need test data; give --data, ") +
                    (job.privacy.enabled() ? "" : "set evaluate.holdout = 0.1 in the job, ") +
                    "or remove these keys"};
+}
+
+std::size_t columns_count(const Job& job) {
+  std::size_t inputs = 1;
+  for (const std::size_t extent : job.model.input) inputs *= extent;
+  return job.data.series.windows() ? inputs / job.data.series.rows : inputs;
 }
 
 std::size_t normalised_count(const Job& job) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/config/text.hpp"
+#include "core/data/keys.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/model/accuracy.hpp"
@@ -113,33 +114,12 @@ void check_columns(const Job& job, Rules& rules) {
   }
 }
 
-/// Keys that only some formats use.
 void check_formats(const Job& job, Rules& rules) {
   const DataSpec& data = job.data;
   const Format& format = format_named(data.format);
-  const auto only = [&](bool given, const std::string& key, const char* what) {
-    const std::string path = key == "gather" ? "data.classes" : "data." + key;
-    rules.need(!given || format.supports(key), {path, "data.format"},
-               "is given, but only data.format = " + formats_with(key) + " has " + what +
-                   ": leave it out");
-  };
-  only(!data.ignored_columns.empty(), "ignore", "columns to ignore");
-  only(!data.feature_columns.empty(), "features", "columns with names");
-  only(!data.missing_codes.empty(), "missing", "missing values");
-  only(data.unreadable_max != kUnreadableMax, "bad_lines", "samples that can be skipped");
-  only(data.channels_last, "channels", "a choice of channel order");
-  only(data.outliers != OutlierRule::Auto, "outliers", "outliers");
-  only(data.gathers_classes, "gather", "names of classes to gather");
-  only(data.series.windows(), "window", "rows");
-  only(!data.series.group_column.empty(), "group", "named columns");
-  only(data.series.gap_s > 0, "gap_s", "named columns");
-  only(!data.series.time_features.empty(), "time", "named columns");
-  only(!data.series.time_columns.empty(), "time_column", "named columns");
-  only(data.series.forecasts(), "ahead", "forecasts");
-  only(!data.table.categories.empty(), "categories", "columns of words");
-  only(!data.table.header.empty(), "header", "columns with names");
-  only(data.table.label_from != LabelSource::Column, "label_from", "a choice of labels");
-  only(data.table.interval_ms > 0, "interval", "times");
+  rules.need(!data.gathers_classes || format.has_class_names(), {"data.classes", "data.format"},
+             "is gather, but the labels of data.format = \"" + data.format +
+                 "\" have no names: give the number of classes");
   const std::string input(format.input_needed == nullptr || data.media.has_backbone()
                               ? ""
                               : format.input_needed(job.model.input));
@@ -310,6 +290,17 @@ void check_job(const Job& job, const config::Given& given, config::Problems& pro
   job_checks_detail::check_stop(job, rules);
   for (const auto& [key, what] : privacy_conflicts(job))
     rules.need(false, {key, "privacy.epsilon"}, what);
+  rules.report();
+}
+
+void check_keys_of_format(const DataSpec& data, const config::Given& given,
+                          config::Problems& problems) {
+  job_checks_detail::Rules rules(given, problems);
+  for (const DataKey& key : data_keys())
+    if (!key.is_for(data.format) && key.is_set(data))
+      rules.need(false, {std::string(key.path), "data.format"},
+                 "is given, but only data.format = " + job_checks_detail::formats_with(key.name()) +
+                     " uses it: leave it out");
   rules.report();
 }
 

@@ -10,4 +10,8 @@ namespace signet {
 /// (`given`). Ignores keys that already have errors in `problems`.
 void check_job(const Job& job, const config::Given& given, config::Problems& problems);
 
+/// Reports data keys that the format does not support, unless there is an error about them already.
+void check_keys_of_format(const DataSpec& data, const config::Given& given,
+                          config::Problems& problems);
+
 }  // namespace signet

@@ -5,8 +5,8 @@
 
 #include "core/config/rules.hpp"
 #include "core/job/data_keys.hpp"
+#include "core/job/external_model.hpp"
 #include "core/job/layers.hpp"
-#include "core/job/media_keys.hpp"
 #include "core/job/privacy_keys.hpp"
 #include "core/optim/sign_statistics.hpp"
 
@@ -60,9 +60,7 @@ void read_input(Job& job, const Value& value, const Place& place) {
 }
 
 std::string input_text(const Job& job) {
-  std::vector<std::string> sizes;
-  for (const auto size : job.model.input) sizes.push_back(std::to_string(size));
-  return sizes.empty() ? "" : "[" + config::join(sizes) + "]";
+  return job.model.input.empty() ? "" : config::toml_sizes(job.model.input);
 }
 
 Key<Job> layers_key() {
@@ -79,25 +77,6 @@ Key<Job> layers_key() {
           [](const Job& job) { return layers_text_long(job.model.layers); }};
 }
 
-/// Only written if it is set, so that earlier versions can read all other jobs.
-Key<Job> start_key() {
-  const config::TextRule rule = config::path_rule();
-  KeyInfo info{"model.start",
-               "Model file (.safetensors) that the run starts from, relative to the job file. "
-               "Layers with the same name or shape are loaded from it (docs/model.md); the others "
-               "are initialised at random.",
-               "\"last-month.safetensors\""};
-  info.type = "text";
-  info.allowed = rule.allowed;
-  return {info,
-          [rule](Job& job, const Value& value, const Place& place) {
-            if (auto path = config::read_text(value, rule, place)) job.start = std::move(*path);
-          },
-          [](const Job& job) {
-            return job.start.empty() ? std::string() : config::toml_text(job.start);
-          }};
-}
-
 void add_model(Keys& keys) {
   keys.custom({input_info(), read_input, input_text});
   const auto loss = [](LossKind kind) {
@@ -111,15 +90,29 @@ void add_model(Keys& keys) {
        loss(LossKind::Reconstruction)},
       [](auto& job) -> auto& { return job.model.loss; });
   keys.custom(layers_key());
-  keys.custom(start_key());
-  add_backbone_keys(keys);
+  add_external_keys(keys);
+  keys.text(
+      {.path = "model.start",
+       .description =
+           "Model file (.safetensors) that the run starts from, relative to the job file. Layers "
+           "with the same name or shape are loaded from it (docs/model.md); the others are "
+           "initialised at random.",
+       .example = "\"last-month.safetensors\"",
+       .omit_default = true},
+      config::path_rule(), [](auto& job) -> auto& { return job.start; });
+  add_data_keys(keys, "model");
+}
+
+KeyInfo research(KeyInfo info) {
+  info.research = true;
+  return info;
 }
 
 KeyInfo by_distribution(const char* path, const char* description, const char* equal,
                         const char* unequal) {
   KeyInfo info{path, description, unequal};
   info.default_text = std::string(equal) + ", or " + unequal + " with unequal data";
-  return info;
+  return research(info);
 }
 
 void add_local(Keys& keys) {
@@ -131,13 +124,12 @@ void add_local(Keys& keys) {
           "1", "10"),
       {1, 10000, "steps"}, [](auto& job) -> auto& { return job.training.local_steps; });
   keys.number(
-      {"training.local_rate",
-       "Learning rate of the local steps, whose gradients are clipped to a norm of 10.",
-       "0.02",
-       {},
-       {},
-       {},
-       "0.02, or 0.05 for local steps with vote.feedback"},
+      research(
+          {.path = "training.local_rate",
+           .description =
+               "Learning rate of the local steps, whose gradients are clipped to a norm of 10.",
+           .example = "0.02",
+           .default_text = "0.02, or 0.05 for local steps with vote.feedback"}),
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
       by_distribution("training.noise",
@@ -147,13 +139,11 @@ void add_local(Keys& keys) {
                       "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
   keys.number(
-      {"training.error_feedback",
-       "Fraction of the quantisation error that an agent adds to its next vote.",
-       "0.5",
-       {},
-       {},
-       {},
-       "0, or 0.5 with unequal data and vote.feedback = \"none\""},
+      research(
+          {.path = "training.error_feedback",
+           .description = "Fraction of the quantisation error that an agent adds to its next vote.",
+           .example = "0.5",
+           .default_text = "0, or 0.5 with unequal data and vote.feedback = \"none\""}),
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.error_feedback; });
 }
 
@@ -181,84 +171,55 @@ Key<Job> feedback_key() {
           }};
 }
 
-/// Only written if it is on, so that earlier versions can read all other jobs.
-Key<Job> balance_key() {
-  static const std::vector<std::string> words{"no", "yes"};
-  KeyInfo info{
-      "training.balance_classes",
-      "Favour rare classes: the model then finds more of them, and gives more false alarms.",
-      "\"yes\""};
-  info.type = "word";
-  info.allowed = config::join(words);
-  info.default_text = "\"no\"";
-  return {info,
-          [](Job& job, const Value& value, const Place& place) {
-            if (const auto word = config::read_word(value, words, place))
-              job.training.balance_classes = *word == 1;
-          },
-          [](const Job& job) {
-            return job.training.balance_classes ? config::toml_text(words[1]) : std::string();
-          }};
-}
-
 void add_training(Keys& keys) {
   keys.integer(
       {"training.batch", "Batch size: samples per agent and vote."}, {1, 65536, "samples"},
       [](auto& job) -> auto& { return job.training.batch; });
   keys.integer(
-      {"training.micro_batches",
-       "Number of micro-batches per batch, used to estimate how often a sign is wrong."},
+      research({"training.micro_batches",
+                "Number of micro-batches per batch, used to estimate how often a sign is wrong."}),
       {2, kMicroBatchesMax, "parts"},
       [](auto& job) -> auto& { return job.training.micro_batches; });
-  keys.custom(balance_key());
+  keys.word<bool>(
+      {.path = "training.balance_classes",
+       .description =
+           "Favour rare classes: the model then finds more of them, and gives more false alarms.",
+       .example = "\"yes\"",
+       .default_text = "\"no\"",
+       .omit_default = true},
+      {{"no", false}, {"yes", true}},
+      [](auto& job) -> auto& { return job.training.balance_classes; });
   keys.number(
-      {"training.momentum",
-       "Weight of earlier gradients in a vote; only used with local_steps = 1."},
+      research({"training.momentum",
+                "Weight of earlier gradients in a vote; only used with local_steps = 1."}),
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
   keys.word<ZeroRule>(
-      {"training.zero", "How to vote when a gradient is exactly 0."},
+      research({"training.zero", "How to vote when a gradient is exactly 0."}),
       {{"random", ZeroRule::Random}, {"abstain", ZeroRule::Abstain}},
       [](auto& job) -> auto& { return job.training.zero; });
   keys.number(
-      {"training.weight_decay",
-       "Each agent adds this factor times the parameters to its gradient.",
-       "0.0001",
-       {},
-       {},
-       {},
-       "3 / samples of the fleet (at most 0.001) if data.distribution is \"auto\" and there is no "
-       "model.start; otherwise 0"},
+      {.path = "training.weight_decay",
+       .description = "Each agent adds this factor times the parameters to its gradient.",
+       .example = "0.0001",
+       .default_text = "3 / samples of the fleet (at most 0.001) if data.distribution is \"auto\" "
+                       "and there is no "
+                       "model.start; otherwise 0"},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
-      {"vote.tie", "Result of a tied vote: a random sign, no step, or the previous sign."},
+      research(
+          {"vote.tie", "Result of a tied vote: a random sign, no step, or the previous sign."}),
       {{"random", TieRule::Random}, {"hold", TieRule::Hold}, {"previous", TieRule::Previous}},
       [](auto& job) -> auto& { return job.tie; });
   keys.word<VoteWeights>(
-      {"vote.weights",
-       "How votes are weighted: equally, or by each agent's reliability, which is estimated from "
-       "disagreements between agents. Votes that are mostly wrong are inverted."},
+      research(
+          {"vote.weights",
+           "How votes are weighted: equally, or by each agent's reliability, which is estimated "
+           "from "
+           "disagreements between agents. Votes that are mostly wrong are inverted."}),
       {{"equal", VoteWeights::Equal}, {"mismatch", VoteWeights::Mismatch}},
       [](auto& job) -> auto& { return job.weights; });
   keys.custom(feedback_key());
-}
-
-Key<Job> value_key() {
-  static const config::NumberRange range{1e-12, 1000, ""};
-  KeyInfo info{"rate.value",
-               "Learning rate. Required for the controllers fixed and cosine (as the initial "
-               "rate). inverse_sqrt uses value / sqrt(stop.rounds), with a default value of 1.",
-               "0.0003"};
-  info.type = "number";
-  info.allowed = config::allowed_text(range);
-  return {info,
-          [](Job& job, const Value& value, const Place& place) {
-            if (const auto number = config::read_number(value, range, place))
-              job.rate.value = *number;
-          },
-          [](const Job& job) {
-            return job.rate.value == 0 ? std::string() : config::toml_number(job.rate.value);
-          }};
 }
 
 Key<Job> smoothness_key() {
@@ -269,7 +230,7 @@ Key<Job> smoothness_key() {
       "number, dimension (the number of parameters) or secant (measured by the agents)."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
-  return {info,
+  return {research(info),
           [](Job& job, const Value& value, const Place& place) {
             if (std::holds_alternative<std::string>(value.data)) {
               const std::vector<std::string> words = {"dimension", "secant"};
@@ -289,27 +250,38 @@ Key<Job> smoothness_key() {
 
 void add_rate(Keys& keys) {
   keys.word<ControllerKind>(
-      {"rate.controller",
-       "How the learning rate is chosen: guarded (the paper's equation (1) with a safeguard), "
-       "paper (equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) or cosine (cosine "
-       "decay to 0)."},
+      research(
+          {"rate.controller",
+           "How the learning rate is chosen: guarded (the paper's equation (1) with a safeguard), "
+           "paper (equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) or cosine "
+           "(cosine "
+           "decay to 0)."}),
       {{"guarded", ControllerKind::Guarded},
        {"paper", ControllerKind::Paper},
        {"fixed", ControllerKind::Fixed},
        {"inverse_sqrt", ControllerKind::InverseSqrt},
        {"cosine", ControllerKind::Cosine}},
       [](auto& job) -> auto& { return job.rate.controller; });
-  keys.custom(value_key());
+  keys.number(
+      research({.path = "rate.value",
+                .description =
+                    "Learning rate. Required for the controllers fixed and cosine (as the "
+                    "initial rate). "
+                    "inverse_sqrt uses value / sqrt(stop.rounds), with a default value of 1.",
+                .example = "0.0003",
+                .omit_default = true}),
+      {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
   keys.custom(smoothness_key());
   keys.word<Statistic>(
-      {"rate.statistic", "How agents estimate the sum in the paper's equation (1)."},
+      research({"rate.statistic", "How agents estimate the sum in the paper's equation (1)."}),
       {{"local", Statistic::Local}, {"cross", Statistic::Cross}},
       [](auto& job) -> auto& { return job.rate.statistic; });
   keys.word<Horizon>(
-      {"rate.horizon",
-       "Learning rate decay of the controller guarded. With rounds, the rate decays to 0 at "
-       "stop.rounds. With open, it decays as 1 / sqrt(round), for runs that end on another "
-       "condition."},
+      research(
+          {"rate.horizon",
+           "Learning rate decay of the controller guarded. With rounds, the rate decays to 0 at "
+           "stop.rounds. With open, it decays as 1 / sqrt(round), for runs that end on another "
+           "condition."}),
       {{"rounds", Horizon::Rounds}, {"open", Horizon::Open}},
       [](auto& job) -> auto& { return job.rate.horizon; });
 }
@@ -401,17 +373,16 @@ Keys make_keys() {
       {{"", ""},
        {"data", "Format and columns of the data on all boards."},
        {"model", "The network and its loss."},
-       {"training", "How an agent computes its vote."},
-       {"vote", "How the coordinator counts the votes."},
        {"privacy", "Differential privacy for each sample (docs/privacy.md)."},
-       {"rate", "The learning rate."},
        {"round", "Number of agents, quorum and timeouts."},
        {"stop", "Stop conditions; the first one that is met ends the run."},
        {"state", "What the coordinator saves."},
-       {"evaluate", "When and on which data the model is evaluated."}});
+       {"evaluate", "When and on which data the model is evaluated."},
+       {"training", "How an agent computes its vote."},
+       {"vote", "How the coordinator counts the votes."},
+       {"rate", "The learning rate."}});
   add_top(keys);
-  add_data_keys(keys);
-  add_sound_key(keys);
+  add_data_keys(keys, "data");
   add_model(keys);
   add_training(keys);
   add_privacy_keys(keys);

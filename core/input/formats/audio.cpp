@@ -99,13 +99,11 @@ Status read_sound(Reading& reading, const Source& source, ByteStream& bytes, Row
 }  // namespace
 
 Format audio_format() {
-  static constexpr std::string_view kKeys[] = {"gather", "bad_lines", "sound"};
   // Includes formats that cannot be read, so that they are reported.
   static constexpr std::string_view kEndings[] = {".wav", ".flac", ".ogg",  ".oga", ".opus",
                                                   ".mp3", ".aif",  ".aiff", ".au",  ".caf",
                                                   ".w64", ".m4a",  ".aac",  ".amr", ".wma"};
   return {.name = kAudioFormat,
-          .keys = kKeys,
           .endings = kEndings,
           .file_is_sample = true,
           .items = "sounds",

@@ -25,13 +25,8 @@ Status read_csv(Reading& reading, const Source& /*source*/, ByteStream& bytes, R
 }  // namespace
 
 Format csv_format() {
-  static constexpr std::string_view kKeys[] = {
-      "label",       "gather",   "targets",    "features", "ignore",     "missing",
-      "bad_lines",   "outliers", "window",     "group",    "gap_s",      "time",
-      "time_column", "ahead",    "categories", "header",   "label_from", "interval"};
   static constexpr std::string_view kEndings[] = {".csv", ".tsv", ".jsonl", ".ndjson"};
   return {.name = "csv",
-          .keys = kKeys,
           .endings = kEndings,
           .train_file = "train.csv",
           .test_file = "test.csv",

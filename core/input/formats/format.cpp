@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/data/array.hpp"
+#include "core/data/keys.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 
@@ -22,7 +23,7 @@ std::span<const Format> formats() {
 }
 
 bool Format::supports(std::string_view key) const {
-  return std::ranges::count(keys, key) > 0;
+  return data_key(key).is_for(name);
 }
 
 bool Format::has_ending(const std::string& path) const {

@@ -11,10 +11,9 @@
 namespace signet {
 
 /// A format of data files. It is defined in one file of this folder, and listed in format.cpp.
+/// The rows of core/data/keys.cpp say which keys it supports.
 struct Format {
   std::string_view name;  ///< the value of data.format
-  /// The optional keys of [data] that it supports; "gather" stands for data.classes = "gather".
-  std::span<const std::string_view> keys = {};
   /// Endings of its files in a folder, in lower case and without .gz; the usual one is first.
   std::span<const std::string_view> endings;
   std::string_view train_file = {}, test_file = {};  ///< names that take precedence in a folder
@@ -28,8 +27,10 @@ struct Format {
   /// The form that model.input must have, if `input` does not have it; else "". May be null.
   std::string_view (*input_needed)(std::span<const std::size_t> input) = nullptr;
 
+  /// `key` is a DataKey::name(), such as "window".
   bool supports(std::string_view key) const;
   bool has_columns() const { return supports("features"); }
+  bool has_class_names() const { return has_columns() || file_is_sample; }
   bool has_ending(const std::string& path) const;
 };
 

@@ -49,13 +49,11 @@ Status read_image(Reading& reading, const Source& source, ByteStream& bytes, Row
 }  // namespace
 
 Format images_format() {
-  static constexpr std::string_view kKeys[] = {"gather", "bad_lines", "backbone"};
   // Includes formats that cannot be read, so that they are reported.
   static constexpr std::string_view kEndings[] = {".png",  ".jpg",  ".jpeg", ".jpe",  ".jfif",
                                                   ".heic", ".heif", ".avif", ".webp", ".gif",
                                                   ".bmp",  ".tif",  ".tiff"};
   return {.name = "images",
-          .keys = kKeys,
           .endings = kEndings,
           .file_is_sample = true,
           .items = "pictures",

@@ -131,11 +131,8 @@ bool is_npy(std::string_view start) {
 }  // namespace
 
 Format npy_format() {
-  static constexpr std::string_view kKeys[] = {"targets", "missing", "channels", "window",
-                                               "outliers"};
   static constexpr std::string_view kEndings[] = {"features.npy", ".npz"};
   return {.name = "npy",
-          .keys = kKeys,
           .endings = kEndings,
           .train_file = "train-features.npy",
           .test_file = "test-features.npy",

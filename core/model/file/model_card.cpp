@@ -10,8 +10,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/data/array.hpp"
-#include "core/model/file/media_card.hpp"
+#include "core/model/file/card_reader.hpp"
+#include "core/model/file/data_card.hpp"
 #include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
 
@@ -33,10 +33,6 @@ Json written_size(const LayerSpec& layer, const SizeKey& key) {
   const HeightWidth extent = key.resolved(layer);
   if (key.height == nullptr || extent.height == extent.width) return extent.width;
   return Json::array({extent.height, extent.width});
-}
-
-std::string text_of(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 /// The shortest decimals that are parsed to the same bits.
@@ -65,174 +61,36 @@ std::string layers_json(const std::vector<LayerSpec>& layers) {
     for (const FractionKey& key : type.fractions) one[key.name] = layer.*key.field;
     list.push_back(std::move(one));
   }
-  return text_of(list);
-}
-
-/// Adds the settings of series, with the keys of the job file.
-void add_series(Metadata& metadata, const SeriesSpec& series) {
-  if (series.windows())
-    metadata.emplace_back("window", text_of(Json{{"rows", series.rows}, {"step", series.step}}));
-  if (!series.group_column.empty()) metadata.emplace_back("group", series.group_column);
-  if (series.gap_s > 0) metadata.emplace_back("gap_s", text_of(Json(series.gap_s)));
-  Json words = Json::array();
-  for (const TimeFeature feature : series.time_features)
-    words.push_back(feature == TimeFeature::Hour ? "hour" : "weekday");
-  if (!words.empty()) metadata.emplace_back("time", text_of(words));
-  if (series.dates != DateOrder::Unknown)
-    metadata.emplace_back("dates",
-                          series.dates == DateOrder::DayFirst ? "day_first" : "month_first");
+  return card_text(list);
 }
 
 void add_names(Metadata& metadata, const char* key, const std::vector<std::string>& names) {
-  if (!names.empty()) metadata.emplace_back(key, text_of(Json(names)));
+  if (!names.empty()) metadata.emplace_back(key, card_text(Json(names)));
 }
 void add_numbers(Metadata& metadata, const char* key, const std::vector<float>& numbers) {
   if (!numbers.empty()) metadata.emplace_back(key, list_text(std::span(numbers)));
 }
 
-/// Adds the settings for reading files that differ from their defaults.
-void add_reading(Metadata& metadata, const DataSpec& data) {
-  add_names(metadata, "time_column", data.series.time_columns);
-  add_names(metadata, "missing_codes", data.missing_codes);
-  if (data.channels_last) metadata.emplace_back("channels", "last");
-  if (data.unreadable_max != kUnreadableMax)
-    metadata.emplace_back("bad_lines", text_of(Json(data.unreadable_max)));
-  if (data.outliers != OutlierRule::Auto)
-    metadata.emplace_back("outliers", data.outliers == OutlierRule::Keep ? "keep" : "replace");
-}
-
-/// Earlier versions ignore keys that they do not know, and would give such a model wrong inputs or
-/// take its forecasts for present values. They refuse this name in place of "csv".
-constexpr const char* kTableWithSteps = "table";
-
-std::string format_name(const DataSpec& data) {
-  const bool has_steps =
-      data.series.forecasts() || !data.table.categories.empty() || data.table.interval_ms > 0;
-  return has_steps ? kTableWithSteps : data.format;
-}
-
-void add_table(Metadata& metadata, const DataSpec& data) {
-  const TableSpec& table = data.table;
-  if (data.series.ahead_ms > 0)
-    metadata.emplace_back("ahead", time_span_text(data.series.ahead_ms));
-  if (data.series.ahead_rows > 0)
-    metadata.emplace_back("ahead_rows", std::to_string(data.series.ahead_rows));
-  Json categories = Json::object();
-  for (const auto& [column, words] : table.categories) categories[column] = words;
-  if (!categories.empty()) metadata.emplace_back("categories", text_of(categories));
-  add_names(metadata, "header", table.header);
-  if (table.label_from != LabelSource::Column)
-    metadata.emplace_back("label_from", table.label_from == LabelSource::File ? "file" : "folder");
-  if (table.interval_ms > 0) metadata.emplace_back("interval", time_span_text(table.interval_ms));
-  add_names(metadata, "sensor_column", table.sensor_columns);
-  if (!table.value_column.empty()) metadata.emplace_back("value_column", table.value_column);
-}
-
 std::string quantiles_json(const std::vector<ErrorQuantile>& quantiles) {
   Json list = Json::array();
   for (const auto& [share, error] : quantiles) list.push_back({share, error});
-  return text_of(list);
+  return card_text(list);
 }
 
 // ---------------------------------------------------------------- reading
 
-Error key_error(ErrorKind kind, std::string_view key, const std::string& what) {
-  return {kind, "the model's metadata: " + std::string(key) + ": " + what};
-}
-Error malformed(std::string_view key, const std::string& what) {
-  return key_error(ErrorKind::Malformed, key,
-                   what + "; the file is damaged or from a newer version");
-}
+using Parsed = CardReader::Json;
 
-/// Parses the metadata into a card, and keeps the first error.
-class CardReader {
- public:
-  explicit CardReader(const Metadata& metadata) : metadata_(metadata) {}
-
-  const std::optional<Error>& error() const { return error_; }
-  void refuse(Error error) {
-    if (!error_) error_ = std::move(error);
-  }
-
-  const std::string* find(std::string_view key) const {
-    const auto found = std::find_if(metadata_.begin(), metadata_.end(),
-                                    [key](const auto& entry) { return entry.first == key; });
-    return found == metadata_.end() ? nullptr : &found->second;
-  }
-  std::string text(std::string_view key) const {
-    const std::string* found = find(key);
-    return found == nullptr ? std::string() : *found;
-  }
-
-  /// A JSON list; empty if the key does not exist.
-  Json list(std::string_view key) {
-    const std::string* found = find(key);
-    if (found == nullptr) return Json::array();
-    Json parsed = Json::parse(*found, nullptr, false);
-    if (parsed.is_array()) return parsed;
-    refuse(malformed(key, "is not a JSON list"));
-    return Json::array();
-  }
-
-  std::vector<std::string> names(std::string_view key) {
-    std::vector<std::string> names;
-    for (const Json& name : list(key)) {
-      if (name.is_string()) {
-        names.push_back(name.get<std::string>());
-      } else {
-        refuse(malformed(key, "must contain only strings"));
-      }
-    }
-    return names;
-  }
-
-  std::vector<float> numbers(std::string_view key) {
-    std::vector<float> numbers;
-    for (const Json& number : list(key)) {
-      const float value = number.is_number() ? number.get<float>() : NAN;
-      if (!std::isfinite(value)) refuse(malformed(key, "must contain only finite numbers"));
-      numbers.push_back(value);
-    }
-    return numbers;
-  }
-
-  /// An integer in [low, high].
-  std::size_t size(std::string_view key, const Json& json, std::size_t low, std::size_t high) {
-    if (json.is_number_unsigned()) {
-      const auto value = json.get<std::uint64_t>();
-      if (value >= low && value <= high) return static_cast<std::size_t>(value);
-    }
-    refuse(malformed(
-        key, "is not an integer from " + std::to_string(low) + " to " + std::to_string(high)));
-    return low;
-  }
-
-  /// An integer as plain text; 0 if the key does not exist.
-  std::uint64_t count(std::string_view key) {
-    const std::string* found = find(key);
-    if (found == nullptr) return 0;
-    std::uint64_t value = 0;
-    const char* end = found->data() + found->size();
-    const auto [stop, code] = std::from_chars(found->data(), end, value);
-    if (code != std::errc() || stop != end) refuse(malformed(key, "is not an integer"));
-    return value;
-  }
-
- private:
-  const Metadata& metadata_;
-  std::optional<Error> error_;
-};
-
-double read_fraction(CardReader& reader, const Json& json, const std::string& place,
+double read_fraction(CardReader& reader, const Parsed& json, const std::string& place,
                      const char* key) {
   const auto found = json.find(key);
   const double value = found != json.end() && found->is_number() ? found->get<double>() : -1;
   if (!(value >= 0 && value < 1))
-    reader.refuse(malformed(place + "." + key, "is not a number from 0 to below 1"));
+    reader.malformed(place + "." + key, "is not a number from 0 to below 1");
   return value;
 }
 
-LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
+LayerSpec read_layer(CardReader& reader, const Parsed& json, std::size_t index) {
   const std::string place = "layers[" + std::to_string(index) + "]";
   LayerSpec layer;
   const std::string type = json.is_object() && json.contains("type") && json["type"].is_string()
@@ -244,19 +102,20 @@ LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
                    "file there (docs/trainer.md)"});
     return layer;
   }
-  const auto row = std::ranges::find(kLayerTable, std::string_view(type), &LayerRow::name);
-  if (row == kLayerTable.end()) {
-    reader.refuse(malformed(place, "is of the unknown type " + quoted_text(type)));
-    return layer;
-  }
-  layer.kind = row->kind;
-  for (const SizeKey& key : row->type->sizes) {
+  std::vector<std::string> types;
+  types.reserve(kLayerTable.size());
+  for (const LayerRow& each : kLayerTable) types.emplace_back(each.name);
+  const auto position = reader.word(place + ".type", type, types);
+  if (!position) return layer;
+  const LayerRow& row = kLayerTable[*position];
+  layer.kind = row.kind;
+  for (const SizeKey& key : row.type->sizes) {
     const auto size = json.find(key.name);
     const std::string at = place + "." + key.name;
     const bool is_pair =
         size != json.end() && size->is_array() && size->size() == 2 && key.height != nullptr;
     if (size == json.end()) {
-      reader.refuse(malformed(at, "is missing"));
+      reader.malformed(at, "is missing");
     } else if (is_pair) {
       layer.*key.height = reader.size(at, (*size)[0], key.low, key.high);
       layer.*key.field = reader.size(at, (*size)[1], key.low, key.high);
@@ -264,147 +123,59 @@ LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
       layer.*key.field = reader.size(at, *size, key.low, key.high);
     }
   }
-  for (const FractionKey& key : row->type->fractions)
+  for (const FractionKey& key : row.type->fractions)
     layer.*key.field = read_fraction(reader, json, place, key.name);
   return layer;
 }
 
 void read_model(CardReader& reader, ModelSpec& model) {
-  const Json layers = reader.list("layers"), input = reader.list("input");
-  if (layers.size() > kLayersMax)
-    return reader.refuse(malformed("layers", "has more than 1000 layers"));
-  for (const Json& layer : layers)
+  const Parsed layers = reader.list("layers"), input = reader.list("input");
+  if (layers.size() > kLayersMax) return reader.malformed("layers", "has more than 1000 layers");
+  for (const Parsed& layer : layers)
     model.layers.push_back(read_layer(reader, layer, model.layers.size()));
   std::size_t values = 1;  // at most 2^48 after three extents
   if (input.size() != 1 && input.size() != 3)
-    return reader.refuse(malformed("input", "must have 1 or 3 dimensions"));
-  for (const Json& extent : input) {
+    return reader.malformed("input", "must have 1 or 3 dimensions");
+  for (const Parsed& extent : input) {
     model.input.push_back(reader.size("input", extent, 1, kExtentMax));
     values = std::min(values * model.input.back(), kValuesMax * 2);
   }
-  if (values > kValuesMax) reader.refuse(malformed("input", "has more than 2^24 values"));
-  const std::string loss = reader.text("loss");
-  const auto kind = std::find_if(kLossKinds.begin(), kLossKinds.end(),
-                                 [&](LossKind each) { return loss_kind_name(each) == loss; });
-  if (kind == kLossKinds.end())
-    return reader.refuse(malformed("loss", quoted_text(loss) + " is not known"));
-  model.loss = *kind;
+  if (values > kValuesMax) reader.malformed("input", "has more than 2^24 values");
+  std::vector<std::string> losses;
+  losses.reserve(kLossKinds.size());
+  for (const LossKind kind : kLossKinds) losses.emplace_back(loss_kind_name(kind));
+  if (const auto loss = reader.word("loss", reader.text("loss"), losses))
+    model.loss = kLossKinds[*loss];
   model.outputs =
       static_cast<std::size_t>(std::min<std::uint64_t>(reader.count("outputs"), kValuesMax));
 }
 
-void read_window(CardReader& reader, std::size_t inputs, SeriesSpec& series) {
-  const std::string* text = reader.find("window");
-  if (text == nullptr) return;
-  const Json window = Json::parse(*text, nullptr, false);
-  if (!window.is_object() || !window.contains("rows") || !window.contains("step"))
-    return reader.refuse(malformed("window", "has no rows and step"));
-  series.rows = reader.size("window.rows", window["rows"], 1, kExtentMax);
-  series.step = reader.size("window.step", window["step"], 1, kExtentMax);
-  if (inputs % series.rows != 0)
-    reader.refuse(malformed("window", "does not fit the model's input"));
-}
-
-void read_series(CardReader& reader, std::size_t inputs, SeriesSpec& series) {
-  read_window(reader, inputs, series);
-  series.group_column = reader.text("group");
-  for (const std::string& word : reader.names("time")) {
-    if (word != "hour" && word != "weekday")
-      return reader.refuse(malformed("time", quoted_text(word) + " is not known"));
-    series.time_features.push_back(word == "hour" ? TimeFeature::Hour : TimeFeature::Weekday);
-  }
-  if (const std::string* text = reader.find("gap_s")) {
-    const Json gap = Json::parse(*text, nullptr, false);
-    series.gap_s = gap.is_number() ? gap.get<double>() : -1;
-    if (!(series.gap_s > 0)) reader.refuse(malformed("gap_s", "is not a positive number"));
-  }
-  const std::string dates = reader.text("dates");
-  if (dates == "day_first") series.dates = DateOrder::DayFirst;
-  if (dates == "month_first") series.dates = DateOrder::MonthFirst;
-}
-
-void read_reading(CardReader& reader, DataSpec& data) {
-  data.series.time_columns = reader.names("time_column");
-  data.missing_codes = reader.names("missing_codes");
-  data.channels_last = reader.text("channels") == "last";
-  if (reader.text("outliers") == "keep") data.outliers = OutlierRule::Keep;
-  if (reader.text("outliers") == "replace") data.outliers = OutlierRule::Replace;
-  if (const std::string* text = reader.find("bad_lines")) {
-    const Json share = Json::parse(*text, nullptr, false);
-    data.unreadable_max = share.is_number() ? share.get<double>() : -1;
-    if (!(data.unreadable_max >= 0 && data.unreadable_max <= 1))
-      reader.refuse(malformed("bad_lines", "is not a number from 0 to 1"));
-  }
-}
-
-std::int64_t read_time_span(CardReader& reader, const char* key) {
-  const std::string* text = reader.find(key);
-  const auto ms = text == nullptr ? 0 : parse_time_span(*text);
-  if (!ms) reader.refuse(malformed(key, "is not a duration such as 24h"));
-  return ms.value_or(0);
-}
-
-void read_categories(CardReader& reader, std::vector<Category>& categories) {
-  const std::string* text = reader.find("categories");
-  if (text == nullptr) return;
-  // Unlike Json, this type sorts its keys.
-  const auto all = nlohmann::json::parse(*text, nullptr, false);
-  if (!all.is_object()) return reader.refuse(malformed("categories", "is not a JSON object"));
-  for (const auto& [column, words] : all.items()) {
-    if (!words.is_array() || words.empty() || words.size() > kCategoryWordsMax ||
-        !std::all_of(words.begin(), words.end(), [](const auto& word) { return word.is_string(); }))
-      return reader.refuse(
-          malformed("categories", "has no list of words for " + quoted_text(column)));
-    categories.push_back({column, words.get<std::vector<std::string>>()});
-  }
-}
-
-void read_table(CardReader& reader, DataSpec& data) {
-  if (data.format == kTableWithSteps) data.format = "csv";
-  SeriesSpec& series = data.series;
-  series.ahead_ms = read_time_span(reader, "ahead");
-  series.ahead_rows =
-      static_cast<std::size_t>(std::min<std::uint64_t>(reader.count("ahead_rows"), kValuesMax));
-  if (series.forecasts() &&
-      (!series.windows() || data.target_columns.empty() || data.format != "csv" ||
-       (series.ahead_ms > 0 && series.ahead_rows > 0)))
-    reader.refuse(malformed("ahead", "does not fit the window, the targets or the format"));
-  TableSpec& table = data.table;
-  read_categories(reader, table.categories);
-  table.header = reader.names("header");
-  if (reader.text("label_from") == "file") table.label_from = LabelSource::File;
-  if (reader.text("label_from") == "folder") table.label_from = LabelSource::Folder;
-  table.interval_ms = read_time_span(reader, "interval");
-  table.sensor_columns = reader.names("sensor_column");
-  table.value_column = reader.text("value_column");
-}
-
 void read_data(CardReader& reader, ModelCard& card) {
-  card.data.format = reader.text("data_format");
-  card.data.input = card.model.input;
-  const bool classifies = card.model.loss == LossKind::SoftmaxCrossEntropy;
-  card.data.classes = classifies ? card.model.outputs : 0;
-  card.data.label_column = reader.text("label");
-  card.data.target_columns = reader.names("targets");
-  card.data.ignored_columns = reader.names("ignore");
+  DataSpec& data = card.data;
+  data.input = card.model.input;
+  data.classes = card.model.loss == LossKind::SoftmaxCrossEntropy ? card.model.outputs : 0;
   card.feature_names = reader.names("features");
   card.class_names = reader.names("classes");
-  read_series(reader, card.inputs_count(), card.data.series);
-  read_reading(reader, card.data);
-  read_table(reader, card.data);
+  read_data_settings(reader, data);
+  const SeriesSpec& series = data.series;
+  if (series.windows() && card.inputs_count() % series.rows != 0)
+    reader.malformed("window", "does not fit the model's input");
+  if (series.forecasts() &&
+      (!series.windows() || data.target_columns.empty() || data.format != "csv"))
+    reader.malformed("ahead", "does not fit the window, the targets or the format");
 }
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
   constexpr const char* kKey = "normal_errors";
-  for (const Json& pair : reader.list(kKey)) {
+  for (const Parsed& pair : reader.list(kKey)) {
     const bool numbers =
         pair.is_array() && pair.size() == 2 && pair[0].is_number() && pair[1].is_number();
-    if (!numbers) return reader.refuse(malformed(kKey, "must contain only pairs of numbers"));
+    if (!numbers) return reader.malformed(kKey, "must contain only pairs of numbers");
     const ErrorQuantile next{pair[0].get<double>(), pair[1].get<double>()};
     const bool follows = quantiles.empty() || (next.share_above < quantiles.back().share_above &&
                                                next.error >= quantiles.back().error);
     if (!(next.share_above > 0 && next.share_above <= 1 && std::isfinite(next.error) && follows))
-      return reader.refuse(malformed(kKey, "is not in order"));
+      return reader.malformed(kKey, "is not in order");
     quantiles.push_back(next);
   }
 }
@@ -419,10 +190,9 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.round = reader.count("round");
   card.digest = reader.text("digest");
   card.run = reader.text("run");
-  card.shared_layers_only = reader.text("trained") == kSharedLayers;
-  card.scales_on_boards = reader.text("normalise") == "board";
-  const Json epsilon = Json::parse(reader.text("privacy_epsilon"), nullptr, false);
-  const Json delta = Json::parse(reader.text("privacy_delta"), nullptr, false);
+  card.shared_layers_only = reader.has_word("trained", kSharedLayers);
+  card.scales_on_boards = reader.has_word("normalise", "board");
+  const Parsed epsilon = reader.json("privacy_epsilon"), delta = reader.json("privacy_delta");
   if (epsilon.is_number() && delta.is_number())
     card.privacy = {epsilon.get<double>(), delta.get<double>()};
 }
@@ -431,9 +201,10 @@ void read_numbers(CardReader& reader, ModelCard& card) {
 void check_length(CardReader& reader, const char* key, std::size_t length,
                   std::initializer_list<std::size_t> allowed) {
   if (std::find(allowed.begin(), allowed.end(), length) != allowed.end()) return;
-  reader.refuse(key_error(ErrorKind::Mismatch, key,
-                          "has " + std::to_string(length) + " entries, but the model needs " +
-                              std::to_string(*(allowed.end() - 1)) + "; the file is damaged"));
+  reader.malformed(key,
+                   "has " + std::to_string(length) + " entries, but the model needs " +
+                       std::to_string(*(allowed.end() - 1)),
+                   ErrorKind::Mismatch);
 }
 
 void check_card(CardReader& reader, const ModelCard& card) {
@@ -451,8 +222,7 @@ void check_card(CardReader& reader, const ModelCard& card) {
   if (card.model.loss == LossKind::SoftmaxCrossEntropy)
     check_length(reader, "classes", card.class_names.size(), {0, outputs});
   for (const float deviation : card.normalisation.deviation)
-    if (!(deviation > 0))
-      reader.refuse(malformed("deviation", "must contain only positive numbers"));
+    if (!(deviation > 0)) reader.malformed("deviation", "must contain only positive numbers");
 }
 
 }  // namespace model_card_detail
@@ -483,7 +253,7 @@ std::vector<std::vector<float>> ModelCard::missing_codes() const {
 }
 
 std::string json_text(const std::string& text) {
-  return model_card_detail::text_of(text);
+  return card_text(text);
 }
 
 Metadata to_metadata(const ModelCard& card) {
@@ -496,25 +266,19 @@ Metadata to_metadata(const ModelCard& card) {
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
   if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
   if (card.privacy) {
-    metadata.emplace_back("privacy_epsilon", text_of(Json(card.privacy->epsilon)));
-    metadata.emplace_back("privacy_delta", text_of(Json(card.privacy->delta)));
+    metadata.emplace_back("privacy_epsilon", card_text(Json(card.privacy->epsilon)));
+    metadata.emplace_back("privacy_delta", card_text(Json(card.privacy->delta)));
   }
   add_numbers(metadata, "mean", card.normalisation.mean);
   add_numbers(metadata, "deviation", card.normalisation.deviation);
-  metadata.emplace_back("input", text_of(Json(card.model.input)));
+  metadata.emplace_back("input", card_text(Json(card.model.input)));
   metadata.emplace_back("layers", layers_json(card.model.layers));
   metadata.emplace_back("loss", loss_kind_name(card.model.loss));
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
-  metadata.emplace_back("data_format", format_name(card.data));
+  metadata.emplace_back("data_format", format_in_model(card.data));
   add_names(metadata, "features", card.feature_names);
   add_names(metadata, "classes", card.class_names);
-  if (!card.data.label_column.empty()) metadata.emplace_back("label", card.data.label_column);
-  add_names(metadata, "targets", card.data.target_columns);
-  add_names(metadata, "ignore", card.data.ignored_columns);
-  add_series(metadata, card.data.series);
-  add_reading(metadata, card.data);
-  add_table(metadata, card.data);
-  add_media(metadata, card.data);
+  add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
   add_numbers(metadata, "target_deviation", card.target_normalisation.deviation);
   add_numbers(metadata, "missing", card.missing_values());
@@ -537,7 +301,6 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   if (describes_model(metadata)) {
     read_model(reader, card.model);
     read_data(reader, card);
-    if (auto read = read_media(metadata, card.data); !read) reader.refuse(read.error());
   } else if (known != nullptr) {
     card = *known;
   } else {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
+#include "core/data/keys.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/sound/log_mel.hpp"
@@ -119,7 +120,7 @@ Truth draw(const Format& format, Rng& rng) {
   if (format.supports("missing") && coin(rng)) spec.missing_codes = {std::to_string(kCode), "-1"};
   if (format.supports("time") && coin(rng)) spec.series.time_features = {TimeFeature::Hour};
   if (format.supports("sound")) spec.media.sound = {0.072, 0, 1000, 1, true};
-  spec.gathers_classes = format.supports("gather") && coin(rng);
+  spec.gathers_classes = format.has_class_names() && coin(rng);
   const std::size_t columns = kWidth + 2 * spec.series.time_features.size();
   spec.input = {1, 1, columns};
   if (!format.supports("window") || coin(rng)) return truth;
@@ -159,6 +160,14 @@ void check_samples(const Truth& truth, const Disk& disk, Rng& rng) {
   CHECK(same_values(streamed.values, expected));
 }
 
+/// A format with more keys has more cases.
+std::uint64_t seeds_for(const Format& format) {
+  std::uint64_t seeds = 30;
+  for (const DataKey& key : data_keys())
+    if (!key.formats.empty() && key.is_for(format.name)) seeds += 20;
+  return seeds;
+}
+
 TEST_CASE("every format gives training and predictions the samples that were written", "[input]") {
   const std::map<std::string_view, Disk (*)(const Truth&, Rng&)> writers{{"csv", write_csv},
                                                                          {"npy", write_npy},
@@ -166,7 +175,7 @@ TEST_CASE("every format gives training and predictions the samples that were wri
                                                                          {"images", write_images},
                                                                          {"audio", write_audio}};
   for (const Format& format : formats())
-    for (std::uint64_t seed = 0; seed < 10 + 20 * format.keys.size(); ++seed) {
+    for (std::uint64_t seed = 0; seed < seeds_for(format); ++seed) {
       INFO(format.name << ", seed " << seed);
       REQUIRE(writers.contains(format.name));
       Rng rng(seed);

@@ -6,6 +6,7 @@
 
 #include "core/base/random.hpp"
 #include "core/job/job.hpp"
+#include "core/job/job_keys.hpp"
 #include "tests/core/config/source_tree.hpp"
 #include "tests/core/job/some_jobs.hpp"
 #include "tests/support/catch.hpp"
@@ -202,10 +203,32 @@ TEST_CASE("the sample is shipped as jobs/sample.toml and has the defaults for ne
   defaults.model = job.model;
   defaults.distribution = Distribution::Auto;
   CHECK(job == defaults);
+  // Otherwise boards would send the counts of their classes.
+  CHECK(job.distribution_follows);
+}
+
+TEST_CASE("the sample has every key, and the research keys last under their heading",
+          "[core][job]") {
+  const std::string sample = sample_job();
+  const std::size_t heading = sample.find("Research keys");
+  REQUIRE(heading != std::string::npos);
+  for (const auto& key : job_keys().keys()) {
+    const std::string& path = key.info.path;
+    INFO(path);
+    const std::size_t dot = path.find('.');
+    const bool top = dot == std::string::npos;
+    const std::size_t table = top ? 0 : sample.find("\n[" + path.substr(0, dot) + "]\n");
+    const std::string line = path.substr(top ? 0 : dot + 1) + " = ";
+    const std::size_t at =
+        std::min(sample.find("\n" + line, table), sample.find("\n# " + line, table));
+    REQUIRE(at != std::string::npos);
+    CHECK((at > heading) == key.info.research);
+  }
 }
 
 TEST_CASE("the documentation lists the job's keys and layers as they are", "[core][job]") {
   CHECK(test::documented("job") == job_key_markdown());
+  CHECK(test::documented("research") == job_keys().markdown(true));
   CHECK(test::documented("layer") == layer_markdown());
 }
 

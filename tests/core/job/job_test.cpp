@@ -396,8 +396,8 @@ TEST_CASE("targets and ignored columns must fit the loss and the format", "[core
                       "jobs/x.toml:5: data.targets: is given, but only model.loss = "
                       "\"mean_squared_error\" predicts targets: leave it out");
   check_contradiction("data.ignore = [\"a\"]\n",
-                      "jobs/x.toml:5: data.ignore: is given, but only data.format = \"csv\" has "
-                      "columns to ignore: leave it out");
+                      "jobs/x.toml:5: data.ignore: is given, but only data.format = \"csv\" uses "
+                      "it: leave it out");
 }
 
 TEST_CASE("a rate's value is needed by fixed and cosine, optional for inverse_sqrt, else refused",

@@ -86,7 +86,8 @@ TEST_CASE("a model file has the settings of its sounds", "[core][predict][sound]
   model.card.data.media.sound.bands = 6;
   CHECK(has_text(check_for_onnx(model.card).error().message, "do not take the 54 features"));
   model.card.data.media.sound.rate = 1;
-  CHECK(has_text(read_model_file(model_file_of(model)).error().message, "sound: has missing or"));
+  CHECK(has_text(read_model_file(model_file_of(model)).error().message,
+                 "sound.rate: is not an integer from 1000 to 96000"));
 }
 
 TEST_CASE("predict prints the start of each clip", "[core][predict][sound]") {

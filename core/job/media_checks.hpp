@@ -2,18 +2,10 @@
 
 #include <string>
 
-#include "core/config/key_table.hpp"
+#include "core/config/key_info.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {
-
-/// data.sound.
-void add_sound_key(config::KeyTable<Job>& keys);
-/// model.backbone and its settings.
-void add_backbone_keys(config::KeyTable<Job>& keys);
-
-/// The value of data.sound in TOML.
-std::string sound_text(const SoundSpec& sound);
 
 /// Reports keys for sounds or backbones that contradict others.
 void check_media(const Job& job, const config::Given& given, config::Problems& problems);

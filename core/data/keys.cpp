@@ -1,0 +1,318 @@
+#include "core/data/keys.hpp"
+
+#include <algorithm>
+
+#include "core/base/check.hpp"
+#include "core/data/media_words.hpp"
+
+namespace signet {
+namespace keys_detail {
+
+/// The order of these rows is that of the canonical text, and must not change.
+std::vector<DataKey> make_keys() {
+  using namespace key_type;
+  using enum DataKey::Written;
+  return {
+      {.path = "data.format",
+       .type = Word{&DataSpec::format,
+                    {{"idx", "idx"},
+                     {"csv", "csv"},
+                     {"npy", "npy"},
+                     {"images", "images"},
+                     {"audio", "audio"}}},
+       .help = "Format of the data files on all boards.",
+       .written = Always,
+       .in_model = false},
+      {.path = "data.label",
+       .type = Text{&DataSpec::label_column,
+                    {"\"\" or a column's name of at most 256 bytes",
+                     [](std::string_view text) { return text.size() <= 256; }}},
+       .formats = {"csv"},
+       .help = "Column that holds the label, if there are classes.",
+       .example = R"("species")",
+       .written = Always},
+      {.path = "data.targets",
+       .type = Texts{&DataSpec::target_columns},
+       .formats = {"csv", "npy"},
+       .help = "Columns to predict with the loss mean_squared_error; for arrays, a name for each "
+               "target.",
+       .example = R"(["temperature"])",
+       .written = Always},
+      {.path = "data.ignore",
+       .type = Texts{&DataSpec::ignored_columns},
+       .formats = {"csv"},
+       .help = "Columns that are neither features nor labels.",
+       .example = R"(["timestamp"])",
+       .written = Always},
+      {.path = "data.features",
+       .type = Texts{&DataSpec::feature_columns},
+       .formats = {"csv"},
+       .help = "Input columns; by default, all columns that have no other role.",
+       .example = R"(["celsius", "pascal"])",
+       .in_model = false},
+      {.path = "data.missing",
+       .type = Texts{.field = &DataSpec::missing_codes,
+                     .limit = {"each of 1 to 256 bytes"},
+                     .accepts_numbers = true},
+       .formats = {"csv", "npy"},
+       .help = "Values that mean \"missing\", besides an empty field, NA and similar texts.",
+       .example = R"(["-200", "999.9"])",
+       .model_name = "missing_codes"},
+      {.path = "data.bad_lines",
+       .type = Number{&DataSpec::unreadable_max, 0, 1},
+       .formats = {"csv", "images", "audio"},
+       .help = "Maximum fraction of unreadable lines or files that a board skips; above it, "
+               "loading fails.",
+       .example = "0.01",
+       .may_change = true},
+      {.path = "data.channels",
+       .type = Word{&DataSpec::channels_last, {{"first", false}, {"last", true}}},
+       .formats = {"npy"},
+       .help = "Whether the files' samples are [channels, height, width] or [height, width, "
+               "channels].",
+       .example = R"("last")"},
+      {.path = "data.outliers",
+       .type = Word{&DataSpec::outliers,
+                    {{"auto", OutlierRule::Auto},
+                     {"replace", OutlierRule::Replace},
+                     {"keep", OutlierRule::Keep}}},
+       .formats = {"csv", "npy"},
+       .help = "How to treat extreme outliers in the training data: replace clips them to the "
+               "range of the other values, keep leaves them unchanged, and auto keeps those that "
+               "may be rare events.",
+       .example = R"("keep")"},
+
+      {.path = "data.window",
+       .type = Table{},
+       .formats = {"csv", "npy"},
+       .help = "Sliding window: each sample has `rows` consecutive rows, and a new one starts "
+               "every `step` rows. model.input is then [features, rows].",
+       .example = "{ rows = 50, step = 10 }"},
+      {.path = "data.window.rows",
+       .type = Integer{&SeriesSpec::rows, 1, 65536, "rows"},
+       .written = Always,
+       .required = true},
+      {.path = "data.window.step",
+       .type = Integer{&SeriesSpec::step, 1, 65536, "rows"},
+       .written = Always},
+      {.path = "data.ahead",
+       .type = TimeSpan{&SeriesSpec::ahead_ms, &SeriesSpec::ahead_rows},
+       .formats = {"csv"},
+       .since = 2,
+       .changes_inputs = true,
+       .help = "Forecast horizon: predict the targets this long, or this many rows, after a "
+               "window's last row. Past values of the targets are also inputs.",
+       .example = R"("24h")"},
+      {.path = "data.group",
+       .type = Text{&SeriesSpec::group_column},
+       .formats = {"csv"},
+       .help = "Column that identifies the series of a row, such as the name of a machine: windows "
+               "never mix series.",
+       .example = R"("machine")"},
+      {.path = "data.gap_s",
+       .type =
+           Number{
+               .field = &SeriesSpec::gap_s, .low = 0, .high = 1e9, .unit = "s", .above_low = true},
+       .formats = {"csv"},
+       .help = "Maximum time between two rows of a window; a longer gap begins a new series. With "
+               "data.interval, also the longest time without readings that is filled with rows.",
+       .example = "5",
+       .default_text = "3 times the median interval"},
+      {.path = "data.time",
+       .type = Word{&SeriesSpec::time_features,
+                    {{"hour", TimeFeature::Hour}, {"weekday", TimeFeature::Weekday}}},
+       .formats = {"csv"},
+       .help = "Features derived from the rows' times, as written in the file: sine and cosine of "
+               "each.",
+       .example = R"(["hour", "weekday"])"},
+      {.path = "data.time_column",
+       .type = Texts{.field = &SeriesSpec::time_columns,
+                     .limit = {"one or two names of columns", nullptr},
+                     .single = Texts::Single::Written,
+                     .count_max = 2},
+       .formats = {"csv"},
+       .help = "Column with the times of the rows, or the columns of date and time of day; by "
+               "default they are found by their contents.",
+       .example = R"("timestamp")"},
+      // Other formats than csv ignore this key, and jobs that have it there must stay valid.
+      {.path = "data.dates",
+       .type = Word{&SeriesSpec::dates,
+                    {{"day_first", DateOrder::DayFirst}, {"month_first", DateOrder::MonthFirst}}},
+       .help = "Order of day and month in dates such as 05/06/2024; required to derive the weekday "
+               "from such dates (csv).",
+       .example = R"("day_first")"},
+
+      {.path = "data.categories",
+       .type = Categories{&TableSpec::categories},
+       .formats = {"csv"},
+       .since = 2,
+       .changes_inputs = true,
+       .help = "Categorical columns and their values, which are one-hot encoded. If only the "
+               "columns are listed, the values are collected from all boards before the run.",
+       .example = R"({ wind = ["N", "E", "S", "W"] })"},
+      {.path = "data.header",
+       .type = Texts{&TableSpec::header},
+       .formats = {"csv"},
+       .since = 2,
+       .help = "Names of all columns of files that have no header.",
+       .example = R"(["time", "celsius", "state"])"},
+      {.path = "data.label_from",
+       .type = Word{&TableSpec::label_from,
+                    {{"column", LabelSource::Column},
+                     {"file", LabelSource::File},
+                     {"folder", LabelSource::Folder}}},
+       .formats = {"csv"},
+       .since = 2,
+       .help = "Source of the labels: the column data.label, the file name (walk_01.csv) or the "
+               "folder name.",
+       .example = R"("file")"},
+      {.path = "data.interval",
+       .type = TimeSpan{&TableSpec::interval_ms},
+       .formats = {"csv"},
+       .since = 2,
+       .changes_inputs = true,
+       .help = "Combine the readings in each interval of this length into one row. A long table "
+               "(one line per reading) gets one column per sensor.",
+       .example = R"("5min")"},
+      {.path = "data.sensor_column",
+       .type = Texts{.field = &TableSpec::sensor_columns, .single = Texts::Single::Accepted},
+       .formats = {"csv"},
+       .since = 2,
+       .help = "Column of a long table that names the sensor, or several columns whose values are "
+               "joined with dots; by default found by its name.",
+       .example = R"("device")"},
+      {.path = "data.value_column",
+       .type = Text{&TableSpec::value_column},
+       .formats = {"csv"},
+       .since = 2,
+       .help = "Column of a long table with the value of a reading; by default found by its name.",
+       .example = R"("measured")"},
+
+      {.path = "data.sound",
+       .type = Table{},
+       .formats = {"audio"},
+       .since = 2,
+       .help = "Clip length (seconds), time between clip starts (step_s), sample rate (rate) and "
+               "number of mel bands (bands); see docs/sound.md.",
+       .example = "{ seconds = 2, rate = 8000 }",
+       .written = WithItsFormats},
+      {.path = "data.sound.seconds",
+       .type = Number{&SoundSpec::seconds, kClipMinS, kClipMaxS, "s"},
+       .written = Always},
+      {.path = "data.sound.step_s",
+       .type = Number{&SoundSpec::step_s, kClipStepMinS, kClipStepMaxS, "s"},
+       .default_text = "seconds"},
+      {.path = "data.sound.rate",
+       .type = Integer{&SoundSpec::rate, kSoundRateMin, kSoundRateMax, "Hz"},
+       .written = Always},
+      {.path = "data.sound.bands",
+       .type = Integer{&SoundSpec::bands, 1, kBandsMax, "bands"},
+       .written = Always},
+      {.path = "data.sound.loudness",
+       .type = Word{&SoundSpec::keeps_loudness,
+                    {{kLoudnessWords[0], false}, {kLoudnessWords[1], true}}},
+       .written = Always},
+
+      {.path = "model.backbone",
+       .type = Text{&MediaSpec::backbone_path,
+                    {"a path of at most 4000 bytes",
+                     [](std::string_view text) { return text.size() <= 4000; }}},
+       .formats = {"images"},
+       .since = 2,
+       .help = "Pretrained network (.onnx) that turns each photo into input features; see "
+               "docs/photos.md. The path is relative to the job file. Agents get the file from the "
+               "coordinator.",
+       .example = R"("mobilenet.onnx")",
+       .in_model = false},
+      {.path = "model.backbone_input",
+       .type = Integers{&MediaSpec::backbone_input, 1, kBackboneSideMax,
+                        "[3, height, width] for colour, or [1, height, width] for grey pictures",
+                        [](std::span<const std::size_t> sizes) {
+                          return sizes.size() == 3 && (sizes[0] == 1 || sizes[0] == 3);
+                        }},
+       .since = 2,
+       .help = "Size to which photos are scaled for the backbone.",
+       .example = "[3, 160, 160]",
+       .default_text = "from the backbone file, else [3, 224, 224]",
+       .in_model = false},
+      {.path = "model.backbone_pixels",
+       .type = Word{&MediaSpec::backbone_pixels,
+                    {{kPixelScaleWords[0], PixelScale::Imagenet},
+                     {kPixelScaleWords[1], PixelScale::Symmetric},
+                     {kPixelScaleWords[2], PixelScale::Unit},
+                     {kPixelScaleWords[3], PixelScale::Raw}}},
+       .since = 2,
+       .help = "Pixel scaling that the backbone was trained with.",
+       .example = R"("-1 to 1")",
+       .default_text = "imagenet, or -1 to 1 for a network from TensorFlow",
+       .in_model = false},
+      {.path = "model.backbone_digest",
+       .type = Text{&MediaSpec::backbone_digest,
+                    {"16 hexadecimal digits",
+                     [](std::string_view text) {
+                       return text.size() == 16 &&
+                              text.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+                     }}},
+       .since = 2,
+       .help = "Expected digest of the backbone file; it is saved with the run.",
+       .example = R"("0123456789abcdef")",
+       .default_text = "computed from the file",
+       .in_model = false},
+  };
+}
+
+/// Tells whether a key has different values in two specs.
+struct Differs {
+  const DataKey& key;
+  const DataSpec &a, &b;
+
+  template <typename Type>
+  bool operator()(const Type& type) const {
+    return type.field.in(a) != type.field.in(b);
+  }
+  bool operator()(const key_type::Word& word) const { return word.chosen(a) != word.chosen(b); }
+  bool operator()(const key_type::TimeSpan& span) const {
+    return span.ms.in(a) != span.ms.in(b) || (span.rows && span.rows->in(a) != span.rows->in(b));
+  }
+  bool operator()(const key_type::Table& /*table*/) const {
+    return std::ranges::any_of(key.members(), [this](const DataKey* member) {
+      return std::visit(Differs{*member, a, b}, member->type);
+    });
+  }
+};
+
+}  // namespace keys_detail
+
+std::vector<const DataKey*> DataKey::members() const {
+  std::vector<const DataKey*> found;
+  for (const DataKey& key : data_keys())
+    if (key.path.substr(0, key.path.rfind('.')) == path) found.push_back(&key);
+  return found;
+}
+
+bool DataKey::is_for(std::string_view format) const {
+  return formats.empty() || std::ranges::count(formats, format) > 0;
+}
+
+bool DataKey::is_set(const DataSpec& data) const {
+  static const DataSpec defaults{};
+  return std::visit(keys_detail::Differs{*this, data, defaults}, type);
+}
+
+bool DataKey::is_written(const DataSpec& data) const {
+  if (written == Written::WithItsFormats) return is_for(data.format);
+  return written == Written::Always || is_set(data);
+}
+
+std::span<const DataKey> data_keys() {
+  static const std::vector<DataKey> keys = keys_detail::make_keys();
+  return keys;
+}
+
+const DataKey& data_key(std::string_view name) {
+  const auto found = std::ranges::find(data_keys(), name, &DataKey::name);
+  SIGNET_CHECK(found != data_keys().end(), std::string(name));
+  return *found;
+}
+
+}  // namespace signet

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <string>
+
+#include "core/data/spec.hpp"
+#include "core/model/file/card_reader.hpp"
+#include "core/model/file/safetensors.hpp"
+
+namespace signet {
+
+/// The value of "data_format".
+std::string format_in_model(const DataSpec& data);
+
+/// Adds the other keys of data_keys(), if they are set. The backbone's file is a tensor.
+void add_data_settings(Metadata& metadata, DataSpec data);
+
+/// Reads what both functions write.
+void read_data_settings(CardReader& reader, DataSpec& data);
+
+}  // namespace signet
