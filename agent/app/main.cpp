@@ -19,6 +19,7 @@
 #include "agent/join/join.hpp"
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
+#include "core/data/holdout_warning.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -88,20 +89,11 @@ std::size_t threads_of(const AgentConfig& config) {
   return config.threads > 0 ? config.threads : processors > 2 ? processors - 1 : 1;
 }
 
-void warn_of_odd_holdout(const Dataset& data, double share) {
-  const std::size_t held = split_holdout(data, share).held.size();
-  const double ratio = static_cast<double>(held) / (share * static_cast<double>(data.size()));
-  if (ratio < 0.5 || ratio > 2)
-    log_warning(
-        "{} of {} samples are held out, far from evaluate.holdout = {}, because there are few "
-        "distinct samples; collect more data, or give the coordinator test data",
-        held, data.size(), share);
-}
-
 Result<Learner> plain_learner(const Job& job, const std::string& name, BoardData& kept) {
   auto data = kept.load(job.data);
   if (!data) return data.error();
-  if (job.evaluate.holdout) warn_of_odd_holdout(**data, *job.evaluate.holdout);
+  const std::string warning = holdout_warning(**data, job.evaluate.holdout.value_or(0));
+  if (!warning.empty()) log_warning("{}", warning);
   return Learner::create(job, name, std::move(*data));
 }
 

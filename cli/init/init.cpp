@@ -14,6 +14,7 @@
 #include "coordinator/control/words.hpp"
 #include "core/config/text.hpp"
 #include "core/data/holdout.hpp"
+#include "core/data/holdout_warning.hpp"
 #include "core/data/media_words.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
@@ -126,6 +127,8 @@ Status check_table(const InitCommand& command, const Job& job, const DataFiles& 
       fmt::format("{}, of which {} are held out", counted(data->size(), "sample"), held));
   note_rare_class(*data, findings);
   for (const std::string& line : reservations(data->notes())) findings.warnings.push_back(line);
+  const std::string odd_share = holdout_warning(*data, job.evaluate.holdout.value_or(0));
+  if (!odd_share.empty()) findings.warnings.push_back(odd_share);
   if (held < kGroupMin)
     findings.warnings.push_back(fmt::format(
         "a board needs at least {} held-out samples to report a result; collect more data, raise "

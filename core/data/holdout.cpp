@@ -10,7 +10,9 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/data/array.hpp"
 #include "core/data/error_counts.hpp"
+#include "core/data/holdout_warning.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -79,21 +81,32 @@ std::size_t length_of(const Dataset& windows) {
   return windows.features_count() / windows.columns_count();
 }
 
+/// The hash of each row with the 15 before it, because single rows of switches have few values.
+std::vector<std::uint64_t> recent_hashes(const Dataset& rows) {
+  std::vector<std::uint64_t> hashes = hashes_of(rows);
+  std::uint64_t recent = 0;
+  for (std::uint64_t& hash : hashes) {
+    recent = (recent << 4U) + hash;
+    hash = mix(recent, kHoldoutCoin);
+  }
+  return hashes;
+}
+
+/// The mean number of rows of a section, for windows of `length` rows.
+std::size_t section_rows(std::size_t length) {
+  return 8 * length;
+}
+
 /// Windows share rows with their neighbours, so whole sections of rows are held out. A section
 /// begins at a row selected by its hash, and the same hash decides whether it is held out.
 /// Therefore, adding rows at the end or deleting rows at the beginning does not change the choice.
 /// Rows before the first section are used for training.
 std::vector<bool> held_stretches(const Dataset& rows, std::uint64_t bound, std::size_t length) {
-  constexpr std::size_t windows_each = 8;
   std::vector<bool> held;
   bool side = false;
-  const std::vector<std::uint64_t> hashes = hashes_of(rows);
-  std::uint64_t recent = 0;
-  for (std::size_t row = 0; row < hashes.size(); ++row) {
-    // The hash covers the last 16 rows, because single rows of switches have few values.
-    recent = (recent << 4U) + hashes[row];
-    const std::uint64_t hash = mix(recent, kHoldoutCoin);
-    if (row >= 15 && mix(hash, kStretchCoin) % (windows_each * length) == 0) side = hash < bound;
+  for (const std::uint64_t hash : recent_hashes(rows)) {
+    if (held.size() >= 15 && mix(hash, kStretchCoin) % section_rows(length) == 0)
+      side = hash < bound;
     held.push_back(side);
   }
   return held;
@@ -114,6 +127,25 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
     if (periods[i].last < limit) split.training.push_back(i);
   }
   return split.training.empty() ? HoldoutSplit() : split;
+}
+
+/// Why the share of held-out samples is far from the one requested, and what may help.
+std::string cause_of_odd_share(const Dataset& data) {
+  if (!data.periods().empty())
+    return "a forecast holds out its newest samples, and these data cover too short a time; "
+           "collect more data";
+  const Dataset* rows = data.window_rows();
+  std::vector<std::uint64_t> hashes = rows == nullptr ? hashes_of(data) : recent_hashes(*rows);
+  std::ranges::sort(hashes);
+  const auto repeated = hashes.end() - std::unique(hashes.begin(), hashes.end());
+  if (repeated > std::ssize(hashes) / 2)
+    return "most samples repeat others, and equal samples are held out together; collect more "
+           "varied data";
+  if (rows == nullptr) return "each is chosen at random, and there are few; collect more data";
+  const std::size_t section = section_rows(length_of(data));
+  return "windows overlap, so whole sections of about " + std::to_string(section) +
+         " rows are chosen at random, and " + std::to_string(rows->size()) +
+         " rows are too few for an even choice; collect more data, set fewer data.window.rows";
 }
 
 Error untrue(const char* what) {
@@ -143,6 +175,15 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
   if (split.training.empty()) split.held.clear();
   if (split.held.empty()) split.training.clear();
   return split;
+}
+
+std::string holdout_warning(const Dataset& data, double share) {
+  const std::size_t held = split_holdout(data, share).held.size();
+  const double wanted = share * static_cast<double>(data.size());
+  if (2 * static_cast<double>(held) >= wanted && static_cast<double>(held) <= 2 * wanted) return "";
+  return std::to_string(held) + " of " + std::to_string(data.size()) +
+         " samples are held out, far from evaluate.holdout = " + value_text(share) + ", because " +
+         cause_of_odd_share(data) + ", or give the coordinator test data";
 }
 
 void HoldoutSums::count_classes(std::size_t classes) {

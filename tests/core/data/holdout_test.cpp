@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/random.hpp"
+#include "core/data/holdout_warning.hpp"
 #include "core/data/sampler.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"
@@ -139,6 +140,42 @@ TEST_CASE("windows of switches are held out, whatever the order of the columns",
   order.columns = {"fan", "pump"};
   REQUIRE(data.align(order));
   CHECK(split_holdout(data, 0.2).held == held);
+}
+
+TEST_CASE("a held-out share far from the requested one is explained by its cause", "[core][data]") {
+  const auto windows = [](const std::vector<int>& kinds, std::vector<SamplePeriod> periods = {}) {
+    std::vector<std::uint32_t> starts(kinds.size() - 15);
+    std::iota(starts.begin(), starts.end(), 0U);
+    return Dataset::windows(rows(kinds), 16, starts, {holdout_test::kWidth, 1, 16}, "",
+                            std::move(periods));
+  };
+  const auto has = [](const std::string& warning, const char* part) {
+    return warning.find(part) != std::string::npos;
+  };
+  // 1,500 different rows have about 12 sections, so the share varies widely between data sets.
+  std::size_t warned = 0;
+  for (int first = 0; first < 60'000; first += 1500) {
+    std::vector<int> kinds(1500);
+    std::iota(kinds.begin(), kinds.end(), first);
+    const std::size_t held = split_holdout(windows(kinds), 0.2).held.size();
+    const std::string expected =
+        std::to_string(held) +
+        " of 1485 samples are held out, far from evaluate.holdout = 0.2, because windows overlap, "
+        "so whole sections of about 128 rows are chosen at random, and 1500 rows are too few for "
+        "an even choice; collect more data, set fewer data.window.rows, or give the coordinator "
+        "test data";
+    const bool far = held < 149 || held > 594;
+    CHECK(holdout_warning(windows(kinds), 0.2) == (far ? expected : ""));
+    warned += far ? 1 : 0;
+  }
+  CHECK(warned > 0);
+  CHECK(holdout_warning(windows(kinds_to(60'000)), 0.2).empty());
+  CHECK(holdout_warning(rows(kinds_to(100)), 0).empty());
+  const std::vector<int> constant(1500, 7);
+  CHECK(has(holdout_warning(rows(constant), 0.2), "most samples repeat others"));
+  CHECK(has(holdout_warning(windows(constant), 0.2), "most samples repeat others"));
+  CHECK(has(holdout_warning(rows(kinds_to(2)), 0.01), "at random, and there are few"));
+  CHECK(has(holdout_warning(windows(kinds_to(17), {{0, 16}, {1, 17}}), 0.5), "too short a time"));
 }
 
 TEST_CASE("a sampler that draws among some samples draws each of them once a pass",
