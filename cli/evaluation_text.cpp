@@ -10,7 +10,7 @@
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "core/predict/prediction_text.hpp"
 
 namespace signet {
@@ -23,7 +23,7 @@ using Row = std::vector<std::string>;
 constexpr std::size_t kMatrixMax = 20;
 
 std::string class_name(const ModelCard& card, std::size_t index) {
-  return config::printable(name_or_number(card.class_names, index));
+  return printable(name_or_number(card.class_names, index));
 }
 
 /// Columns have the width of their longest cell; all except the first are right-aligned.
@@ -49,7 +49,7 @@ std::string worst_row(const std::optional<WorstPart>& worst) {
   const std::string result = worst->accuracy ? fmt::format("{:.2f} %", 100 * *worst->accuracy)
                                              : fmt::format("loss {:.4g}", worst->loss);
   return table_row(worst->path.ends_with('/') ? "worst folder" : "worst file",
-                   fmt::format("{}  ({}, {} sample{})", result, config::printable(worst->path),
+                   fmt::format("{}  ({}, {} sample{})", result, printable(worst->path),
                                worst->samples, worst->samples == 1 ? "" : "s"));
 }
 
@@ -93,7 +93,7 @@ std::string targets_table(const ModelCard& card, const Evaluation& e) {
   std::vector<Row> rows{{"TARGET", "MEAN ERROR", "RMS ERROR", "WORST", "OF SAMPLE", "R2"}};
   for (std::size_t i = 0; i < e.targets.size(); ++i) {
     const TargetErrors& t = e.targets[i];
-    rows.push_back({config::printable(name_or_number(card.data.target_columns, i)),
+    rows.push_back({printable(name_or_number(card.data.target_columns, i)),
                     fmt::format("{:.4g}", t.mean), fmt::format("{:.4g}", t.root_mean_square),
                     fmt::format("{:.4g}", t.worst), std::to_string(t.worst_sample),
                     fmt::format("{:.4f}", t.explained)});

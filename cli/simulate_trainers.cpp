@@ -62,12 +62,14 @@ class BoardTrainer final : public Trainer {
 
  private:
   void await() const {
-    for (int looks = 1; !asks_->problem().empty(); ++looks) {
-      if (asks_->gave_up())
+    for (int looks = 1;; ++looks) {
+      const bool gave_up = asks_->gave_up();  // first: problem() then says why
+      const auto problem = asks_->problem();
+      if (!problem) return;
+      if (gave_up)
         end_with(ExitCode::TrainingFailed,
-                 "board " + std::to_string(board_) + ": " + asks_->problem());
-      if (looks % kLooksBeforeWord == 0)
-        log_warning("board {} waits: {}", board_, asks_->problem());
+                 "board " + std::to_string(board_) + ": " + problem->text);
+      if (looks % kLooksBeforeWord == 0) log_warning("board {} waits: {}", board_, problem->text);
       std::this_thread::sleep_for(kLookEvery);
     }
   }

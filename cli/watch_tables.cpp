@@ -12,8 +12,8 @@
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/run_results.hpp"
-#include "coordinator/control/words.hpp"
 #include "core/base/short_number.hpp"
+#include "core/base/text.hpp"
 #include "core/vote/data_likeness.hpp"
 
 namespace signet {

@@ -7,6 +7,7 @@
 #include <signet/trainer.hpp>
 
 #include "agent/external/trainer_message.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/local_socket.hpp"
 
@@ -70,7 +71,7 @@ Result<TrainerMessage> Session::receive() {
     if (stopped_ || connection_.closed()) return closed();
   if (!connection_.receive(bytes.subspan(1), steady_now() + kMessageMost)) return closed();
   auto message = read_header(header);
-  if (!message) return Error{message.error().kind, "the agent " + message.error().message};
+  if (!message) return with_prefix("the agent ", message.error());
   if (message->type != TrainerMessageType::Refused) return message;
   const auto why = receive_text(message->bytes);
   return why ? Error{ErrorKind::Mismatch, "the agent refuses this trainer: " + *why} : why.error();

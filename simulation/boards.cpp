@@ -7,6 +7,7 @@
 #include "agent/trainer/learner.hpp"
 #include "coordinator/round/data_terms.hpp"
 #include "core/base/check.hpp"
+#include "core/base/error.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
 #include "core/job/privacy_plan.hpp"
@@ -21,7 +22,7 @@ Result<Summaries> summaries_of(const Job& job, const SimulatedBoards& boards) {
   Summaries summaries;
   for (const SimulatedBoard& board : boards) {
     const auto learner = Learner::create(job, board.name, board.data);
-    if (!learner) return Error{learner.error().kind, board.name + ": " + learner.error().message};
+    if (!learner) return with_prefix(board.name + ": ", learner.error());
     summaries.emplace(board.name, rounded(learner->summary()));
   }
   return summaries;
@@ -84,9 +85,8 @@ Result<Normalisation> run_normalisation(const Job& job, const SimulatedBoards& b
   for (const auto& [name, summary] : *summaries) {
     auto fitting = fit_to_run(summary, terms);
     if (!fitting)
-      return Error{fitting.error().kind,
-                   name + (test != nullptr ? ", compared with the test data, " : " ") +
-                       fitting.error().message};
+      return with_prefix(name + (test != nullptr ? ", compared with the test data, " : " "),
+                         fitting.error());
     terms.classes.insert(terms.classes.end(), summary.classes.begin(), summary.classes.end());
     sort_classes(terms.classes);
     parts.push_back(*std::move(fitting));

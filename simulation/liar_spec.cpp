@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "simulation/number_in.hpp"
 
@@ -30,7 +31,7 @@ Result<LiarSpec> parse_liars(std::string_view text) {
     for (const auto& [name, kind] : kLies)
       if (text.substr(colon + 1) == name) return LiarSpec{*share, kind};
   return Error{ErrorKind::Malformed,
-               "is " + config::quoted(text) +
+               "is " + quoted_text(text) +
                    "; expected SHARE:KIND with a share of the agents from 0 to 1 and one of flip, "
                    "random, constant, collude, bias, reverse, boast, such as 0.33:flip"};
 }

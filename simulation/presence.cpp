@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "simulation/number_in.hpp"
 
 namespace signet {
@@ -24,7 +24,7 @@ Result<double> parse_presence(std::string_view text) {
   const auto share = number_in<double>(text);
   if (share && *share >= kShareMin && *share <= 1) return *share;
   return Error{ErrorKind::Malformed,
-               "is " + config::quoted(text) +
+               "is " + quoted_text(text) +
                    "; expected the share of the rounds in which each board takes part, 0.001 to 1, "
                    "such as 0.33"};
 }
@@ -37,7 +37,7 @@ Result<RoundRange> parse_away(std::string_view text) {
     if (first && last && *first <= *last) return RoundRange{*first, *last};
   }
   return Error{ErrorKind::Malformed,
-               "is " + config::quoted(text) +
+               "is " + quoted_text(text) +
                    "; expected FROM-TO, the first and the last round without the first board, such "
                    "as 17-51"};
 }

@@ -6,6 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/model/network.hpp"
 #include "core/rules/table.hpp"
 

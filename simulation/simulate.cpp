@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/accuracy.hpp"
 #include "simulation/simulation.hpp"
 
@@ -176,7 +176,7 @@ Result<BatchRange> parse_batches(std::string_view text) {
     const auto low = batch_of(text.substr(0, dash)), high = batch_of(text.substr(dash + 1));
     if (low && high && *low <= *high) return BatchRange{*low, *high};
   }
-  return Error{ErrorKind::Malformed, "is " + config::quoted(text) +
+  return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
                                          "; expected LOW-HIGH with 1 to 65536 samples, the smaller "
                                          "number first, such as 8-256"};
 }

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/random.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/sampler.hpp"
 #include "simulation/number_in.hpp"
@@ -23,7 +24,7 @@ constexpr std::size_t kFewestSamples = 10;  // minimum for an agent with the kin
 using Indices = std::vector<std::size_t>;
 
 Error refuse_split(std::string_view text) {
-  return {ErrorKind::Malformed, "is " + config::quoted(text) +
+  return {ErrorKind::Malformed, "is " + quoted_text(text) +
                                     "; allowed: equal, dirichlet:ALPHA with ALPHA from 1e-6 to 1e6 "
                                     "(small is unequal, for example dirichlet:0.1), classes:COUNT "
                                     "with 1 to 65536 classes per agent (for example classes:1)"};

@@ -19,6 +19,7 @@
 #include "agent/join/join.hpp"
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
+#include "core/base/error.hpp"
 #include "core/data/holdout_warning.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
@@ -72,9 +73,10 @@ Result<std::unique_ptr<Trainer>> external_trainer(const Job& job, const std::str
                                                   const std::string& command,
                                                   const std::string& socket, Waker& waker) {
   if (socket.empty() && command.empty())
-    return Error{ErrorKind::Missing,
-                 "trainer.socket: is not set, but the job's model is external; give --trainer "
-                 "COMMAND, or set socket in [trainer] of the configuration file"};
+    return make_error(
+        ErrorKind::Missing, "trainer.socket: is not set, but the job's model is external",
+        "give --trainer COMMAND, or set socket in [trainer] of the configuration file",
+        Cause::NoTrainerSocket);
   const std::string own = socket.empty() ? private_socket_path("trainer") : "";
   auto made =
       ExternalTrainer::create(job, name, own.empty() ? socket : own, [&waker] { waker.wake(); });
@@ -111,10 +113,9 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (!command.empty())
       log_warning("--trainer is not used: the model of job '{}' is not external", job.name);
     if (!has_data)
-      return Error{
-          ErrorKind::Missing,
-          "data.path: is not set, but this job trains on the board's data; set path in [data] "
-          "of the configuration file, or give --data"};
+      return make_error(
+          ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
+          "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
     auto learner = job.privacy.enabled()
                        ? privacy.make_learner(
                              job, name, [&](const DataSpec& spec) { return kept->load(spec); })
@@ -197,8 +198,8 @@ Status check_data(const AgentConfig& config) {
   if (config.data_path.empty() || exists(config.data_path) ||
       stands_for_files(config.data_path, list_folder))
     return {};
-  return Error{ErrorKind::Missing, "data.path: there is no " + config.data_path +
-                                       "; give the folder or file of this board's data"};
+  return make_error(ErrorKind::Missing, "data.path: there is no " + config.data_path,
+                    "give the folder or file of this board's data");
 }
 
 ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/error.hpp"
 #include "core/base/name.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
@@ -156,25 +157,27 @@ std::string name_from_host(std::string_view host) {
 
 Status check_encryption(const AgentConfig& config) {
   using config::EncryptionMode;
-  const auto mismatch = [](const std::string& what) { return Error{ErrorKind::Mismatch, what}; };
+  const auto mismatch = [](const std::string& what, std::string_view remedy) {
+    return make_error(ErrorKind::Mismatch, what, remedy);
+  };
   if (looks_for_coordinator(config.coordinator) &&
       (config.server_key.empty() || config.encryption == EncryptionMode::Off))
-    return mismatch(
-        "coordinator: mdns needs server_key, but there are no keys; get them with `signet-agent "
-        "join TOKEN`, or give an address");
+    return mismatch("coordinator: mdns needs server_key, but there are no keys",
+                    "get them with `signet-agent "
+                    "join TOKEN`, or give an address");
   if (config.encryption == EncryptionMode::Off) return {};
   if (config.server_key.empty() != config.key_file.empty())
-    return mismatch(
-        "server_key and key_file: must be set together; `signet-agent join TOKEN` sets both");
+    return mismatch("server_key and key_file: must be set together",
+                    "`signet-agent join TOKEN` sets both");
   if (!config.server_key.empty()) return {};
   if (config.encryption == EncryptionMode::On)
-    return mismatch(
-        "encryption: is on, but there are no keys; get them with `signet-agent join TOKEN`");
+    return mismatch("encryption: is on, but there are no keys",
+                    "get them with `signet-agent join TOKEN`");
   for (const auto address : config::split_addresses(config.coordinator))
     if (!config::is_loopback(address))
       return mismatch(
-          "coordinator: " + std::string(address) +
-          " is another machine, but there are no keys; get them with `signet-agent join TOKEN`, or "
+          "coordinator: " + std::string(address) + " is another machine, but there are no keys",
+          "get them with `signet-agent join TOKEN`, or "
           "set encryption = \"off\" (--encryption off) in a trusted network");
   return {};
 }

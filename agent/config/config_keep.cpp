@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace agent_keep_keys {
@@ -38,7 +39,7 @@ std::string age_text(Duration age) {
   const bool days = age % kUnits[1].length == Duration::zero();
   const Unit& unit = kUnits[days ? 1 : 0];
   const auto count = age / unit.length;
-  return std::to_string(count) + " " + std::string(unit.name) + (count == 1 ? "" : "s");
+  return counted(static_cast<std::uint64_t>(count), unit.name);
 }
 
 void read_keep(AgentConfig& config, const Value& value, const Place& place) {
@@ -50,7 +51,7 @@ void read_keep(AgentConfig& config, const Value& value, const Place& place) {
   } else if (const auto age = parse_age(*text)) {
     config.keep.age = *age;
   } else {
-    place.refuse("is " + config::quoted(*text) +
+    place.refuse("is " + quoted_text(*text) +
                  "; allowed: an age such as \"90 days\", \"12 hours\" or \"2 weeks\", or a number "
                  "of samples");
   }

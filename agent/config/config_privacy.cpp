@@ -1,4 +1,5 @@
 #include "agent/config/config_keys.hpp"
+#include "core/base/error.hpp"
 
 namespace signet {
 
@@ -22,13 +23,15 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
 Status check_budget(const AgentConfig& config) {
   if (!config.privacy.epsilon_max) return {};
   if (!config.shard.empty())
-    return Error{ErrorKind::Mismatch,
-                 "data.shard: conflicts with privacy.epsilon_max, because one row more would move "
-                 "all later rows to other shards; give each board its own files"};
+    return make_error(ErrorKind::Mismatch,
+                      "data.shard: conflicts with privacy.epsilon_max, because one row more would "
+                      "move all later rows to other shards",
+                      "give each board its own files");
   if (config.keep.samples > 0)
-    return Error{ErrorKind::Mismatch,
-                 "data.keep: a number of samples conflicts with privacy.epsilon_max, because one "
-                 "sample would displace another; give an age, such as \"90 days\""};
+    return make_error(ErrorKind::Mismatch,
+                      "data.keep: a number of samples conflicts with privacy.epsilon_max, because "
+                      "one sample would displace another",
+                      "give an age, such as \"90 days\"");
   return {};
 }
 

@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace agent_rename_key {
@@ -19,7 +20,7 @@ void read_renamed(AgentConfig& config, const Value& value, const Place& place) {
                         "; expected a table such as { CO2_ppm = \"co2\" }");
   config.renamed.clear();
   for (const config::Entry& entry : *table) {
-    const Place inside{place.problems, place.path + "." + config::printable(entry.key), entry.line};
+    const Place inside{place.problems, place.path + "." + printable(entry.key), entry.line};
     if (std::holds_alternative<config::Table>(entry.value.data)) {
       inside.refuse(R"(is a table; quote names that contain dots: { "sensor.co2" = "co2" })");
     } else if (const auto name = config::read_text(entry.value, rule, inside)) {

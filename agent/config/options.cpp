@@ -7,6 +7,7 @@
 #include <CLI/CLI.hpp>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/error.hpp"
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/daemon_keys.hpp"
@@ -254,12 +255,10 @@ Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptio
   if (const auto valid = agent_options_detail::apply(options, merged); !valid) return valid.error();
   const bool trained_elsewhere = !options.trainer_command.empty() || !merged.trainer_socket.empty();
   if (merged.data_path.empty() && !trained_elsewhere)
-    return Error{
-        ErrorKind::Missing,
-        options.config_file
-            ? "data.path: is not set; give --data DIR or set path in [data] of the configuration "
-              "file"
-            : "data.path: is not set; give --data DIR, or a configuration file with --config FILE"};
+    return make_error(ErrorKind::Missing, "data.path: is not set",
+                      options.config_file
+                          ? "give --data DIR or set path in [data] of the configuration file"
+                          : "give --data DIR, or a configuration file with --config FILE");
   merged.board_root = options.board_root;
   if (const auto valid = check_budget(merged); !valid) return valid.error();
   if (const auto valid = check_encryption(merged); !valid) return valid.error();

@@ -144,11 +144,11 @@ void AgentDaemon::look_at_board() {
   if (ended_) return;
   auto allowance = board_.change(steady_now());
   const bool gave_up = trainer_ && trainer_->gave_up();  // first: problem() then says why
-  std::string trainer_problem = trainer_ ? trainer_->problem() : std::string();
-  if (gave_up) return step(TrainerFailed{std::move(trainer_problem)});
+  auto trainer_problem = trainer_ ? trainer_->problem() : std::nullopt;
+  if (gave_up && trainer_problem) return step(TrainerFailed{*std::move(trainer_problem)});
   if (!allowance && trainer_problem == trainer_problem_) return;
   if (allowance) allowance_ = std::move(*allowance);
-  const bool solved = !trainer_problem_.empty() && trainer_problem.empty();
+  const bool solved = trainer_problem_ && !trainer_problem;
   trainer_problem_ = std::move(trainer_problem);
   // The trainer that is connected now may have other data than the one before.
   if (solved && trainer_) step(DataChanged{trainer_->summary()});
@@ -156,8 +156,8 @@ void AgentDaemon::look_at_board() {
 }
 
 void AgentDaemon::apply_allowance() {
-  step(trainer_problem_.empty() ? AllowanceChanged{allowance_}
-                                : AllowanceChanged{{Pace::Paused, trainer_problem_}, true});
+  step(trainer_problem_ ? AllowanceChanged{{Pace::Paused, trainer_problem_->text}, trainer_problem_}
+                        : AllowanceChanged{allowance_});
 }
 
 void AgentDaemon::look_at_data() {
@@ -299,7 +299,7 @@ void AgentDaemon::perform_one(LoadData& action) {
       };
     std::shared_ptr<Trainer> trainer = std::move(*made);
     // Before the summary: if a trainer connects in between, look_at_board() sends another one.
-    std::string problem = trainer->problem();
+    auto problem = trainer->problem();
     auto event =
         std::make_shared<DataLoaded>(DataLoaded{trainer->summary(), trainer->initial_parameters()});
     return [this, job, name, trainer, event, problem = std::move(problem)] {
@@ -307,7 +307,7 @@ void AgentDaemon::perform_one(LoadData& action) {
       trainer_ = trainer;
       trainer_problem_ = problem;
       if (!ended_) step(std::move(*event));
-      if (!ended_ && !problem.empty()) apply_allowance();
+      if (!ended_ && problem) apply_allowance();
     };
   });
 }

@@ -110,8 +110,8 @@ class AgentDaemon {
   Instant next_find_ = kNever;
   std::string find_failed_;  // last logged reason
   BoardWatch board_;
-  Allowance allowance_;          // of the board, without the trainer
-  std::string trainer_problem_;  // why the trainer cannot compute gradients; "": it can
+  Allowance allowance_;  // of the board, without the trainer
+  std::optional<TrainerProblem> trainer_problem_;
   ModelKeeper model_;
   DataWatch data_;
   std::unique_ptr<Worker> finder_;  // null without find_

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/base/random.hpp"
 #include "core/base/version.hpp"
 #include "core/data/saved_dataset.hpp"
@@ -120,9 +121,9 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
 
 Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
   if (path_.empty())
-    return Error{ErrorKind::Missing,
-                 "data.path: is not set, but this job trains on the board's data; set path in "
-                 "[data] of the configuration file, or give --data"};
+    return make_error(
+        ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
+        "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
   return measure_data(spec, path_, machine_, Part::Train, keep_.any());
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/process/environment.hpp"
@@ -35,7 +36,7 @@ Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder) {
 }
 
 Result<std::shared_ptr<DataFile>> DataFile::open(const std::string& path) {
-  if (!exists(path)) return Error{ErrorKind::Missing, path + ": does not exist"};
+  if (!exists(path)) return error_in({path}, ErrorKind::Missing, "does not exist");
   auto file = PlainFile::open(path);
   if (!file) return file.error();
   return std::make_shared<DataFile>(std::move(*file), 0, true);
@@ -48,11 +49,10 @@ DataFile::~DataFile() {
 
 Status DataFile::write(std::uint64_t at, ByteView bytes) {
   if (at + bytes.size() > bytes_max_)
-    return Error{
-        ErrorKind::Full,
-        file_.path() + ": the data need more than " + main_data_file::in_megabytes(bytes_max_) +
-            ", half of the free space on this disk; free some space, or use less data with "
-            "data.shard"};
+    return error_in({file_.path()}, ErrorKind::Full,
+                    "the data need more than " + main_data_file::in_megabytes(bytes_max_) +
+                        ", half of the free space on this disk",
+                    "free some space, or use less data with data.shard");
   const std::array parts{bytes};
   return file_.write_at(at, parts);
 }
@@ -61,8 +61,8 @@ Status DataFile::read(std::uint64_t at, std::span<std::byte> into) const {
   const auto whole = file_.read_at(at, into);
   if (!whole) return whole.error();
   if (*whole) return {};
-  return Error{ErrorKind::Corrupt,
-               file_.path() + ": has been truncated; restart the agent to read the data again"};
+  return error_in({file_.path()}, ErrorKind::Corrupt, "has been truncated",
+                  "restart the agent to read the data again", Cause::Truncated);
 }
 
 Status DataFile::keep(const std::string& path) {
@@ -83,7 +83,8 @@ Result<std::string> data_file_folder() {
   folder += "/signet-agent";
   std::error_code failed;
   std::filesystem::create_directories(folder, failed);
-  if (failed) return Error{ErrorKind::Denied, folder + ": cannot be created: " + failed.message()};
+  if (failed)
+    return error_in({folder}, ErrorKind::Denied, "cannot be created: " + failed.message());
   return folder;
 }
 

@@ -1,10 +1,10 @@
 #include "agent/doctor/doctor.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
 #include <optional>
+#include <sstream>
 #include <utility>
 
 #include "agent/config/config_paths.hpp"
@@ -12,6 +12,7 @@
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/doctor/look_at_budget.hpp"
 #include "agent/finder/finder.hpp"
+#include "core/base/error.hpp"
 #include "core/input/sources.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
@@ -40,13 +41,11 @@ struct CheckContext {
   bool limited = false;  ///< some checks need root or the service's user
 };
 
-void add_lines(Findings& findings, const std::string& check, const Error& error) {
-  for (std::size_t at = 0; at < error.message.size();) {
-    const std::size_t end = std::min(error.message.find('\n', at), error.message.size());
-    findings.push_back(problem_of(check, {error.kind, error.message.substr(at, end - at)},
-                                  ExitCode::Configuration));
-    at = end + 1;
-  }
+/// The error of a configuration file has a line for each wrong key, with its remedy.
+void add_wrong_keys(Findings& findings, const Error& error) {
+  std::istringstream lines(error.message);
+  for (std::string line; std::getline(lines, line);)
+    findings.push_back({"configuration", Level::Problem, line, "", ExitCode::Configuration});
 }
 
 void look_at_configuration(const std::string& file, CheckContext& context, Findings& findings) {
@@ -60,12 +59,12 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
     return;
   }
   const auto config = parse_agent_config(to_text(*text), file);
-  if (!config) return add_lines(findings, "configuration", config.error());
+  if (!config) return add_wrong_keys(findings, config.error());
   context.config = with_paths_of(*config, file, exists);
   context.configured = true;
   if (const auto valid = merge_agent_config(context.config, {}); !valid)
-    return add_lines(findings, "configuration",
-                     {valid.error().kind, file + ": " + valid.error().message});
+    return findings.push_back(
+        problem_of("configuration", with_place({file}, valid.error()), ExitCode::Configuration));
   findings.push_back({"configuration", Level::Ok, file});
 }
 

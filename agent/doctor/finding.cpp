@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 
 namespace signet {
@@ -32,15 +34,13 @@ std::string details_json(const Finding& finding) {
   return ", \"details\": [" + config::join(lines) + "]";
 }
 
-std::ptrdiff_t count_of(const Findings& findings, Level level) {
-  return std::ranges::count(findings, level, &Finding::level);
+std::size_t count_of(const Findings& findings, Level level) {
+  return static_cast<std::size_t>(std::ranges::count(findings, level, &Finding::level));
 }
 
 std::string last_line(const Findings& findings) {
   const auto problems = count_of(findings, Level::Problem);
-  if (problems > 0)
-    return "this board cannot vote: " + std::to_string(problems) +
-           (problems == 1 ? " problem" : " problems");
+  if (problems > 0) return "this board cannot vote: " + counted(problems, "problem");
   if (count_of(findings, Level::Unseen) > 0)
     return "some checks need root; run: sudo signet-agent doctor";
   return "this board can vote";
@@ -49,9 +49,7 @@ std::string last_line(const Findings& findings) {
 }  // namespace finding_detail
 
 Finding problem_of(const std::string& check, const Error& error, ExitCode code) {
-  const auto at = error.message.find("; ");
-  const std::string advice = at == std::string::npos ? "" : error.message.substr(at + 2);
-  return {check, Finding::Level::Problem, error.message.substr(0, at), advice, code};
+  return {check, Finding::Level::Problem, without_remedy(error).message, error.remedy, code};
 }
 
 ExitCode exit_code_of(const Findings& findings) {

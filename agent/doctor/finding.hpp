@@ -28,7 +28,7 @@ struct Finding {
 };
 using Findings = std::vector<Finding>;
 
-/// Converts an error to a problem. The part of its message after the first "; " is the remedy.
+/// Converts an error to a problem, with its remedy as the advice.
 Finding problem_of(const std::string& check, const Error& error, ExitCode code);
 
 /// Done if the board can vote, otherwise the code of the first problem, or Other if a check was not

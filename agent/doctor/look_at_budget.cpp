@@ -2,6 +2,7 @@
 
 #include "agent/privacy/board_privacy.hpp"
 #include "core/base/short_number.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/privacy/ledger.hpp"
 
@@ -16,8 +17,8 @@ Finding judge_budget(const PrivacyRules& rules, const Ledger& ledger, const std:
   const std::string limit = rules.epsilon_max ? " of " + short_number(*rules.epsilon_max) : "";
   Finding finding{"privacy", Finding::Level::Ok,
                   "epsilon " + short_number(spent) + limit + " spent in " +
-                      std::to_string(ledger.runs()) + (ledger.runs() == 1 ? " run" : " runs") +
-                      ", delta " + short_number(rules.delta) + "; the ledger is " + path};
+                      counted(ledger.runs(), "run") + ", delta " + short_number(rules.delta) +
+                      "; the ledger is " + path};
   if (rules.epsilon_max && spent >= kNearlyAll * *rules.epsilon_max) {
     finding.level = Finding::Level::Warning;
     finding.advice = "the budget is nearly or fully spent; raise privacy.epsilon_max to allow more";

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "agent/doctor/judgements.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/composed_text.hpp"
@@ -11,7 +13,6 @@
 #include "core/input/load.hpp"
 #include "core/input/survey.hpp"
 #include "core/input/table/interval_table.hpp"
-#include "core/input/table/row_parser.hpp"
 
 namespace signet {
 namespace {
@@ -27,8 +28,7 @@ Finding look_at_folders(const std::string& path, const Format& format, DataSpec 
   const std::string items(format.items);
   Finding finding{"data", Finding::Level::Ok,
                   path + ": " + std::to_string(all.size()) + " " + items + " in " +
-                      std::to_string(classes.size()) +
-                      (classes.size() == 1 ? " folder" : " folders")};
+                      counted(classes.size(), "folder")};
   for (const auto& [name, count] : classes)
     finding.details.push_back(name + "  " + std::to_string(count));
   std::size_t tried = 0, broken = 0;
@@ -46,14 +46,10 @@ Finding look_at_folders(const std::string& path, const Format& format, DataSpec 
   return finding;
 }
 
-std::string amount_text(std::size_t count, const std::string& thing) {
-  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
-}
-
 Finding finding_of_data(const std::string& path, const Dataset& data) {
-  std::string text = path + ": " + amount_text(data.size(), "sample") + " of " +
+  std::string text = path + ": " + counted(data.size(), "sample") + " of " +
                      (data.notes().columns.empty() ? shape_text(data.sample_shape())
-                                                   : amount_text(data.features_count(), "column"));
+                                                   : counted(data.features_count(), "column"));
   const std::set<std::int32_t> classes(data.labels().begin(), data.labels().end());
   if (!classes.empty())
     text += ", " + std::to_string(classes.size()) + " classes from " +
@@ -82,7 +78,10 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
     spec.ignored_columns = words;
     if (auto numbers = load(0)) data = std::move(numbers);
   }
-  if (!data && !data.error().message.ends_with(kIgnoreIt))
+  if (!data && data.error().cause == Cause::NoHeader)
+    return {"data", Finding::Level::Warning, without_remedy(data.error()).message,
+            "this does not matter if the job has data.header"};
+  if (!data && data.error().cause != Cause::NotANumber)
     return problem_of("data", data.error(), ExitCode::Data);
   Finding finding =
       data
@@ -107,10 +106,6 @@ Finding look_at_files(const std::string& path, const Format& format, DataSpec sp
   if (spec.table.interval_ms > 0)
     finding.details.push_back("a long table: the job needs data.interval, such as \"" +
                               time_span_text(spec.table.interval_ms) + "\"");
-  if (finding.level == Finding::Level::Problem &&
-      finding.advice.find("data.header") != std::string::npos)
-    return {"data", Finding::Level::Warning, finding.text,
-            "this does not matter if the job has data.header"};
   return finding;
 }
 

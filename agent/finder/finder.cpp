@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "agent/finder/announcements.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/process/process.hpp"
 
 namespace signet {
@@ -13,12 +14,12 @@ constexpr Duration kBrowse = std::chrono::seconds(10);
 
 Error cannot_browse(const Error& why) {
   if (why.kind == ErrorKind::Missing)
-    return {ErrorKind::Missing,
-            "coordinator = \"mdns\" needs Avahi's command avahi-browse; install it with: sudo apt "
-            "install avahi-daemon avahi-utils"};
-  return {why.kind, why.message +
-                        "; check that Avahi is running: systemctl status avahi-daemon (or install "
-                        "it with: sudo apt install avahi-daemon avahi-utils)"};
+    return make_error(ErrorKind::Missing,
+                      "coordinator = \"mdns\" needs Avahi's command avahi-browse",
+                      "install it with: sudo apt install avahi-daemon avahi-utils");
+  return with_remedy(why,
+                     "check that Avahi is running: systemctl status avahi-daemon (or install "
+                     "it with: sudo apt install avahi-daemon avahi-utils)");
 }
 
 }  // namespace
@@ -30,9 +31,9 @@ Result<std::vector<std::string>> find_coordinator(const std::string& server_key)
   if (!browsed) return cannot_browse(browsed.error());
   auto found = announced_addresses(*browsed, server_key);
   if (!found.empty()) return found;
-  return Error{ErrorKind::Missing,
-               "no coordinator with this server_key was found by mDNS; set up `signet-coordinator "
-               "announce` on its machine, or give its address instead of mdns"};
+  return make_error(
+      ErrorKind::Missing, "no coordinator with this server_key was found by mDNS",
+      "set up `signet-coordinator announce` on its machine, or give its address instead of mdns");
 }
 
 }  // namespace signet

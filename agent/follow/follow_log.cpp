@@ -1,10 +1,10 @@
 // Feeds a followed log to the input path as if it were a pipe.
-#include <charconv>
 #include <deque>
 #include <utility>
 
 #include "agent/follow/log_reader.hpp"
 #include "agent/follow/prediction_service.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 
@@ -27,7 +27,7 @@ class FollowedTable final : public SampleSink {
     };
     const Status done = stream_samples(followed.spec, {{{name_}}}, files, *this);
     if (!done && !has_other_model_ && service_.runs()) {
-      service_.warn(located(done.error().message).text +
+      service_.warn(located(done.error()).message +
                     "; no row is predicted until the next header or file");
       if (!next_) reader_.skip_table();
     }
@@ -53,11 +53,18 @@ class FollowedTable final : public SampleSink {
   }
 
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
-    if (const Located message = located(problem.message); !message.is_old)
-      service_.warn(message.text);
+    const FilePlace& place = problem.place;
+    const bool is_old = place.file == name_ && place.line > 0 && place.line <= old_lines_;
+    if (!is_old) service_.warn(located(problem).message);
     return {};
   }
-  void remark(const std::string& text) override { log_info("{}", located(text).text); }
+  void remark(const std::string& text) override { log_info("{}", text); }
+  FilePlace origin_of(const FilePlace& place) const override {
+    if (place.file != name_ || sections_.empty()) return place;
+    if (place.line == 0) return {sections_.back().file};
+    const Section& section = section_of(place.line);
+    return {section.file, section.line_in_file(place.line)};
+  }
   bool wants_times() const override { return true; }
 
  private:
@@ -70,10 +77,6 @@ class FollowedTable final : public SampleSink {
       return line < first_in_table ? first_in_file : line - first_in_table + first_in_file;
     }
   };
-  struct Located {
-    std::string text;
-    bool is_old = false;
-  };
 
   const Section& section_of(std::uint64_t line) const {
     auto section = sections_.rbegin();
@@ -81,18 +84,7 @@ class FollowedTable final : public SampleSink {
     return *section;
   }
 
-  /// Gives a message that begins with "FILE:LINE" the file and line of the log.
-  Located located(const std::string& message) const {
-    if (!message.starts_with(name_ + ":") || sections_.empty()) return {message};
-    std::uint64_t line = 0;
-    const char* const end = message.data() + message.size();
-    const auto number = std::from_chars(message.data() + name_.size() + 1, end, line);
-    if (number.ec != std::errc()) return {sections_.back().file + message.substr(name_.size())};
-    const Section& section = section_of(line);
-    return {section.file + ":" + std::to_string(section.line_in_file(line)) +
-                std::string(number.ptr, end),
-            line <= old_lines_};
-  }
+  Error located(const Error& error) const { return moved_to(origin_of(error.place), error); }
 
   /// Waits for lines; none at the end of the table.
   Bytes next_bytes() {

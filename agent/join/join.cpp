@@ -10,6 +10,7 @@
 #include "agent/join/enrol.hpp"
 #include "agent/join/joined_config.hpp"
 #include "agent/join/token_file.hpp"
+#include "core/base/error.hpp"
 #include "core/input/sources.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -112,8 +113,7 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
   if (auto once = check_not_joined(config, options.config_file); !once)
     return join_failed(ExitCode::Configuration, once.error());
   if (auto writable = check_writable(options.config_file); !writable)
-    return join_failed(ExitCode::Configuration,
-                       {writable.error().kind, "--config: " + writable.error().message});
+    return join_failed(ExitCode::Configuration, with_prefix("--config: ", writable.error()));
   const std::string key_file = key_path_of(options.config_file);
   const auto keys = key_pair_at(key_file);
   if (!keys) return join_failed(ExitCode::Configuration, keys.error());

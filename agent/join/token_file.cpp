@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/error.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
@@ -35,7 +36,7 @@ Result<JoinToken> read_token_file(const std::string& path) {
   auto bytes = read_file_start(path, kTokenTextMax);
   if (!bytes) return bytes.error();
   auto token = parse_token(to_text(*bytes));
-  if (!token) return Error{token.error().kind, path + ": " + token.error().message};
+  if (!token) return with_prefix(path + ": ", token.error());
   return token;
 }
 

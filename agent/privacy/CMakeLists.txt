@@ -2,4 +2,4 @@
 add_library(signet_agent_privacy STATIC board_privacy.cpp)
 add_library(signet::agent_privacy ALIAS signet_agent_privacy)
 target_link_libraries(signet_agent_privacy
-  PUBLIC signet::agent_config signet::agent_trainer PRIVATE signet::platform signet::warnings)
+  PUBLIC signet::agent_config signet::agent_trainer PRIVATE signet::agent_session signet::platform signet::warnings)

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "agent/session/disclosure.hpp"
 #include "agent/trainer/private_gradient.hpp"
 #include "core/base/short_number.hpp"
 #include "core/platform/files/files.hpp"
@@ -28,16 +29,6 @@ LedgerFile ledger_file(const std::string& path) {
     return read_file(path);
   };
   return {path, read, [path](ByteView text) { return write_file_atomically(path, text); }};
-}
-
-/// True for errors about files and their headers. Other errors may quote the job, which the
-/// coordinator chooses.
-bool is_independent_of_samples(const Error& error, const Job& job) {
-  const auto names_header = [](const std::string& text) {
-    return text.find("not in the header") != std::string::npos;
-  };
-  return error.kind == ErrorKind::Missing || error.kind == ErrorKind::Denied ||
-         (names_header(error.message) && !names_header(canonical_text(job)));
 }
 
 }  // namespace
@@ -69,7 +60,7 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
   spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
   auto data = load(spec);
   auto learner = data ? Learner::create(job, name, *std::move(data)) : data.error();
-  if (!learner && has_limit_ && !is_independent_of_samples(learner.error(), job)) {
+  if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
     log_error_lines(learner.error().message);
     log_error(
         "this board votes on noise alone, and spends its privacy budget, because reporting the "

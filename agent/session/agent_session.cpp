@@ -80,6 +80,8 @@ void AgentSession::note_private_vote(Instant now, const Contribution& c, bool re
   epsilon_ = c.epsilon;
   vote_.is_pause = retries;
   if (retries) rest_until_ = now + kLedgerRetry;
+  // The last update comes before the end of the run is announced, and seems to open another round.
+  if (c.round.value >= job_->stop.rounds) return;
   if (std::exchange(private_problem_, c.reason) == c.reason || c.reason.empty()) return;
   out_.note(
       NoteLevel::Warning,
@@ -104,7 +106,7 @@ void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
     if (!c.signs.abstained.empty()) vote.abstained = c.signs.abstained.bytes();
   } else {
     vote.abstention = Abstention::NotFinite;
-    vote.reason = public_trainer_problem(c.reason);
+    vote.reason = public_trainer_problem({c.cause, c.reason});
     // A round can take a millisecond.
     if (std::has_single_bit(++not_finite_))
       out_.note(

@@ -190,7 +190,7 @@ class AgentSession {
 
   // Other work of the board:
   Allowance allowance_;
-  bool paused_by_trainer_ = false;
+  std::optional<TrainerProblem> trainer_problem_;  // if that is why the board pauses
   BoardHealth board_;
   Instant training_since_{};
   Instant rest_until_ = kNever;  // at Pace::Slow, after a gradient; kNever: no rest

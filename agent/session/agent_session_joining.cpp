@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "agent/session/agent_session.hpp"
+#include "core/base/cause.hpp"
 #include "core/base/digest.hpp"
 #include "core/data/names.hpp"
 #include "core/job/open_sizes.hpp"
@@ -162,7 +163,9 @@ Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
   if (unknown.empty()) return {};
   const std::string why = "the run began with the classes " + names_text(of_run) + ", not with " +
                           names_text(unknown) + "; correct the labels, or begin a new run";
-  if (!trains) return Error{ErrorKind::Mismatch, "no sample has a class of the run: " + why};
+  if (!trains)
+    return Error{ErrorKind::Mismatch, "no sample has a class of the run: " + why,
+                 Cause::NoClassOfRun};
   if (!begun_) out_.note(NoteLevel::Warning, "some samples are left out: " + why);
   return {};
 }
@@ -295,7 +298,7 @@ void AgentSession::on(Instant /*now*/, const DataFailed& event) {
 }
 
 void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
-  end_.fail(run_, Ending::TrainerFailed, {ErrorKind::Unavailable, event.reason});
+  end_.fail(run_, event.problem);
 }
 
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {

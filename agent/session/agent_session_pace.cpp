@@ -9,9 +9,9 @@ namespace signet {
 
 void AgentSession::on(Instant now, const AllowanceChanged& event) {
   const Allowance before = std::exchange(allowance_, event.allowance);
-  paused_by_trainer_ = event.by_trainer;
+  trainer_problem_ = event.trainer_problem;
   if (allowance_.pace != Pace::Slow) rest_until_ = kNever;
-  if (allowance_.pace != before.pace || (event.by_trainer && allowance_ != before))
+  if (allowance_.pace != before.pace || (trainer_problem_ && allowance_ != before))
     out_.note(NoteLevel::Info, allowance_.pace == Pace::Full     ? "training at full speed again"
                                : allowance_.pace == Pace::Paused ? "pauses: " + allowance_.why
                                                                  : why_at_rest());
@@ -49,7 +49,7 @@ void AgentSession::abstain_for_now(Instant now, RoundId round) {
   vote.round = round;
   vote.digest = replica_->digest();
   vote.abstention = Abstention::Paused;
-  vote.reason = paused_by_trainer_ ? public_trainer_problem(allowance_.why) : why_at_rest();
+  vote.reason = trainer_problem_ ? public_trainer_problem(*trainer_problem_) : why_at_rest();
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
   vote_.round = round;
   vote_.is_pause = true;

@@ -1,12 +1,11 @@
 #include "agent/session/disclosure.hpp"
 
-#include <algorithm>
 #include <array>
 #include <limits>
-#include <optional>
 #include <span>
 
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/base/random.hpp"
 
 namespace signet {
@@ -42,34 +41,69 @@ std::vector<double> unknown_moments(std::size_t entries) {
 
 constexpr const char* kSeeLog = "; see the board's log";
 
-struct Phrase {
-  std::string_view found, sent;
+/// What may leave the board for a cause.
+struct CauseRow {
+  Cause cause;
+  /// Empty: the phrase for the kind of the error. '#' is the next of TrainerProblem::numbers.
+  std::string_view phrase;
+  bool independent_of_samples = false;
 };
-/// The first row whose words are in the message of a reader gives the cause.
-constexpr auto kDataCauses = std::to_array<Phrase>({
-    {"data.path: is not set", "data.path is not set"},
-    {"trainer.socket:", "trainer.socket is not set, or cannot be opened"},
-    {"a label of its own", "nearly every sample has a label of its own"},
-    {"a word of its own", "nearly every sample has a word of its own in a column"},
-    {"no sample has a class of the run", "no sample has a class of the run"},
-    {"is not a number from", "a label is none of the job's classes"},
-    {"is not a number", "a value is not a number"},
-    {"is not finite", "a value is not finite"},
-    {"is missing", "a value is missing"},
-    {"none of the job's classes", "a label is none of the job's classes"},
-    {"number the classes from 0", "a label is none of the job's classes"},
-    {"not in the header", "a column of the job is not in the header"},
-    {"a header line", "the header is missing"},
-    {"truncated", "a file is truncated"},
-    {"damaged", "a file is damaged"},
-    {"no samples", "there are no samples"},
-    {"model.input", "the samples do not fit model.input"},
-    {"of that shape", "the samples do not fit model.input"},
+constexpr auto kCauseRows = std::to_array<CauseRow>({
+    {Cause::None, ""},
+    {Cause::NoDataPath, "data.path is not set", true},
+    {Cause::LabelsAreFreeText, "nearly every sample has a label of its own"},
+    {Cause::WordsAreFreeText, "nearly every sample has a word of its own in a column"},
+    {Cause::NoClassOfRun, "no sample has a class of the run"},
+    {Cause::UnknownClass, "a label is none of the job's classes"},
+    {Cause::UnnamedClass, "a label is none of the job's classes"},
+    {Cause::NotANumber, "a value is not a number"},
+    {Cause::NotFinite, "a value is not finite"},
+    {Cause::ColumnNotInHeader, "a column of the job is not in the header", true},
+    {Cause::EmptyTable, "the header is missing"},
+    {Cause::NoHeader, "the header is missing"},
+    {Cause::Truncated, "a file is truncated"},
+    {Cause::Damaged, "a file is damaged"},
+    {Cause::NoSamples, "there are no samples"},
+    {Cause::WrongInputShape, "the samples do not fit model.input"},
+    {Cause::LossNotFinite, "loss or gradient is not finite"},
+    {Cause::BatchUnreadable, "the data cannot be read"},
+    {Cause::RunBudgetSpent, "the privacy budget of this run is spent"},
+    {Cause::BoardBudgetSpent, "the privacy budget of this board is spent"},
+    {Cause::LedgerDamaged, "the privacy ledger is damaged"},
+    {Cause::LedgerUnreadable, "the privacy ledger cannot be read"},
+    {Cause::LedgerNotSaved, "the privacy ledger cannot be saved"},
+    {Cause::NoTrainerSocket, "trainer.socket is not set, or cannot be opened"},
+    {Cause::NoTrainer, "no trainer is connected"},
+    {Cause::TrainerRefused, "a trainer was refused"},
+    {Cause::TrainerHasOtherModel,
+     "a trainer was refused: the trainer's model has # parameters, the job's #"},
+    {Cause::TrainerHasNoSamples, "a trainer was refused: the trainer has no samples"},
+    {Cause::TrainerLossNotFinite, "loss or gradient of the trainer is not finite"},
+    {Cause::NoGradient, "the trainer has no gradient"},
+    {Cause::WrongGradientSize, "the trainer sent # bytes of gradient; # parameters are #"},
+    {Cause::ConnectionClosed, "the trainer closed the connection"},
+    {Cause::NoAnswer, "the trainer did not answer in time"},
+    {Cause::TrainerExited, "the trainer ended with exit code #"},
+    {Cause::TrainerKilled, "the trainer ended with signal #"},
+    {Cause::TrainerExitedTooOften, "the trainer failed # times in a row, with exit code #"},
+    {Cause::TrainerKilledTooOften, "the trainer failed # times in a row, with signal #"},
+    {Cause::OtherColumns, ""},
+    {Cause::WrongHeaderLength, ""},
 });
 
-std::string_view cause_of(const Error& error) {
-  for (const Phrase& cause : kDataCauses)
-    if (error.message.find(cause.found) != std::string::npos) return cause.sent;
+constexpr bool has_row_for_each_cause() {
+  for (std::size_t i = 0; i < kCauseRows.size(); ++i)
+    if (kCauseRows[i].cause != static_cast<Cause>(i)) return false;
+  return kCauseRows.size() == static_cast<std::size_t>(Cause::Count);
+}
+static_assert(has_row_for_each_cause(), "each Cause needs a row, in the order of the enumeration");
+
+const CauseRow& row_of(Cause cause) {
+  return kCauseRows.at(static_cast<std::size_t>(cause));
+}
+
+std::string_view phrase_of(const Error& error) {
+  if (const auto phrase = row_of(error.cause).phrase; !phrase.empty()) return phrase;
   switch (error.kind) {
     case ErrorKind::Malformed: return "a data file is malformed";
     case ErrorKind::Mismatch: return "the data do not fit the job";
@@ -82,56 +116,12 @@ std::string_view cause_of(const Error& error) {
   return "the data cannot be read";
 }
 
-/// The beginning of `text` if it equals `pattern`, in which '#' stands for a whole number.
-std::optional<std::string_view> match_start(std::string_view pattern, std::string_view text) {
-  std::size_t at = 0;
-  for (const char wanted : pattern) {
-    const std::size_t from = at;
-    if (wanted == '#')
-      at = std::min(text.find_first_not_of("0123456789", at), text.size());
-    else if (at < text.size() && text[at] == wanted)
-      ++at;
-    if (at == from) return std::nullopt;
-  }
-  return text.substr(0, at);
+/// Such as "line 7, column 2: ". The name of the file stays on the board.
+std::string public_place(const FilePlace& place) {
+  if (place.line == 0) return "";
+  return "line " + std::to_string(place.line) +
+         (place.column > 0 ? ", column " + std::to_string(place.column) : "") + ": ";
 }
-
-/// "line 7, column 2: " for "FILE:7: column 2 ...". Ignores all from the first quotation on.
-std::string place_in(std::string_view message) {
-  message = message.substr(0, message.find_first_of("'\""));
-  for (; !message.empty(); message.remove_prefix(1)) {
-    const auto line = match_start(":#: ", message);
-    if (!line) continue;
-    const auto column = match_start("column #", message.substr(line->size()));
-    return "line " + std::string(line->substr(1, line->size() - 3)) +
-           (column ? ", " + std::string(*column) : "") + ": ";
-  }
-  return "";
-}
-
-/// Beginnings of problems. The agent writes them; a trainer's own words can only follow.
-constexpr auto kTrainerProblems = std::to_array<std::string_view>({
-    "loss or gradient is not finite",
-    "loss or gradient of the trainer is not finite",
-    "the data cannot be read",
-    "the privacy budget of this run is spent",
-    "the privacy budget of this board is spent",
-    "the privacy ledger is damaged",
-    "the privacy ledger cannot be read",
-    "the privacy ledger cannot be saved",
-    "no trainer is connected",
-    "a trainer was refused: the trainer's model has # parameters, the job's #",
-    "a trainer was refused: the trainer has no samples",
-    "a trainer was refused",
-    "the trainer has no gradient",
-    "the trainer closed the connection",
-    "the trainer did not answer in time",
-    "the trainer sent # bytes of gradient; # parameters are #",
-    "the trainer ended with exit code #",
-    "the trainer ended with signal #",
-    "the trainer failed # times in a row, with exit code #",
-    "the trainer failed # times in a row, with signal #",
-});
 
 }  // namespace
 
@@ -147,12 +137,13 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
     return {};
   }
   if (!begun_ && is_free_text(exact.classes.size(), exact.samples))
-    return Error{ErrorKind::Mismatch,
-                 "nearly every sample has a label of its own (" +
-                     std::to_string(exact.classes.size()) + " labels, " +
-                     std::to_string(exact.samples) +
-                     " samples), and \"gather\" would send them all; correct data.label in the "
-                     "job, or list the classes in data.classes"};
+    return make_error(ErrorKind::Mismatch,
+                      "nearly every sample has a label of its own (" +
+                          std::to_string(exact.classes.size()) + " labels, " +
+                          std::to_string(exact.samples) +
+                          " samples), and \"gather\" would send them all",
+                      "correct data.label in the job, or list the classes in data.classes",
+                      Cause::LabelsAreFreeText);
   hello.ready = true;
   hello.late = begun_;
   // Fields are copied one by one, so that a new one stays on the board until it is added here.
@@ -190,9 +181,11 @@ bool uses_estimates(const Job& job) {
 void fill_private_vote(const Contribution& contribution, Vote& vote) {
   vote.epsilon = static_cast<float>(contribution.epsilon.value_or(0));
   if (!contribution.finite) {
+    const Cause cause = contribution.cause;
+    const bool spent = cause == Cause::RunBudgetSpent || cause == Cause::BoardBudgetSpent;
     // The ledger may be repaired while the round is open.
-    vote.abstention = contribution.budget_spent ? Abstention::BudgetSpent : Abstention::Paused;
-    vote.reason = public_trainer_problem(contribution.reason);
+    vote.abstention = spent ? Abstention::BudgetSpent : Abstention::Paused;
+    vote.reason = public_trainer_problem({cause, contribution.reason});
     return;
   }
   vote.local = static_cast<float>(contribution.local);
@@ -202,14 +195,22 @@ void fill_private_vote(const Contribution& contribution, Vote& vote) {
 }
 
 std::string public_data_error(const Error& error) {
-  return place_in(error.message) + std::string(cause_of(error)) + kSeeLog;
+  return public_place(error.place) + std::string(phrase_of(error)) + kSeeLog;
 }
 
-std::string public_trainer_problem(std::string_view problem) {
-  for (const std::string_view pattern : kTrainerProblems)
-    if (const auto known = match_start(pattern, problem))
-      return std::string(*known) + (known->size() < problem.size() ? kSeeLog : "");
-  return std::string("the trainer failed") + kSeeLog;
+std::string public_trainer_problem(const TrainerProblem& problem) {
+  std::string text;
+  std::size_t next = 0;
+  for (const char c : row_of(problem.cause).phrase)
+    text += c == '#' ? std::to_string(problem.numbers.at(next++)) : std::string(1, c);
+  if (text.empty()) return std::string("the trainer failed") + kSeeLog;
+  const bool log_has_more = problem.text.size() > text.size();
+  return log_has_more ? text + kSeeLog : text;
+}
+
+bool is_independent_of_samples(const Error& error) {
+  if (error.cause != Cause::None) return row_of(error.cause).independent_of_samples;
+  return error.kind == ErrorKind::Missing || error.kind == ErrorKind::Denied;
 }
 
 }  // namespace signet

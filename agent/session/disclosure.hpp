@@ -38,8 +38,13 @@ void fill_private_vote(const Contribution& contribution, Vote& vote);
 inline constexpr std::string_view kHiddenDataError = "the data cannot be used; see the board's log";
 
 // Messages of readers and trainers may quote data. These functions return the text that is sent in
-// their place. It consists of fixed phrases, and of numbers of lines, columns and exit codes.
+// their place: the fixed phrase for the cause, with numbers of lines, columns, sizes and exit
+// codes.
 std::string public_data_error(const Error& error);
-std::string public_trainer_problem(std::string_view problem);
+std::string public_trainer_problem(const TrainerProblem& problem);
+
+/// True for errors about files and their headers, which a board with a privacy limit may report.
+/// With any other error, a coordinator could test for single values by its choice of the job.
+bool is_independent_of_samples(const Error& error);
 
 }  // namespace signet

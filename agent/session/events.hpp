@@ -1,6 +1,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -44,7 +45,7 @@ struct DataFailed {
 };
 /// There will be no more gradients.
 struct TrainerFailed {
-  std::string reason;
+  TrainerProblem problem;
 };
 /// Result of Train. Must be valid during step().
 struct Trained {
@@ -63,7 +64,8 @@ struct TensorsCollected {
 /// How much training may use the board from now on. Initially there is no limit.
 struct AllowanceChanged {
   Allowance allowance;
-  bool by_trainer = false;  ///< the reason is Trainer::problem(), which may quote data
+  /// Set if this is the reason. `allowance.why` is then its text, and stays on the board.
+  std::optional<TrainerProblem> trainer_problem = {};
 };
 /// A new connection to the coordinator was established.
 struct Connected {};

@@ -28,10 +28,13 @@ void SessionEnd::stop(RunId run, const std::optional<Replica>& replica) {
 
 void SessionEnd::fail(RunId run, Ending ending, const Error& error) {
   say_goodbye(run, GoodbyeReason::Failed,
-              ending == Ending::TrainerFailed ? public_trainer_problem(error.message)
-              : hides_data_errors_            ? std::string(kHiddenDataError)
-                                              : public_data_error(error));
+              hides_data_errors_ ? std::string(kHiddenDataError) : public_data_error(error));
   exit(ending, error.message);
+}
+
+void SessionEnd::fail(RunId run, const TrainerProblem& problem) {
+  say_goodbye(run, GoodbyeReason::Failed, public_trainer_problem(problem));
+  exit(Ending::TrainerFailed, problem.text);
 }
 
 void SessionEnd::refuse_job(RunId run, const std::string& why) {

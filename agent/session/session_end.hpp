@@ -34,13 +34,14 @@ class SessionEnd {
   /// Leaves a run that was over before this agent took part.
   void decline(RunId run);
   void stop(RunId run, const std::optional<Replica>& replica);
-  /// Tells the coordinator the kind of the error.
+  /// These tell the coordinator only the phrase for the cause.
   void fail(RunId run, Ending ending, const Error& error);
-  /// Ends without a goodbye.
+  void fail(RunId run, const TrainerProblem& problem);
   /// Ends with BadJob. `why` is sent, and must not depend on the data.
   void refuse_job(RunId run, const std::string& why);
   /// Keeps the place and kind of later data errors on the board.
   void hide_data_errors(bool hides) { hides_data_errors_ = hides; }
+  /// Ends without a goodbye.
   void exit(Ending ending, std::string text);
 
  private:

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/base/short_number.hpp"
 
 namespace signet {
@@ -20,12 +21,13 @@ Status PrivacyBudget::load() {
     const auto bytes = file_->read();
     if (!bytes && bytes.error().kind != ErrorKind::Missing)
       return Error{ErrorKind::Unavailable,
-                   "the privacy ledger cannot be read: " + bytes.error().message};
+                   "the privacy ledger cannot be read: " + bytes.error().message,
+                   Cause::LedgerUnreadable};
     auto parsed = bytes ? Ledger::parse(to_text(*bytes)) : Ledger();
     if (!parsed)
-      return Error{ErrorKind::Unavailable,
-                   "the privacy ledger is damaged: " + file_->path +
-                       "; restore it from a backup, or delete it to reset the spent budget"};
+      return make_error(ErrorKind::Unavailable, "the privacy ledger is damaged: " + file_->path,
+                        "restore it from a backup, or delete it to reset the spent budget",
+                        Cause::LedgerDamaged);
     ledger = *std::move(parsed);
   }
   loss_ = ledger.loss();
@@ -55,19 +57,21 @@ Status PrivacyBudget::reserve(RoundId round, const PrivacyPlan& plan) {
   const std::uint64_t charged = next.votes(run_, mechanism_);
   const std::uint64_t assumed = file_ || charged > 0 ? 0 : round.value;
   if (charged + assumed >= plan.votes)
-    return Error{ErrorKind::Full, "the privacy budget of this run is spent"};
+    return Error{ErrorKind::Full, "the privacy budget of this run is spent", Cause::RunBudgetSpent};
   if (limit_ && *most == 0)
     return Error{ErrorKind::Full,
                  "the privacy budget of this board is spent: it has used epsilon " +
                      short_number(loss_.epsilon(limit_->delta)) +
                      ", and another vote would exceed privacy.epsilon_max = " +
-                     short_number(limit_->epsilon)};
+                     short_number(limit_->epsilon),
+                 Cause::BoardBudgetSpent};
   const std::uint64_t votes = std::min({block_, plan.votes - charged - assumed, *most});
   Status saved = next.add(run_, mechanism_, assumed + votes);
   if (saved && file_) saved = file_->write(view_bytes(next.text()));
   if (!saved)
     return Error{ErrorKind::Unavailable,
-                 "the privacy ledger cannot be saved: " + saved.error().message};
+                 "the privacy ledger cannot be saved: " + saved.error().message,
+                 Cause::LedgerNotSaved};
   ledger_ = std::move(next);
   loss_ = loss_.plus(plan.of_vote, assumed + votes);
   reserved_ = votes;

@@ -37,8 +37,8 @@ const Contribution& Learner::learn_privately(RoundId round, std::span<const floa
   const Status paid = privacy.budget->charge(privacy.run, round, privacy.plan);
   c.epsilon = privacy.plan.epsilon_after(privacy.budget->used());
   c.finite = static_cast<bool>(paid);
-  c.budget_spent = !paid && paid.error().kind == ErrorKind::Full;
   if (!paid) {
+    c.cause = paid.error().cause;
     c.reason = paid.error().message;
     return c;
   }

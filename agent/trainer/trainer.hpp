@@ -1,6 +1,8 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -24,11 +26,23 @@ struct Contribution : EncodedVote {
   std::optional<double> curvature;  ///< see secant.hpp; none if it was not measured in this round
   std::size_t samples = 0;
   bool finite = true;  ///< false if the loss or gradient is not finite; there are no signs then
-  std::string reason;  ///< reason of an abstention
+  std::string reason;  ///< reason of an abstention, for the board's log; it may quote data
+  Cause cause{};       ///< of an abstention
   bool retry = false;  ///< whether another attempt in the same round may succeed
-  // For private jobs:
-  std::optional<double> epsilon = {};  ///< spent in this run, including this vote
-  bool budget_spent = false;           ///< the reason of an abstention
+  std::optional<double> epsilon = {};  ///< in a private job: spent in this run, with this vote
+};
+
+/// Why a trainer cannot compute gradients.
+struct TrainerProblem {
+  using Numbers = std::array<std::uint64_t, 3>;
+
+  Cause cause{};
+  std::string text;  ///< for the board's log; it may quote data
+  /// The sizes or exit code in the cause's phrase for the coordinator
+  /// (agent/session/disclosure.cpp).
+  Numbers numbers = {};
+
+  bool operator==(const TrainerProblem&) const = default;
 };
 
 /// Computes votes from parameters: the Learner, or a replacement in tests and benchmarks. May be
@@ -57,8 +71,8 @@ class Trainer {
   /// For the following votes: what the coordinator has said about them, and its number of this
   /// agent. Replacements may ignore it.
   virtual void use_terms(const VoteTerms& /*terms*/, AgentId /*agent*/) {}
-  /// Why learn() cannot succeed at the moment, for people; "" if it can. Any thread may call it.
-  virtual std::string problem() const { return {}; }
+  /// Why learn() cannot succeed at the moment; none if it can. Any thread may call it.
+  virtual std::optional<TrainerProblem> problem() const { return std::nullopt; }
   /// True if problem() is permanent.
   virtual bool gave_up() const { return false; }
   /// True if another process computes the gradients: learn() may take long, however short it was

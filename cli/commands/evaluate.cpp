@@ -2,6 +2,7 @@
 #include "cli/commands/shared_options.hpp"
 #include "cli/evaluation_text.hpp"
 #include "cli/outcome.hpp"
+#include "core/base/error.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/platform/files/data_files.hpp"
@@ -32,8 +33,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   const ModelCard& card = predictor.card();
   auto evaluation = evaluate(predictor, *data);
   if (!evaluation)
-    return failed_with(ExitCode::Data,
-                       {evaluation.error().kind, command.data + ": " + evaluation.error().message});
+    return failed_with(ExitCode::Data, with_prefix(command.data + ": ", evaluation.error()));
   evaluation->worst = find_worst_part(predictor, command.data, machine_files());
   return show_answer(command.json ? evaluation_json(card, *evaluation)
                                   : evaluation_table(card, *evaluation));

@@ -1,8 +1,9 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/outcome.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
-#include "core/config/text.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/predict/predict.hpp"
@@ -24,7 +25,7 @@ ExitCode run_export(const ExportCommand& command) {
   if (command.to.ends_with(".onnx")) {
     if (const auto usable = check_for_onnx(model->card); !usable)
       return failed_with(ExitCode::Configuration,
-                         {usable.error().kind, command.model + ": " + usable.error().message});
+                         with_prefix(command.model + ": ", usable.error()));
     written = write_file_atomically(command.to, view_bytes(to_onnx(*model, !command.no_missing)));
   } else {
     Metadata metadata = to_metadata(model->card);
@@ -49,7 +50,7 @@ void add_export_command(CommandLine& line) {
   command.examples({"signet export model.safetensors --to model.onnx"});
   command.on_parsed([options](std::string& errors) {
     if (!options->to.ends_with(".onnx") && !options->to.ends_with(".safetensors"))
-      append_line(errors, "--to: is " + config::quoted(options->to) +
+      append_line(errors, "--to: is " + quoted_text(options->to) +
                               "; allowed: a file that ends in .onnx or .safetensors");
     return Call(run_export, *options);
   });

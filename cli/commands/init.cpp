@@ -4,8 +4,8 @@
 #include <array>
 
 #include "cli/commands/commands.hpp"
+#include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
-#include "core/config/text.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {
@@ -31,7 +31,7 @@ void read_ahead(const std::string& text, InitCommand& command, std::string& erro
   } else if (const auto ms = parse_time_span(text)) {
     command.ahead_ms = *ms;
   } else {
-    append_line(errors, "--ahead: is " + config::quoted(text) +
+    append_line(errors, "--ahead: is " + quoted_text(text) +
                             "; allowed: a time such as 24h or 10min, or a number of rows");
   }
 }
@@ -39,7 +39,7 @@ void read_ahead(const std::string& text, InitCommand& command, std::string& erro
 void read_label_from(const std::string& text, InitCommand& command, std::string& errors) {
   command.label_from = text == "file" ? LabelSource::File : LabelSource::Folder;
   if (text != "file" && text != "folder")
-    append_line(errors, "--label-from: is " + config::quoted(text) + "; allowed: file, folder");
+    append_line(errors, "--label-from: is " + quoted_text(text) + "; allowed: file, folder");
 }
 
 struct InitOptions {

@@ -6,8 +6,8 @@
 #include "cli/runs_tables.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/runs/saved_runs.hpp"
+#include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
-#include "core/config/text.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -52,8 +52,8 @@ ExitCode run_runs(const RunsCommand& command) {
     const auto found = std::ranges::find(*all, id, &RunResult::id);
     if (found == all->end())
       return failed_with(ExitCode::Usage,
-                         {ErrorKind::Missing, "there is no run " + config::quoted(id) +
-                                                  "; `signet runs` lists the runs"});
+                         {ErrorKind::Missing,
+                          "there is no run " + quoted_text(id) + "; `signet runs` lists the runs"});
     if (found->state == "unreadable")
       return failed_with(ExitCode::State, {ErrorKind::Corrupt, found->ended});
     chosen.push_back(*found);

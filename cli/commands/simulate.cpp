@@ -4,6 +4,7 @@
 
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
+#include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
@@ -154,7 +155,7 @@ void check_method(const Settings& settings, SimulateCommand& command, std::strin
   std::vector<std::string> names{"vote"};
   names.insert(names.end(), method_names().begin(), method_names().end());
   const auto meant = config::nearest_word(command.method, names);
-  append_line(errors, "--method: is " + config::quoted(command.method) + "; allowed: " +
+  append_line(errors, "--method: is " + quoted_text(command.method) + "; allowed: " +
                           config::join(names) + (meant ? "; did you mean " + *meant + "?" : ""));
 }
 
@@ -177,7 +178,7 @@ void check_board_options(const SimulateArguments& raw, std::string& errors) {
          "--trainer", "cannot be combined with --boards, --test and --compare", errors);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
-         "is " + config::quoted(file) + "; allowed: a file that ends in .safetensors or .onnx",
+         "is " + quoted_text(file) + "; allowed: a file that ends in .safetensors or .onnx",
          errors);
 }
 

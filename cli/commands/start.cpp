@@ -5,6 +5,7 @@
 #include "cli/commands/shared_options.hpp"
 #include "cli/orders.hpp"
 #include "coordinator/model/given_model.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 
@@ -39,8 +40,7 @@ Result<RunRequest> request_of(const StartCommand& command) {
   if (!job) return job.error();
   if (!job->start.empty())
     if (const auto start = noting(start_path(*job, command.job_file)); !start)
-      return Error{start.error().kind,
-                   command.job_file + ": model.start: " + start.error().message};
+      return with_prefix(command.job_file + ": model.start: ", start.error());
   if (request.data && !request.data->empty()) {
     auto path = std::filesystem::absolute(*request.data).lexically_normal();
     request.data = path.has_filename() ? path : path.parent_path();
@@ -94,7 +94,7 @@ ExitCode run_start(const StartCommand& command) {
     uploads.push_back({request->files[i], request->copy_of_file(i)});
   if (const std::string data = request->data.value_or(""); !data.empty()) {
     if (auto found = add_data({data, request->copy_of_data()}, 0, uploads); !found)
-      return failed_with(ExitCode::Data, {found.error().kind, "--data: " + found.error().message});
+      return failed_with(ExitCode::Data, with_prefix("--data: ", found.error()));
     if (uploads.size() == request->files.size())
       return failed_with(ExitCode::Data, {ErrorKind::Missing, "--data: " + data + " has no files"});
   }

@@ -6,6 +6,7 @@
 #include "cli/orders.hpp"
 #include "coordinator/control/words.hpp"
 #include "coordinator/enrolment/enrolment.hpp"
+#include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/log.hpp"
@@ -101,7 +102,7 @@ void read_token_limits(const std::optional<std::string>& uses,
   order.expires_in_s = token_life_of(*expires);
   if (!order.expires_in_s)
     append_line(errors,
-                "--expires: is " + config::quoted(*expires) +
+                "--expires: is " + quoted_text(*expires) +
                     "; give a whole number with s, m, h, d or w, such as 7d, of at most 3650 days");
 }
 

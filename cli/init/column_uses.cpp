@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "coordinator/control/words.hpp"
+#include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 #include "core/data/names.hpp"
@@ -41,9 +41,9 @@ Error no_column(const char* option, const TableSurvey& survey, const std::string
   std::vector<std::string> names;
   for (const SurveyedColumn& column : survey.columns) names.push_back(column.name);
   const auto meant = config::nearest_word(name, names);
-  return mismatch(option, "there is no column " + config::quoted(name) + "; the columns are " +
+  return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
                               names_text(names) +
-                              (meant ? "; did you mean " + config::quoted(*meant) + "?" : ""));
+                              (meant ? "; did you mean " + quoted_text(*meant) + "?" : ""));
 }
 
 /// A text that is not the name of a column may be several names with commas between them.
@@ -96,7 +96,7 @@ bool is_counter(const SurveyedColumn& column) {
 constexpr const char* kUnfitName = "has a control character or over 256 bytes in its name";
 
 bool has_unfit_name(const SurveyedColumn& column) {
-  return column.name.size() > 256 || std::ranges::any_of(column.name, config::is_control);
+  return column.name.size() > 256 || std::ranges::any_of(column.name, is_control);
 }
 
 /// The rows outside the most frequent class, which limit what a classifier can learn.
@@ -179,10 +179,10 @@ class Chooser {
     for (const std::size_t place : *places) {
       const SurveyedColumn& column = survey_.columns[place];
       if (given_[place].value_or(use) != use)
-        return mismatch(option, "another option names " + config::quoted(column.name) +
+        return mismatch(option, "another option names " + quoted_text(column.name) +
                                     ", too; a column can have only one role");
       if (const std::string why = misfit(column, use); !why.empty())
-        return mismatch(option, "the column " + config::quoted(column.name) + " " + why);
+        return mismatch(option, "the column " + quoted_text(column.name) + " " + why);
       given_[place] = use;
     }
     return {};
@@ -230,12 +230,11 @@ std::string contents_of(const SurveyedColumn& column) {
   if (values.empty()) return "";
   std::vector<std::string> words;
   for (const auto& [word, rows] : column.words)
-    if (words.size() <= kShown)
-      words.push_back(words.size() < kShown ? config::quoted(word) : "...");
+    if (words.size() <= kShown) words.push_back(words.size() < kShown ? quoted_text(word) : "...");
   const std::string& unit = column.content.unit;
   const std::string text = column.has_numbers()
                                ? fmt::format("{:g} to {:g}{}{}", values.front(), values.back(),
-                                             unit.empty() ? "" : " ", config::printable(unit))
+                                             unit.empty() ? "" : " ", printable(unit))
                                : counted(column.words.size(), "word") + ": " + config::join(words);
   const std::size_t missing = column.values.size() - values.size();
   return missing == 0 ? text : fmt::format("{}; {} missing", text, missing);
@@ -273,8 +272,8 @@ std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUs
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < survey.columns.size(); ++i) {
     if (uses.uses[i] == ColumnUse::Feature && ++features > kDescribedMax) continue;
-    lines.push_back(fmt::format("  {:<{}}  {:<8}  {}", config::printable(survey.columns[i].name),
-                                width, kNames[static_cast<std::size_t>(uses.uses[i])],
+    lines.push_back(fmt::format("  {:<{}}  {:<8}  {}", printable(survey.columns[i].name), width,
+                                kNames[static_cast<std::size_t>(uses.uses[i])],
                                 details_of(survey, uses, i)));
   }
   if (features > kDescribedMax)

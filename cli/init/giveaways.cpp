@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace giveaways_detail {
@@ -101,9 +101,9 @@ std::vector<double> later_values(const TableSurvey& survey, const TableTimes& ti
 }
 
 std::string warning_of(const SurveyedColumn& input, const SurveyedColumn& answer, bool later) {
-  return "the column " + config::quoted(input.name) +
+  return "the column " + quoted_text(input.name) +
          " gives the answer away: " + (later ? "the later value of " : "") +
-         config::quoted(answer.name) +
+         quoted_text(answer.name) +
          " follows from it alone. If it is not known at the time of a prediction, leave it out "
          "with --ignore";
 }

@@ -11,8 +11,7 @@
 
 #include "cli/init/media_job.hpp"
 #include "cli/init/table_job.hpp"
-#include "coordinator/control/words.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "core/data/holdout.hpp"
 #include "core/data/holdout_warning.hpp"
 #include "core/data/media_words.hpp"
@@ -114,7 +113,7 @@ void note_rare_class(const Dataset& data, Findings& findings) {
   findings.lines.push_back(
       fmt::format("the class {} has only {}; to find it more often, with more false alarms, add "
                   "training.balance_classes = \"yes\"",
-                  config::quoted(data.notes().classes.at(static_cast<std::size_t>(rare->first))),
+                  quoted_text(data.notes().classes.at(static_cast<std::size_t>(rare->first))),
                   counted(rare->second, "sample")));
 }
 
@@ -147,8 +146,7 @@ Status try_job(const InitCommand& command, const std::string& text, const DataFi
   if (!sizes) return sizes.error();
   DataSizes others;
   if (job->data.gathers_classes && sizes->classes.size() == 1) {
-    findings.warnings.push_back("this board has only the class " +
-                                config::quoted(sizes->classes[0]) +
+    findings.warnings.push_back("this board has only the class " + quoted_text(sizes->classes[0]) +
                                 "; other boards must provide the other classes");
     others.classes = {sizes->classes[0] + " and another"};
   }

@@ -7,7 +7,8 @@
 #include <fmt/format.h>
 
 #include "cli/init/networks.hpp"
-#include "coordinator/control/words.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/media_words.hpp"
 #include "core/input/media/backbone_file.hpp"
@@ -51,7 +52,7 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   for (const auto& [label, count] : counts)
     if (++shown <= kShown)
       findings.lines.push_back(
-          fmt::format("  class {}: {}", config::quoted(label), counted(count, "file")));
+          fmt::format("  class {}: {}", quoted_text(label), counted(count, "file")));
   if (shown > kShown) findings.lines.push_back(fmt::format("  and {} more", shown - kShown));
 }
 
@@ -68,7 +69,7 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
   MediaSpec media;
   media.backbone_path = path;
   const auto features = attach_backbone(media, path, files.read);
-  if (!features) return Error{features.error().kind, "--backbone: " + features.error().message};
+  if (!features) return with_prefix("--backbone: ", features.error());
   const auto pixels = pixel_scale_name(media.backbone_pixels.value_or(PixelScale::Imagenet));
   draft.model = {{"backbone", config::toml_text(path), "relative to this file"},
                  {"backbone_input", fmt::format("[{}]", fmt::join(media.backbone_input, ", "))},

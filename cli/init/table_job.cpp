@@ -6,7 +6,7 @@
 #include "cli/init/column_uses.hpp"
 #include "cli/init/giveaways.hpp"
 #include "cli/init/networks.hpp"
-#include "coordinator/control/words.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 
 namespace signet {

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "coordinator/config/config.hpp"
-#include "coordinator/control/words.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "coordinator/store/fleet_file.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"

@@ -10,6 +10,7 @@
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
@@ -61,12 +62,6 @@ RunId draw_run_id() {
   std::random_device device;
   const std::uint64_t high = device(), low = device();
   return RunId{(high << 32 | low) | 1U};  // 0 means "no run" in messages
-}
-
-/// Adds the name of the state file to errors that lack it.
-Error about_file(const std::string& path, Error error) {
-  if (error.message.find(path) == std::string::npos) error.message = path + ": " + error.message;
-  return error;
 }
 
 /// Disk space for the state file and the model, including temporary files while they are replaced.
@@ -124,8 +119,7 @@ Status read_given(Run& run) {
 std::optional<Failure> check_given(Run& run) {
   if (exists(state_path(run.config, run.job)) && !run.options.fresh) return std::nullopt;
   if (auto read = read_given(run); !read)
-    return Failure{ExitCode::Configuration,
-                   {read.error().kind, run.options.job_file + ": " + read.error().message}};
+    return Failure{ExitCode::Configuration, with_prefix(run.options.job_file + ": ", read.error())};
   return std::nullopt;
 }
 
@@ -147,7 +141,7 @@ Result<std::optional<Job>> saved_job(const Run& run) {
   if (!header) return header.error();
   if (!has_begun(**store)) return std::optional<Job>();
   auto job = parse_job((*header)->job_text, "saved job");
-  if (!job) return about_file(state, job.error());
+  if (!job) return with_place({state}, job.error());
   return std::optional(std::move(*job));
 }
 
@@ -161,11 +155,10 @@ std::optional<Failure> prepare_sizing(Run& run) {
   }
   if (const auto enough = check_test_data(run.job, !test.empty()); !enough)
     return Failure{ExitCode::Configuration,
-                   {enough.error().kind, run.options.job_file + ": " + enough.error().message}};
+                   with_prefix(run.options.job_file + ": ", enough.error())};
   if (!run.job.start.empty())
     if (const auto file = run.read_file(start_path(run.job, run.options.job_file)); !file)
-      return Failure{ExitCode::Configuration,
-                     {file.error().kind, "model.start: " + file.error().message}};
+      return Failure{ExitCode::Configuration, with_prefix("model.start: ", file.error())};
   return check_places(run);
 }
 
@@ -305,7 +298,7 @@ std::optional<Failure> check_saved_run(const Run& run) {
   if (!*saved) return std::nullopt;
   if (const Status same = check_same_job(**saved, continued(run.job, **saved)); !same)
     return Failure{ExitCode::Configuration,
-                   about_file(state_path(run.config, run.job), same.error())};
+                   with_place({state_path(run.config, run.job)}, same.error())};
   return std::nullopt;
 }
 
@@ -323,7 +316,7 @@ std::optional<Failure> prepare_run(Run& run) {
   run.evaluator = std::move(*evaluator);
   if (const auto enough = check_test_data(run.job, run.evaluator.has_value()); !enough)
     return Failure{ExitCode::Configuration,
-                   {enough.error().kind, run.options.job_file + ": " + enough.error().message}};
+                   with_prefix(run.options.job_file + ": ", enough.error())};
   if (has_local_layers(run.job.model)) {
     if (exports_onnx(run.config))
       return Failure{ExitCode::Configuration,
@@ -356,7 +349,7 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
   auto state = open_state(run);
   if (!state)
     return Failure{code_of(run, state.error()),
-                   about_file(state_path(run.config, run.job), state.error())};
+                   with_place({state_path(run.config, run.job)}, state.error())};
   if (auto updated = update_model_path(run, state->run); !updated)
     return Failure{ExitCode::State, updated.error()};
   if (state->next_round > RoundId{0})
@@ -367,8 +360,7 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
         "run with --fresh");
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
-      return Failure{ExitCode::Data,
-                     {aligned.error().kind, "test data: " + aligned.error().message}};
+      return Failure{ExitCode::Data, with_prefix("test data: ", aligned.error())};
   state->start = take_start_terms(run, *state);
   run.given.reset();
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;

@@ -3,6 +3,7 @@
 
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/idle_daemon.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/log.hpp"
 #include "core/wire/codec.hpp"
 
@@ -46,8 +47,7 @@ std::optional<ExitCode> open_with_sizes(Service& service, Run& run) {
   if (idle.failure()) return fail({ExitCode::Network, *idle.failure()});
   if (!job) return ExitCode::Done;
   if (!*job)
-    return fail({ExitCode::Configuration,
-                 {job->error().kind, run.options.job_file + ": " + job->error().message}});
+    return fail({ExitCode::Configuration, with_prefix(run.options.job_file + ": ", job->error())});
   run.job = std::move(**job);
   std::optional<Failure> failed;
   idle.work_off([&, port = service.transport().update_port()] {

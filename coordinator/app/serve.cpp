@@ -5,6 +5,7 @@
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/idle_daemon.hpp"
 #include "coordinator/runs/run_folders.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
@@ -27,12 +28,8 @@ std::string run_name(std::uint64_t number) {
 
 /// Names the operator's test data in place of their copy.
 Error with_original_path(Error error, const Run& run, const RunRequest& request) {
-  const std::string& copy = run.config.data_path;
   if (request.data.value_or("").empty()) return error;
-  for (auto at = error.message.find(copy); at != std::string::npos;
-       at = error.message.find(copy, at + request.data->size()))
-    error.message.replace(at, copy.size(), *request.data);
-  return error;
+  return with_path_replaced(std::move(error), run.config.data_path, *request.data);
 }
 
 /// Opens and trains one run at a time, and keeps the list of runs.

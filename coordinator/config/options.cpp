@@ -9,6 +9,7 @@
 
 #include "coordinator/config/config_keys.hpp"
 #include "core/base/endpoint.hpp"
+#include "core/base/text.hpp"
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/daemon_keys.hpp"
@@ -185,8 +186,8 @@ void parse_progress(const std::string& word, Progress& into, std::string& messag
     return;
   }
   const auto meant = config::nearest_word(word, words);
-  append_line(message, "--progress: is " + config::quoted(word) + "; allowed: " +
-                           config::join(words) + (meant ? "; did you mean " + *meant + "?" : ""));
+  append_line(message, "--progress: is " + quoted_text(word) + "; allowed: " + config::join(words) +
+                           (meant ? "; did you mean " + *meant + "?" : ""));
 }
 
 CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arguments) {

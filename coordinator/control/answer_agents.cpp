@@ -3,7 +3,7 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 
@@ -32,7 +32,7 @@ std::map<std::string, std::uint64_t> refused_by_reason(const Member& m) {
 
 /// Limits and cleans a text that comes from an agent.
 std::string cleaned(const std::string& text) {
-  return config::printable(text);
+  return printable(text);
 }
 
 Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStatus& status,
@@ -94,8 +94,8 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   answer.state = to_string(conduct.state);
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
-    answer.remark += (answer.remark.empty() ? "" : "; ") + std::to_string(lines) +
-                     (lines == 1 ? " line" : " lines") + " of its data cannot be used: see its log";
+    answer.remark += (answer.remark.empty() ? "" : "; ") + counted(lines, "line") +
+                     " of its data cannot be used: see its log";
   return answer;
 }
 

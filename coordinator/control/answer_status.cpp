@@ -4,7 +4,7 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/words.hpp"
 #include "core/base/digest.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 
@@ -115,10 +115,10 @@ void add_holdout(const RoundMachine& machine, StatusAnswer& answer) {
     const HoldoutResult::Class& one = held_out->classes[i];
     ClassAnswer& shown = answer.holdout_classes.emplace_back();
     // Boards bring the names of classes along.
-    shown.name = config::printable(machine.class_name(i));
+    shown.name = printable(machine.class_name(i));
     shown.samples = static_cast<std::uint64_t>(std::llround(one.samples));
     if (one.samples > 0) shown.accuracy = one.correct / one.samples;
-    if (one.taken > 0) shown.taken_for = config::printable(machine.class_name(one.taken_for));
+    if (one.taken > 0) shown.taken_for = printable(machine.class_name(one.taken_for));
   }
   for (std::size_t i = 0; i < held_out->confusion.size(); ++i) {
     if (i % held_out->classes.size() == 0) answer.confusion.emplace_back();
@@ -133,7 +133,7 @@ std::vector<ClassAnswer> class_answers(std::span<const ClassCounts> classes,
                                        std::span<const std::vector<std::uint64_t>> confusion,
                                        std::span<const std::string> names) {
   const auto name = [&](std::size_t label) {
-    return label < names.size() ? config::printable(names[label]) : std::to_string(label);
+    return label < names.size() ? printable(names[label]) : std::to_string(label);
   };
   std::vector<ClassAnswer> answers;
   for (std::size_t label = 0; label < classes.size(); ++label) {

@@ -5,7 +5,7 @@
 #include <span>
 
 #include "coordinator/control/answer.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 
@@ -47,7 +47,7 @@ void compare_column(const std::string& column, std::span<const BoardMoments> boa
                          deviation};
     if (distance_of(one) < 1) continue;
     one.board = *boards[i].board;
-    one.column = config::printable(column);
+    one.column = printable(column);
     found.push_back(std::move(one));
   }
   keep_largest(found);

@@ -5,8 +5,8 @@
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/fields.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "core/base/text.hpp"
 #include "core/config/rules.hpp"
-#include "core/config/text.hpp"
 #include "core/identity/token.hpp"
 
 namespace signet {
@@ -60,7 +60,7 @@ Status check_addresses(const std::vector<std::string>& addresses) {
     return bad_order("a token holds at most " + std::to_string(kTokenAddressesMax) + " addresses");
   for (const std::string& one : addresses)
     if (one.size() > kTokenAddressMax || !config::connect_rule().accepts(one))
-      return bad_order("address " + config::quoted(one) + ": expected " +
+      return bad_order("address " + quoted_text(one) + ": expected " +
                        config::connect_rule().allowed);
   return {};
 }

@@ -6,7 +6,7 @@
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/fields.hpp"
 #include "coordinator/control/json_fields.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 
@@ -62,7 +62,7 @@ std::string answer_question(std::string_view question, const std::function<Statu
   const auto& [ask, json] = *opened;
   if (ask == "status") return enveloped("answer", json_of(status()));
   if (ask == "agents") return answer_for_agents(json, agents);
-  return error_answer("unknown question " + config::quoted(ask) +
+  return error_answer("unknown question " + quoted_text(ask) +
                       "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
                       "rename, runs, upload, file, start, stop, resume");
 }

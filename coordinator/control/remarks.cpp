@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "coordinator/control/words.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 

@@ -13,10 +13,6 @@ std::string rounded(double value) {
 
 }  // namespace
 
-std::string counted(std::uint64_t n, const std::string& what) {
-  return std::to_string(n) + " " + what + (n == 1 ? "" : "s");
-}
-
 std::string time_text(double seconds) {
   constexpr double kMinute = 60, kHour = 3600;
   const double s = std::max(0.0, seconds);

@@ -4,10 +4,9 @@
 #include <utility>
 
 #include "coordinator/control/remarks.hpp"
-#include "coordinator/control/words.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
 #include "coordinator/runs/saved_rounds.hpp"
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/wire/codec.hpp"
@@ -26,7 +25,7 @@ AgentAnswer connected_agent(AgentState state, Duration since_heard) {
 AgentAnswer failed_agent(const std::string& error) {
   Conduct conduct;
   conduct.state = AgentState::Left;
-  conduct.failure = config::printable(error);
+  conduct.failure = printable(error);
   AgentAnswer agent;
   agent.state = to_string(conduct.state);
   agent.failed = true;

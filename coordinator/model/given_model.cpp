@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "coordinator/model/start_meaning.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/job/job_card.hpp"
 #include "core/model/file/external_file.hpp"
@@ -20,7 +22,7 @@ std::string listed(const std::vector<std::string>& names) {
   constexpr std::size_t kShown = 12;
   std::vector<std::string> shown;
   for (const std::string& name : names)
-    if (shown.size() < kShown) shown.push_back(config::printable(name));
+    if (shown.size() < kShown) shown.push_back(printable(name));
   const std::string text = config::join(shown);
   return names.size() <= kShown ? text
                                 : text + " and " + std::to_string(names.size() - kShown) + " more";
@@ -64,8 +66,7 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
   namespace detail = given_model_detail;
   const std::string path = start_path(job, job_file);
   const auto about_start = [&](const Error& error) {
-    const bool named = error.message.find(path) != std::string::npos;
-    return Error{ErrorKind::Mismatch, "model.start: " + (named ? "" : path + ": ") + error.message};
+    return Error{ErrorKind::Mismatch, "model.start: " + with_place({path}, error).message};
   };
   const auto file = read_file(path);
   if (!file) return about_start(file.error());

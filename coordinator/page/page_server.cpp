@@ -114,6 +114,7 @@ Result<std::unique_ptr<PageServer>> PageServer::open(Setup setup, PageFeed& feed
   callbacks.log_message = on_log;
   server->context_ = mg_start(&callbacks, server.get(), const_cast<const char**>(options.data()));
   if (server->context_ == nullptr) {
+    // civetweb reports the cause only in the text that it logs.
     const std::string taken = std::generic_category().message(EADDRINUSE);
     const bool in_use = server->why_not_.find(taken) != std::string::npos;
     return Error{in_use ? ErrorKind::Unavailable : ErrorKind::Denied,

@@ -6,6 +6,8 @@
 #include "coordinator/round/agents_job.hpp"
 #include "coordinator/round/data_comparison.hpp"
 #include "coordinator/round/data_terms.hpp"
+#include "core/base/cause.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -151,7 +153,7 @@ bool Admission::accept_data(Member& member, const Hello& hello,
   if (!data) {
     std::string why = data.error().message;
     // Nothing but the order of arrival says who is right.
-    if (!begun_with && !others.empty() && why.starts_with("has other columns"))
+    if (!begun_with && !others.empty() && data.error().cause == Cause::OtherColumns)
       why +=
           "; the run takes its columns from the first boards that join, unless the job lists them "
           "in data.features";
@@ -181,7 +183,7 @@ bool Admission::accept_data(Member& member, const Hello& hello,
       run_.out.note_on_agent(
           AgentTopic::Joined, NoteLevel::Info,
           "agent " + member.name + " joined" + with +
-              (member.joins > 2 ? " (" + count_text(member.joins, "time") + ")" : ""));
+              (member.joins > 2 ? " (" + counted(member.joins, "time") + ")" : ""));
   }
   return true;
 }
@@ -252,7 +254,7 @@ void Admission::note_goodbye(Member& member, const Goodbye& goodbye) {
 
 void Admission::expire(Instant now) {
   if (now < expected_.until()) return;
-  run_.out.note(NoteLevel::Warning, "continuing without " + count_text(expected_.count(), "agent") +
+  run_.out.note(NoteLevel::Warning, "continuing without " + counted(expected_.count(), "agent") +
                                         " from before the restart");
   expected_.clear();
 }

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/data/names.hpp"
 
@@ -71,7 +72,9 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
                     " classes: correct the labels, or give the last layer more units"
               : ", which were gathered when it began: correct the labels, or start a new run"));
   auto ordered = in_order(data, terms.columns);
-  if (!ordered) return misfit("has other columns: " + ordered.error().message);
+  if (!ordered)
+    return Error{ErrorKind::Mismatch, "has other columns: " + ordered.error().message,
+                 Cause::OtherColumns};
   return ordered;
 }
 

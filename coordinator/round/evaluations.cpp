@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/model/accuracy.hpp"
 
 namespace signet {
@@ -109,7 +110,7 @@ bool Evaluations::close() {
   if (!enough)
     run_.out.note(NoteLevel::Info,
                   "after round " + std::to_string(closed.round.value) + " only " +
-                      count_text(closed.boards.size(), "board") +
+                      counted(closed.boards.size(), "board") +
                       " evaluated the model, so stop conditions ignore the result");
   // As with test data, the evaluation at the end of the run does not count, unless it was due.
   const std::uint64_t every = run_.job.evaluate.every;

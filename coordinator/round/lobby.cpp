@@ -11,6 +11,7 @@
 #include "coordinator/round/agents_job.hpp"
 #include "coordinator/round/file_server.hpp"
 #include "core/base/name.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/job/open_sizes.hpp"
@@ -179,7 +180,7 @@ void Lobby::complete_job() {
   if (*result_) {
     out_.note(NoteLevel::Info, "the boards' data give the model the input " +
                                    shape_text((*result_)->model.input) + " and " +
-                                   count_text((*result_)->model.outputs, "output"));
+                                   counted((*result_)->model.outputs, "output"));
     for (const auto& [name, board] : boards_) out_.send(board.peer, hello_needed());
   }
   out_.summarise();

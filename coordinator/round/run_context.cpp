@@ -37,7 +37,7 @@ void RunOutbox::note_on_agent(AgentTopic topic, NoteLevel level, std::string tex
 
 void RunOutbox::note_on_votes(std::vector<Note> notes) {
   for (Note& one : notes)
-    out_->emplace_back(one.text.starts_with("agent ")
+    out_->emplace_back(one.about_agent
                            ? agent_notes_.limited(now_, AgentTopic::Votes, std::move(one))
                            : std::move(one));
 }
@@ -49,10 +49,6 @@ void RunOutbox::count_garbage(const std::string& why) {
   if (std::has_single_bit(garbage_))
     note(NoteLevel::Warning,
          "unreadable message (" + why + "); " + std::to_string(garbage_) + " so far");
-}
-
-std::string count_text(std::uint64_t n, const char* what) {
-  return std::to_string(n) + " " + what + (n == 1 ? "" : "s");
 }
 
 }  // namespace signet

@@ -53,7 +53,4 @@ struct RunContext {
   RunOutbox& out;
 };
 
-/// "1 agent", "2 agents".
-std::string count_text(std::uint64_t n, const char* what);
-
 }  // namespace signet

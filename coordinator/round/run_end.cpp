@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/model/accuracy.hpp"
 
 namespace signet {
@@ -20,7 +21,7 @@ Instant RunEnd::wall_end() const {
 
 std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluation& best) {
   if (run_.replica.next_round().value >= run_.job.stop.rounds)
-    return count_text(run_.replica.next_round().value, "round") + " done";
+    return counted(run_.replica.next_round().value, "round") + " done";
   if (now >= wall_end()) return "wall time is over";
   // Includes evaluations before a restart, because agents may know already that the run is over.
   if (run_.job.stop.target_accuracy && best.score >= run_.job.stop.target_accuracy)
@@ -32,7 +33,7 @@ std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluat
   if (budget_spent_) return "the boards have spent their privacy budget";
   if (rounds_without_step_ >= kEmptyRoundsMax) {
     summary_.diverged = true;
-    return "too few agents could vote for " + count_text(kEmptyRoundsMax, "round") +
+    return "too few agents could vote for " + counted(kEmptyRoundsMax, "round") +
            ": training has diverged";
   }
   return std::nullopt;

@@ -7,6 +7,7 @@
 #include <system_error>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/system_error.hpp"
@@ -149,7 +150,7 @@ Result<RunRequest> RunFolders::request(std::uint64_t number) const {
   const auto text = read_file(path);
   if (!text) return text.error();
   auto request = read_request(to_text(*text));
-  if (!request) return Error{request.error().kind, path + ": " + request.error().message};
+  if (!request) return with_prefix(path + ": ", request.error());
   return request;
 }
 

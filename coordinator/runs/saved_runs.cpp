@@ -14,6 +14,7 @@
 #include "coordinator/runs/run_folders.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "coordinator/store/sqlite_store.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
@@ -73,13 +74,12 @@ Result<std::shared_ptr<Store>> open_unless_running(const std::string& state_file
 Result<SavedRun> read_saved_run(const std::string& state_file) {
   auto store = open_unless_running(state_file);
   if (!store && store.error().kind == ErrorKind::Unavailable)
-    return Error{ErrorKind::Unavailable,
-                 state_file +
-                     ": is in use by a coordinator that does not answer; wait if it is still "
-                     "starting, or give its control socket with --control"};
+    return error_in({state_file}, ErrorKind::Unavailable,
+                    "is in use by a coordinator that does not answer",
+                    "wait if it is still starting, or give its control socket with --control");
   if (!store) return store.error();
   auto status = answer_saved_status(**store);
-  if (!status) return Error{status.error().kind, state_file + ": " + status.error().message};
+  if (!status) return with_place({state_file}, status.error());
   auto agents = answer_saved_agents(**store);
   if (!agents) return agents.error();
   const auto header = (*store)->header();

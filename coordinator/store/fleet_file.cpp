@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "coordinator/store/sqlite_handle.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {

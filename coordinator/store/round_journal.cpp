@@ -9,6 +9,7 @@
 
 #include "coordinator/store/sqlite_round_rows.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
@@ -149,10 +150,12 @@ Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
   if (earlier.empty() || current.first == earlier.next) return {};
   // The file was being overwritten from its beginning, and the new records did not reach the disk.
   if (in_file && current.first <= in_file->next()) return empty_out(earlier);
-  return Error{ErrorKind::Corrupt,
-               earlier.path + " ends before round " + std::to_string(earlier.next.value) + ", " +
-                   current.path + " begins with round " + std::to_string(current.first.value) +
-                   "; restore a copy, or move both and the state file away to start over"};
+  return naming_file(
+      earlier.path,
+      make_error(ErrorKind::Corrupt,
+                 earlier.path + " ends before round " + std::to_string(earlier.next.value) + ", " +
+                     current.path + " begins with round " + std::to_string(current.first.value),
+                 "restore a copy, or move both and the state file away to start over"));
 }
 
 Status RoundJournal::empty_out(Segment& segment) {
@@ -215,8 +218,9 @@ Status RoundJournal::visit(const Segment& segment, RoundId first, Part part,
                                                  expected < first ? Part::Figures : part, round);
     if (!next) return next.error();
     if (!*next || round.round != expected)
-      return Error{ErrorKind::Corrupt, segment.path + ": round " + std::to_string(expected.value) +
-                                           " does not match its checksum; restore a copy"};
+      return error_in({segment.path}, ErrorKind::Corrupt,
+                      "round " + std::to_string(expected.value) + " does not match its checksum",
+                      "restore a copy");
     at = **next;
     if (expected < first) continue;
     if (auto visited = visit(round); !visited) return visited;

@@ -6,6 +6,7 @@
 
 #include <sqlite3.h>
 
+#include "core/base/error.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -122,15 +123,16 @@ bool SqliteHandle::read_only() const {
 
 Error SqliteHandle::error(int code) const {
   if ((code & 0xff) == SQLITE_BUSY || (code & 0xff) == SQLITE_LOCKED)
-    return Error{ErrorKind::Unavailable,
-                 path_ +
-                     " is in use by another process; stop the other coordinator, or give this one "
-                     "its own files with --state and --fleet"};
+    return naming_file(
+        path_,
+        make_error(
+            ErrorKind::Unavailable, path_ + " is in use by another process",
+            "stop the other coordinator, or give this one its own files with --state and --fleet"));
   const int system_errno = database_ != nullptr ? sqlite3_system_errno(database_.get()) : ENOMEM;
   const ErrorKind kind = sqlite_handle::kind_of(code, system_errno);
   const char* words = database_ != nullptr ? sqlite3_errmsg(database_.get()) : "out of memory";
-  return Error{kind, path_ + ": " + words + " (SQLite " + std::to_string(code) + "); " +
-                         sqlite_handle::remedy_for(kind)};
+  return error_in({path_}, kind, std::string(words) + " (SQLite " + std::to_string(code) + ")",
+                  sqlite_handle::remedy_for(kind));
 }
 
 int SqliteHandle::bind(sqlite3_stmt* statement, int index, std::int64_t value) {

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <string_view>
 
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -82,16 +83,18 @@ bool is_unborn(const std::string& path) {
 }
 
 Error not_a_state_file(const std::string& path, const std::string& what) {
-  return Error{ErrorKind::Mismatch, path + " is not a Signet state file: " + what +
-                                        "; it was left as it is, choose another path"};
+  return naming_file(path,
+                     {ErrorKind::Mismatch, path + " is not a Signet state file: " + what +
+                                               "; it was left as it is, choose another path"});
 }
 
 Status check_version(const std::string& path, std::int64_t version) {
   if (version >= 0 && version <= state_version()) return {};
-  return Error{ErrorKind::Mismatch,
-               path + " has version " + std::to_string(version) + ", this program knows up to " +
-                   std::to_string(state_version()) +
-                   "; it was left as it is, use the newer program or choose another path"};
+  return naming_file(
+      path, {ErrorKind::Mismatch,
+             path + " has version " + std::to_string(version) + ", this program knows up to " +
+                 std::to_string(state_version()) +
+                 "; it was left as it is, use the newer program or choose another path"});
 }
 
 Result<std::int64_t> version_of(SqliteHandle& file) {

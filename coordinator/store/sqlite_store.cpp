@@ -13,6 +13,7 @@
 #include "coordinator/store/sqlite_schema.hpp"
 #include "coordinator/store/thinning.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -91,8 +92,8 @@ class SqliteStore final : public Store {
 
  private:
   Error corrupt(const std::string& what) const {
-    return Error{ErrorKind::Corrupt, file_.path() + ": " + what +
-                                         "; restore a copy, or move the file away to start over"};
+    return error_in({file_.path()}, ErrorKind::Corrupt, what,
+                    "restore a copy, or move the file away to start over");
   }
   Status change_run(Status changed) const {
     if (changed && file_.rows_changed() == 0) return corrupt("it contains no run");
@@ -131,8 +132,8 @@ Status SqliteStore::start(Durability durability, const SqliteOptions& options) {
       !set)
     return set;
   if (file_.read_only())
-    return Error{ErrorKind::Denied,
-                 file_.path() + " is read-only; check owner and mode of the file"};
+    return naming_file(file_.path(), make_error(ErrorKind::Denied, file_.path() + " is read-only",
+                                                "check owner and mode of the file"));
   // Before write-ahead logging is enabled, so that the file itself has the marks for
   // check_is_state_file() after the first commit.
   if (auto migrated = migrate(file_); !migrated) return migrated;

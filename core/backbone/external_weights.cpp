@@ -9,7 +9,8 @@
 
 #include "core/backbone/onnx_file.hpp"
 #include "core/backbone/protobuf.hpp"
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/media_words.hpp"
 
 namespace signet {
@@ -72,7 +73,7 @@ class WeightsMerger {
     auto file = files_.find(name);
     if (file == files_.end()) {
       auto bytes = read_(name);
-      if (!bytes) return Error{bytes.error().kind, weights + ": " + bytes.error().message};
+      if (!bytes) return with_prefix(weights + ": ", bytes.error());
       file = files_.emplace(name, *std::move(bytes)).first;
     }
     const ByteView all = file->second;

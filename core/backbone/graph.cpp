@@ -12,7 +12,9 @@
 
 #include "core/backbone/needed_nodes.hpp"
 #include "core/backbone/onnx_file.hpp"
+#include "core/base/cause.hpp"
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/media_words.hpp"
 
@@ -149,7 +151,8 @@ class GraphReader {
           kind,
           "the operator " + std::string(node_->op) + " for " + quoted_text(node_->outputs[0]) +
               " " + otherwise +
-              (kind == ErrorKind::Mismatch ? kRemedy : "; the file is damaged, export it again")};
+              (kind == ErrorKind::Mismatch ? kRemedy : "; the file is damaged, export it again"),
+          kind == ErrorKind::Mismatch ? Cause::None : Cause::Damaged};
     return holds;
   }
   bool check(bool holds, const char* otherwise) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/backbone/protobuf.hpp"
+#include "core/base/error.hpp"
 #include "core/data/media_words.hpp"
 
 namespace signet::onnx_file {
@@ -104,13 +105,14 @@ class Parser {
 }  // namespace
 
 Error damaged() {
-  return {ErrorKind::Malformed,
-          "is damaged, incomplete or not an ONNX file; copy or export it again (docs/photos.md)"};
+  return make_error(ErrorKind::Malformed, "is damaged, incomplete or not an ONNX file",
+                    "copy or export it again (docs/photos.md)", Cause::Damaged);
 }
 
 Error too_large(std::string_view what) {
-  return {ErrorKind::Mismatch, "is too large for a backbone: it has more than " +
-                                   std::string(what) + "; use a smaller network"};
+  return make_error(ErrorKind::Mismatch,
+                    "is too large for a backbone: it has more than " + std::string(what),
+                    "use a smaller network");
 }
 
 Result<Model> parse(ByteView file) {

@@ -4,14 +4,15 @@
 #include <charconv>
 #include <system_error>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 
 namespace {
 
 Error malformed_endpoint(std::string_view text, const char* why) {
-  return Error{ErrorKind::Malformed,
-               "address \"" + std::string(text) + "\": " + why +
-                   "; write it like tcp://192.168.1.10:7300 or tcp://[fe80::1%eth0]:7300"};
+  return make_error(ErrorKind::Malformed, "address \"" + std::string(text) + "\": " + why,
+                    "write it like tcp://192.168.1.10:7300 or tcp://[fe80::1%eth0]:7300");
 }
 
 bool is_letter_or_digit(char c) {

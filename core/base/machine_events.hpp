@@ -17,6 +17,8 @@ enum class NoteLevel { Debug, Info, Warning };
 struct Note {
   NoteLevel level = NoteLevel::Info;
   std::string text;
+  /// Set by voting rules on notes about one agent, which are limited in a large fleet.
+  bool about_agent = false;
 };
 
 }  // namespace signet

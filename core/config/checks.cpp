@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 
@@ -102,12 +103,12 @@ std::optional<std::string> read_text(const Value& value, const TextRule& rule, c
   // Rejected because paths and names are used in system calls (which stop at a zero byte), logs and
   // terminals.
   if (std::any_of(text->begin(), text->end(), is_control)) {
-    place.refuse((rule.secret ? "is a text" : "is " + config::quoted(*text)) +
+    place.refuse((rule.secret ? "is a text" : "is " + quoted_text(*text)) +
                  " with a control character; allowed: " + rule.allowed);
     return std::nullopt;
   }
   if (rule.accepts != nullptr && !rule.accepts(*text)) {
-    place.refuse((rule.secret ? "is not valid" : "is " + config::quoted(*text)) +
+    place.refuse((rule.secret ? "is not valid" : "is " + quoted_text(*text)) +
                  "; allowed: " + rule.allowed);
     return std::nullopt;
   }
@@ -126,7 +127,7 @@ std::optional<std::size_t> read_word(const Value& value, std::span<const std::st
       words, [&](const std::string& one) { return checks_detail::same_letters(one, *word); });
   if (found != words.end()) return static_cast<std::size_t>(found - words.begin());
   const auto meant = nearest_word(*word, words);
-  place.refuse("is " + config::quoted(*word) + "; allowed: " + join(words) +
+  place.refuse("is " + quoted_text(*word) + "; allowed: " + join(words) +
                (otherwise.empty() ? "" : ", or " + otherwise) +
                (meant ? "; did you mean " + *meant + "?" : ""));
   return std::nullopt;
@@ -148,7 +149,7 @@ std::optional<std::vector<std::string>> read_texts(const Value& value, const Tex
   if (!texts) return texts;
   for (auto text = texts->begin(); text != texts->end(); ++text) {
     if (std::find(texts->begin(), text, *text) == text) continue;
-    place.refuse("names " + config::quoted(*text) + " twice");
+    place.refuse("names " + quoted_text(*text) + " twice");
     return std::nullopt;
   }
   return texts;

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 
@@ -37,7 +38,7 @@ void parse_integer(const char* option, const std::optional<std::string>& text,
   if (error == std::errc() && stop == end)
     into = number;
   else
-    append_line(message, std::string(option) + ": is " + config::quoted(*text) +
+    append_line(message, std::string(option) + ": is " + quoted_text(*text) +
                              "; expected an integer below 2^63");
 }
 
@@ -50,7 +51,7 @@ void parse_number(const char* option, const std::optional<std::string>& text,
   if (error == std::errc() && stop == end && std::isfinite(number))
     into = number;
   else
-    append_line(message, std::string(option) + ": is " + config::quoted(*text) +
+    append_line(message, std::string(option) + ": is " + quoted_text(*text) +
                              "; expected a number such as 0.05");
 }
 
@@ -70,7 +71,7 @@ std::optional<ExitNow> refuse_unknown_command(const std::string& program,
   if (first.starts_with('-')) return std::nullopt;
   if (std::find(commands.begin(), commands.end(), first) != commands.end()) return std::nullopt;
   const auto meant = config::nearest_word(first, commands);
-  return usage_error(program, "unknown command " + config::quoted(first) + "; allowed: " + all +
+  return usage_error(program, "unknown command " + quoted_text(first) + "; allowed: " + all +
                                   (meant ? "; did you mean " + *meant + "?" : "") + help);
 }
 

@@ -6,6 +6,8 @@
 
 #include <toml++/toml.h>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/config/document_text.hpp"
 #include "core/config/text.hpp"
 #include "core/input/bytes/file_text.hpp"
@@ -57,7 +59,7 @@ Table table_from(const toml::table& source) {
 
 Result<Table> parse_document(std::string_view bytes, const std::string& file) {
   const auto clean = document_text(bytes);
-  if (!clean) return Error{clean.error().kind, file + ":" + clean.error().message};
+  if (!clean) return with_prefix(file + ":", clean.error());
   const std::string& text = *clean;
   try {
     return document_detail::table_from(toml::parse(text));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 

@@ -5,17 +5,13 @@
 #include <cmath>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 
 namespace signet::config {
 
 namespace text_detail {
 
-constexpr std::size_t kPrintableMax = 100;
 constexpr std::size_t kColumns = 100;
-
-bool continues_character(char c) {
-  return (static_cast<unsigned char>(c) & 0xc0U) == 0x80U;
-}
 
 std::string escaped(char c) {
   constexpr std::string_view hex = "0123456789abcdef";
@@ -24,31 +20,6 @@ std::string escaped(char c) {
 }
 
 }  // namespace text_detail
-
-bool is_control(char c) {
-  const auto byte = static_cast<unsigned char>(c);
-  return byte < 0x20 || byte == 0x7f;
-}
-
-std::string printable(std::string_view text) {
-  std::size_t end = text.size();
-  if (end > text_detail::kPrintableMax) {
-    end = text_detail::kPrintableMax;
-    while (end > 0 && text_detail::continues_character(text[end])) --end;
-  }
-  std::string line(text.substr(0, end));
-  for (std::size_t i = 0; i < line.size(); ++i) {
-    if (is_control(line[i])) line[i] = '?';
-    // U+0080 to U+009F are control characters as well.
-    const auto next = static_cast<unsigned char>(i + 1 < line.size() ? line[i + 1] : '\0');
-    if (line[i] == '\xc2' && next >= 0x80 && next < 0xa0) line[i] = line[i + 1] = '?';
-  }
-  return end < text.size() ? line + "..." : line;
-}
-
-std::string quoted(std::string_view text) {
-  return "'" + printable(text) + "'";
-}
 
 std::string toml_text(std::string_view text) {
   std::string out = "\"";

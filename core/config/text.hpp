@@ -1,21 +1,10 @@
 #pragma once
 
-#include <cstddef>
 #include <span>
 #include <string>
 #include <string_view>
 
 namespace signet::config {
-
-/// True for control characters.
-bool is_control(char c);
-
-/// `text` as one printable line. Control characters become '?'. More than 100 bytes are truncated
-/// between UTF-8 characters and followed by "...".
-std::string printable(std::string_view text);
-
-/// printable(text) between single quotes.
-std::string quoted(std::string_view text);
 
 /// A quoted TOML string; parsing it gives the same bytes.
 std::string toml_text(std::string_view text);

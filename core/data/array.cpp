@@ -21,16 +21,6 @@ std::string shape_text(std::span<const std::size_t> shape) {
   return text;
 }
 
-std::string quoted_text(std::string_view text) {
-  constexpr std::size_t shown_max = 40;
-  std::string shown = "'";
-  for (const char c : text.substr(0, shown_max)) {
-    const auto byte = static_cast<unsigned char>(c);
-    shown += byte < 0x20 || byte == 0x7f ? '?' : c;
-  }
-  return shown + (text.size() > shown_max ? "...'" : "'");
-}
-
 std::string value_text(double value) {
   std::array<char, 32> text{};
   std::snprintf(text.data(), text.size(), "%.6g", value);

@@ -31,10 +31,6 @@ std::optional<std::size_t> element_count(std::span<const std::size_t> shape);
 /// The shape for messages, such as "28x28".
 std::string shape_text(std::span<const std::size_t> shape);
 
-/// A value of a file for messages: in quotes, truncated after 40 bytes, with '?' for control
-/// characters.
-std::string quoted_text(std::string_view text);
-
 /// A value of a file for messages, with six significant digits: "65535", "0.25".
 std::string value_text(double value);
 

@@ -7,6 +7,7 @@
 #include <Eigen/Core>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 

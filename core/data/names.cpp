@@ -7,7 +7,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace {
@@ -31,7 +32,7 @@ Error names_differ(const std::vector<std::string>& wanted, const std::vector<std
   if (!only_here.empty()) text += "only here: " + names_text(only_here) + "; ";
   text += std::string("the ") + what + " here are " + names_text(there) + ", the others' are " +
           names_text(wanted);
-  return {ErrorKind::Mismatch, text + "; give them the same names everywhere"};
+  return make_error(ErrorKind::Mismatch, text, "give them the same names everywhere");
 }
 
 /// For the letters that have two bytes in UTF-8.

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -16,41 +17,21 @@ namespace {
 constexpr std::size_t kRowsMax = 24, kWordsMax = 12, kNameMax = 24;
 
 /// Name, role, values, missing values.
-using TextRow = std::array<std::string, 4>;
-
-/// Width on a terminal: continuation bytes of UTF-8 do not count.
-std::size_t width_of(const std::string& text) {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
-}
+using TextRow = std::vector<std::string>;
 
 std::string short_name(const std::string& name) {
-  const std::string quoted = quoted_text(name);
-  std::string shown = quoted.substr(1, quoted.size() - 2);
-  if (width_of(shown) <= kNameMax) return shown;
-  std::size_t end = kNameMax;
-  while (end > 0 && (static_cast<unsigned char>(shown[end]) & 0xC0U) == 0x80U) --end;
-  return shown.substr(0, end) + "...";
+  std::string shown = printable(name);
+  if (text_width(shown) <= kNameMax) return shown;
+  return std::string(first_characters(shown, kNameMax)) + "...";
 }
 
 std::vector<std::string> aligned(std::vector<TextRow> rows) {
   if (rows.size() > kRowsMax) {
     const std::size_t more = rows.size() - kRowsMax;
     rows.resize(kRowsMax);
-    rows.push_back({"... " + std::to_string(more) + " more", "", "", ""});
+    rows.push_back({"... " + std::to_string(more) + " more"});
   }
-  std::array<std::size_t, 4> widths{};
-  for (const TextRow& row : rows)
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width_of(row[i]));
-  std::vector<std::string> lines;
-  for (const TextRow& row : rows) {
-    std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i)
-      line += row[i] + std::string(widths[i] - width_of(row[i]) + 2, ' ');
-    line.erase(line.find_last_not_of(' ') + 1);
-    lines.push_back(std::move(line));
-  }
-  return lines;
+  return table_lines(rows);
 }
 
 std::string range_text(const ValueRange& range, std::size_t rows) {
@@ -131,7 +112,7 @@ struct Content {
     } else if (is_value(text)) {
       ++times;
     } else if (words.size() < words_max) {
-      ++words[std::string(text.substr(0, 64))];
+      ++words[std::string(first_characters(text, 64))];
     }
   }
 

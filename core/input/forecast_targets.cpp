@@ -5,6 +5,9 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
+
 namespace signet {
 
 void ForecastTargets::add(const InputRow& row) {
@@ -71,7 +74,7 @@ void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
 
 std::string ForecastTargets::ahead_text() const {
   if (spec_.ahead_rows == 0) return time_span_text(spec_.ahead_ms);
-  return std::to_string(spec_.ahead_rows) + (spec_.ahead_rows == 1 ? " row" : " rows");
+  return counted(spec_.ahead_rows, "row");
 }
 
 Result<std::vector<SamplePeriod>> ForecastTargets::shift(const std::string& file,
@@ -90,15 +93,16 @@ Result<std::vector<SamplePeriod>> ForecastTargets::shift(const std::string& file
     }
   const std::int64_t usual_ms = reading_.usual_interval_ms;
   if (samples_ == 0)
-    return Error{ErrorKind::Mismatch,
-                 file + ": 0 samples, because no window has a target " + ahead_text() + " later; " +
-                     (spec_.ahead_ms > 0 && timed_ == 0
-                          ? "no row has a valid time: correct data.time_column, or give data.ahead "
-                            "as a number of rows"
-                      : usual_ms > 0 && spec_.ahead_ms % usual_ms != 0
-                          ? "the rows are " + time_span_text(usual_ms) +
-                                " apart: make data.ahead a multiple of this, or give more data"
-                          : "give more data, or lower data.ahead")};
+    return error_in({file}, ErrorKind::Mismatch,
+                    "0 samples, because no window has a target " + ahead_text() + " later",
+                    spec_.ahead_ms > 0 && timed_ == 0
+                        ? "no row has a valid time: correct data.time_column, or give data.ahead "
+                          "as a number of rows"
+                    : usual_ms > 0 && spec_.ahead_ms % usual_ms != 0
+                        ? "the rows are " + time_span_text(usual_ms) +
+                              " apart: make data.ahead a multiple of this, or give more data"
+                        : "give more data, or lower data.ahead",
+                    Cause::NoSamples);
   if (lacking_ > 0)
     reading_.remark(std::to_string(lacking_) + " of " + std::to_string(lacking_ + samples_) +
                     " windows have no target " + ahead_text() + " later, and give no sample");

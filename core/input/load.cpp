@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
@@ -67,13 +68,11 @@ class DatasetBuilder final : public RowSink {
         spec_.unreadable_max * static_cast<double>(notes_.lines + (format_.has_columns() ? 1 : 0)));
     const std::uint64_t bad = notes_.lines_left_out;
     if (bad == 0 || (bad - torn_ <= allowed && bad < notes_.lines)) return {};
-    if (allowed > 0)
-      first_problem_->message =
-          std::to_string(bad) + " of " + std::to_string(notes_.lines) + " " +
-          std::string(format_.items) +
-          " cannot be used, more than data.bad_lines allows; the first error: " +
-          first_problem_->message;
-    return *first_problem_;
+    if (allowed == 0) return *first_problem_;
+    return with_prefix(std::to_string(bad) + " of " + std::to_string(notes_.lines) + " " +
+                           std::string(format_.items) +
+                           " cannot be used, more than data.bad_lines allows; the first error: ",
+                       *first_problem_);
   }
 
   Result<Dataset> build(bool training) && {
@@ -137,9 +136,9 @@ class DatasetBuilder final : public RowSink {
     }
     const auto* values = std::get_if<std::span<const std::uint8_t>>(&features);
     if (values == nullptr)
-      return Error{ErrorKind::Mismatch, file_ +
-                                            ": has a different number type from the earlier files, "
-                                            "which hold bytes; save all files with one type"};
+      return error_in({file_}, ErrorKind::Mismatch,
+                      "has a different number type from the earlier files, which hold bytes",
+                      "save all files with one type");
     bytes_->tail().insert(bytes_->tail().end(), values->begin(), values->end());
     return bytes_->flush();
   }
@@ -220,8 +219,8 @@ class DatasetBuilder final : public RowSink {
                             : reading_.selection.since_ms
                                 ? "all rows are older than data.keep allows"
                                 : "there are no rows";
-    return {ErrorKind::Mismatch,
-            file_ + ": 0 samples, because " + why + "; at least one is needed"};
+    return error_in({file_}, ErrorKind::Mismatch, "0 samples, because " + why,
+                    "at least one is needed", Cause::NoSamples);
   }
 
   Reading& reading_;
@@ -256,8 +255,8 @@ Status select_sample_files(Reading& reading, const std::string& items, DataStora
   const std::string these =
       std::to_string(unsorted) + " " + items + " are not in the folder of a class";
   if (files.empty())
-    return Error{ErrorKind::Missing,
-                 first + ": " + these + "; use one folder per class, named after the class"};
+    return error_in({first}, ErrorKind::Missing, these,
+                    "use one folder per class, named after the class");
   if (unsorted > 0) reading.remark(these + ", and are ignored");
   std::vector<Source> own;
   for (std::size_t i = storage.shard; i < files.size(); i += storage.shards)

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 
 namespace signet {
@@ -65,10 +66,10 @@ Fence fence_of(std::vector<float>& readings) {
 }
 
 std::string remark_on(const std::string& name, const Fence& fence, float example) {
-  return std::to_string(fence.outside) + (fence.outside == 1 ? " reading" : " readings") + " of " +
-         quoted_text(name) + " such as " + value_text(double{example}) +
-         (fence.outside == 1 ? " is" : " are") + " far from all others, which are " +
-         value_text(double{fence.low}) + " to " + value_text(double{fence.high});
+  return counted(fence.outside, "reading") + " of " + quoted_text(name) + " such as " +
+         value_text(double{example}) + (fence.outside == 1 ? " is" : " are") +
+         " far from all others, which are " + value_text(double{fence.low}) + " to " +
+         value_text(double{fence.high});
 }
 
 /// True for values such as -127, 6553.5, -9999 and 1e30, with which sensors report errors.

@@ -6,6 +6,7 @@
 #include <new>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/aided_pass.hpp"
@@ -26,10 +27,10 @@ Status read_source(Reading& reading, const Format& of_job, const Source& source,
     return (found != nullptr ? *found : text_format()).read(reading, source, *bytes, sink);
   if (found != nullptr && found != &of_job && !of_job.file_is_sample &&
       (found->recognises(bytes->start()) || !of_job.has_columns()))
-    return Error{ErrorKind::Mismatch, bytes->name() + ": has the format " +
-                                          std::string(found->name) + ", but data.format is " +
-                                          reading.spec.format +
-                                          "; correct the job, or the path of the data"};
+    return error_in({bytes->name()}, ErrorKind::Mismatch,
+                    "has the format " + std::string(found->name) + ", but data.format is " +
+                        reading.spec.format,
+                    "correct the job, or the path of the data");
   return of_job.read(reading, source, *bytes, sink);
 }
 
@@ -46,10 +47,13 @@ void Reading::remark(const std::string& text) {
     notes.remarks.push_back(text);
 }
 
+void Reading::remark(const FilePlace& place, const std::string& text) {
+  remark(place_text(origin_of(place)) + ": " + text);
+}
+
 Error out_of_memory(const std::string& file) {
-  return {ErrorKind::Full, file +
-                               ": there is not enough memory to read it; use less data, or on a "
-                               "board lower data.memory"};
+  return error_in({file}, ErrorKind::Full, "there is not enough memory to read it",
+                  "use less data, or on a board lower data.memory");
 }
 
 Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {

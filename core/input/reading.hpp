@@ -41,6 +41,8 @@ struct Reading {
   RowSelection selection = {};
   bool several = false;      ///< there are other files, so that one may be empty
   bool wants_times = false;  ///< rows get their times even if no step needs them
+  /// The place that remarks give for a place in the input.
+  std::function<FilePlace(const FilePlace&)> origin_of = [](const FilePlace& at) { return at; };
 
   DataNotes notes = {};
   /// For each table without a header, the rotated file that has it.
@@ -57,6 +59,7 @@ struct Reading {
   bool is_answered(const InputRow& row) const;
   /// Adds a remark to the notes, unless they have it already, or too many.
   void remark(const std::string& text);
+  void remark(const FilePlace& place, const std::string& text);
 };
 
 /// The input path: reads the bytes of each file with its format, and passes the rows through the

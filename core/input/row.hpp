@@ -21,8 +21,10 @@ struct RowLayout {
   std::vector<std::size_t> shape = {};    ///< of the features of a row; empty if no row is readable
   std::vector<std::string> columns = {};  ///< names of the features; empty if they have none
   std::uint64_t rows_expected = 0;        ///< an estimate; 0: unknown
-  std::string label_column =
-      {};  ///< for errors: "column 2 ('state')"; "": a folder gives the label
+  /// For errors: the label's column, counted from 1, and "column 2 ('state')". 0 and "" if a path
+  /// gives the label.
+  std::size_t label_column = 0;
+  std::string label_column_text = {};
   bool has_times = false;
   /// The one row has the bytes of the file, for the step of the backbone to decode.
   bool is_photo_file = false;

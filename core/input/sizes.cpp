@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
@@ -54,19 +56,20 @@ Result<std::uint64_t> read_all(Reading& reading, const Sources& sources, SizesSi
 
 Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std::string& path) {
   const auto counts = [&](const std::vector<std::string>& names) {
-    return " (" + std::to_string(names.size()) + " in " + std::to_string(samples) + " samples); ";
+    return " (" + std::to_string(names.size()) + " in " + std::to_string(samples) + " samples)";
   };
   if (is_free_text(sizes.classes.size(), samples))
-    return Error{ErrorKind::Mismatch, path + ": nearly every sample has a label of its own" +
-                                          counts(sizes.classes) +
-                                          "correct data.label in the job, or list the classes in "
-                                          "data.classes"};
+    return error_in({path}, ErrorKind::Mismatch,
+                    "nearly every sample has a label of its own" + counts(sizes.classes),
+                    "correct data.label in the job, or list the classes in data.classes",
+                    Cause::LabelsAreFreeText);
   for (const auto& [column, words] : sizes.words)
     if (is_free_text(words.size(), samples))
-      return Error{ErrorKind::Mismatch,
-                   path + ": nearly every sample has a word of its own in the column " +
-                       quoted_text(column) + counts(words) +
-                       "list the words in data.categories, or ignore the column"};
+      return error_in({path}, ErrorKind::Mismatch,
+                      "nearly every sample has a word of its own in the column " +
+                          quoted_text(column) + counts(words),
+                      "list the words in data.categories, or ignore the column",
+                      Cause::WordsAreFreeText);
   return {};
 }
 
@@ -83,8 +86,8 @@ Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
                            : read_all(reading, *sources, sink);
   if (!samples) return samples.error();
   if (sink.rows == 0)
-    return sink.first_problem.value_or(
-        Error{ErrorKind::Mismatch, path + ": there are no samples; at least one is needed"});
+    return sink.first_problem.value_or(error_in({path}, ErrorKind::Mismatch, "there are no samples",
+                                                "at least one is needed", Cause::NoSamples));
   DataSizes sizes{.shape = std::move(sink.shape), .words = std::move(reading.notes.words)};
   if (spec.series.windows())
     sizes.shape = {element_count(sizes.shape).value_or(0), 1, spec.series.rows};

@@ -7,6 +7,7 @@
 
 #include <fnmatch.h>
 
+#include "core/base/error.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -42,8 +43,8 @@ class Finder {
     if (names) return add_folder(as_folder(path), part);
     if (names.error().kind == ErrorKind::Denied) return names.error();
     if (part == Part::Test && (format_.archive.empty() || !path.ends_with(format_.archive)))
-      return Error{ErrorKind::Missing,
-                   path + ": must be a folder to hold both training and test data"};
+      return error_in({path}, ErrorKind::Missing,
+                      "must be a folder to hold both training and test data");
     const std::string folder = folder_part(path), name = name_part(path);
     const auto& beside = listing(folder);
     const bool exists = beside && std::ranges::binary_search(*beside, name);
@@ -124,8 +125,8 @@ class Finder {
     for (const std::string& folder : folders_matching(folder_part(pattern)))
       add_files(folder, part, [&](const std::string& name) { return matches(last, name); });
     if (found_.files.size() > before) return {};
-    return Error{ErrorKind::Missing,
-                 "no file matches " + pattern + "; correct the pattern, or put the data there"};
+    return make_error(ErrorKind::Missing, "no file matches " + pattern,
+                      "correct the pattern, or put the data there");
   }
 
   Status add_folder(const std::string& folder, Part part) {
@@ -138,10 +139,9 @@ class Finder {
     found_.files.resize(before);
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
-    if (allowed && format_.has_columns())
-      error.message +=
-          "; tables with another extension need a pattern, such as " + folder + "*.txt";
-    return error;
+    if (!allowed || !format_.has_columns()) return error;
+    return with_remedy(std::move(error),
+                       "tables with another extension need a pattern, such as " + folder + "*.txt");
   }
 
   /// Adds train.csv, or else train*.csv.
@@ -195,15 +195,15 @@ class Finder {
       test.clear();
     const std::string items(format_.has_columns() ? "tables" : format_.items);
     if (test.empty() && (part == Part::Test || (part == Part::Evaluation && !train.empty())))
-      return Error{ErrorKind::Missing, folder + "test: there is no such folder; put the test " +
-                                           items + " there, a folder for each class"};
+      return error_in({folder + "test"}, ErrorKind::Missing, "there is no such folder",
+                      "put the test " + items + " there, a folder for each class");
     std::string root = part == Part::Train || test.empty() ? train : test;
     if (root.empty() || part == Part::Unlabelled) root = folder;
     const std::size_t before = found_.files.size();
     if (auto done = walk(root, "", 0, part == Part::Train ? test : ""); !done) return done;
     if (found_.files.size() > before) return {};
-    return Error{ErrorKind::Missing, root + ": there are no " + items +
-                                         "; use one folder per class, named after the class"};
+    return error_in({root}, ErrorKind::Missing, "there are no " + items,
+                    "use one folder per class, named after the class");
   }
 
   Status walk(const std::string& folder, const std::string& label, std::size_t depth,

@@ -104,6 +104,7 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
                       SampleSink& sink) {
   Reading reading{
       .spec = spec, .files = files, .answers = false, .wants_times = sink.wants_times()};
+  reading.origin_of = [&sink](const FilePlace& place) { return sink.origin_of(place); };
   SampleBatcher batcher(reading, sink);
   const Status read = read_rows(reading, sources, batcher);
   return read ? batcher.idle() : read;

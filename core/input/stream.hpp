@@ -33,6 +33,8 @@ class SampleSink {
   virtual Status add_unreadable(const std::string& file, const Error& problem) = 0;
   /// Reports a guess or an omission.
   virtual void remark(const std::string& /*text*/) {}
+  /// The place that remarks give for `place`, if the stream is put together from several files.
+  virtual FilePlace origin_of(const FilePlace& place) const { return place; }
   /// True if the places need times even if the model does not. Parsing them takes time.
   virtual bool wants_times() const { return false; }
 };

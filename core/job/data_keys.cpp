@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
 #include "core/data/keys.hpp"
 #include "core/data/sizes.hpp"
 #include "core/job/data_values.hpp"
@@ -33,7 +34,7 @@ void read_classes(Job& job, const Value& value, const Place& place) {
     job.data.class_names = std::move(*names);
   } else if (const auto* word = std::get_if<std::string>(&value.data); word != nullptr) {
     if (*word != kGather)
-      return place.refuse("is " + config::quoted(*word) +
+      return place.refuse("is " + quoted_text(*word) +
                           "; allowed: the number of classes, a list of their names such as "
                           "[\"off\", \"on\"], or \"gather\"");
     job.data.gathers_classes = true;

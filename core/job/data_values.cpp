@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
+
 namespace signet {
 namespace data_values_detail {
 
@@ -29,7 +31,7 @@ std::string allowed_text(const key_type::TimeSpan& type) {
 }
 
 Place place_of(const config::Entry& entry, const Place& table) {
-  return {table.problems, table.path + "." + config::printable(entry.key), entry.line};
+  return {table.problems, table.path + "." + printable(entry.key), entry.line};
 }
 
 void numbers_to_texts(config::List& list) {

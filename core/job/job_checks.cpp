@@ -5,6 +5,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/keys.hpp"
 #include "core/input/formats/format.hpp"
@@ -110,7 +111,7 @@ void check_columns(const Job& job, Rules& rules) {
     const bool used =
         column == label || std::find(targets.begin(), targets.end(), column) != targets.end();
     rules.need(!used, {"data.ignore", "data.label", "data.targets"},
-               "names " + config::quoted(column) + ", which is also the label or a target");
+               "names " + quoted_text(column) + ", which is also the label or a target");
   }
 }
 
@@ -133,7 +134,7 @@ void check_formats(const Job& job, Rules& rules) {
                    (data.series.forecasts() || !names(data.target_columns)) &&
                    !names(data.ignored_columns),
                {"data.features", "data.label", "data.targets", "data.ignore"},
-               "names " + config::quoted(column) + ", which has another role");
+               "names " + quoted_text(column) + ", which has another role");
   }
 }
 
@@ -146,7 +147,7 @@ void check_tables(const DataSpec& data, Rules& rules) {
     rules.need(category.column != data.label_column && !names(data.target_columns) &&
                    !names(data.ignored_columns),
                {"data.categories", "data.label", "data.targets", "data.ignore"},
-               "names " + config::quoted(category.column) + ", which has another role");
+               "names " + quoted_text(category.column) + ", which has another role");
   }
   rules.need(
       table.interval_ms > 0 || (table.sensor_columns.empty() && table.value_column.empty()),

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/text.hpp"
 #include "core/config/checks.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
@@ -52,7 +53,7 @@ void refuse_unknown_keys(const config::Table& table, const LayerRow& row,
     const auto meant = config::nearest_word(entry.key, names);
     const std::string known =
         names.empty() ? "its only key is type" : "it has " + config::join(names);
-    inside(place, config::printable(entry.key), entry.line)
+    inside(place, printable(entry.key), entry.line)
         .refuse("unknown key of " + std::string(row.name) + "; " +
                 (meant ? "did you mean " + *meant + "?" : known));
   }
@@ -119,10 +120,10 @@ void read_trainable(const config::Table& table, const config::Place& place, Laye
   const auto* value = std::get_if<bool>(&entry->value.data);
   if (value == nullptr)
     return inside(place, "trainable", entry->line)
-        .refuse("is " +
-                (word != nullptr ? config::quoted(*word)
-                                 : std::string(config::kind_name(entry->value))) +
-                "; allowed: true, false or \"local\"");
+        .refuse(
+            "is " +
+            (word != nullptr ? quoted_text(*word) : std::string(config::kind_name(entry->value))) +
+            "; allowed: true, false or \"local\"");
   layer.trainable = *value;
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/job/job_checks.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/sound_shape.hpp"
 #include "core/job/open_sizes.hpp"
@@ -35,8 +36,7 @@ void read_ranges(Job& job, const Value& value, const Place& place) {
   std::vector<ColumnRange> all;
   if (const auto* table = std::get_if<config::Table>(&value.data)) {
     for (const config::Entry& entry : *table) {
-      const Place inside{place.problems, place.path + "." + config::printable(entry.key),
-                         entry.line};
+      const Place inside{place.problems, place.path + "." + printable(entry.key), entry.line};
       if (entry.key.empty() || entry.key.size() > 256) {
         inside.refuse("must be the name of a column, of 1 to 256 bytes");
         continue;

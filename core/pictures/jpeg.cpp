@@ -9,6 +9,8 @@
 #include <jerror.h>
 #include <jpeglib.h>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -168,8 +170,9 @@ class JpegDecoder {
 };
 
 Error damaged_jpeg(const std::string& file, const JpegDecoder& decoder) {
-  return {ErrorKind::Malformed,
-          file + ": damaged JPEG (" + decoder.problem() + "); copy it again, or remove it"};
+  return error_in({file}, ErrorKind::Malformed,
+                  "damaged JPEG (" + std::string(decoder.problem()) + ")",
+                  "copy it again, or remove it", Cause::Damaged);
 }
 
 }  // namespace
@@ -182,11 +185,11 @@ Result<Pixels> decode_jpeg(ByteView bytes, const std::string& file, const Pictur
   JpegDecoder decoder(bytes, wanted);
   if (!decoder.read_header()) return damaged_jpeg(file, decoder);
   if (decoder.width() > kPixelsMax / decoder.height() || decoder.bytes_needed() > kWholeBytesMax)
-    return Error{ErrorKind::Mismatch,
-                 file + ": " + std::to_string(decoder.width()) + "x" +
-                     std::to_string(decoder.height()) + " pixels are too many" +
-                     (decoder.has_many_scans() ? " for a progressive JPEG" : "") +
-                     "; save it with fewer pixels"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    std::to_string(decoder.width()) + "x" + std::to_string(decoder.height()) +
+                        " pixels are too many" +
+                        (decoder.has_many_scans() ? " for a progressive JPEG" : ""),
+                    "save it with fewer pixels");
   if (!decoder.read_pixels()) return damaged_jpeg(file, decoder);
   return decoder.take();
 }

@@ -1,5 +1,6 @@
 #include "core/pictures/picture.hpp"
 
+#include "core/base/error.hpp"
 #include "core/pictures/exif.hpp"
 #include "core/pictures/fit.hpp"
 #include "core/pictures/jpeg.hpp"
@@ -43,10 +44,12 @@ Result<std::vector<std::uint8_t>> read_picture(ByteView bytes, const std::string
     return fit(*pixels, exif_orientation(png_exif(bytes)), form);
   }
   const std::string_view kind = other_kind(bytes);
-  return Error{ErrorKind::Malformed,
-               file + (bytes.empty()  ? ": is empty; copy it again"
-                       : kind.empty() ? ": is neither JPEG nor PNG; copy it again, or remove it"
-                                      : ": is " + std::string(kind) + "; save it as JPEG or PNG")};
+  if (bytes.empty()) return error_in({file}, ErrorKind::Malformed, "is empty", "copy it again");
+  if (kind.empty())
+    return error_in({file}, ErrorKind::Malformed, "is neither JPEG nor PNG",
+                    "copy it again, or remove it");
+  return error_in({file}, ErrorKind::Malformed, "is " + std::string(kind),
+                  "save it as JPEG or PNG");
 }
 
 }  // namespace signet

@@ -8,6 +8,8 @@
 
 #include <png.h>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -66,6 +68,7 @@ class PngDecoder {
     return pixels;
   }
   const char* problem() const { return message_.data(); }
+  Cause cause() const { return truncated_ ? Cause::Truncated : Cause::Damaged; }
 
  private:
   static PngDecoder& decoder_of(png_structp png) {
@@ -78,7 +81,8 @@ class PngDecoder {
   }
 
   void take(png_bytep into, std::size_t count) {
-    if (count > rest_.size()) fail("the file is truncated");
+    truncated_ = count > rest_.size();
+    if (truncated_) fail("the file is truncated");
     std::memcpy(into, rest_.data(), count);
     rest_ = rest_.subspan(count);
   }
@@ -96,6 +100,7 @@ class PngDecoder {
   }
 
   ByteView rest_;
+  bool truncated_ = false;
   png_structp png_ = nullptr;
   png_infop info_ = nullptr;
   std::jmp_buf back_{};
@@ -105,8 +110,9 @@ class PngDecoder {
 };
 
 Error damaged_png(const std::string& file, const PngDecoder& decoder) {
-  return {ErrorKind::Malformed,
-          file + ": damaged PNG (" + decoder.problem() + "); copy it again, or remove it"};
+  return error_in({file}, ErrorKind::Malformed,
+                  "damaged PNG (" + std::string(decoder.problem()) + ")",
+                  "copy it again, or remove it", decoder.cause());
 }
 
 }  // namespace
@@ -119,11 +125,10 @@ Result<Pixels> decode_png(ByteView bytes, const std::string& file) {
   PngDecoder decoder(bytes);
   if (!decoder.read_header()) return damaged_png(file, decoder);
   if (decoder.row_bytes() > kWholeBytesMax / decoder.height())
-    return Error{ErrorKind::Mismatch, file + ": " + std::to_string(decoder.width()) + "x" +
-                                          std::to_string(decoder.height()) +
-                                          " pixels need more than " +
-                                          std::to_string(kWholeBytesMax >> 20) +
-                                          " MB; save it with fewer pixels, or as JPEG"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    std::to_string(decoder.width()) + "x" + std::to_string(decoder.height()) +
+                        " pixels need more than " + std::to_string(kWholeBytesMax >> 20) + " MB",
+                    "save it with fewer pixels, or as JPEG");
   if (!decoder.read_pixels()) return damaged_png(file, decoder);
   return decoder.take_pixels();
 }

@@ -3,22 +3,24 @@
 #include <cerrno>
 #include <system_error>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
 const char* remedy_for(int number) {
   switch (number) {
     case ENOENT:
-    case ENOTDIR: return "; check the path, and create the folder if it is missing";
+    case ENOTDIR: return " check the path, and create the folder if it is missing";
     case EACCES:
-    case EPERM: return "; check owner and mode of the file and of its folder";
-    case EROFS: return "; remount it for writing or choose another path";
-    case EISDIR: return "; name a file, not a folder";
+    case EPERM: return " check owner and mode of the file and of its folder";
+    case EROFS: return " remount it for writing or choose another path";
+    case EISDIR: return " name a file, not a folder";
     case ENOSPC:
-    case EDQUOT: return "; free some disk space or choose another path";
+    case EDQUOT: return " free some disk space or choose another path";
     case EMFILE:
-    case ENFILE: return "; raise the limit of open files (ulimit -n)";
-    case EIO: return "; check the device";
+    case ENFILE: return " raise the limit of open files (ulimit -n)";
+    case EIO: return " check the device";
     default: return "";
   }
 }
@@ -41,9 +43,8 @@ ErrorKind kind_of_errno(int number) {
 }
 
 Error system_error(int number, const std::string& subject, const std::string& action) {
-  return Error{kind_of_errno(number), subject + ": " + action + ": " +
-                                          std::generic_category().message(number) +
-                                          remedy_for(number)};
+  return error_in({subject}, kind_of_errno(number),
+                  action + ": " + std::generic_category().message(number), remedy_for(number));
 }
 
 }  // namespace signet

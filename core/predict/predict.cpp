@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
@@ -126,13 +127,10 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
   if (model) return model;
   // The header of a model file is a JSON object after its length.
   const bool is_other_file = bytes->size() > 8 && (*bytes)[8] != std::byte{'{'} &&
-                             model.error().message.find("a header of ") != std::string::npos;
-  return Error{
-      model.error().kind,
-      path + ": " +
-          (is_other_file
-               ? "is not a model file (safetensors); name the model first, and then the data"
-               : model.error().message)};
+                             model.error().cause == Cause::WrongHeaderLength;
+  if (!is_other_file) return with_place({path}, model.error());
+  return error_in({path}, ErrorKind::Malformed, "is not a model file (safetensors)",
+                  "name the model first, and then the data");
 }
 
 ExitCode predict(const PredictOptions& options, const PredictIo& io) {

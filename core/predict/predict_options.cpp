@@ -1,6 +1,6 @@
 #include "core/predict/predict_options.hpp"
 
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 
@@ -18,8 +18,7 @@ Result<PredictOptions> checked(const PredictArguments& arguments) {
   if (!message.empty()) return Error{ErrorKind::Malformed, message};
   if (percent) *options.false_alarms /= 100;
   if (*options.false_alarms > 0 && *options.false_alarms < 1) return options;
-  return Error{ErrorKind::Malformed, "--false-alarms: is " +
-                                         config::quoted(*arguments.false_alarms) +
+  return Error{ErrorKind::Malformed, "--false-alarms: is " + quoted_text(*arguments.false_alarms) +
                                          "; allowed: a share above 0 and below 1, such as 1% or "
                                          "0.01"};
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/config/text.hpp"
+#include "core/base/text.hpp"
 #include "core/data/trivial_regression.hpp"
 
 namespace signet {
@@ -17,7 +17,7 @@ constexpr double kRecallGain = 0.1;
 
 std::string column_name(const Dataset& data, std::size_t column) {
   const std::vector<std::string>& names = data.notes().columns;
-  return column < names.size() ? "'" + config::printable(names[column]) + "'"
+  return column < names.size() ? "'" + printable(names[column]) + "'"
                                : "column " + std::to_string(column + 1);
 }
 
@@ -59,14 +59,14 @@ void add_classes(std::span<const ClassCounts> classes,
     recalls += one.recall();
     if (one.samples * quality_detail::kRareBelow < most->samples)
       quality.rare_classes.push_back(
-          {config::printable(name(label)), one.samples, one.recall(),
+          {printable(name(label)), one.samples, one.recall(),
            one.predicted > 0 ? std::optional(one.precision()) : std::nullopt});
   }
   std::ranges::stable_sort(quality.rare_classes, {}, &RareClass::recall);
   quality.rare_classes.resize(std::min(quality.rare_classes.size(), quality_detail::kRareMax));
   quality.mean_recall = recalls / static_cast<double>(quality.classes);
   quality.trivial =
-      "always '" + config::printable(name(static_cast<std::size_t>(most - classes.begin()))) + "'";
+      "always '" + printable(name(static_cast<std::size_t>(most - classes.begin()))) + "'";
   quality.trivial_accuracy = static_cast<double>(most->samples) / samples;
 }
 

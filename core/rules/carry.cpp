@@ -80,7 +80,8 @@ class CarryRule final : public CountingRule {
       return {};
     return {{NoteLevel::Warning,
              "agent " + voter.name + " sent damaged votes (" + std::to_string(voter.oversized) +
-                 " so far), which were left out; check its program and memory"}};
+                 " so far), which were left out; check its program and memory",
+             true}};
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
@@ -117,11 +118,12 @@ class CarryRule final : public CountingRule {
  private:
   std::vector<Note> note_older(const Voter& voter) {
     if (voter.vote.carries || std::exchange(older_logged_, true)) return {};
-    return {
-        {NoteLevel::Warning, "agent " + voter.name + " is too old for votes with a carry: " +
-                                 (state_.means ? "its plain signs count in one of eight rounds"
-                                               : "the plain majority decides while it takes part") +
-                                 "; upgrade it (only the first such agent is logged)"}};
+    return {{NoteLevel::Warning,
+             "agent " + voter.name + " is too old for votes with a carry: " +
+                 (state_.means ? "its plain signs count in one of eight rounds"
+                               : "the plain majority decides while it takes part") +
+                 "; upgrade it (only the first such agent is logged)",
+             true}};
   }
 
   RoundOutcome close_plain(RoundId round, Voters voters) {
@@ -152,7 +154,8 @@ class CarryRule final : public CountingRule {
           {NoteLevel::Warning,
            "agent " + name +
                " keeps pulling the model in one direction while the loss rises; its votes are left "
-               "out until it stops. Check its data and its program"});
+               "out until it stops. Check its data and its program",
+           true});
     return outcome;
   }
 

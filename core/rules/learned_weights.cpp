@@ -19,13 +19,16 @@ int sign_of(int weight) {
 
 Note note_on_sign(const Voter& voter) {
   const std::string who = "agent " + voter.name;
-  if (voter.weight > 0) return {NoteLevel::Info, who + " agrees with the others: its votes count"};
+  if (voter.weight > 0)
+    return {NoteLevel::Info, who + " agrees with the others: its votes count", true};
   if (voter.weight == 0)
     return {NoteLevel::Warning,
-            who + " agrees with the others no more than by chance: its votes do not count"};
-  return {NoteLevel::Warning, who +
-                                  " disagrees with the other agents on most signs, so its votes "
-                                  "are inverted; check whether its data differ from theirs"};
+            who + " agrees with the others no more than by chance: its votes do not count", true};
+  return {NoteLevel::Warning,
+          who +
+              " disagrees with the other agents on most signs, so its votes "
+              "are inverted; check whether its data differ from theirs",
+          true};
 }
 
 /// A closed round changes the weights of the next one, so that a vote is counted when it arrives.

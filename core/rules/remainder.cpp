@@ -69,7 +69,8 @@ class RemainderRule final : public CountingRule {
     return {
         {NoteLevel::Warning,
          "agent " + voter.name + " sent " + std::to_string(voter.oversized) +
-             " votes above the size limit, which were left out; check its program and its memory"}};
+             " votes above the size limit, which were left out; check its program and its memory",
+         true}};
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {

@@ -10,6 +10,7 @@
 
 #include <sndfile.h>
 
+#include "core/base/error.hpp"
 #include "core/sound/wav_header.hpp"
 
 namespace signet {
@@ -66,16 +67,17 @@ class MemorySound {
   SNDFILE* file_ = nullptr;
 };
 
-Error damaged(const std::string& what) {
-  return {ErrorKind::Malformed, what + "; copy or record it again, or remove it"};
+Error damaged(const std::string& what, Cause cause = Cause::Damaged) {
+  return make_error(ErrorKind::Malformed, what, "copy or record it again, or remove it", cause);
 }
 
 Status check_form(std::size_t rate, std::size_t channels) {
   if (rate >= kFileRateMin && rate <= kFileRateMax && channels >= 1 && channels <= kChannelsMax)
     return {};
-  return Error{ErrorKind::Mismatch, "has " + std::to_string(channels) + " channels at " +
-                                        std::to_string(rate) +
-                                        " Hz; convert it to 1 to 64 channels at 1000 to 768000 Hz"};
+  return make_error(
+      ErrorKind::Mismatch,
+      "has " + std::to_string(channels) + " channels at " + std::to_string(rate) + " Hz",
+      "convert it to 1 to 64 channels at 1000 to 768000 Hz");
 }
 
 /// libsndfile's name of the encoding, if each frame can be decoded alone; else 0.
@@ -180,9 +182,9 @@ class HeldSound final : public SoundReader {
 Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes bytes) {
   for (bool more = true; more;) {
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)
-      return Error{
-          ErrorKind::Mismatch,
-          "has more than 256 MiB, which only uncompressed WAV may have; convert or split it"};
+      return make_error(ErrorKind::Mismatch,
+                        "has more than 256 MiB, which only uncompressed WAV may have",
+                        "convert or split it");
     const auto read = read_more(from, bytes);
     if (!read) return read.error();
     more = *read;
@@ -191,9 +193,8 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
   auto sound = std::make_unique<MemorySound>(bytes, SF_INFO{});
   if (!sound->is_open() && is_sound(bytes)) return damaged("is damaged or cut short");
   if (!sound->is_open())
-    return Error{
-        ErrorKind::Malformed,
-        "is not a WAV, FLAC, Ogg, MP3 or AIFF file; convert it, as with `ffmpeg -i FILE NEW.wav`"};
+    return make_error(ErrorKind::Malformed, "is not a WAV, FLAC, Ogg, MP3 or AIFF file",
+                      "convert it, as with `ffmpeg -i FILE NEW.wav`");
   if (auto form = check_form(static_cast<std::size_t>(sound->info().samplerate),
                              static_cast<std::size_t>(sound->info().channels));
       !form)
@@ -231,9 +232,8 @@ Result<std::unique_ptr<SoundReader>> SoundReader::open(SoundBytes bytes) {
     return std::unique_ptr<SoundReader>(
         std::make_unique<detail::WavStream>(std::move(bytes), std::move(start), *header));
   if (bytes.size == 0 && !header->data_bytes)
-    return Error{ErrorKind::Mismatch,
-                 "uses an encoding that cannot be read from a stream; record it with `arecord -f "
-                 "S16_LE`"};
+    return make_error(ErrorKind::Mismatch, "uses an encoding that cannot be read from a stream",
+                      "record it with `arecord -f S16_LE`");
   return detail::open_held(bytes, std::move(start));
 }
 
@@ -254,7 +254,7 @@ Result<std::vector<float>> SoundReader::next() {
   }
   samples.resize(count);
   delivered_ += count;
-  if (delivered_ == 0) return sound_reader_detail::damaged("has no samples");
+  if (delivered_ == 0) return sound_reader_detail::damaged("has no samples", Cause::NoSamples);
   return values;
 }
 

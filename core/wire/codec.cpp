@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstring>
 
+#include "core/base/text.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/aligned_header.hpp"
 #include "core/wire/tensors_codec.hpp"
@@ -201,11 +202,7 @@ std::string text_of(const flatbuffers::String* text) {
 /// Like text_of(), but at most kTextMax bytes: readers keep and log these texts. Cuts between UTF-8
 /// characters.
 std::string short_text_of(const flatbuffers::String* text) {
-  if (text == nullptr || text->size() <= kTextMax) return text_of(text);
-  const std::string_view all = text->string_view();
-  std::size_t size = kTextMax;
-  while (size > 0 && (static_cast<unsigned char>(all[size]) & 0xC0U) == 0x80U) --size;
-  return std::string(all.substr(0, size));
+  return text == nullptr ? "" : std::string(first_characters(text->string_view(), kTextMax));
 }
 
 template <typename T>

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
 
@@ -22,7 +23,7 @@ Result<std::size_t> word_in(std::string_view text, const std::vector<std::string
   for (std::size_t i = 0; i < words.size(); ++i)
     if (words[i] == text) return i;
   const auto meant = config::nearest_word(text, words);
-  return Error{ErrorKind::Malformed, "is " + config::quoted(text) +
+  return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
                                          "; allowed: " + config::join(words) +
                                          (meant ? "; did you mean " + *meant + "?" : "")};
 }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "simulation/baselines/methods.hpp"
 #include "simulation/scores.hpp"
 
@@ -138,7 +139,7 @@ Result<Trace> train_baseline(const Job& job, const ReadyFleet& fleet, std::optio
   if (!cohort) return cohort.error();
   if (test)
     if (const auto aligned = test->align(fleet.normalisation); !aligned)
-      return Error{aligned.error().kind, "test data: " + aligned.error().message};
+      return with_prefix("test data: ", aligned.error());
   return Training(job, spec, fleet, *cohort, std::move(test)).run(progress);
 }
 

@@ -5,7 +5,7 @@ signet_add_tests(agent_session
           session/preparation_test.cpp session/tensor_exchange_test.cpp
   LINK signet::agent_session)
 signet_add_tests(agent_privacy
-  SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
+  SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/causes_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
   LINK signet::agent_privacy signet::agent_session signet::board_data signet::platform)
 signet_add_tests(agent_model SOURCES model/model_keeper_test.cpp LINK signet::agent_daemon)
 signet_add_tests(agent_follow SOURCES follow/log_reader_test.cpp follow/new_files_test.cpp follow/publishing_test.cpp
@@ -15,7 +15,8 @@ signet_add_tests(agent_board SOURCES board/board_files_test.cpp LINK signet::age
 signet_add_tests(trainer SOURCES trainer/held_out_test.cpp trainer/learner_test.cpp trainer/own_layers_test.cpp trainer/renewal_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp
   LINK signet::platform signet::agent_trainer)
 signet_add_tests(external_trainer
-  SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp LINK signet::external_trainer)
+  SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp
+  LINK signet::external_trainer signet::agent_session)
 signet_add_tests(agent_join SOURCES join/joined_config_test.cpp LINK signet::agent_join)
 signet_add_tests(agent_doctor SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp LINK signet::agent_doctor)
 signet_add_tests(agent_bench SOURCES bench/bench_test.cpp LINK signet::agent_bench signet::data signet::job)

@@ -38,7 +38,7 @@ void with_trainer(benchmark::State& state) {
   auto agent = ExternalTrainer::create(job_of(parameters), "agent", socket, [] {});
   if (!agent) return state.SkipWithError(agent.error().message.c_str());
   (*agent)->run_program({.text = command_of(parameters), .private_file = socket});
-  while (!(*agent)->problem().empty()) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  while ((*agent)->problem()) std::this_thread::sleep_for(std::chrono::milliseconds(5));
   const std::vector<float> x(parameters, 0.5F);
   std::uint64_t round = 0;
   for (auto _ : state) {

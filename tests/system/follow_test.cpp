@@ -132,6 +132,8 @@ TEST_CASE("bad lines and headers of a followed log are reported with their place
   await_words(scene, service, "log.csv:4: a second header lacks the columns 'b'");
   append(log, "14,0\nb,a\n0,15\n");
   CHECK(output.next().at("y") == 150);
+  append(log, "a,b,c\n16,0,0\n");
+  await_words(scene, service, "log.csv:9: a second header changes the columns");
   CHECK_FALSE(service.says("'old'"));
 }
 

@@ -185,6 +185,32 @@ Findings check_time_of_day(const SourceFile& file) {
   return findings;
 }
 
+Findings check_message_searches(const SourceFile& file) {
+  // The names that such texts have in this tree.
+  static const std::string text =
+      R"re((\b(\w+_)?(message|remedy|advice|reason|problem|remark|why)(_\w*)?\b)re"
+      R"re(|\bwhat\(\)|(\b(note|problem|finding|goodbye|refusal|one)\)?(\.|->)text)\b))re";
+  static const std::regex search(
+      text + R"re(\)?\s*(\.|->)\s*(r?find\w*|starts_with|ends_with|contains|compare)\s*\()re" +
+      "|" + text + R"re(\s*[=!]=\s*"[^"]|[^"]"\s*[=!]=\s*[\w.>()-]*?)re" + text +
+      R"re(|\b(strstr|regex_search|regex_match|search)\s*\(\s*[\w.>()-]*?)re" + text);
+  Findings findings;
+  // civetweb gives the cause of a failed start only as text.
+  if (!is_cpp(file.path) || starts_with(file.path, "tests") ||
+      file.path == "coordinator/page/page_server.cpp")
+    return findings;
+  const std::string code = code_only(file.text);
+  for (auto hit = std::sregex_iterator(code.begin(), code.end(), search);
+       hit != std::sregex_iterator(); ++hit) {
+    const auto end = static_cast<std::size_t>(hit->position() + hit->length());
+    if (file.text.compare(end, 4, R"('\n')") == 0) continue;  // splits a text into lines
+    findings.push_back(
+        {file.path, line_at(code, end),
+         "searches a text for people; give the error a Cause, or use its other fields"});
+  }
+  return findings;
+}
+
 Findings check_pragma_once(const SourceFile& file) {
   if (!is_header(file.path)) return {};
   const std::string code = code_only(file.text);
@@ -236,8 +262,9 @@ Findings check_tree(const std::vector<SourceFile>& tree) {
   const Findings circles = check_circles(tree);
   findings.insert(findings.end(), circles.begin(), circles.end());
   for (const auto& file : tree)
-    for (const auto rule : {check_arrows, check_libraries, check_purity, check_time_of_day,
-                            check_pragma_once, check_machine_paths, check_test_names}) {
+    for (const auto rule :
+         {check_arrows, check_libraries, check_purity, check_time_of_day, check_message_searches,
+          check_pragma_once, check_machine_paths, check_test_names}) {
       const Findings more = rule(file);
       findings.insert(findings.end(), more.begin(), more.end());
     }

@@ -34,6 +34,9 @@ Findings check_purity(const SourceFile& file);
 /// The time of day is read where a person asks for it, and nowhere else: boards have wrong clocks.
 Findings check_time_of_day(const SourceFile& file);
 
+/// No code searches or compares the text of an error, or a reason, remedy or note.
+Findings check_message_searches(const SourceFile& file);
+
 /// A header opens with #pragma once.
 Findings check_pragma_once(const SourceFile& file);
 

@@ -1,5 +1,6 @@
 #include "tests/tidy/rules.hpp"
 
+#include "core/base/cause.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::tidy {
@@ -218,6 +219,26 @@ TEST_CASE("the time of day is read by the doctor and the board's hours alone", "
   }
   CHECK(count("agent/daemon/daemon.cpp",
               "auto t = steady_clock::now(); a.time(); wall_time(0);\n") == 0);
+}
+
+TEST_CASE("a search in the text of an error is found", "[tidy]") {
+  for (const char* text :
+       {R"(error.message.find("not in the header"))", R"(data.error().message.ends_with(kEnd))",
+        R"(why.starts_with("has other"))", R"(finding.advice.find("data.header"))",
+        R"(note.text.starts_with("agent "))", R"(std::string_view(e.what()).rfind(word))",
+        R"(c.reason == "too hot")", R"("too hot" != vote->reason)",
+        R"(std::regex_search(read.error().message, pattern))", "first_problem_\n    .find(path)"}) {
+    INFO(text);
+    CHECK(bite(check_message_searches, "agent/a.cpp", text).size() == 1);
+    CHECK(bite(check_message_searches, "tests/a_test.cpp", text).empty());
+  }
+  for (const char* text :
+       {"error.cause == Cause::Damaged", R"(path.ends_with(".gz"))", R"(reason.find('\n'))",
+        R"(why == "")", "// error.message.find(word)", R"(log("message.find("))"}) {
+    INFO(text);
+    CHECK(bite(check_message_searches, "agent/a.cpp", text).empty());
+  }
+  CHECK(mentions(check_tree({{"cli/a.cpp", "\ne.message.find(word);"}}), "cli/a.cpp:2: searches"));
 }
 
 TEST_CASE("a header without pragma once is found", "[tidy]") {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 
@@ -23,45 +25,50 @@ Status check_file_size(const std::string& file, std::size_t there, std::size_t h
   const std::size_t room = std::numeric_limits<std::size_t>::max() - header_bytes;
   const auto count = element_count(shape);
   if (!count || *count > room / element_bytes)
-    return Error{ErrorKind::Malformed, file + ": its header gives the shape " + shape_text(shape) +
-                                           ", more than this machine can address; the header is "
-                                           "damaged: copy the file again"};
+    return error_in(
+        {file}, ErrorKind::Malformed,
+        "its header gives the shape " + shape_text(shape) + ", more than this machine can address",
+        "the header is damaged: copy the file again", Cause::Damaged);
   const std::size_t expected = header_bytes + *count * element_bytes;
   if (there == expected) return {};
-  return Error{ErrorKind::Malformed,
-               file + ": " + std::to_string(expected) + " bytes expected from its header, " +
-                   std::to_string(there) + " found; " +
-                   (there < expected ? "the file is truncated: copy it again"
-                                     : "the file has extra bytes at its end: copy it again")};
+  return error_in({file}, ErrorKind::Malformed,
+                  std::to_string(expected) + " bytes expected from its header, " +
+                      std::to_string(there) + " found",
+                  there < expected ? "the file is truncated: copy it again"
+                                   : "the file has extra bytes at its end: copy it again",
+                  there < expected ? Cause::Truncated : Cause::None);
 }
 
 Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
                                                   std::span<const std::size_t> shape,
                                                   std::span<const std::size_t> input) {
   if (shape.empty() || shape[0] == 0)
-    return Error{ErrorKind::Mismatch,
-                 file + ": 0 samples; an agent needs at least one sample to learn from"};
+    return error_in({file}, ErrorKind::Mismatch, "0 samples",
+                    "an agent needs at least one sample to learn from", Cause::NoSamples);
   std::vector<std::size_t> sample(shape.begin() + 1, shape.end());
   if (sample.empty()) sample.push_back(1);
   const auto count = element_count(sample);
   if (!count || *count == 0)
-    return Error{ErrorKind::Mismatch, file + ": samples of shape " + shape_text(sample) +
-                                          " hold no features; at least one is needed"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    "samples of shape " + shape_text(sample) + " hold no features",
+                    "at least one is needed");
   if (input.empty()) return sample;
 
-  const std::string found = sample.size() > 1
-                                ? "the shape " + shape_text(sample)
-                                : shape_text(sample) + (*count == 1 ? " feature" : " features");
-  const std::string both = file + ": samples have " + found + ", the job's model has the input " +
-                           shape_text(input) + "; ";
+  const std::string found =
+      sample.size() > 1 ? "the shape " + shape_text(sample) : counted(*count, "feature");
+  const auto wrong_shape = [&](std::string_view remedy) {
+    return error_in(
+        {file}, ErrorKind::Mismatch,
+        "samples have " + found + ", the job's model has the input " + shape_text(input), remedy,
+        Cause::WrongInputShape);
+  };
   if (count != element_count(input))
-    return Error{ErrorKind::Mismatch, both + "use data of that shape, or correct the job"};
+    return wrong_shape("use data of that shape, or correct the job");
   const auto a = without_ones(sample), b = without_ones(input);
   if (a.size() > 1 && b.size() > 1 && a != b)
-    return Error{ErrorKind::Mismatch,
-                 both +
-                     "the number of values matches, but their layout does not: store samples with "
-                     "the channels first, set data.channels = \"last\", or correct the job"};
+    return wrong_shape(
+        "the number of values matches, but their layout does not: store samples with "
+        "the channels first, set data.channels = \"last\", or correct the job");
   return sample;
 }
 
@@ -88,10 +95,10 @@ void put_channels_first(std::span<const std::size_t> input, FeatureArray& array)
 Status check_finite(const std::string& file, std::span<const float> values, std::size_t width) {
   for (std::size_t i = 0; i < values.size(); ++i) {
     if (!std::isinf(values[i])) continue;
-    return Error{ErrorKind::Malformed,
-                 file + ": sample " + std::to_string(i / width) + ", value " +
-                     std::to_string(i % width) +
-                     " is infinite or above 3.4e38; replace it or leave the sample out"};
+    return error_in({file}, ErrorKind::Malformed,
+                    "sample " + std::to_string(i / width) + ", value " + std::to_string(i % width) +
+                        " is infinite or above 3.4e38",
+                    "replace it or leave the sample out", Cause::NotFinite);
   }
   return {};
 }
@@ -104,10 +111,10 @@ std::int64_t largest_label(std::size_t classes) {
 
 Error count_mismatch(const std::string& file, std::size_t count, const char* what,
                      const std::string& features, std::size_t samples) {
-  return {ErrorKind::Mismatch,
-          file + " has " + std::to_string(count) + " " + what + ", " + features + " has " +
-              std::to_string(samples) +
-              " samples; both must come from the same data set: copy both again"};
+  return make_error(ErrorKind::Mismatch,
+                    file + " has " + std::to_string(count) + " " + what + ", " + features +
+                        " has " + std::to_string(samples) + " samples",
+                    "both must come from the same data set: copy both again");
 }
 
 Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
@@ -125,10 +132,11 @@ Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
     const bool is_class = label >= 0 && label <= largest;
     if (!is_class && label != kMissingLabel &&
         std::ranges::count(codes, static_cast<float>(label)) == 0)
-      return Error{ErrorKind::Mismatch,
-                   file + ": label " + std::to_string(kept.size()) + " is " +
-                       std::to_string(label) + ", allowed are 0 to " + std::to_string(largest) +
-                       "; number the classes from 0, or correct the job's number of classes"};
+      return error_in({file}, ErrorKind::Mismatch,
+                      "label " + std::to_string(kept.size()) + " is " + std::to_string(label) +
+                          ", allowed are 0 to " + std::to_string(largest),
+                      "number the classes from 0, or correct the job's number of classes",
+                      Cause::UnknownClass);
     kept.push_back(is_class ? static_cast<std::int32_t>(label) : -1);
   }
   return kept;
@@ -139,11 +147,9 @@ Result<std::string> file_beside(const std::string& path, const std::string& own,
   std::string name = without_gz(name_part(path));
   const std::size_t at = lower_case(name).rfind(own);
   if (at != std::string::npos) return folder_part(path) + name.replace(at, own.size(), other);
-  return Error{
-      ErrorKind::Missing,
-      path +
-          ": cannot find the matching file of labels or targets; give both the same name, with '" +
-          own + "' in this one and '" + other + "' in the other"};
+  return error_in(
+      {path}, ErrorKind::Missing, "cannot find the matching file of labels or targets",
+      "give both the same name, with '" + own + "' in this one and '" + other + "' in the other");
 }
 
 Status begin_array(const std::string& file, const FeatureArray& array, RowSink& sink) {

@@ -1,13 +1,11 @@
 #include "core/input/arrays/idx_file.hpp"
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
 constexpr std::uint8_t kIdxByte = 0x08, kIdxFloat = 0x0D;
-
-Error idx_malformed(const std::string& file, const std::string& what) {
-  return {ErrorKind::Malformed, file + ": " + what};
-}
 
 /// Parses the header and checks the length of the file.
 Result<IdxHeader> read_idx_header(ByteView bytes, const std::string& file) {
@@ -23,27 +21,29 @@ Result<IdxHeader> read_idx_header(ByteView bytes, const std::string& file) {
 
 Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   if (bytes.size() < 4)
-    return idx_malformed(file, std::to_string(bytes.size()) +
-                                   " bytes, but an IDX header has at least 8; the file is "
-                                   "truncated: copy it again");
+    return error_in({file}, ErrorKind::Malformed,
+                    std::to_string(bytes.size()) + " bytes, but an IDX header has at least 8",
+                    "the file is truncated: copy it again", Cause::Truncated);
   const auto magic = load_number<std::uint32_t>(bytes.data(), true);
   IdxHeader header;
   const auto type = static_cast<std::uint8_t>(magic >> 8 & 0xffU);
   header.of_bytes = type == kIdxByte;
   const std::size_t rank = magic & 0xffU;
   if (magic >> 16 != 0 || rank == 0)
-    return idx_malformed(file, "starts with the number " + std::to_string(magic) +
-                                   ", not as an IDX file does (2051 for images, 2049 for labels); "
-                                   "check that it is the right file, and not compressed");
+    return error_in({file}, ErrorKind::Malformed,
+                    "starts with the number " + std::to_string(magic) +
+                        ", not as an IDX file does (2051 for images, 2049 for labels)",
+                    "check that it is the right file, and not compressed");
   if (type != kIdxByte && type != kIdxFloat)
-    return Error{ErrorKind::Mismatch, file + ": IDX type " + std::to_string(type) +
-                                          " is not supported; save bytes (type 8) or 32-bit floats "
-                                          "(type 13)"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    "IDX type " + std::to_string(type) + " is not supported",
+                    "save bytes (type 8) or 32-bit floats (type 13)");
   header.size = 4 + 4 * rank;
   if (bytes.size() < header.size)
-    return idx_malformed(file, std::to_string(header.size) + " bytes expected for its header, " +
-                                   std::to_string(bytes.size()) +
-                                   " found; the file is truncated: copy it again");
+    return error_in({file}, ErrorKind::Malformed,
+                    std::to_string(header.size) + " bytes expected for its header, " +
+                        std::to_string(bytes.size()) + " found",
+                    "the file is truncated: copy it again", Cause::Truncated);
   for (std::size_t i = 0; i < rank; ++i)
     header.shape.push_back(load_number<std::uint32_t>(bytes.data() + 4 + 4 * i, true));
   return header;
@@ -71,10 +71,10 @@ Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::st
   const auto header = read_idx_header(bytes, file);
   if (!header) return header.error();
   if (header->shape.size() != 1 || !header->of_bytes)
-    return Error{ErrorKind::Mismatch,
-                 file + ": labels must be one byte per sample (IDX 2049); this is IDX type " +
-                     std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) + " of shape " +
-                     shape_text(header->shape) + ": check that images and labels are not swapped"};
+    return error_in({file}, ErrorKind::Mismatch, "labels must be one byte per sample (IDX 2049)",
+                    "this is IDX type " + std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) +
+                        " of shape " + shape_text(header->shape) +
+                        ": check that images and labels are not swapped");
   std::vector<std::int64_t> labels;
   labels.reserve(bytes.size() - header->size);
   for (const std::byte b : bytes.subspan(header->size))

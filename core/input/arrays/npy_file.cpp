@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/arrays/npy_header.hpp"
 
 namespace signet {
@@ -134,33 +136,31 @@ struct NpyFile {
   ByteView data;
 };
 
-Error npy_malformed(const std::string& file, const std::string& what) {
-  return {ErrorKind::Malformed, file + ": " + what};
-}
-
 /// Text of the header, after magic number, version and length.
 Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file) {
   constexpr std::string_view magic = "\x93NUMPY";
   const std::string_view all(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   if (!all.starts_with(magic))
-    return npy_malformed(file,
-                         "not a .npy file, which starts with \\x93NUMPY; write it with "
-                         "numpy.save");
+    return error_in({file}, ErrorKind::Malformed, "not a .npy file, which starts with \\x93NUMPY",
+                    "write it with "
+                    "numpy.save");
   if (all.size() < 12)
-    return npy_malformed(file, std::to_string(all.size()) +
-                                   " bytes, but a .npy header has at least 12; the file is "
-                                   "truncated: copy it again");
+    return error_in({file}, ErrorKind::Malformed,
+                    std::to_string(all.size()) + " bytes, but a .npy header has at least 12",
+                    "the file is truncated: copy it again", Cause::Truncated);
   const int major = std::to_integer<int>(bytes[6]);
   if (major < 1 || major > 3)
-    return npy_malformed(file, ".npy version " + std::to_string(major) +
-                                   " is not known, only 1 to 3; write it again with numpy.save");
+    return error_in({file}, ErrorKind::Malformed,
+                    ".npy version " + std::to_string(major) + " is not known, only 1 to 3",
+                    "write it again with numpy.save");
   const std::size_t start = major == 1 ? 10 : 12;
   const std::size_t length = major == 1 ? load_number<std::uint16_t>(bytes.data() + 8, false)
                                         : load_number<std::uint32_t>(bytes.data() + 8, false);
   if (length > all.size() - start)
-    return npy_malformed(file, "a header of " + std::to_string(length) + " bytes expected, " +
-                                   std::to_string(all.size() - start) +
-                                   " found; the file is truncated: copy it again");
+    return error_in({file}, ErrorKind::Malformed,
+                    "a header of " + std::to_string(length) + " bytes expected, " +
+                        std::to_string(all.size() - start) + " found",
+                    "the file is truncated: copy it again", Cause::Truncated);
   return all.substr(start, length);
 }
 
@@ -169,15 +169,15 @@ Result<NpyFile> open_npy(ByteView bytes, const std::string& file) {
   if (!text) return text.error();
   auto header = read_npy_header(*text);
   if (!header)
-    return npy_malformed(file, "its header " + quoted_text(*text) +
-                                   " cannot be read; write it again with numpy.save");
+    return error_in({file}, ErrorKind::Malformed,
+                    "its header " + quoted_text(*text) + " cannot be read",
+                    "write it again with numpy.save");
   const auto type = std::find_if(kNpyTypes.begin(), kNpyTypes.end(),
                                  [&](const NpyType& t) { return t.name == header->type; });
   if (type == kNpyTypes.end())
-    return Error{ErrorKind::Mismatch, file + ": its numbers are of type " +
-                                          quoted_text(header->type) +
-                                          "; save one of f2 to f8, i1 to i8, u1 to u8, b1, for "
-                                          "example with astype('float32')"};
+    return error_in(
+        {file}, ErrorKind::Mismatch, "its numbers are of type " + quoted_text(header->type),
+        "save one of f2 to f8, i1 to i8, u1 to u8, b1, for example with astype('float32')");
   const auto start = static_cast<std::size_t>(
       reinterpret_cast<const std::byte*>(text->data() + text->size()) - bytes.data());
   if (auto fits = check_file_size(file, bytes.size(), start, header->shape, type->width); !fits)
@@ -205,18 +205,19 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
   if (!npy) return npy.error();
   const std::vector<std::size_t>& shape = npy->header.shape;
   if (shape.empty() || element_count(std::span(shape).subspan(1)) != std::size_t{1})
-    return Error{ErrorKind::Mismatch,
-                 file + ": labels must be one number per sample, but these have the shape (" +
-                     shape_text(shape) + "); if they are one-hot, save their argmax(axis=1)"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    "labels must be one number per sample, but these have the shape (" +
+                        shape_text(shape) + ")",
+                    "if they are one-hot, save their argmax(axis=1)");
   auto labels = npy->type->to_labels(npy->data, npy->header);
   const auto none = std::ranges::find(labels, kNoLabel);
   if (none != labels.end()) {
     const auto at = static_cast<std::size_t>(none - labels.begin());
-    return Error{
-        ErrorKind::Mismatch,
-        file + ": label " + std::to_string(at) + " is " +
-            value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
-            ", which is not an integer; number the classes from 0, or give the data as targets"};
+    return error_in({file}, ErrorKind::Mismatch,
+                    "label " + std::to_string(at) + " is " +
+                        value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
+                        ", which is not an integer",
+                    "number the classes from 0, or give the data as targets", Cause::UnknownClass);
   }
   return labels;
 }

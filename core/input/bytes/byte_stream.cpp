@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -16,9 +18,9 @@ Result<OpenedFile> open_pieces(const std::string& path, const DataFiles& files) 
 }  // namespace
 
 Error missing_file(const std::string& path) {
-  return {ErrorKind::Missing, "no file " + path +
-                                  (path.ends_with(".gz") ? "" : " or " + path + ".gz") +
-                                  "; put the data there, or correct the path"};
+  return make_error(ErrorKind::Missing,
+                    "no file " + path + (path.ends_with(".gz") ? "" : " or " + path + ".gz"),
+                    "put the data there, or correct the path");
 }
 
 Result<ByteStream> ByteStream::open(const std::string& path, const DataFiles& files) {
@@ -89,9 +91,9 @@ Result<Bytes> ByteStream::rest(std::size_t expanded_max) {
     if (!piece) return piece.error();
     if (piece->empty()) return all;
     if (expanded_ > expanded_max)
-      return Error{ErrorKind::Mismatch, name_ + ": expands to more than " +
-                                            std::to_string(expanded_max) +
-                                            " bytes; expand it with gunzip and keep that"};
+      return error_in({name_}, ErrorKind::Mismatch,
+                      "expands to more than " + std::to_string(expanded_max) + " bytes",
+                      "expand it with gunzip and keep that");
     all.insert(all.end(), piece->begin(), piece->end());
   }
 }

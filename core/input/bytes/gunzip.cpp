@@ -5,6 +5,8 @@
 
 #include <zlib.h>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -60,10 +62,6 @@ struct Gunzipper::State {
   bool begun = false, member_over = false;
   std::uint64_t used = 0;
 
-  Error damaged(const std::string& what) const {
-    return {ErrorKind::Malformed, file + ": " + what + ": copy it again"};
-  }
-
   /// True if there is another gzip member. Skips zeros after the last one.
   Result<bool> next_member(ByteView& packed, bool last) {
     if (!member_over) return true;
@@ -72,7 +70,9 @@ struct Gunzipper::State {
     // The second byte of the magic number may be in the next piece.
     const bool sound = packed.size() > 1 ? is_gzip(packed) : !last;
     if (!sound)
-      return damaged("the bytes after the end of the gzip data are not gzip; the file is damaged");
+      return error_in({file}, ErrorKind::Malformed,
+                      "the bytes after the end of the gzip data are not gzip",
+                      "the file is damaged: copy it again", Cause::Damaged);
     inflater.restart();
     member_over = false;
     return true;
@@ -87,8 +87,8 @@ Gunzipper::~Gunzipper() = default;
 Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
   State& state = *state_;
   if (!state.inflater.ready())
-    return Error{ErrorKind::Full,
-                 state.file + ": not enough memory to decompress it; free some and try again"};
+    return error_in({state.file}, ErrorKind::Full, "not enough memory to decompress it",
+                    "free some and try again");
   const auto more = state.next_member(packed, last);
   if (!more) return more.error();
   if (!*more) return Bytes();
@@ -101,11 +101,15 @@ Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
   if (code == Z_STREAM_END) {
     state.member_over = true;
   } else if (code != Z_OK && code != Z_BUF_ERROR) {
-    return state.damaged("the gzip data are damaged near byte " + std::to_string(state.used) +
-                         " (" + state.inflater.message() + ")");
+    return error_in({state.file}, ErrorKind::Malformed,
+                    "the gzip data are damaged near byte " + std::to_string(state.used) + " (" +
+                        state.inflater.message() + "): copy it again",
+                    "", Cause::Damaged);
   } else if (last && packed.empty() && expanded.empty()) {
-    return state.damaged("the gzip data end after " + std::to_string(state.used) +
-                         " bytes, in the middle; the file is truncated");
+    return error_in(
+        {state.file}, ErrorKind::Malformed,
+        "the gzip data end after " + std::to_string(state.used) + " bytes, in the middle",
+        "the file is truncated: copy it again", Cause::Truncated);
   }
   return expanded;
 }

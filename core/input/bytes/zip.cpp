@@ -7,6 +7,8 @@
 
 #include <zlib.h>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/input/bytes/gunzip.hpp"
 
@@ -17,7 +19,7 @@ constexpr std::uint32_t kEndMark = 0x06054b50, kEntryMark = 0x02014b50, kFileMar
 constexpr std::size_t kEndSize = 22, kEntrySize = 46, kFileSize = 30;
 
 Error zip_malformed(const std::string& file, const std::string& what) {
-  return {ErrorKind::Malformed, file + ": " + what + "; copy the file again"};
+  return error_in({file}, ErrorKind::Malformed, what, "copy the file again", Cause::Damaged);
 }
 
 template <typename T>
@@ -98,10 +100,9 @@ Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) 
     const unsigned flags = number_at<std::uint16_t>(bytes, at + 8);
     const unsigned method = number_at<std::uint16_t>(bytes, at + 10);
     if ((flags & 1U) != 0 || (method != 0 && method != 8))
-      return Error{ErrorKind::Mismatch,
-                   file + ": " + quoted_text(entry.name) +
-                       " is encrypted or uses an unsupported compression; save it "
-                       "with numpy.savez or numpy.savez_compressed"};
+      return error_in({file}, ErrorKind::Mismatch,
+                      quoted_text(entry.name) + " is encrypted or uses an unsupported compression",
+                      "save it with numpy.savez or numpy.savez_compressed");
     entry.deflated = method == 8;
     entry.checksum = number_at<std::uint32_t>(bytes, at + 16);
     const auto [size, packed_size, offset] =
@@ -119,9 +120,9 @@ Result<std::vector<ZipEntry>> read_zip(ByteView bytes, const std::string& file) 
 Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
   const std::string name = file + ": " + quoted_text(entry.name);
   if (entry.deflated && entry.size > kExpandedMax)
-    return Error{ErrorKind::Mismatch, name + " expands to more than " +
-                                          std::to_string(kExpandedMax) +
-                                          " bytes; save it as a .npy file"};
+    return make_error(ErrorKind::Mismatch,
+                      name + " expands to more than " + std::to_string(kExpandedMax) + " bytes",
+                      "save it as a .npy file");
   const bool possible = entry.deflated ? entry.size / kDeflateRatioMax <= entry.packed.size()
                                        : entry.size == entry.packed.size();
   if (!possible) return zip_malformed(name, "its size is invalid");
@@ -131,8 +132,8 @@ Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
   } else {
     z_stream stream{};
     if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)  // negative: raw deflate data without a header
-      return Error{ErrorKind::Full,
-                   name + ": not enough memory to decompress it; free some and try again"};
+      return error_in({name}, ErrorKind::Full, "not enough memory to decompress it",
+                      "free some and try again");
     // zlib does not modify its input; builds without ZLIB_CONST need the cast.
     stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(entry.packed.data()));
     stream.avail_in = static_cast<uInt>(entry.packed.size());

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/error.hpp"
 #include "core/base/reading_aids.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/media/backbone_file.hpp"
@@ -69,9 +70,9 @@ class PhotoStep final : public RowFilter {
     } catch (const std::bad_alloc&) {
       return out_of_memory(photo.file);
     }
-    return Error{ErrorKind::Mismatch, photo.file +
-                                          ": the backbone gives features that are not finite; "
-                                          "check model.backbone_pixels, or export it again"};
+    return error_in({photo.file}, ErrorKind::Mismatch,
+                    "the backbone gives features that are not finite",
+                    "check model.backbone_pixels, or export it again");
   }
 
   Status pass_on() {

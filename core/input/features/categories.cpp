@@ -8,7 +8,8 @@
 #include <span>
 #include <utility>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/bytes/file_text.hpp"
@@ -82,13 +83,13 @@ class Vocabulary {
     const bool is_long = word.size() > kCategoryWordBytesMax;
     gathered_.insert(std::move(word));
     if (!is_long && gathered_.size() <= kCategoryWordsMax) return {};
-    return Error{
+    return make_error(
         ErrorKind::Mismatch,
         "column " + quoted_text(category_.column) + " has " +
             (is_long ? "a word of more than " + std::to_string(kCategoryWordBytesMax) + " bytes"
                      : "more than " + std::to_string(kCategoryWordsMax) + " different words") +
-            ", which is the limit of a category; list the words that matter in "
-            "data.categories, or move the column to data.ignore"};
+            ", which is the limit of a category",
+        "list the words that matter in data.categories, or move the column to data.ignore");
   }
 
   const Category& category_;
@@ -124,8 +125,7 @@ class CategoryStep final : public RowFilter {
     append_floats(row.features, values_);
     for (std::size_t i = 0; i < columns_.size(); ++i)
       if (auto done = columns_[i].append(row.words[i], values_); !done)
-        return Error{done.error().kind,
-                     file_ + ":" + std::to_string(row.line) + ": " + done.error().message};
+        return with_place({file_, row.line}, done.error());
     row.features = std::span<const float>(values_);
     row.words = {};
     return RowFilter::add(row);

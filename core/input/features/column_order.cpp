@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/error.hpp"
 #include "core/data/names.hpp"
 #include "core/input/arrays/feature_array.hpp"
 #include "core/input/features/step.hpp"
@@ -23,7 +24,7 @@ class ColumnOrderStep final : public RowFilter {
     RowLayout ordered = layout;
     if (!layout.columns.empty() && layout.columns != columns_) {
       auto order = order_of(columns_, layout.columns, "columns");
-      if (!order) return Error{order.error().kind, layout.file + ": " + order.error().message};
+      if (!order) return with_place({layout.file}, order.error());
       order_ = *std::move(order);
       ordered.columns = columns_;
     }
@@ -49,9 +50,9 @@ class ColumnOrderStep final : public RowFilter {
     if (fits) return {};
     Error error = fits.error();
     if (!layout.columns.empty())
-      error.message += "; feature columns are " + names_text(layout.columns);
+      error = with_remedy(error, "feature columns are " + names_text(layout.columns));
     if (spec().series.windows())
-      error.message += "; model.input is the features of one row by data.window.rows";
+      error = with_remedy(error, "model.input is the features of one row by data.window.rows");
     return error;
   }
 

@@ -5,7 +5,8 @@
 #include <span>
 #include <variant>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/features/step.hpp"
 
 namespace signet {
@@ -22,9 +23,10 @@ class ForecastStep final : public RowFilter {
     for (const std::string& name : spec().target_columns) {
       const auto found = std::ranges::find(layout.columns, name);
       if (found == layout.columns.end())
-        return Error{ErrorKind::Mismatch,
-                     file_ + ": the target " + quoted_text(name) +
-                         " of the forecast is not a numeric column; correct data.targets"};
+        return error_in(
+            {file_}, ErrorKind::Mismatch,
+            "the target " + quoted_text(name) + " of the forecast is not a numeric column",
+            "correct data.targets");
       places_.push_back(static_cast<std::size_t>(found - layout.columns.begin()));
     }
     return RowFilter::begin(layout);

@@ -4,6 +4,8 @@
 #include <memory>
 #include <optional>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/arrays/feature_array.hpp"
 #include "core/input/bytes/composed_text.hpp"
@@ -35,6 +37,12 @@ std::string label_of_file(const std::string& path, const std::vector<std::string
   return name;
 }
 
+std::string name_the_classes(std::string_view example) {
+  return "name the classes in the job, so that they are numbered alike on every board, as in "
+         "classes = " +
+         std::string(example) + ", or set classes = \"gather\"";
+}
+
 class LabelStep final : public RowFilter {
  public:
   LabelStep(Reading& reading, RowSink& next) : RowFilter(reading, next) {
@@ -44,16 +52,16 @@ class LabelStep final : public RowFilter {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     column_ = layout.label_column;
+    column_text_ = layout.label_column_text;
     if (source_ == LabelSource::File) of_path_ = label_of_file(file_, spec().class_names);
     if (source_ == LabelSource::Folder) {
       const std::string folder = folder_part(file_);
       of_path_ = name_part(folder.substr(0, folder.find_last_not_of('/') + 1));
     }
     if (source_ != LabelSource::Column && of_path_.find_first_not_of('.') == std::string::npos)
-      return Error{ErrorKind::Mismatch,
-                   file_ +
-                       ": the path gives no label for data.label_from; put the file into the "
-                       "folder of its class, or name it after the class, and give the whole path"};
+      return error_in({file_}, ErrorKind::Mismatch, "the path gives no label for data.label_from",
+                      "put the file into the folder of its class, or name it after the class, and "
+                      "give the whole path");
     return RowFilter::begin(layout);
   }
 
@@ -62,22 +70,23 @@ class LabelStep final : public RowFilter {
     if (!row.label_text || row.problem) return RowFilter::add(row);
     auto known = spellings_.find(*row.label_text);
     if (known == spellings_.end()) {
-      if (row.unfinished && !column_.empty() && is_cut(*row.label_text)) {
-        row.problem = {ErrorKind::Malformed,
-                       place(row) + "the file ends in the middle of the label"};
+      if (row.unfinished && column_ > 0 && is_cut(*row.label_text)) {
+        row.problem =
+            in_label(row, {ErrorKind::Malformed, "the file ends in the middle of the label"});
         return RowFilter::add(row);
       }
       if (spellings_.size() == kSpellingsMax)
-        return Error{ErrorKind::Mismatch, place(row) + "there are more than " +
-                                              std::to_string(kSpellingsMax) +
-                                              " different labels; check data.label"};
+        return in_label(row, make_error(ErrorKind::Mismatch,
+                                        "there are more than " + std::to_string(kSpellingsMax) +
+                                            " different labels",
+                                        "check data.label"));
       known = spellings_.emplace(*row.label_text, Spelling{number_of(*row.label_text)}).first;
     }
     Spelling& spelling = known->second;
     row.label = spelling.number.value_or(-1);
     if (spelling.number) return RowFilter::add(row);
-    row.problem = unknown(row);
-    if (column_.empty()) return *row.problem;
+    row.problem = in_label(row, unknown(*row.label_text));
+    if (column_ == 0) return *row.problem;
     // A repeated unknown label is a class that the job lacks, not an error of one line.
     if (++spelling.rows == 1) spelling.first = row.problem;
     if (spelling.rows == 3 && lacking_) lacking_ = *spelling.first;
@@ -85,12 +94,9 @@ class LabelStep final : public RowFilter {
   }
 
   Status finish() override {
-    const Status finished = lacking_ ? RowFilter::finish() : lacking_;
-    if (finished) return {};
-    Error error = finished.error();
-    if (const auto at = error.message.find(kClassesExample); at != std::string::npos)
-      error.message.replace(at, kClassesExample.size(), classes_found());
-    return error;
+    Status finished = lacking_ ? RowFilter::finish() : lacking_;
+    if (finished || finished.error().cause != Cause::UnnamedClass) return finished;
+    return with_remedy(without_remedy(finished.error()), name_the_classes(classes_found()));
   }
 
  private:
@@ -101,8 +107,9 @@ class LabelStep final : public RowFilter {
   };
 
   std::vector<std::string>& classes() const { return reading().notes.classes; }
-  std::string place(const InputRow& row) const {
-    return file_ + (column_.empty() ? "" : ":" + std::to_string(row.line) + ": " + column_) + ": ";
+  Error in_label(const InputRow& row, const Error& error) const {
+    if (column_ == 0) return with_place({file_}, error);
+    return with_place({file_, row.line, column_}, with_prefix(column_text_ + ": ", error));
   }
 
   std::int32_t add_class(const std::string& name) {
@@ -130,7 +137,7 @@ class LabelStep final : public RowFilter {
   }
 
   std::optional<std::int32_t> number_of(std::string_view text) {
-    const bool is_cell = !column_.empty();
+    const bool is_cell = column_ > 0;
     const std::string name = is_cell ? plain_word(name_of_label(text)) : name_of_label(text);
     if (missing_.has(text)) return -1;
     if (const auto found = numbers_.find(name); found != numbers_.end()) return found->second;
@@ -164,25 +171,22 @@ class LabelStep final : public RowFilter {
     return add_class(name);
   }
 
-  Error unknown(const InputRow& row) const {
+  Error unknown(std::string_view label) const {
     const std::string start =
-        place(row) +
-        (column_.empty() && source_ != LabelSource::File ? "the folder " : "the label ") +
-        quoted_text(*row.label_text);
+        (column_ == 0 && source_ != LabelSource::File ? "the folder " : "the label ") +
+        quoted_text(label);
     if (!classes().empty())
-      return {ErrorKind::Mismatch, start + " is none of the job's classes " +
-                                       names_text(classes()) +
-                                       "; correct it, or data.classes in the job"};
+      return make_error(ErrorKind::Mismatch,
+                        start + " is none of the job's classes " + names_text(classes()),
+                        "correct it, or data.classes in the job", Cause::UnknownClass);
     const std::string range = "0 to " + std::to_string(largest_label(spec().classes));
-    if (whole_number(*row.label_text))
-      return {ErrorKind::Mismatch,
-              start + " is outside " + range +
-                  "; number the classes from 0, or correct data.classes in the job"};
-    return {column_.empty() ? ErrorKind::Mismatch : ErrorKind::Malformed,
-            start + " is not a number from " + range +
-                "; name the classes in the job, so that they are numbered alike on every board, as "
-                "in classes = " +
-                std::string(kClassesExample) + ", or set classes = \"gather\""};
+    if (whole_number(label))
+      return make_error(ErrorKind::Mismatch, start + " is outside " + range,
+                        "number the classes from 0, or correct data.classes in the job",
+                        Cause::UnknownClass);
+    return make_error(column_ == 0 ? ErrorKind::Mismatch : ErrorKind::Malformed,
+                      start + " is not a number from " + range, name_the_classes(kClassesExample),
+                      Cause::UnnamedClass);
   }
 
   /// The labels as the value of data.classes, for users to copy, if they are few and plain.
@@ -205,7 +209,8 @@ class LabelStep final : public RowFilter {
 
   MissingCodes missing_{spec().missing_codes};
   LabelSource source_ = spec().table.label_from;
-  std::string file_, column_, of_path_;
+  std::string file_, column_text_, of_path_;
+  std::size_t column_ = 0;  // 0: the path gives the label
   std::map<std::string, Spelling, std::less<>> spellings_;
   std::map<std::string, std::int32_t> numbers_;
   std::multimap<std::string, std::int32_t> similar_;  // by their names in lower case

@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -47,9 +48,7 @@ class TimeFeatureStep final : public RowFilter {
       return row.time->has_clock ? std::optional(row.time->clock_ms / day_ms) : std::nullopt;
     if (!row.time->has_date) return std::nullopt;
     if (!row.time->is_ambiguous()) return row.time->weekday() / week;
-    row.problem = {ErrorKind::Malformed, layout_.file + ":" + std::to_string(row.line) + ": " +
-                                             quoted_text(row.time_text) +
-                                             std::string(kWhichIsTheDay)};
+    row.problem = with_place({layout_.file, row.line}, ambiguous_date(row.time_text));
     return std::nullopt;
   }
 

@@ -9,6 +9,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
@@ -91,10 +92,9 @@ class WindowStep final : public RowFilter {
     reading().notes.series = "samples of " + length + " rows, from " + std::to_string(count_) +
                              " series without a gap" + gap;
     if (longest_ < series_.rows && reading().answers)
-      return Error{ErrorKind::Missing,
-                   file_ + ": no " + length +
-                       " consecutive rows for a sample; the longest series has " +
-                       std::to_string(longest_) + "; " + remedy};
+      return error_in(
+          {file_}, ErrorKind::Missing, "no " + length + " consecutive rows for a sample",
+          "the longest series has " + std::to_string(longest_) + "; " + remedy, Cause::NoSamples);
     if (backwards_ > 0) reading().notes.remarks.push_back(disorder);
     if (unused_ > rows_ / 20)
       reading().notes.remarks.push_back(

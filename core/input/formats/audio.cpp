@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/data/media_words.hpp"
 #include "core/input/formats/format.hpp"
@@ -34,7 +35,7 @@ class Recording {
     const auto sound = open_sound(bytes_, [this] { return passed_ = sink_.idle(); });
     const Status decoded = sound ? cut(**sound) : Status(sound.error());
     if (decoded || !passed_) return passed_;
-    InputRow row{.line = clips_ + 1, .problem = about_file(bytes_.name(), decoded.error())};
+    InputRow row{.line = clips_ + 1, .problem = with_place({bytes_.name()}, decoded.error())};
     return sink_.add(row);
   }
 
@@ -57,11 +58,12 @@ class Recording {
       while (const auto clip = cutter.next())
         if (!(passed_ = add(*clip, sound.rate()))) return passed_;
     }
-    if (clips_ == 0) return Error{ErrorKind::Malformed, "is too short for a sample; remove it"};
+    if (clips_ == 0)
+      return make_error(ErrorKind::Malformed, "is too short for a sample", "remove it");
     if (sound.lacking() > 0)
-      reading_.remark(bytes_.name() + ": is cut short by " +
-                      seconds_of_samples(sound.lacking(), sound.rate()) +
-                      " s, so only the existing part is used; copy it again if you can");
+      reading_.remark({bytes_.name()},
+                      "is cut short by " + seconds_of_samples(sound.lacking(), sound.rate()) +
+                          " s, so only the existing part is used; copy it again if you can");
     return {};
   }
 
@@ -90,9 +92,9 @@ class Recording {
 
 Status read_sound(Reading& reading, const Source& source, ByteStream& bytes, RowSink& sink) {
   if (reading.spec.format != kAudioFormat)
-    return Error{ErrorKind::Mismatch, bytes.name() +
-                                          ": is a sound, but the model is for the format " +
-                                          reading.spec.format + "; give data of that format"};
+    return error_in({bytes.name()}, ErrorKind::Mismatch,
+                    "is a sound, but the model is for the format " + reading.spec.format,
+                    "give data of that format");
   return Recording(reading, source, bytes, sink).read();
 }
 

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/keys.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -34,8 +35,8 @@ bool Format::has_ending(const std::string& path) const {
 Result<const Format*> find_format(std::string_view name) {
   for (const Format& format : formats())
     if (format.name == name) return &format;
-  return Error{ErrorKind::Mismatch,
-               "the data format " + quoted_text(name) + " is not known; update Signet"};
+  return make_error(ErrorKind::Mismatch, "the data format " + quoted_text(name) + " is not known",
+                    "update Signet");
 }
 
 const Format* format_of(const std::string& path, std::string_view start) {

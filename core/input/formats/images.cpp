@@ -1,6 +1,7 @@
 // JPEG and PNG files, in a folder for each class.
 #include <span>
 
+#include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/pictures/picture.hpp"
@@ -31,8 +32,9 @@ Status read_image(Reading& reading, const Source& source, ByteStream& bytes, Row
   if (reading.spec.media.has_backbone()) return pass_photo(source, bytes, sink);
   const std::vector<std::size_t>& input = reading.spec.input;
   if (const std::string needed(picture_input(input)); !needed.empty())
-    return Error{ErrorKind::Mismatch, bytes.name() + ": pictures need model.input = " + needed +
-                                          ", and it is " + shape_text(input)};
+    return error_in({bytes.name()}, ErrorKind::Mismatch,
+                    "pictures need model.input = " + needed + ", and it is " + shape_text(input),
+                    "", Cause::WrongInputShape);
   const auto file = bytes.rest();
   const auto values =
       file ? read_picture(*file, bytes.name(), {input[0], input[1], input[2]}) : file.error();

@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/arrays/npy_file.hpp"
 #include "core/input/bytes/zip.hpp"
@@ -68,8 +70,10 @@ class NpyArrays {
       }
     std::vector<std::string> there(entries_.size());
     std::ranges::transform(entries_, there.begin(), &ZipEntry::name);
-    return Error{ErrorKind::Missing, path_ + " has no array " + quoted_text(names[0]) + ", only " +
-                                         names_text(there) + "; save it under that name"};
+    return make_error(
+        ErrorKind::Missing,
+        path_ + " has no array " + quoted_text(names[0]) + ", only " + names_text(there),
+        "save it under that name");
   }
 
   const DataFiles& files_;
@@ -91,10 +95,10 @@ Result<std::vector<float>> npy_targets(std::size_t named, NpyArrays& arrays,
     return count_mismatch(file->name, rows, "rows of targets", features, samples);
   const std::size_t width = targets->values.size() / rows;
   if (width == 0 || (named > 0 && width != named))
-    return Error{ErrorKind::Mismatch,
-                 file->name + ": " + std::to_string(width) + " targets for each sample, the job " +
-                     (named > 0 ? "names " + std::to_string(named) : "needs at least 1") +
-                     "; correct the file or the job"};
+    return error_in({file->name}, ErrorKind::Mismatch,
+                    std::to_string(width) + " targets for each sample, the job " +
+                        (named > 0 ? "names " + std::to_string(named) : "needs at least 1"),
+                    "correct the file or the job");
   if (auto finite = check_finite(file->name, targets->values, width); !finite)
     return finite.error();
   return std::move(targets->values);

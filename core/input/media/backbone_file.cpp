@@ -5,13 +5,14 @@
 
 #include "core/backbone/external_weights.hpp"
 #include "core/backbone/trimmed_file.hpp"
+#include "core/base/error.hpp"
 #include "core/input/bytes/file_names.hpp"
 
 namespace signet {
 namespace {
 
 Error about_backbone(const std::string& path, const Error& error) {
-  return {error.kind, "the backbone " + path + ": " + error.message};
+  return with_prefix("the backbone " + path + ": ", error);
 }
 
 }  // namespace
@@ -30,10 +31,11 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
   if (!graph) return about_backbone(path, graph.error());
   const std::string found = digest_of_backbone(*file);
   if (!media.backbone_digest.empty() && media.backbone_digest != found)
-    return about_backbone(
-        path, {ErrorKind::Mismatch, "has the digest " + found + ", but model.backbone_digest is " +
-                                        media.backbone_digest +
-                                        "; use the file with that digest, or leave the key out"});
+    return about_backbone(path,
+                          make_error(ErrorKind::Mismatch,
+                                     "has the digest " + found + ", but model.backbone_digest is " +
+                                         media.backbone_digest,
+                                     "use the file with that digest, or leave the key out"));
   media.backbone_digest = found;
   media.backbone_file = std::make_shared<const Bytes>(*std::move(file));
   if (media.backbone_input.empty())
@@ -50,15 +52,15 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
 Result<BackboneGraph> backbone_graph_of(const MediaSpec& media) {
   const std::string& path = media.backbone_path;
   if (!media.backbone_file || media.backbone_input.size() != 3 || !media.backbone_pixels)
-    return about_backbone(
-        path,
-        {ErrorKind::Missing, "has not been read; use the job's file, with the backbone beside it"});
+    return about_backbone(path, make_error(ErrorKind::Missing, "has not been read",
+                                           "use the job's file, with the backbone beside it"));
   auto graph = read_backbone_graph(*media.backbone_file);
   if (!graph) return about_backbone(path, graph.error());
   if (graph->channels == media.backbone_input[0]) return graph;
   return about_backbone(
-      path, {ErrorKind::Mismatch, "takes pictures with " + std::to_string(graph->channels) +
-                                      " channels; begin model.backbone_input with that number"});
+      path, make_error(ErrorKind::Mismatch,
+                       "takes pictures with " + std::to_string(graph->channels) + " channels",
+                       "begin model.backbone_input with that number"));
 }
 
 Result<Backbone> backbone_of(const MediaSpec& media) {

@@ -2,18 +2,11 @@
 
 #include <functional>
 #include <memory>
-#include <string>
 
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/sound/sound_reader.hpp"
 
 namespace signet {
-
-/// `error` with the name of its file, unless it has that already.
-inline Error about_file(const std::string& file, Error error) {
-  if (!error.message.starts_with(file)) error.message = file + ": " + error.message;
-  return error;
-}
 
 /// Opens the recording in `bytes`, which must outlive the reader. `before_waiting` is called
 /// whenever a pipe has no data. Fails like it, and like SoundReader::open().

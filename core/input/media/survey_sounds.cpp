@@ -6,6 +6,8 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/media/open_sound.hpp"
 
 namespace signet {
@@ -20,13 +22,13 @@ Result<SoundLength> sound_length(const std::string& path, const DataFiles& files
   auto bytes = ByteStream::open(path, files);
   if (!bytes) return bytes.error();
   const auto opened = open_sound(*bytes);
-  if (!opened) return about_file(path, opened.error());
+  if (!opened) return with_place({path}, opened.error());
   SoundReader& sound = **opened;
   // The first samples show whether the file is usable. All are counted if the header has no length.
   std::uint64_t counted = 0;
   for (bool more = true; more;) {
     const auto samples = sound.next();
-    if (!samples) return about_file(path, samples.error());
+    if (!samples) return with_place({path}, samples.error());
     counted += samples->size();
     more = !samples->empty() && !sound.length();
   }

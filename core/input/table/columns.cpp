@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
@@ -63,9 +65,9 @@ class ColumnFinder {
   }
 
  private:
-  Error mismatch(const std::string& what, const std::string& remedy) const {
-    return {ErrorKind::Mismatch,
-            start_.place() + what + "; the columns are " + names_text(names_) + ": " + remedy};
+  Error mismatch(const std::string& what, const std::string& remedy, Cause cause = {}) const {
+    return error_in(start_.place(), ErrorKind::Mismatch, what,
+                    "the columns are " + names_text(names_) + ": " + remedy, cause);
   }
 
   std::size_t needed_width() const {
@@ -111,11 +113,11 @@ class ColumnFinder {
     // In a single line, an additional cell may be an error of that line.
     if (width != names_.size() + 1 || longer < 2) return {};
     if (!has_row_names(start_))
-      return Error{ErrorKind::Malformed, start_.place() + "the rows have " + std::to_string(width) +
-                                             " columns, but the header has " +
-                                             std::to_string(names_.size()) +
-                                             "; add the missing name to the header, and to "
-                                             "data.ignore if the column is not a feature"};
+      return error_in(
+          start_.place(), ErrorKind::Malformed,
+          "the rows have " + std::to_string(width) + " columns, but the header has " +
+              std::to_string(names_.size()),
+          "add the missing name to the header, and to data.ignore if the column is not a feature");
     reading_.remark(
         "the rows have one more column than the header, so the first is treated as a row index and "
         "ignored; if that is wrong, add the missing name to the header and to data.ignore");
@@ -143,7 +145,8 @@ class ColumnFinder {
                    count > 0 ? "rename the others"
                    : reading_.answers
                        ? "correct the job or the header"
-                       : "correct the header, or use the columns that the model was trained on");
+                       : "correct the header, or use the columns that the model was trained on",
+                   count == 0 ? Cause::ColumnNotInHeader : Cause::None);
     return 0;
   }
 
@@ -199,10 +202,11 @@ class ColumnFinder {
       const std::string unit = to_utf8(written, find_code_page({written}, {}));
       const std::string& first = reading_.units.try_emplace(column.name, unit).first->second;
       if (first != unit)
-        return Error{ErrorKind::Mismatch, start_.place() + "column " + quoted_text(column.name) +
-                                              " has the unit " + quoted_text(unit) + ", but " +
-                                              quoted_text(first) +
-                                              " in the files before; convert them to one unit"};
+        return error_in(start_.place(), ErrorKind::Mismatch,
+                        "column " + quoted_text(column.name) + " has the unit " +
+                            quoted_text(unit) + ", but " + quoted_text(first) +
+                            " in the files before",
+                        "convert them to one unit");
       reading_.remark("column " + quoted_text(column.name) + " is read as numbers of " +
                       quoted_text(unit) + "; units are not converted");
     }

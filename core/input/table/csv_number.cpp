@@ -7,7 +7,8 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/bytes/file_text.hpp"
 
 namespace signet {
@@ -37,11 +38,6 @@ std::optional<double> parse_plain(std::string_view text) {
   if (code == std::errc::result_out_of_range)
     return std::strtod(std::string(text).c_str(), nullptr);
   return value;
-}
-
-void replace_all(std::string& text, std::string_view from, std::string_view to) {
-  for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
-    text.replace(at, from.size(), to);
 }
 
 /// True for the digits before a decimal separator: "1", "12", "1234", or "1,234,567" with `sign` as
@@ -238,24 +234,27 @@ void NumberForms::add(std::string_view field, std::size_t line) {
   note(commas_last != groups ? comma_ : point_);
 }
 
-std::optional<std::string> NumberForms::ambiguity() const {
-  const auto text = [](const Seen& either, const std::string& why) {
+std::optional<Error> NumberForms::ambiguity(const std::string& file) const {
+  const auto error = [&](const Seen& either, const std::string& why) {
     std::string whole = either.text;
     std::erase(whole, ',');
     std::erase(whole, '.');
     std::string part = either.text;
     std::ranges::replace(part, ',', '.');
-    return "line " + std::to_string(either.line) + ": " + quoted_text(either.text) + " can be " +
-           whole + " or " + part + ", " + why + "; save the numbers without thousands separators";
+    return make_error(ErrorKind::Malformed,
+                      file + ", line " + std::to_string(either.line) + ": " +
+                          quoted_text(either.text) + " can be " + whole + " or " + part + ", " +
+                          why,
+                      "save the numbers without thousands separators");
   };
   const auto beside = [](const Seen& other) {
     return "because of " + quoted_text(other.text) + " in line " + std::to_string(other.line);
   };
-  if (either_comma_ && point_) return text(*either_comma_, beside(*point_));
-  if (either_point_ && comma_) return text(*either_point_, beside(*comma_));
-  if (either_comma_ && either_point_) return text(*either_comma_, beside(*either_point_));
+  if (either_comma_ && point_) return error(*either_comma_, beside(*point_));
+  if (either_point_ && comma_) return error(*either_point_, beside(*comma_));
+  if (either_comma_ && either_point_) return error(*either_comma_, beside(*either_point_));
   if (either_comma_ && separator_ == ',' && !comma_)
-    return text(*either_comma_, "because commas separate the columns");
+    return error(*either_comma_, "because commas separate the columns");
   return std::nullopt;
 }
 

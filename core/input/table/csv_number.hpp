@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/result.hpp"
+
 namespace signet {
 
 /// Parses a number as programs and spreadsheets of any country write it: with a decimal point or
@@ -55,8 +57,8 @@ class NumberForms {
 
   /// parse_number(), which also notes the form of the number.
   std::optional<double> parse(std::string_view field, std::size_t line);
-  /// Description of an ambiguity, such as "line 7: '1,234' ...", if there is one.
-  std::optional<std::string> ambiguity() const;
+  /// The error for an ambiguous number, such as "FILE, line 7: '1,234' ...", if there is one.
+  std::optional<Error> ambiguity(const std::string& file) const;
 
  private:
   void add(std::string_view field, std::size_t line);

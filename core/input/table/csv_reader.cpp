@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/table/csv_number.hpp"
 
 namespace signet {
@@ -74,16 +75,16 @@ bool CsvReader::begins_line_break(std::size_t at) const {
 }
 
 Error CsvReader::too_large(const std::string& what) const {
-  return {ErrorKind::Malformed,
-          file_ + ":" + std::to_string(line_) + ": the line has more than " + what +
-              ", which is the limit; remove it, or check that the file is a table"};
+  return error_in({file_, line_}, ErrorKind::Malformed,
+                  "the line has more than " + what + ", which is the limit",
+                  "remove it, or check that the file is a table");
 }
 
 Result<bool> CsvReader::next(CsvRecord& record) {
   for (; at_ < complete_ && is_line_end(text_[at_]); ++at_) line_ += begins_line_break(at_) ? 1 : 0;
   record.line = line_;
   record.fields.clear();
-  record.problem.clear();
+  record.problem.reset();
   if (!unescaped_.empty()) unescaped_.clear();
   std::size_t end = at_, breaks = 0;
   const Split result = at_ < complete_ ? split(record, end, breaks) : Split::Incomplete;
@@ -165,7 +166,8 @@ CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std
       separators = 0;
     }
     if (at == complete_ || records == 2 || breaks == kRecordLinesMax) {
-      record.problem = "a quote in this line is never closed; close it, or remove the line";
+      record.problem = make_error(ErrorKind::Malformed, "a quote in this line is never closed",
+                                  "close it, or remove the line");
       return Split::Broken;
     }
     separators += text_[at] == separator_ ? 1 : 0;
@@ -182,8 +184,11 @@ CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std
   record.fields.push_back(field);
   while (is_space(text_[at])) ++at;
   if (text_[at] == separator_ || is_line_end(text_[at])) return Split::Done;
-  record.problem = quoted_text(text_.substr(at, 1)) +
-                   " after a closing quote; a separator or the line's end must follow it";
+  std::size_t end = at + 1;
+  while (continues_character(text_[end])) ++end;
+  record.problem = make_error(ErrorKind::Malformed,
+                              quoted_text(text_.substr(at, end - at)) + " after a closing quote",
+                              "a separator or the line's end must follow it");
   return Split::Broken;
 }
 

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,9 +23,9 @@ inline constexpr std::size_t kFirstLines = 200, kFirstBytes = std::size_t{1} << 
 struct CsvRecord {
   std::size_t line = 0;  ///< its first line, from 1; quoted fields may contain line breaks
   std::vector<std::string_view> fields;
-  std::string problem;      ///< why it cannot be split; it then has no fields
-  bool quoted = false;      ///< it begins with a quote
-  bool unfinished = false;  ///< the text ends without a line break
+  std::optional<Error> problem;  ///< why it cannot be split, without a place; it then has no fields
+  bool quoted = false;           ///< it begins with a quote
+  bool unfinished = false;       ///< the text ends without a line break
 };
 
 /// The separator of a table that begins with `text`: that of a line "sep=;", or the one that occurs

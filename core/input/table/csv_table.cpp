@@ -4,7 +4,8 @@
 #include <span>
 #include <utility>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -14,26 +15,29 @@
 namespace signet {
 namespace {
 
-/// Names other kinds of files, with a remedy; "" for all else.
-std::string_view other_kind_of_file(std::string_view text) {
-  constexpr std::string_view sheet = "a spreadsheet or an archive; save the table as CSV",
-                             packed = "compressed in a format other than gzip; decompress it";
-  constexpr std::pair<std::string_view, std::string_view> kinds[] = {
+struct OtherKind {
+  std::string_view name, remedy;
+};
+
+/// Recognises files that are no tables.
+std::optional<OtherKind> other_kind_of_file(std::string_view text) {
+  constexpr OtherKind sheet{"a spreadsheet or an archive", "save the table as CSV"},
+      packed{"compressed in a format other than gzip", "decompress it"};
+  constexpr std::pair<std::string_view, OtherKind> kinds[] = {
       {"PK\x03\x04", sheet},
       {"\xD0\xCF\x11\xE0", sheet},
       {"\3757zXZ", packed},
       {"\x28\xB5\x2F\xFD", packed},
       {"BZh91AY", packed},
-      {"SQLite format", "a database; export the table as CSV"},
-      {"PAR1\x15", "a Parquet file; export it as CSV"}};
+      {"SQLite format", {"a database", "export the table as CSV"}},
+      {"PAR1\x15", {"a Parquet file", "export it as CSV"}}};
   for (const auto& [start, kind] : kinds)
     if (text.starts_with(start)) return kind;
   const std::size_t brace = text.find_first_not_of("[ \t\r\n");
-  if (brace == std::string_view::npos || text[brace] != '{') return "";
+  if (brace == std::string_view::npos || text[brace] != '{') return std::nullopt;
   const std::size_t quote = text.find_first_not_of(" \t\r\n", brace + 1);
-  return quote != std::string_view::npos && text[quote] == '"'
-             ? "JSON, but not one object per line; convert it, as with jq -c '.[]'"
-             : "";
+  if (quote == std::string_view::npos || text[quote] != '"') return std::nullopt;
+  return OtherKind{"JSON, but not one object per line", "convert it, as with jq -c '.[]'"};
 }
 
 /// True for a single column with cells such as "20.5 47.1".
@@ -74,14 +78,14 @@ Result<bool> CsvTable::split_first_lines(RecordSplitter& splitter) {
   splitter.feed(text_);
   if (ended_ && !growing_) splitter.finish();
   lines_.clear();
-  first_problem_.clear();
+  first_problem_.reset();
   CsvRecord record;
   for (std::size_t count = 0;
        count < kFirstLines && (count < lines_min || splitter.position() < kFirstBytes); ++count) {
     auto more = splitter.next(record);
     if (!more || !*more) return more;
-    if (first_problem_.empty() && !record.problem.empty() && !record.unfinished)
-      first_problem_ = std::to_string(record.line) + ": " + record.problem;
+    if (!first_problem_ && record.problem && !record.unfinished)
+      first_problem_ = with_place({bytes_.name(), record.line}, *record.problem);
     if (record.fields.empty() || (count == 0 && text_.starts_with("sep="))) continue;
     lines_.push_back({record.line, {record.fields.begin(), record.fields.end()}, record.quoted});
     // Any of these lines may be the header.
@@ -191,8 +195,9 @@ Status CsvTable::read_first_lines() {
       continue;
     tried = text_.size();
     is_json_ = begins_json_line(text_);
-    if (const std::string_view kind = other_kind_of_file(text_); !kind.empty() && !is_json_)
-      return Error{ErrorKind::Malformed, bytes_.name() + ": is " + std::string(kind)};
+    if (const auto kind = other_kind_of_file(text_); kind && !is_json_)
+      return error_in({bytes_.name()}, ErrorKind::Malformed, "is " + std::string(kind->name),
+                      kind->remedy);
     const auto enough = split_first_lines();
     if (!enough) return enough.error();
     is_whole_ = ended_ && !*enough;
@@ -261,16 +266,16 @@ Status CsvTable::take_given_header(TableStart& start) {
   });
   // A pipe may begin inside a line.
   if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several)))
-    return Error{ErrorKind::Mismatch, start.place() + "the rows have " + std::to_string(width) +
-                                          " columns, but data.header names " +
-                                          std::to_string(spec.table.header.size()) +
-                                          "; correct the job, or add a header to the file"};
+    return error_in(start.place(), ErrorKind::Mismatch,
+                    "the rows have " + std::to_string(width) + " columns, but data.header names " +
+                        std::to_string(spec.table.header.size()),
+                    "correct the job, or add a header to the file");
   start.below = std::move(lines_);
   return {};
 }
 
 Status CsvTable::take_json_header(TableStart& start) {
-  if (lines_.empty()) return Error{ErrorKind::Malformed, start.file + ":" + first_problem_};
+  if (lines_.empty()) return *first_problem_;
   start.header = json_columns_;
   rename_columns(reading_.files, start.header);
   // Keys of the job may come later, as in a log with the lines of several devices.
@@ -296,7 +301,7 @@ Result<TableStart> CsvTable::read_start() {
                    .separator = separator_,
                    .rows_expected = rows_expected_,
                    .is_whole = is_whole_};
-  const bool json = is_json_ && (!lines_.empty() || !first_problem_.empty());
+  const bool json = is_json_ && (!lines_.empty() || first_problem_);
   if (json || (!lines_.empty() && !reading_.spec.table.header.empty() && lacks_header())) {
     const Status taken = json ? take_json_header(start) : take_given_header(start);
     if (!taken) return taken.error();
@@ -304,9 +309,10 @@ Result<TableStart> CsvTable::read_start() {
   }
   if (lines_.empty() && reading_.several) return start;
   if (lines_.empty())
-    return Error{ErrorKind::Malformed, start.file +
-                                           ": empty; a header line with the names of the columns "
-                                           "is required, and a line for each sample"};
+    return error_in(
+        {start.file}, ErrorKind::Malformed, "empty",
+        "a header line with the names of the columns is required, and a line for each sample",
+        Cause::EmptyTable);
   if (lacks_header() && borrow_header(start)) {
     start.below = std::move(lines_);
     return start;
@@ -315,10 +321,11 @@ Result<TableStart> CsvTable::read_start() {
   const auto header = lines_.begin() + static_cast<std::ptrdiff_t>(header_index());
   start.header_line = header_line_ = header->number;
   if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
-    return Error{ErrorKind::Malformed, start.place() + "the line holds values (" +
-                                           names_text(header->cells) +
-                                           "); a header line with the names of the columns is "
-                                           "required above it, or these names in data.header"};
+    return error_in(start.place(), ErrorKind::Malformed,
+                    "the line holds values (" + names_text(header->cells) + ")",
+                    "a header line with the names of the columns is required above it, or these "
+                    "names in data.header",
+                    Cause::NoHeader);
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
   lines_.erase(lines_.begin(), header + 1);

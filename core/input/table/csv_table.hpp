@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -52,7 +53,7 @@ class CsvTable final : public Table {
   std::unique_ptr<CsvReader> csv_;  // one of these two splits the records
   std::unique_ptr<JsonLines> json_;
   Cells json_columns_;
-  std::string first_problem_;  // of the first lines
+  std::optional<Error> first_problem_;  // of the first lines
   char separator_ = ',';
   std::size_t header_line_ = 0;
   std::uint64_t rows_expected_ = 0;

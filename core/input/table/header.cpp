@@ -35,8 +35,8 @@ bool is_numbering(const Cells& cells) {
 
 }  // namespace
 
-std::string TableStart::place() const {
-  return file + ":" + std::to_string(std::max<std::size_t>(1, header_line)) + ": ";
+FilePlace TableStart::place() const {
+  return {file, std::max<std::size_t>(1, header_line)};
 }
 
 bool is_value(std::string_view cell) {

@@ -31,8 +31,8 @@ struct TableStart {
   std::uint64_t rows_expected = 0;
   bool is_whole = false;  ///< there are no more lines than these
 
-  /// "FILE:LINE: ", for errors of the header.
-  std::string place() const;
+  /// The place of the header, for errors.
+  FilePlace place() const;
 };
 
 /// The columns that a table must have.

@@ -7,7 +7,8 @@
 #include <set>
 #include <utility>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -114,9 +115,9 @@ class IntervalTable final : public Table {
   }
 
   Error too_many_sensors() const {
-    return {ErrorKind::Mismatch,
-            bytes_.name() + ": has more than " + std::to_string(kSensorsMax) +
-                " sensors, which is the limit; export fewer, or correct data.sensor_column"};
+    return error_in({bytes_.name()}, ErrorKind::Mismatch,
+                    "has more than " + std::to_string(kSensorsMax) + " sensors, which is the limit",
+                    "export fewer, or correct data.sensor_column");
   }
 
   Result<Place> sensor_of(const CsvRecord& record) {
@@ -137,32 +138,31 @@ class IntervalTable final : public Table {
       if (!more) return more.error();
       ended_ = !*more;
     } while (!ended_ && !bytes_.idle());
-    if (const auto ambiguity = forms_.ambiguity())
-      return Error{ErrorKind::Malformed, bytes_.name() + ", " + *ambiguity};
+    if (auto ambiguity = forms_.ambiguity(bytes_.name())) return *std::move(ambiguity);
     if (unreadable_ == 0) return {};
     const std::string count = std::to_string(unreadable_) + " of " + std::to_string(records_);
     const bool too_many =
         static_cast<double>(unreadable_) > spec_.unreadable_max * static_cast<double>(records_ + 1);
     if (ended_ && (unreadable_ == records_ || (too_many && reading_.answers)))
-      return Error{ErrorKind::Malformed,
-                   count +
-                       " lines cannot be used, more than data.bad_lines allows; the first error: " +
-                       first_problem_};
-    reading_.remark(ended_ ? count + " lines cannot be used and are left out; the first error: " +
-                                 first_problem_
-                           : first_problem_);
+      return with_prefix(
+          count + " lines cannot be used, more than data.bad_lines allows; the first error: ",
+          first_problem_);
+    reading_.remark(
+        ended_ ? count + " lines cannot be used and are left out; the first error: " + first_remark_
+               : first_remark_);
     return {};
   }
 
-  Status leave_out(const CsvRecord& record, const std::string& why) {
+  Status leave_out(const CsvRecord& record, const Error& why) {
     // A logger at work leaves the last line unfinished.
-    if (!record.unfinished && ++unreadable_ == 1)
-      first_problem_ = bytes_.name() + ":" + std::to_string(record.line) + ": " + why;
+    if (record.unfinished || ++unreadable_ > 1) return {};
+    first_problem_ = with_place({bytes_.name(), record.line}, why);
+    first_remark_ = with_place(reading_.origin_of(first_problem_.place), why).message;
     return {};
   }
 
   /// A line without a time may be a comment or another header, as between the tables of InfluxDB.
-  Status add_timeless(const CsvRecord& record, const std::string& why) {
+  Status add_timeless(const CsvRecord& record, const Error& why) {
     if (record.fields[0].starts_with('#') ||
         std::ranges::all_of(record.fields, &std::string_view::empty))
       return {};
@@ -178,23 +178,25 @@ class IntervalTable final : public Table {
   }
 
   Status add(const CsvRecord& record) {
-    if (!record.problem.empty()) return ++records_, leave_out(record, record.problem);
+    if (record.problem) return ++records_, leave_out(record, *record.problem);
     const std::size_t width = columns_.names.size();
     if (record.fields.size() < width ||
         (record.fields.size() > width && !record.fields.back().empty()))
-      return add_timeless(record,
-                          std::to_string(record.fields.size()) + " columns, the header has " +
-                              std::to_string(width) +
-                              "; correct the line, and quote fields that hold the separator");
+      return add_timeless(
+          record, make_error(ErrorKind::Malformed,
+                             std::to_string(record.fields.size()) + " columns, the header has " +
+                                 std::to_string(width),
+                             "correct the line, and quote fields that hold the separator"));
     const auto time = time_in(record.fields, columns_.times, spec_.series.dates);
-    const auto time_text = [&] { return quoted_text(record.fields[columns_.times[0]]); };
+    const std::string_view cell = record.fields[columns_.times[0]];
     if (!time || !time->has_date)
-      return add_timeless(record, time_text() +
-                                      " is not a date and time, which data.interval needs; correct "
-                                      "it, or data.time_column");
+      return add_timeless(
+          record,
+          make_error(ErrorKind::Malformed,
+                     quoted_text(cell) + " is not a date and time, which data.interval needs",
+                     "correct it, or data.time_column"));
     ++records_;
-    if (time->is_ambiguous() || time->against_order)
-      return leave_out(record, time_text() + std::string(kWhichIsTheDay));
+    if (time->is_ambiguous() || time->against_order) return leave_out(record, ambiguous_date(cell));
     return add_readings(record, {.ms = time->latest_utc_ms(0),
                                  .line = static_cast<std::uint32_t>(record.line),
                                  .offset_ms = time->offset_ms,
@@ -204,13 +206,13 @@ class IntervalTable final : public Table {
   Status add_readings(const CsvRecord& record, const SensorReading& moment) {
     const std::string name(columns_.group ? record.fields[*columns_.group] : "");
     Group& group = groups_.try_emplace(name, Group{IntervalRows(spec_)}).first->second;
-    std::string problem;
+    std::optional<Error> problem;
     const auto add_cell = [&](std::size_t column, std::uint32_t sensor) {
       SensorReading reading = moment;
       reading.sensor = sensor;
       const Status parsed = parse(record.fields[column], reading);
       if (parsed) group.rows.add(reading);
-      if (!parsed) problem = parsed.error().message;
+      if (!parsed) problem = parsed.error();
     };
     for (const auto& [column, sensor] : wide_)
       if (!record.fields[column].empty()) add_cell(column, sensor);
@@ -221,7 +223,7 @@ class IntervalTable final : public Table {
       add_cell(columns_.value, **sensor);
       compare_tags(record, **sensor, group);
     }
-    return problem.empty() ? Status() : leave_out(record, problem);
+    return problem ? leave_out(record, *problem) : Status();
   }
 
   Status parse(std::string_view cell, SensorReading& reading) {
@@ -239,9 +241,10 @@ class IntervalTable final : public Table {
     const std::string_view unit = quantity ? quantity->unit : "";
     if (!sensor.unit) sensor.unit = unit;
     if (quantity && sensor.unit != unit)
-      return Error{ErrorKind::Malformed,
-                   quoted_text(cell) + " has another unit than the first number of " +
-                       quoted_text(sensor.name) + "; convert its readings to one unit"};
+      return make_error(ErrorKind::Malformed,
+                        quoted_text(cell) + " has another unit than the first number of " +
+                            quoted_text(sensor.name),
+                        "convert its readings to one unit");
     reading.sum = reading.last = *number;
     reading.numbers = 1;
     return {};
@@ -311,7 +314,8 @@ class IntervalTable final : public Table {
   std::set<std::string> words_;  // to which readings point
   std::map<std::string, Group> groups_;
   std::shared_ptr<IntervalState> state_;
-  std::string first_problem_;
+  Error first_problem_;
+  std::string first_remark_;  // its message, with the place that remarks give
   std::uint64_t records_ = 0, unreadable_ = 0;
   bool ended_ = false, is_begun_ = false;
 };

@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -37,7 +39,7 @@ class JsonLines::Flattener {
  public:
   explicit Flattener(JsonLines& lines) : lines_(lines) {}
 
-  std::string problem;  ///< "" if the syntax is wrong
+  std::optional<Error> problem;  ///< none if the syntax is wrong
 
   bool null() { return value(""); }
   bool boolean(bool yes) { return value(yes ? "true" : "false"); }
@@ -70,7 +72,8 @@ class JsonLines::Flattener {
   };
 
   bool refuse(const std::string& what) {
-    problem = what + ", which is the limit; write only the values that are needed, as with jq -c";
+    problem = make_error(ErrorKind::Malformed, what + ", which is the limit",
+                         "write only the values that are needed, as with jq -c");
     return false;
   }
   bool name_item() {
@@ -133,22 +136,22 @@ bool JsonLines::store(const std::string& column, std::string_view value) {
   return true;
 }
 
-std::string JsonLines::split(std::string_view line) {
+std::optional<Error> JsonLines::split(std::string_view line) {
   const std::size_t known = columns_.size();
   const std::string other_key = other_key_;
-  const auto attempt = [&](std::string_view text) {
+  const auto attempt = [&](std::string_view text) -> std::optional<Error> {
     for (std::string& cell : cells_) cell.clear();
     Flattener flattener(*this);
-    if (nlohmann::json::sax_parse(text, &flattener)) return std::string();
+    if (nlohmann::json::sax_parse(text, &flattener)) return std::nullopt;
     // A damaged line must not add columns.
     for (std::size_t i = known; i < columns_.size(); ++i) places_.erase(columns_[i]);
     columns_.resize(known);
     cells_.resize(known);
     other_key_ = other_key;
-    return flattener.problem.empty() ? "the line is not one JSON object; correct it, or remove it"
-                                     : flattener.problem;
+    return flattener.problem.value_or(make_error(
+        ErrorKind::Malformed, "the line is not one JSON object", "correct it, or remove it"));
   };
-  return attempt(line).empty() ? "" : attempt(without_python_numbers(line));
+  return attempt(line) ? attempt(without_python_numbers(line)) : std::nullopt;
 }
 
 Result<bool> JsonLines::next(CsvRecord& record) {
@@ -156,16 +159,16 @@ Result<bool> JsonLines::next(CsvRecord& record) {
     searched_ = std::min(text_.find('\n', searched_), text_.size());
     const std::string_view line = std::string_view(text_).substr(at_, searched_ - at_);
     if (line.size() > kRecordBytesMax)
-      return Error{ErrorKind::Malformed, file_ + ":" + std::to_string(line_ + 1) +
-                                             ": the line has more than 16 MiB, which is the limit; "
-                                             "write one JSON object per line"};
+      return error_in({file_, line_ + 1}, ErrorKind::Malformed,
+                      "the line has more than 16 MiB, which is the limit",
+                      "write one JSON object per line");
     record.unfinished = searched_ == text_.size();
     if (record.unfinished && !finished_) return false;
     at_ = searched_ += record.unfinished ? 0 : 1;
     record.line = ++line_;
     if (line.find_first_not_of(kJsonSpaces) == std::string_view::npos) continue;
     record.problem = split(line);
-    record.fields.assign(cells_.begin(), record.problem.empty() ? cells_.end() : cells_.begin());
+    record.fields.assign(cells_.begin(), record.problem ? cells_.begin() : cells_.end());
     return true;
   }
   return false;

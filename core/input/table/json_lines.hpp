@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,8 +39,8 @@ class JsonLines final : public RecordSplitter {
 
  private:
   class Flattener;
-  /// Returns why the line cannot be read, or "".
-  std::string split(std::string_view line);
+  /// Returns why the line cannot be read, if it cannot.
+  std::optional<Error> split(std::string_view line);
   bool store(const std::string& column, std::string_view value);
 
   std::string file_, text_, other_key_;

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/table/time_columns.hpp"
 
@@ -106,16 +107,16 @@ Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataS
   ReadingColumns columns{column_names(start.header, known)};
   const Cells& names = columns.names;
   Status found;
-  const auto lack = [&](const std::string& what, const std::string& remedy) {
+  const auto lack = [&](const std::string& what, const std::string& remedy, Cause cause = {}) {
     if (found)
-      found = Error{ErrorKind::Mismatch, start.place() + what + "; the columns are " +
-                                             names_text(names) + ": " + remedy};
+      found = error_in(start.place(), ErrorKind::Mismatch, what,
+                       "the columns are " + names_text(names) + ": " + remedy, cause);
   };
   const auto place_of = [&](const std::string& name) {
     const auto at = std::ranges::find(names, name);
     if (at == names.end())
       lack("the column " + quoted_text(name) + " is not in the header",
-           "correct the job or the header");
+           "correct the job or the header", Cause::ColumnNotInHeader);
     return static_cast<std::size_t>(at - names.begin());
   };
   for (const std::string& name : times) columns.times.push_back(place_of(name));

@@ -8,7 +8,8 @@
 #include <span>
 #include <utility>
 
-#include "core/data/array.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/table/time_columns.hpp"
 
@@ -29,8 +30,8 @@ RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns col
       words_(reading.spec.table.categories.size()),
       converted_words_(words_.size()) {}
 
-std::string RowParser::place(const CsvRecord& record) const {
-  return start_.file + ":" + std::to_string(record.line) + ": ";
+FilePlace RowParser::place(const CsvRecord& record) const {
+  return {start_.file, record.line};
 }
 
 std::string RowParser::column_text(std::size_t column) const {
@@ -41,15 +42,18 @@ std::string RowParser::column_text(std::size_t column) const {
 Status RowParser::begin() {
   if (!columns_.has_rows) return sink_.begin({start_.file});
   RowLayout layout{start_.file, {features_.size()}, columns_.features, start_.rows_expected};
-  for (std::size_t i = 0; i < columns_.all.size(); ++i)
-    if (columns_.all[i].role == ColumnRole::Label) layout.label_column = column_text(i);
+  for (std::size_t i = 0; i < columns_.all.size(); ++i) {
+    if (columns_.all[i].role != ColumnRole::Label) continue;
+    layout.label_column = i + 1;
+    layout.label_column_text = column_text(i);
+  }
   layout.has_times = !columns_.times.empty();
   layout.has_words = !words_.empty();
   return sink_.begin(layout);
 }
 
 Status RowParser::add(const CsvRecord& record) {
-  const bool empty = record.problem.empty() &&
+  const bool empty = !record.problem &&
                      std::ranges::all_of(record.fields, [](auto field) { return field.empty(); });
   // Predictions keep the places of their rows.
   if (empty && (reading_.answers || reading_.spec.series.windows() || !fits(record))) return {};
@@ -80,13 +84,13 @@ bool RowParser::fits(const CsvRecord& record) const {
 }
 
 Status RowParser::parse(const CsvRecord& record, InputRow& row) {
-  if (!record.problem.empty()) return Error{ErrorKind::Malformed, place(record) + record.problem};
+  if (record.problem) return with_place(place(record), *record.problem);
   const std::size_t count = record.fields.size();
   if (!fits(record))
-    return Error{ErrorKind::Malformed,
-                 place(record) + std::to_string(count) + (count == 1 ? " column" : " columns") +
-                     ", the header has " + std::to_string(columns_.all.size()) +
-                     "; correct the line, and quote fields that hold the separator"};
+    return error_in(
+        place(record), ErrorKind::Malformed,
+        counted(count, "column") + ", the header has " + std::to_string(columns_.all.size()),
+        "correct the line, and quote fields that hold the separator");
   const auto text_of = [&](std::string_view cell, std::string& buffer) -> std::string_view {
     if (columns_.page == nullptr) return cell;
     return buffer = to_utf8(cell, columns_.page);
@@ -144,29 +148,28 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   if (!time || (time->against_order && !columns_.needs_times)) return {};
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order)
-    return Error{ErrorKind::Malformed, place(record) + quoted_text(row.time_text) +
-                                           " has day and month in the wrong order; correct "
-                                           "data.dates in the job, or write dates as 2024-05-31"};
+    return error_in(place(record), ErrorKind::Malformed,
+                    quoted_text(row.time_text) + " has day and month in the wrong order",
+                    "correct data.dates in the job, or write dates as 2024-05-31");
   if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
-    return Error{ErrorKind::Malformed,
-                 place(record) + quoted_text(row.time_text) + std::string(kWhichIsTheDay)};
+    return with_place(place(record), ambiguous_date(row.time_text));
   row.time = time;
   return {};
 }
 
 Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const {
   const std::string_view text = record.fields[column];
-  const std::string start = place(record) + column_text(column) + ": " + quoted_text(text);
+  const FilePlace cell{start_.file, record.line, column + 1};
+  const std::string start = column_text(column) + ": " + quoted_text(text);
   if (parse_number(text))
-    return {ErrorKind::Malformed,
-            start + " is not finite as a 32-bit float; correct it, or add it to data.missing"};
-  return {
-      ErrorKind::Malformed,
-      start + " is not a number; " +
-          (split_unit(text)
-               ? "write all numbers of the column with the same unit"
-               : "correct it, add it to data.missing, name a column of words in data.categories") +
-          ", or " + std::string(kIgnoreIt)};
+    return error_in(cell, ErrorKind::Malformed, start + " is not finite as a 32-bit float",
+                    "correct it, or add it to data.missing", Cause::NotFinite);
+  const std::string remedy =
+      split_unit(text)
+          ? "write all numbers of the column with the same unit"
+          : "correct it, add it to data.missing, name a column of words in data.categories";
+  return error_in(cell, ErrorKind::Malformed, start + " is not a number",
+                  remedy + ", or add the column to data.ignore", Cause::NotANumber);
 }
 
 /// True for a line of a spreadsheet with a word such as "Total" in place of a time or row number.
@@ -257,12 +260,12 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
   }
   if (shared == 0 || (!lacking.empty() && 3 * shared < known.size())) return false;
   if (!lacking.empty())
-    return Error{ErrorKind::Mismatch, place(record) + "a second header lacks the columns " +
-                                          names_text(lacking) +
-                                          "; correct its names, split the file there, or name the "
-                                          "common columns in data.features"};
+    return error_in(
+        place(record), ErrorKind::Mismatch,
+        "a second header lacks the columns " + names_text(lacking),
+        "correct its names, split the file there, or name the common columns in data.features");
   reading_.remark(
-      place(record) +
+      place(record),
       "a second header changes the columns; they are matched by name, and new ones are ignored");
   columns_ = std::move(moved);
   header_ = cells;
@@ -270,14 +273,16 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
 }
 
 Status RowParser::check_numbers() const {
-  if (const auto ambiguity = forms_.ambiguity())
-    return Error{ErrorKind::Malformed, start_.file + ", " + *ambiguity};
+  if (auto ambiguity = forms_.ambiguity(start_.file)) return *std::move(ambiguity);
   // Notes beside a table need no name, nor do columns that the job does not ask for.
   if (!reading_.spec.feature_columns.empty() ||
       static_cast<double>(strays_) <= reading_.spec.unreadable_max * static_cast<double>(rows_))
     return {};
-  return Error{ErrorKind::Malformed, start_.place() + "column " + std::to_string(first_stray_ + 1) +
-                                         " has no name; name it, or remove it"};
+  FilePlace cell = start_.place();
+  cell.column = first_stray_ + 1;
+  return error_in(cell, ErrorKind::Malformed,
+                  "column " + std::to_string(cell.column) + " has no name",
+                  "name it, or remove it");
 }
 
 Status RowParser::idle() {
@@ -287,9 +292,10 @@ Status RowParser::idle() {
 
 Status RowParser::end() {
   if (timeless_ > 0)
-    reading_.remark(start_.file + ": " + std::to_string(timeless_) + " of " +
-                    std::to_string(rows_) + " rows have no valid time in " +
-                    column_text(columns_.times[0]) + "; set data.time_column to the time column");
+    reading_.remark({start_.file}, std::to_string(timeless_) + " of " + std::to_string(rows_) +
+                                       " rows have no valid time in " +
+                                       column_text(columns_.times[0]) +
+                                       "; set data.time_column to the time column");
   return check_numbers();
 }
 

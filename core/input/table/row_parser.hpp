@@ -12,9 +12,6 @@
 
 namespace signet {
 
-/// End of the error about a value that is not a number.
-inline constexpr std::string_view kIgnoreIt = "add the column to data.ignore";
-
 /// Converts the records of one table to rows. Skips comments, units below the header, and further
 /// headers; if one has another order of columns, that holds for the following rows.
 class RowParser {
@@ -38,7 +35,7 @@ class RowParser {
   bool is_total(const CsvRecord& record);
   bool is_decoration(const CsvRecord& record);
   Result<bool> take_header(const CsvRecord& record);
-  std::string place(const CsvRecord& record) const;
+  FilePlace place(const CsvRecord& record) const;
   std::string column_text(std::size_t column) const;
   Status check_numbers() const;
 

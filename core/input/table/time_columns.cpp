@@ -5,6 +5,8 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/table/csv_number.hpp"
 
@@ -125,6 +127,12 @@ std::optional<WrittenTime> time_in(const std::vector<std::string_view>& fields,
                               : with_clock(*part, *whole);
   }
   return whole;
+}
+
+Error ambiguous_date(std::string_view cell) {
+  return make_error(ErrorKind::Malformed,
+                    quoted_text(cell) + ": the order of day and month is ambiguous",
+                    R"(set it in the job: data.dates = "day_first" or "month_first")");
 }
 
 }  // namespace signet

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/result.hpp"
 #include "core/input/table/written_time.hpp"
 
 namespace signet {
@@ -21,10 +22,8 @@ struct ColumnContent {
   std::string unit = {};    ///< that most of its numbers have in their cells; "": none
 };
 
-/// End of the error about a date such as 05/06/2024.
-inline constexpr std::string_view kWhichIsTheDay =
-    ": the order of day and month is ambiguous; set it in the job: data.dates "
-    "= \"day_first\" or \"month_first\"";
+/// The error for a date such as 05/06/2024, without a place.
+Error ambiguous_date(std::string_view cell);
 
 bool names_time(const std::string& name);
 

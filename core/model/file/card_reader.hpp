@@ -14,6 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/result.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/model/file/safetensors.hpp"
 

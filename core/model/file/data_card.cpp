@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/keys.hpp"
 

@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/base/cause.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {
@@ -16,8 +17,8 @@ using Json = nlohmann::ordered_json;
 /// Limit of the reference implementation; larger headers are attacks.
 constexpr std::uint64_t kTensorHeaderMax = 100'000'000;
 
-Error file_error(ErrorKind kind, std::string message) {
-  return {kind, "safetensors: " + std::move(message)};
+Error file_error(ErrorKind kind, std::string message, Cause cause = {}) {
+  return {kind, "safetensors: " + std::move(message), cause};
 }
 Error tensor_error(ErrorKind kind, const std::string& name, std::string message) {
   return file_error(kind, "tensor '" + name + "' " + std::move(message));
@@ -75,7 +76,8 @@ Result<SplitFile> split_file(ByteView file) {
     return file_error(ErrorKind::Malformed,
                       "a header of " + std::to_string(header_size) + " bytes in a file of " +
                           std::to_string(file.size()) +
-                          "; the file is incomplete or not a safetensors file");
+                          "; the file is incomplete or not a safetensors file",
+                      Cause::WrongHeaderLength);
   }
   const ByteView text = rest.first(static_cast<std::size_t>(header_size));
   const auto* begin = reinterpret_cast<const char*>(text.data());

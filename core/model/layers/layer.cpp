@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "core/base/error.hpp"
 #include "core/model/matrix.hpp"
 
 namespace signet {
@@ -57,7 +58,7 @@ std::string layer_place(const LayerSpec& spec, std::size_t index) {
 MadeLayer make_layer(const LayerSpec& spec, const Shape& input, std::size_t index) {
   auto layer = layer_type(spec.kind).make(spec, input, index);
   if (!layer) {
-    return Error{layer.error().kind, layer_place(spec, index) + ": " + layer.error().message};
+    return with_prefix(layer_place(spec, index) + ": ", layer.error());
   }
   return layer;
 }

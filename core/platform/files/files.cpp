@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "core/base/error.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -128,9 +129,10 @@ Result<Bytes> read_file_start(const std::string& path, std::size_t bytes_max) {
   if (::fstat(file.fd(), &about) == 0 && about.st_size > 0) {
     const auto size = std::min<std::uint64_t>(static_cast<std::uint64_t>(about.st_size), bytes_max);
     if (size > content.max_size())
-      return Error{ErrorKind::Full, path + ": has " + std::to_string(size) +
-                                        " bytes, more than a program can have in memory on this "
-                                        "32-bit system; give this board a part of it"};
+      return error_in({path}, ErrorKind::Full,
+                      "has " + std::to_string(size) +
+                          " bytes, more than a program can have in memory on this 32-bit system",
+                      "give this board a part of it");
     content.reserve(static_cast<std::size_t>(size));
   }
   std::array<std::byte, 65536> block;
@@ -161,13 +163,13 @@ Status write_to_stdout(const std::string& text) {
 Status create_private_file(const std::string& path, ByteView content, const std::string& owner) {
   const passwd* user = owner.empty() ? nullptr : ::getpwnam(owner.c_str());
   if (user == nullptr && !owner.empty())
-    return Error{ErrorKind::Missing, path + ": there is no user " + owner + " to own it"};
+    return error_in({path}, ErrorKind::Missing, "there is no user " + owner + " to own it");
   std::string name;
   Descriptor file(open_beside(path, 0600, name));
   if (!file) return system_error(errno, path, "cannot be written");
   const int failed = write_and_link(file, name, path, content, user);
   if (failed == EEXIST)
-    return Error{ErrorKind::Denied, path + ": exists already and was not changed"};
+    return error_in({path}, ErrorKind::Denied, "exists already and was not changed");
   if (failed != 0) return system_error(failed, path, "cannot be written");
   return synchronise_folder_of(path);
 }
@@ -246,12 +248,12 @@ Result<Bytes> read_data_file(const std::string& path) {
 Status check_writable(const std::string& path) {
   const std::string folder = folder_of(link_target(path));
   if (!exists(folder))
-    return Error{ErrorKind::Missing, path + ": the folder " + folder +
-                                         " does not exist; create it or choose another path"};
+    return error_in({path}, ErrorKind::Missing, "the folder " + folder + " does not exist",
+                    "create it or choose another path");
   struct stat about = {};
   if (::stat(path.c_str(), &about) == 0) {
     if (!S_ISREG(about.st_mode))
-      return Error{ErrorKind::Denied, path + ": is not a file; choose another path"};
+      return error_in({path}, ErrorKind::Denied, "is not a file", "choose another path");
     if (::access(path.c_str(), W_OK) != 0) return system_error(errno, path, "cannot be written");
   }
   if (::access(folder.c_str(), W_OK | X_OK) != 0)

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "core/base/check.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
@@ -126,7 +127,7 @@ Status PlainFile::synchronise() {
 Status PlainFile::lock() {
   if (::flock(fd_, LOCK_EX | LOCK_NB) == 0) return {};
   if (errno != EWOULDBLOCK) return failed("lock");
-  return Error{ErrorKind::Unavailable, path_ + " is locked by another process"};
+  return naming_file(path_, {ErrorKind::Unavailable, path_ + " is locked by another process"});
 }
 
 Status remove_file(const std::string& path) {

@@ -13,6 +13,7 @@
 #include <zmq.h>
 
 #include "core/base/check.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
@@ -23,23 +24,18 @@ constexpr std::size_t kKeyText = 40;  // Z85 characters for 32 bytes
 constexpr std::size_t kKeyFileMax = 4096;
 constexpr std::string_view kPublic = "public = ", kSecret = "secret = ";
 
-Error bad_key_file(const std::string& path, ErrorKind kind, const std::string& what) {
-  return Error{kind, path + ": " + what};
-}
-
 /// Checks mode and owner before the content is used.
 Status check_is_private(const std::string& path) {
   struct stat about = {};
   if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be accessed");
-  if (!S_ISREG(about.st_mode))
-    return bad_key_file(path, ErrorKind::Denied, "is not a regular file");
+  if (!S_ISREG(about.st_mode)) return error_in({path}, ErrorKind::Denied, "is not a regular file");
   if ((about.st_mode & 077U) != 0)
-    return bad_key_file(path, ErrorKind::Denied,
-                        "this secret key is accessible to other users; run chmod 600 " + path +
-                            ", or, if it may have leaked, delete it and join (or start) again");
+    return error_in({path}, ErrorKind::Denied, "this secret key is accessible to other users",
+                    "run chmod 600 " + path +
+                        ", or, if it may have leaked, delete it and join (or start) again");
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
-    return bad_key_file(path, ErrorKind::Denied,
-                        "belongs to another user; start as that user, or chown it");
+    return error_in({path}, ErrorKind::Denied, "belongs to another user",
+                    "start as that user, or chown it");
   return {};
 }
 
@@ -100,13 +96,12 @@ Result<KeyPair> read_key_file(const std::string& path) {
   keys.secret_key = value_of(text, kSecret);
   wipe(text);
   if (keys.public_key.size() != kKeyText || keys.secret_key.size() != kKeyText)
-    return bad_key_file(
-        path, ErrorKind::Malformed,
-        "is not a Signet key file; restore a copy, or delete it and join (or start) again");
+    return error_in({path}, ErrorKind::Malformed, "is not a Signet key file",
+                    "restore a copy, or delete it and join (or start) again");
   if (public_key_of(keys.secret_key) != keys.public_key)
-    return bad_key_file(path, ErrorKind::Corrupt,
-                        "its public and secret keys do not match; restore a copy, or delete it and "
-                        "join (or start) again");
+    return error_in({path}, ErrorKind::Corrupt, "its public and secret keys do not match",
+                    "restore a copy, or delete it and "
+                    "join (or start) again");
   return keys;
 }
 

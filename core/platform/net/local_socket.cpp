@@ -20,6 +20,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "core/base/cause.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/control_path.hpp"
 #include "core/platform/system_error.hpp"
@@ -30,8 +31,8 @@ namespace local_socket_detail {
 constexpr mode_t kOwnerAndGroup = 0660;
 constexpr int kWaiting = 4;
 
-Error broken(const char* what) {
-  return Error{ErrorKind::Unavailable, what};
+Error connection_closed() {
+  return {ErrorKind::Unavailable, "closed the connection", Cause::ConnectionClosed};
 }
 
 sockaddr_un address_of(const std::string& path) {
@@ -169,9 +170,9 @@ Status LocalConnection::send(ByteView first, ByteView second, Instant deadline) 
       done += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
       if (!local_socket_detail::wait_for(fd_, POLLOUT, deadline))
-        return local_socket_detail::broken("did not take a message in time");
+        return Error{ErrorKind::Unavailable, "did not take a message in time"};
     } else if (errno != EINTR) {
-      return local_socket_detail::broken("closed the connection");
+      return local_socket_detail::connection_closed();
     }
   }
   return {};
@@ -183,12 +184,12 @@ Status LocalConnection::receive(std::span<std::byte> into, Instant deadline) {
     if (count > 0) {
       into = into.subspan(static_cast<std::size_t>(count));
     } else if (count == 0) {
-      return local_socket_detail::broken("closed the connection");
+      return local_socket_detail::connection_closed();
     } else if (errno == EAGAIN) {
       if (!local_socket_detail::wait_for(fd_, POLLIN, deadline))
-        return local_socket_detail::broken("did not answer in time");
+        return Error{ErrorKind::Unavailable, "did not answer in time", Cause::NoAnswer};
     } else if (errno != EINTR) {
-      return local_socket_detail::broken("closed the connection");
+      return local_socket_detail::connection_closed();
     }
   }
   return {};

@@ -13,6 +13,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "core/base/error.hpp"
+
 namespace signet {
 namespace {
 
@@ -52,11 +54,11 @@ int connect_once(const addrinfo& to, Duration timeout) {
 
 Error not_found(const std::string& host, int why) {
   const bool mdns = host.ends_with(".local");
-  return {ErrorKind::Missing,
-          "the name " + host + " is not known (" + ::gai_strerror(why) + "); " +
-              (mdns ? "names that end with .local need the package libnss-mdns (sudo apt install "
-                      "libnss-mdns), and avahi-daemon on the other machine"
-                    : "check the network and the spelling of the host name")};
+  return make_error(
+      ErrorKind::Missing, "the name " + host + " is not known (" + ::gai_strerror(why) + ")",
+      mdns ? "names that end with .local need the package libnss-mdns (sudo apt install "
+             "libnss-mdns), and avahi-daemon on the other machine"
+           : "check the network and the spelling of the host name");
 }
 
 }  // namespace
@@ -80,9 +82,10 @@ Result<Endpoint> reach(const Endpoint& to, Duration timeout) {
     if (now == 0) return Endpoint{digits_of(*address), to.port};
     if (failed == 0) failed = now;
   }
-  return Error{ErrorKind::Unavailable, "no answer (" + std::generic_category().message(failed) +
-                                           "); check that the coordinator is running, that the "
-                                           "port is correct, and that no firewall blocks it"};
+  return make_error(ErrorKind::Unavailable,
+                    "no answer (" + std::generic_category().message(failed) + ")",
+                    "check that the coordinator is running, that the port is correct, and that no "
+                    "firewall blocks it");
 }
 
 }  // namespace signet

@@ -140,12 +140,14 @@ void ShellProcess::signal(int number) const {
   ::kill(-id_, number);
 }
 
-std::string ShellProcess::ending() const {
+ProcessEnding ShellProcess::ending() const {
   using shell_process_detail::kSignalBase;
   const int code = WIFEXITED(status_) ? WEXITSTATUS(status_) : kSignalBase + WTERMSIG(status_);
   const char* name = code > kSignalBase ? ::strsignal(code - kSignalBase) : nullptr;
-  return name != nullptr ? "signal " + std::to_string(code - kSignalBase) + " (" + name + ")"
-                         : "exit code " + std::to_string(code);
+  if (name == nullptr)
+    return {false, static_cast<unsigned>(code), "exit code " + std::to_string(code)};
+  const auto number = static_cast<unsigned>(code - kSignalBase);
+  return {true, number, "signal " + std::to_string(number) + " (" + name + ")"};
 }
 
 }  // namespace signet

@@ -18,6 +18,12 @@ struct ShellCommand {
   std::string private_file = {};
 };
 
+struct ProcessEnding {
+  bool by_signal = false;
+  unsigned number = 0;  ///< of the signal, or the exit code
+  std::string text;     ///< "exit code 1" or "signal 9 (Killed)"
+};
+
 /// A running shell command and everything it starts, which end with this process however that ends.
 /// Its standard error passes through this process, which remembers the last line. Used by one
 /// thread, the one that started it.
@@ -35,8 +41,8 @@ class ShellProcess {
   bool ended();
   /// Sends a signal to the command and everything it started.
   void signal(int number) const;
-  /// After it ended: "exit code 1" or "signal 9 (Killed)".
-  std::string ending() const;
+  /// Valid after it has ended.
+  ProcessEnding ending() const;
   /// The last line of its standard error; "" if that was empty.
   const std::string& last_error() const { return last_.text(); }
 

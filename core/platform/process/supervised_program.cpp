@@ -34,19 +34,20 @@ SupervisedProgram::~SupervisedProgram() {
 }
 
 void SupervisedProgram::run() {
-  for (;;) {
+  while (!stopping_) {
     succeeded_ = false;
     const Instant begun = steady_now();
     const Ending ending = run_once();
     if (stopping_) return;
     const auto pause = policy_.ended(succeeded_, steady_now() - begun);
+    const std::string how = ending.process ? ending.process->text : "an error";
     if (!pause)
-      return set_problem("failed " + std::to_string(RestartPolicy::kStartsMax) +
-                             " times in a row, with " + ending.how + ending.reason,
-                         true);
-    log_warning("'{}' ended with {}; it starts again in {}", command_.text, ending.how,
+      return set_problem({"failed " + std::to_string(RestartPolicy::kStartsMax) +
+                              " times in a row, with " + how + ending.reason,
+                          ending.process, true});
+    log_warning("'{}' ended with {}; it starts again in {}", command_.text, how,
                 supervised_program_detail::in_seconds(*pause));
-    set_problem("ended with " + ending.how + ending.reason, false);
+    set_problem({"ended with " + how + ending.reason, ending.process});
     wait(*pause);
   }
 }
@@ -54,7 +55,7 @@ void SupervisedProgram::run() {
 SupervisedProgram::Ending SupervisedProgram::run_once() {
   using namespace supervised_program_detail;
   auto process = ShellProcess::start(command_);
-  if (!process) return {"an error", ": " + process.error().message};
+  if (!process) return {std::nullopt, ": " + process.error().message};
   Instant kill_at = kNever;
   while (!process->ended()) {
     if (stopping_ && kill_at == kNever) {
@@ -65,9 +66,10 @@ SupervisedProgram::Ending SupervisedProgram::run_once() {
     }
     process->pass_errors(kErrorsWait);
   }
-  const std::string how = process->ending(), &last = process->last_error();
-  // The shell names the signal that ended a command, as `how` does.
-  return {how, how.find(last) != std::string::npos ? "" : ": " + last};
+  const ProcessEnding ending = process->ending();
+  const std::string& last = process->last_error();
+  // The shell names the signal that ended a command, and only its text shows that.
+  return {ending, ending.text.find(last) != std::string::npos ? "" : ": " + last};
 }
 
 void SupervisedProgram::wait(Duration time) const {
@@ -79,23 +81,17 @@ void SupervisedProgram::wait(Duration time) const {
 void SupervisedProgram::note_success() {
   if (succeeded_.exchange(true)) return;
   const std::lock_guard lock(mutex_);
-  problem_.clear();
+  if (problem_ && !problem_->gave_up) problem_.reset();
 }
 
-std::string SupervisedProgram::problem() const {
+std::optional<SupervisedProgram::Problem> SupervisedProgram::problem() const {
   const std::lock_guard lock(mutex_);
   return problem_;
 }
 
-bool SupervisedProgram::gave_up() const {
-  const std::lock_guard lock(mutex_);
-  return gave_up_;
-}
-
-void SupervisedProgram::set_problem(std::string problem, bool gave_up) {
+void SupervisedProgram::set_problem(Problem problem) {
   {
     const std::lock_guard lock(mutex_);
-    gave_up_ = gave_up;
     problem_ = std::move(problem);
   }
   changed_();

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -16,6 +17,13 @@ namespace signet {
 /// ends.
 class SupervisedProgram {
  public:
+  struct Problem {
+    /// With the last line of its standard error: "ended with exit code 1: NameError: ...".
+    std::string text;
+    std::optional<ProcessEnding> ending;  ///< none if it could not be started
+    bool gave_up = false;                 ///< it failed too often, and is not started again
+  };
+
   /// `changed` is called on another thread when problem() has changed.
   SupervisedProgram(ShellCommand command, std::function<void()> changed,
                     RestartPolicy policy = RestartPolicy());
@@ -25,31 +33,27 @@ class SupervisedProgram {
   ~SupervisedProgram();
 
   /// Tells that the program does its work, so that its end is no failed start. Any thread may call
-  /// this and the functions below.
+  /// this and problem().
   void note_success();
-  /// How the program last ended, with the last line of its standard error: "ended with exit code 1:
-  /// NameError: ..."; "" if it has not ended since note_success().
-  std::string problem() const;
-  /// True if the program failed too often and is not started again.
-  bool gave_up() const;
+  /// How the program last ended; none if it has not ended since note_success().
+  std::optional<Problem> problem() const;
 
  private:
   void run();
   struct Ending {
-    std::string how;  ///< see ShellProcess::ending()
+    std::optional<ProcessEnding> process;  ///< none if it could not be started
     std::string
         reason;  ///< ": " and the last line of its standard error; "" if it says nothing new
   };
   Ending run_once();
   void wait(Duration time) const;
-  void set_problem(std::string problem, bool gave_up);
+  void set_problem(Problem problem);
 
   ShellCommand command_;
   std::function<void()> changed_;
   RestartPolicy policy_;
-  mutable std::mutex mutex_;  // of the two below
-  std::string problem_;
-  bool gave_up_ = false;
+  mutable std::mutex mutex_;  // of problem_
+  std::optional<Problem> problem_;
   std::atomic<bool> stopping_ = false, succeeded_ = false;
   std::thread thread_;  // last, because it uses all other members
 };

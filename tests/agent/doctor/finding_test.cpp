@@ -1,5 +1,6 @@
 #include "agent/doctor/finding.hpp"
 
+#include "core/base/error.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -42,12 +43,12 @@ TEST_CASE("the JSON of doctor escapes special characters in paths", "[agent][doc
   CHECK(to_json(Findings{kNoData}).starts_with("{\"can_vote\": false, \"exit_code\": 4, "));
 }
 
-TEST_CASE("a problem takes its advice from the error's message", "[agent][doctor]") {
-  CHECK(problem_of("keys", {ErrorKind::Denied, "k: is open; chmod 600 k; then join"},
-                   ExitCode::Configuration) == Finding{"keys", Level::Problem, "k: is open",
-                                                       "chmod 600 k; then join",
-                                                       ExitCode::Configuration});
-  CHECK(problem_of("keys", {ErrorKind::Denied, "k: is open"}, ExitCode::Data).advice.empty());
+TEST_CASE("a problem takes its advice from the error's remedy", "[agent][doctor]") {
+  const Error open = error_in({"a; b"}, ErrorKind::Denied, "is open", "chmod 600 it; then join");
+  CHECK(problem_of("keys", open, ExitCode::Configuration) ==
+        Finding{"keys", Level::Problem, "a; b: is open", "chmod 600 it; then join",
+                ExitCode::Configuration});
+  CHECK(problem_of("keys", {ErrorKind::Denied, "a; b: is open"}, ExitCode::Data).advice.empty());
 }
 
 }  // namespace finding_test

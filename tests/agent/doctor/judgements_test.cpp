@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "core/base/error.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"
@@ -69,6 +70,13 @@ TEST_CASE("doctor warns of words among numbers, which the job may ignore", "[age
   CHECK(holds(words.advice, "data.ignore"));
   const auto torn = look_at_data("d", files({{"d/train.csv", "a,b\n1\n"}}));
   CHECK(torn.level == Level::Problem);
+}
+
+TEST_CASE("the name of a folder does not change what doctor finds", "[agent][doctor]") {
+  const auto torn = look_at_data("d; data.header", files({{"d; data.header/a.csv", "a,b\n1\n"}}));
+  CHECK(torn.level == Level::Problem);
+  CHECK(torn.text == "d; data.header/a.csv:2: 1 column, the header has 2");
+  CHECK(torn.advice == "correct the line, and quote fields that hold the separator");
 }
 
 TEST_CASE("data that are not there, or not whole, are a problem with code 4", "[agent][doctor]") {
@@ -144,7 +152,8 @@ TEST_CASE("each result of a connection has its own message and exit code", "[age
     CHECK_FALSE(judge_address(checked(handshake)).advice.empty());
   }
   CHECK(judge_address(checked(std::nullopt)).level == Level::Unseen);
-  const auto nobody = judge_address({"tcp://lab:1", Error{ErrorKind::Unavailable, "nobody; why?"}});
+  const auto nobody =
+      judge_address({"tcp://lab:1", make_error(ErrorKind::Unavailable, "nobody", "why?")});
   CHECK(nobody ==
         Finding{"coordinator", Level::Problem, "tcp://lab:1: nobody", "why?", ExitCode::Network});
 }

@@ -1,6 +1,7 @@
 #include <optional>
 #include <string>
 
+#include "agent/session/disclosure.hpp"
 #include "agent/trainer/privacy_budget.hpp"
 #include "core/base/random.hpp"
 #include "tests/agent/privacy/private_jobs.hpp"
@@ -97,6 +98,23 @@ TEST_CASE("a damaged or unwritable ledger allows nothing until it is repaired", 
   CHECK(refusal(budget, RunId{1}, plan) == "the privacy ledger cannot be saved: no space left");
   card.fails = false;
   CHECK(spend(budget, RunId{1}, plan) == 60);
+}
+
+TEST_CASE("a coordinator learns why a budget allows no vote, but no figure or path", "[privacy]") {
+  const auto sent = [](const LedgerFile& file, double epsilon_max) {
+    PrivacyBudget budget(file, PrivacyLimit{epsilon_max, 1e-5});
+    const Status paid =
+        budget.charge(RunId{1}, RoundId{0}, test::plan_of(test::private_job_text()));
+    return public_trainer_problem({paid.error().cause, paid.error().message});
+  };
+  Card card;
+  CHECK(sent(card.file(), 1e-3) ==
+        "the privacy budget of this board is spent; see the board's log");
+  card.fails = true;
+  CHECK(sent(card.file(), 8) == "the privacy ledger cannot be saved; see the board's log");
+  LedgerFile unreadable = card.file();
+  unreadable.read = []() -> Result<Bytes> { return Error{ErrorKind::Denied, "not yours"}; };
+  CHECK(sent(unreadable, 8) == "the privacy ledger cannot be read; see the board's log");
 }
 
 TEST_CASE("without a file, the rounds before a start count as spent", "[privacy]") {

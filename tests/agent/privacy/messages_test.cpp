@@ -47,6 +47,12 @@ class Board {
     REQUIRE(write_file_atomically(folder_ / "train.csv", view_bytes(rows)));
   }
 
+  bool votes_on_noise() {
+    const auto load = [this](const DataSpec& spec) { return data_.load(spec); };
+    const auto learner = privacy_.make_learner(job_, "ada", load);
+    return learner && learner->data() == nullptr;
+  }
+
   void join() {
     fixture.welcome(0, false);
     const auto load = [this](const DataSpec& spec) { return data_.load(spec); };
@@ -217,6 +223,41 @@ TEST_CASE("a wrong header is reported without its place or content", "[privacy]"
   CHECK(board.fixture.exit.value_or(Exit{}).ending == Ending::BadData);
   CHECK(to_text(sent.back()).find("the data cannot be used; see the board's log") !=
         std::string::npos);
+}
+
+TEST_CASE("the text of a label does not make a board report an error", "[privacy]") {
+  const std::vector<Bytes> usual = sent_with(table(40));
+  CHECK(sent_with(std::string(kHeader) + "1,2,3,4,5,6,not in the header\n") == usual);
+  CHECK(sent_with(std::string(kHeader) + "1,not in the header,3,4,5,6,0\n") == usual);
+}
+
+TEST_CASE("the length of a window does not show how many rows a board has", "[privacy]") {
+  std::string job = test::private_job_text();
+  job.replace(job.find("classes = 3"), 11, "classes = 3, window = { rows = 4, step = 4 }");
+  Board board(table(3), job);
+  CHECK(board.votes_on_noise());
+}
+
+TEST_CASE("a board does not warn of its spent budget after the last round", "[privacy]") {
+  Board board(table(40), test::private_job_text(3, 1));
+  board.join();
+  board.vote();
+  board.fixture.update(0);
+  board.vote();
+  CHECK(board.fixture.votes.back().abstention == Abstention::BudgetSpent);
+  CHECK(board.fixture.warnings.empty());
+}
+
+TEST_CASE("a board warns if its budget is spent before the last round", "[privacy]") {
+  Board board(table(40), test::private_job_text(3, 2));
+  Ledger spent;
+  REQUIRE(spent.add(board.fixture.run, test::plan_of(test::private_job_text(3, 2)).mechanism, 1));
+  REQUIRE(write_file_atomically(board.ledger(), view_bytes(spent.text())));
+  board.join();
+  board.vote();
+  board.fixture.update(0);
+  board.vote();
+  CHECK(board.fixture.warned("abstains: the privacy budget of this run is spent"));
 }
 
 TEST_CASE("a board with a damaged ledger says so, and votes when it is repaired", "[privacy]") {

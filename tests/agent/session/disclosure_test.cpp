@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/base/error.hpp"
 #include "tests/agent/session/session_fixture.hpp"
 
 namespace signet {
@@ -194,35 +195,40 @@ TEST_CASE("a board reads its classes again before it reports them to a new run",
 }
 
 TEST_CASE("the text of a data error has its place and kind only", "[agent][session]") {
-  const auto sent = [](const char* message) {
-    return public_data_error({ErrorKind::Malformed, message});
+  const auto sent = [](const FilePlace& place, const char* problem, Cause cause) {
+    return public_data_error(error_in(place, ErrorKind::Malformed, problem, "", cause));
   };
-  CHECK(sent("/d/10:30:00.csv:17: column 3 ('who'): 'Ann:4: column 9' is not a number") ==
+  CHECK(sent({"/d/10:30:00.csv", 17, 3}, "'Ann:4: column 9' is damaged", Cause::NotANumber) ==
         "line 17, column 3: a value is not a number; see the board's log");
-  CHECK(sent("a.csv:2: Ann, 4711") == "line 2: a data file is malformed; see the board's log");
-  CHECK(sent("a.csv: 'pin:4711: column 9' is odd") ==
+  CHECK(sent({"a.csv", 2}, "Ann, 4711", Cause::None) ==
+        "line 2: a data file is malformed; see the board's log");
+  CHECK(sent({"a.csv"}, "pin:4711: column 9 is not a number", Cause::None) ==
         "a data file is malformed; see the board's log");
 }
 
 TEST_CASE("the words of a trainer stay on the board", "[agent][session]") {
-  const std::vector<std::pair<std::string, std::string>> problems{
-      {"the trainer has no gradient: KeyError: Ann", "the trainer has no gradient"},
-      {"the trainer ended with exit code 1: 4711", "the trainer ended with exit code 1"},
-      {"Ann: the trainer ended with exit code 4711", "the trainer failed"}};
+  const std::vector<std::pair<TrainerProblem, std::string>> problems{
+      {{Cause::NoGradient, "the trainer has no gradient: KeyError: Ann"},
+       "the trainer has no gradient"},
+      {{Cause::TrainerExited, "the trainer ended with exit code 1: 4711", {1}},
+       "the trainer ended with exit code 1"},
+      {{Cause::None, "the trainer ended with exit code 4711"}, "the trainer failed"}};
   for (const auto& [problem, kind] : problems) {
     const std::string sent = kind + "; see the board's log";
     SessionFixture fixture;
     fixture.join();
     Contribution none;
     none.finite = false;
-    none.reason = problem;
+    none.reason = problem.text;
+    none.cause = Cause::NoGradient;
     fixture.training.reset();
     fixture.step(Trained{&none});
-    CHECK(fixture.warned(problem));
-    fixture.step(AllowanceChanged{{Pace::Paused, problem}, true});
+    CHECK(fixture.warned(problem.text));
+    fixture.step(AllowanceChanged{{Pace::Paused, problem.text}, problem});
     fixture.update(0);
     REQUIRE(fixture.votes.size() == 2);
-    for (const Vote& vote : fixture.votes) CHECK(vote.reason == sent);
+    CHECK(fixture.votes[0].reason == "the trainer has no gradient; see the board's log");
+    CHECK(fixture.votes[1].reason == sent);
     fixture.step(TrainerFailed{problem});
     CHECK(std::get<Goodbye>(fixture.sent.at(0)).text == sent);
   }

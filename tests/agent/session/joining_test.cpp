@@ -1,3 +1,4 @@
+#include "core/base/cause.hpp"
 #include "tests/agent/session/session_fixture.hpp"
 
 namespace signet {
@@ -139,7 +140,9 @@ TEST_CASE("a trainer that fails ends the agent, and the coordinator receives the
           "[agent][session]") {
   SessionFixture fixture;
   fixture.join();
-  fixture.step(TrainerFailed{"the trainer failed 4 times in a row, with exit code 1"});
+  fixture.step(TrainerFailed{{Cause::TrainerExitedTooOften,
+                              "the trainer failed 4 times in a row, with exit code 1",
+                              {4, 1}}});
   REQUIRE(fixture.last_sent<Goodbye>() != nullptr);
   CHECK(fixture.last_sent<Goodbye>()->reason == GoodbyeReason::Failed);
   CHECK(fixture.last_sent<Goodbye>()->text ==

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "agent/session/agent_session.hpp"
+#include "core/base/cause.hpp"
 #include "core/job/job.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/support/catch.hpp"
@@ -185,6 +186,7 @@ class SessionFixture {
     contribution_.samples = 16;
     contribution_.finite = finite;
     contribution_.reason = finite ? "" : "loss or gradient is not finite";
+    contribution_.cause = finite ? Cause::None : Cause::LossNotFinite;
     contribution_.signs.signs = random_signs(kAgentDimension, training->value);
     training.reset();
     step(Trained{&contribution_});

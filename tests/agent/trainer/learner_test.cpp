@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "agent/trainer/local_steps.hpp"
+#include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/small_fleet.hpp"
@@ -314,6 +315,7 @@ TEST_CASE("a round that is not finite has a reason and leaves the momentum alone
     CHECK_FALSE(c.finite);
     CHECK(c.round == RoundId{3});
     CHECK(c.reason.find("not finite") != std::string::npos);
+    CHECK(c.cause == Cause::LossNotFinite);
     // From then on it is as if that round had not been.
     for (std::uint64_t round = 4; round < 8; ++round) {
       const auto x = wander(well, round);

@@ -7,6 +7,7 @@
 
 #include "agent/trainer/learner.hpp"
 #include "agent/trainer/local_steps.hpp"
+#include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "core/optim/replica.hpp"
 #include "core/platform/threads/team.hpp"
@@ -182,6 +183,7 @@ TEST_CASE("a vote says which file a thread could not read", "[agent][trainer]") 
   const Contribution& failed = learner.learn(RoundId{1}, x);
   CHECK_FALSE(failed.finite);
   CHECK(failed.reason == "the data cannot be read: the disk fails");
+  CHECK(failed.cause == Cause::BatchUnreadable);
   file->fails = false;
   CHECK(learner.learn(RoundId{2}, x).finite);
 }

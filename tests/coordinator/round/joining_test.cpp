@@ -186,6 +186,19 @@ TEST_CASE("data that do not fit the job are refused and their agent is out",
   CHECK(fixture.machine().begun());
 }
 
+TEST_CASE("an agent with other columns learns where the run's columns are from",
+          "[coordinator][round]") {
+  RoundFixture fixture(test::round_job(2));
+  DataSummary first{10, {1, 2}, {1, 1}}, second = first;
+  first.columns = {"a", "b"};
+  second.columns = {"a", "c"};
+  fixture.tell("1", hello_with("ada", first));
+  fixture.tell("2", hello_with("bob", second));
+  REQUIRE(fixture.last<Refuse>("2") != nullptr);
+  CHECK(fixture.last<Refuse>("2")->text.find("from the first boards that join") !=
+        std::string::npos);
+}
+
 TEST_CASE("agents that claim as many samples as there can be do not stop the coordinator",
           "[coordinator][round]") {
   RoundFixture fixture(test::round_job(2));

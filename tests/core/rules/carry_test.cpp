@@ -68,10 +68,10 @@ struct Boards {
       for (std::size_t j = 0; j < agents.size(); ++j) {
         encode(j);
         if (j == 0 && lie) lie(agents[j].signs);
-        for (const Note& note : rule->add(agents[j], 1)) notes += note.text + "\n";
+        keep(rule->add(agents[j], 1));
       }
       const RoundOutcome outcome = rule->close(round, voters, true);
-      for (const Note& note : outcome.notes) notes += note.text + "\n";
+      keep(outcome.notes);
       apply_step(x, kRate, outcome.majority.signs, outcome.majority.ties);
     }
   }
@@ -83,6 +83,12 @@ struct Boards {
     return sum / kDimension;
   }
   bool carries() const { return rule->terms(round).carry; }
+  void keep(const std::vector<Note>& more) {
+    for (const Note& note : more) {
+      CHECK(note.about_agent == note.text.starts_with("agent "));
+      notes += note.text + "\n";
+    }
+  }
   bool noted(const std::string& text) const { return notes.find(text) != std::string::npos; }
 
   std::vector<BoardSpec> specs;

@@ -2,6 +2,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "core/input/bytes/file_text.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
@@ -114,6 +115,18 @@ TEST_CASE("parse_csv names the position of an invalid number", "[core][data][csv
                 {"column 2 ('b')", value, "not a number"});
   CHECK(gather_all(parse_text(DataSpec{}, "a\n1e-60\n")).features == std::vector<float>{0});
   CHECK(gather_all(parse_text(DataSpec{}, "a\n1e-400\n")).features == std::vector<float>{0});
+}
+
+TEST_CASE("an error quotes whole UTF-8 characters of a cell", "[core][data][csv]") {
+  std::string cell = "x";
+  for (int i = 0; i < 60; ++i) cell += "µ";
+  for (const std::string& row : {cell, "\"1\"" + cell.substr(1)}) {
+    const auto data = test::parse_csv({}, view_bytes("a,b\n1,2\n3," + row + "\n"), "t.csv");
+    REQUIRE_FALSE(data);
+    CHECK(data.error().place.line == 3);
+    CHECK(data.error().message.find("µ") != std::string::npos);
+    CHECK(is_utf8(data.error().message));
+  }
 }
 
 TEST_CASE("parse_csv shows hostile text cut and without control bytes", "[core][data][csv]") {

@@ -1,5 +1,6 @@
 #include "core/input/table/csv_reader.hpp"
 
+#include "core/base/error.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/support/catch.hpp"
 
@@ -48,9 +49,7 @@ Result<bool> read_all(std::string_view text) {
   while (true) {
     auto more = reader.next(record);
     if (!more || !*more) return more;
-    if (!record.problem.empty())
-      return Error{ErrorKind::Malformed,
-                   "t.csv:" + std::to_string(record.line) + ": " + record.problem};
+    if (record.problem) return with_place({"t.csv", record.line}, *record.problem);
   }
 }
 
@@ -105,8 +104,8 @@ TEST_CASE("CsvReader loses one line to a quote that is out of place", "[core][da
   while (true) {
     const auto more = reader.next(record);
     if (more && !*more) break;
-    if (record.problem.empty()) read.emplace_back(record.fields[1]);
-    errors += record.problem.empty() ? 0 : 1;
+    if (!record.problem) read.emplace_back(record.fields[1]);
+    errors += record.problem ? 1 : 0;
   }
   CHECK(errors == 1);
   CHECK(read == Lines{"b", "4", "6", "8"});

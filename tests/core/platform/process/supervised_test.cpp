@@ -74,6 +74,10 @@ TEST_CASE("the last line of an output has no control characters and a limited le
   CHECK(last.text() == std::string(LastLine::kBytesMax, 'x'));
 }
 
+SupervisedProgram::Problem problem_of(const SupervisedProgram& program) {
+  return program.problem().value_or(SupervisedProgram::Problem());
+}
+
 TEST_CASE("a supervised program that fails says how, and is given up", "[core][platform]") {
   TemporaryFolder folder;
   const std::string starts = folder.path() + "/starts";
@@ -82,8 +86,8 @@ TEST_CASE("a supervised program that fails says how, and is given up", "[core][p
       {.text = "echo >>\"$STARTS\"; echo no such thing >&2; exit 3",
        .variables = {"STARTS=" + starts}},
       [&] { ++changes; }, kQuick);
-  REQUIRE(soon([&] { return program.gave_up(); }));
-  CHECK(program.problem() == "failed 4 times in a row, with exit code 3: no such thing");
+  REQUIRE(soon([&] { return problem_of(program).gave_up; }));
+  CHECK(problem_of(program).text == "failed 4 times in a row, with exit code 3: no such thing");
   CHECK(lines_of(starts) == 4);
   CHECK(soon([&] { return changes == 4; }));
 }
@@ -91,8 +95,8 @@ TEST_CASE("a supervised program that fails says how, and is given up", "[core][p
 TEST_CASE("a signal that ends a supervised program is named", "[core][platform]") {
   const SupervisedProgram program(
       {.text = "sh -c 'kill -KILL $$'"}, [] {}, kQuick);
-  REQUIRE(soon([&] { return program.gave_up(); }));
-  CHECK(program.problem() == "failed 4 times in a row, with signal 9 (Killed)");
+  REQUIRE(soon([&] { return problem_of(program).gave_up; }));
+  CHECK(problem_of(program).text == "failed 4 times in a row, with signal 9 (Killed)");
 }
 
 TEST_CASE("a supervised program that had success is not given up", "[core][platform]") {
@@ -105,7 +109,7 @@ TEST_CASE("a supervised program that had success is not given up", "[core][platf
     program.note_success();
     return lines_of(starts) > 6;
   }));
-  CHECK_FALSE(program.gave_up());
+  CHECK_FALSE(problem_of(program).gave_up);
 }
 
 TEST_CASE("everything that a supervised program started ends with it", "[core][platform]") {
@@ -117,7 +121,7 @@ TEST_CASE("everything that a supervised program started ends with it", "[core][p
         {.text = "sleep 600 & echo $! >\"$FILE\"; wait", .variables = {"FILE=" + file}}, [] {});
     REQUIRE(soon([&] { return static_cast<bool>(std::ifstream(file) >> sleeper); }));
     CHECK(::kill(sleeper, 0) == 0);
-    CHECK(program.problem().empty());
+    CHECK_FALSE(program.problem().has_value());
   }
   // Without a parent, it is init that has to reap it.
   CHECK(soon([&] {

@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstdint>
+
+namespace signet {
+
+/// The exact causes of errors that some code must tell apart. Each has a row in the table of
+/// agent/session/disclosure.cpp, in this order. The numbers are never stored or sent.
+enum class Cause : std::uint8_t {
+  None,  ///< only the kind of the error is known
+
+  // The data of a board.
+  NoDataPath,
+  LabelsAreFreeText,
+  WordsAreFreeText,
+  NoClassOfRun,
+  UnknownClass,
+  UnnamedClass,  ///< a label is a word, but the job's classes are numbers
+  NotANumber,
+  NotFinite,
+  ColumnNotInHeader,
+  EmptyTable,
+  NoHeader,  ///< a table begins with a row of values
+  Truncated,
+  Damaged,
+  NoSamples,
+  WrongInputShape,
+
+  // Gradients and the privacy budget.
+  LossNotFinite,
+  BatchUnreadable,
+  RunBudgetSpent,
+  BoardBudgetSpent,
+  LedgerDamaged,
+  LedgerUnreadable,
+  LedgerNotSaved,
+
+  // External trainers.
+  NoTrainerSocket,
+  NoTrainer,
+  TrainerRefused,
+  TrainerHasOtherModel,
+  TrainerHasNoSamples,
+  TrainerLossNotFinite,
+  NoGradient,
+  WrongGradientSize,
+  ConnectionClosed,
+  NoAnswer,
+  TrainerExited,
+  TrainerKilled,
+  TrainerExitedTooOften,
+  TrainerKilledTooOften,
+
+  // Errors that no board reports.
+  OtherColumns,       ///< those of an agent differ from those of the run
+  WrongHeaderLength,  ///< of a safetensors file
+
+  Count,  ///< not a cause, but their number
+};
+
+}  // namespace signet

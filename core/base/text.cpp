@@ -1,0 +1,72 @@
+#include "core/base/text.hpp"
+
+#include <algorithm>
+
+#include "core/base/check.hpp"
+
+namespace signet {
+
+bool is_control(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  return byte < 0x20 || byte == 0x7f;
+}
+
+bool continues_character(char c) {
+  return (static_cast<unsigned char>(c) & 0xc0U) == 0x80U;
+}
+
+std::string_view first_characters(std::string_view text, std::size_t bytes_max) {
+  if (text.size() <= bytes_max) return text;
+  std::size_t end = bytes_max;
+  while (end > 0 && continues_character(text[end])) --end;
+  return text.substr(0, end);
+}
+
+std::string printable(std::string_view text) {
+  constexpr std::size_t bytes_max = 100;
+  std::string line(first_characters(text, bytes_max));
+  for (std::size_t i = 0; i < line.size(); ++i) {
+    if (is_control(line[i])) line[i] = '?';
+    // U+0080 to U+009F are control characters as well.
+    const auto next = static_cast<unsigned char>(i + 1 < line.size() ? line[i + 1] : '\0');
+    if (line[i] == '\xc2' && next >= 0x80 && next < 0xa0) line[i] = line[i + 1] = '?';
+  }
+  return line.size() < text.size() ? line + "..." : line;
+}
+
+std::string quoted_text(std::string_view text) {
+  return "'" + printable(text) + "'";
+}
+
+std::string counted(std::uint64_t count, std::string_view noun) {
+  return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
+}
+
+void replace_all(std::string& text, std::string_view from, std::string_view to) {
+  SIGNET_CHECK(!from.empty(), "an empty text occurs everywhere");
+  for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+    text.replace(at, from.size(), to);
+}
+
+std::size_t text_width(std::string_view text) {
+  return text.size() - static_cast<std::size_t>(std::ranges::count_if(text, continues_character));
+}
+
+std::vector<std::string> table_lines(std::span<const std::vector<std::string>> rows) {
+  std::vector<std::size_t> widths;
+  for (const auto& row : rows) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t i = 0; i < row.size(); ++i)
+      widths[i] = std::max(widths[i], text_width(row[i]));
+  }
+  std::vector<std::string> lines;
+  for (const auto& row : rows) {
+    std::string& line = lines.emplace_back();
+    for (std::size_t i = 0; i < row.size(); ++i)
+      line += row[i] + std::string(widths[i] - text_width(row[i]) + 2, ' ');
+    line.erase(line.find_last_not_of(' ') + 1);
+  }
+  return lines;
+}
+
+}  // namespace signet

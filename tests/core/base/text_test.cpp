@@ -1,0 +1,36 @@
+#include "core/base/text.hpp"
+
+#include "tests/support/catch.hpp"
+
+namespace signet {
+
+TEST_CASE("printable hides control characters", "[core][base]") {
+  CHECK(printable("one\ntwo\x1b[2J") == "one?two?[2J");
+  CHECK(printable("\xc2\x9b"
+                  "2J \xc3\xa9") == "??2J \xc3\xa9");
+  CHECK(quoted_text("a") == "'a'");
+}
+
+TEST_CASE("a long text is cut between UTF-8 characters", "[core][base]") {
+  for (const std::string character : {"x", "µ", "€", "😀"})
+    for (std::size_t shift = 0; shift < 4; ++shift) {
+      std::string fitting(shift, '-');
+      while (fitting.size() + character.size() <= 100) fitting += character;
+      CHECK(quoted_text(fitting) == "'" + fitting + "'");
+      CHECK(quoted_text(fitting + character) == "'" + fitting + "...'");
+    }
+}
+
+TEST_CASE("only a count of one has the singular", "[core][base]") {
+  CHECK(counted(0, "agent") == "0 agents");
+  CHECK(counted(1, "agent") == "1 agent");
+  CHECK(counted(21, "more vote") == "21 more votes");
+}
+
+TEST_CASE("the columns of a table are aligned by characters, not bytes", "[core][base]") {
+  const std::vector<std::vector<std::string>> rows{
+      {"größe", "1", ""}, {"x", "22", "left out"}, {"more"}};
+  CHECK(table_lines(rows) == std::vector<std::string>{"größe  1", "x      22  left out", "more"});
+}
+
+}  // namespace signet
