@@ -23,6 +23,13 @@ else()
   set(signet_test_seconds 300)
 endif()
 
+# The programs that test parsers of external data. The preset "parsers" builds and runs only these, with sanitizers.
+set(signet_parser_tests agent_config backbone broker_address config control coordinator_config external_file external_trainer
+  fuzz identity input job model_file pictures privacy sound wire)
+list(TRANSFORM signet_parser_tests PREPEND test_)
+add_custom_target(parser_tests)
+add_dependencies(parser_tests ${signet_parser_tests})
+
 # signet_add_tests(MODULE SOURCES... LINK targets...): one program test_MODULE, one ctest per TEST_CASE.
 function(signet_add_tests module)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
@@ -36,9 +43,12 @@ function(signet_add_tests module)
   if(CMAKE_SIZEOF_VOID_P EQUAL 4)
     set_source_files_properties(${ARG_SOURCES} PROPERTIES COMPILE_OPTIONS -Wno-conversion)
   endif()
+  if(test_${module} IN_LIST signet_parser_tests)
+    set(label LABELS parsers)
+  endif()
   # Skipped tests are counted as such: SKIP of tests/support/catch.hpp, unless something failed.
   catch_discover_tests(test_${module} TEST_PREFIX "${module}: "
-    PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds})
+    PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds} ${label})
 endfunction()
 
 foreach(module core/base core/identity core/privacy core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim

@@ -79,10 +79,10 @@ FAKE_KILLS=3 run 1
 has 'failed: kills'
 tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not repeat the cause'
 
-[[ $(head -n 5 "$folder/asked" | paste -sd ,) == 'test --complete,format --check,lint,page --check,neon' ]] ||
+[[ $(head -n 6 "$folder/asked" | paste -sd ,) == 'test --complete,format --check,lint,page --check,neon,test parsers' ]] ||
   fail 'the required steps do not come first, or lint is limited'
 
-for command in format lint 'page --check' neon; do
+for command in format lint 'page --check' neon 'test parsers'; do
   FAKE_FAILING=$command run 1
 done
 
@@ -92,6 +92,7 @@ has 'failed: tests (stopped after'
 has 'failed: format (not started'
 has 'failed: lint (not started'
 has 'failed: NEON kernels under qemu (not started'
+has 'failed: parsers under the sanitizers (not started'
 has 'left out: kills'
 ends_with '0 passed, 0 failed'
 

@@ -2,7 +2,7 @@
 # ./dev build, ./dev check32, ./dev test. Sourced by ./dev, which sets root.
 : "${root:?}"
 
-readonly presets='dev release unity asan tsan fuzz bench amd64 arm64 armhf'
+readonly presets='dev release unity asan parsers tsan fuzz bench amd64 arm64 armhf'
 
 require_preset() {
   [[ " $presets " == *" $1 "* ]] || fail_usage "unknown preset '$1'; there are: $presets"
@@ -11,7 +11,7 @@ require_preset() {
 groups_of_preset() {
   case $1 in
     release) say build ;;
-    asan | tsan | fuzz) say build test asan ;;
+    asan | parsers | tsan | fuzz) say build test asan ;;
     bench) say build test bench ;;
     arm64 | armhf) say build test "$1" qemu ;;
     *) say build test ;;
@@ -39,6 +39,7 @@ configure_preset() { # PRESET
 build_preset() { # PRESET [TARGET...]
   local preset=$1
   shift
+  [[ $preset != parsers ]] || set -- parser_tests
   configure_preset "$preset"
   quietly "building $preset" "$root/build/$preset.build.log" \
     cmake --build "$root/build/$preset" -j "$(jobs_at_once)" ${@:+--target "$@"}
