@@ -12,6 +12,7 @@
 #include "coordinator/console/quality_rows.hpp"
 #include "core/base/text.hpp"
 #include "core/predict/prediction_text.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace evaluation_text_detail {
@@ -44,13 +45,12 @@ std::string share_text(double share, std::uint64_t all) {
   return all == 0 ? "-" : fmt::format("{:.1f} %", 100 * share);
 }
 
-std::string worst_row(const std::optional<WorstPart>& worst) {
+std::string worst_row(const std::optional<WorstPart>& worst, const Quality& quality) {
   if (!worst) return "";
-  const std::string result = worst->accuracy ? fmt::format("{:.2f} %", 100 * *worst->accuracy)
-                                             : fmt::format("loss {:.4g}", worst->loss);
-  return table_row(worst->path.ends_with('/') ? "worst folder" : "worst file",
-                   fmt::format("{}  ({}, {} sample{})", result, printable(worst->path),
-                               worst->samples, worst->samples == 1 ? "" : "s"));
+  const std::string result = score_text(worst->score, quality.targets);
+  return table_row(
+      worst->path.ends_with('/') ? "worst folder" : "worst file",
+      result + "  (" + printable(worst->path) + ", " + counted(worst->samples, "sample") + ")");
 }
 
 std::string classes_table(const ModelCard& card, const Evaluation& e) {
@@ -93,10 +93,9 @@ std::string targets_table(const ModelCard& card, const Evaluation& e) {
   std::vector<Row> rows{{"TARGET", "MEAN ERROR", "RMS ERROR", "WORST", "OF SAMPLE", "R2"}};
   for (std::size_t i = 0; i < e.targets.size(); ++i) {
     const TargetErrors& t = e.targets[i];
-    rows.push_back({printable(name_or_number(card.data.target_columns, i)),
-                    fmt::format("{:.4g}", t.mean), fmt::format("{:.4g}", t.root_mean_square),
-                    fmt::format("{:.4g}", t.worst), std::to_string(t.worst_sample),
-                    fmt::format("{:.4f}", t.explained)});
+    rows.push_back({printable(name_or_number(card.data.target_columns, i)), human_error(t.mean),
+                    human_error(t.root_mean_square), human_error(t.worst),
+                    std::to_string(t.worst_sample), fmt::format("{:.4f}", t.explained)});
   }
   return laid_out_right(rows);
 }
@@ -148,12 +147,12 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   using evaluation_text_detail::mistakes_table;
   using evaluation_text_detail::quantile;
   using evaluation_text_detail::targets_table;
-  std::string text = table_row("samples", std::to_string(e.samples));
-  if (!e.classes.empty())
-    text += table_row("accuracy", fmt::format("{:.2f} %", 100 * e.accuracy()));
-  text += table_row("loss", fmt::format("{:.4g}", e.loss));
-  text +=
-      trivial_row(e.quality) + evaluation_text_detail::worst_row(e.worst) + warning_rows(e.quality);
+  const Quality& q = e.quality;
+  std::string text = table_row("samples", std::to_string(q.samples));
+  if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
+  text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
+                             : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
+  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q) + warning_rows(q);
   if (!e.classes.empty()) {
     text += classes_table(card, e);
     text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
@@ -172,21 +171,26 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
   using evaluation_text_detail::Json;
   using evaluation_text_detail::quantile;
   using evaluation_text_detail::targets_json;
-  Json json{{"samples", e.samples}, {"loss", e.loss}};
+  const Quality& q = e.quality;
+  Json json{{"samples", q.samples}, {"loss", or_null(q.score.loss)}};
+  if (q.score.mean_error) json["mean_error"] = *q.score.mean_error;
   if (!e.classes.empty()) {
-    json["accuracy"] = e.accuracy();
+    json["accuracy"] = or_null(q.score.accuracy);
     json["classes"] = classes_json(card, e);
     json["confusion"] = confusion_json(card, e);
   }
-  json["trivial"] = e.quality.trivial;
-  json["trivial_accuracy"] = or_null(e.quality.trivial_accuracy);
-  json["trivial_loss"] = or_null(e.quality.trivial_loss);
+  json["trivial"] = q.trivial_answer;
+  json["trivial_accuracy"] = or_null(q.trivial.accuracy);
+  json["trivial_loss"] = or_null(q.trivial.loss);
+  json["trivial_mean_error"] = or_null(q.trivial.mean_error);
+  json["verdict"] = to_string(verdict_of(q));
   if (e.worst)
     json["worst"] = {{"path", e.worst->path},
                      {"samples", e.worst->samples},
-                     {"accuracy", or_null(e.worst->accuracy)},
-                     {"loss", e.worst->loss}};
-  json["warnings"] = e.quality.warnings;
+                     {"accuracy", or_null(e.worst->score.accuracy)},
+                     {"loss", or_null(e.worst->score.loss)},
+                     {"mean_error", or_null(e.worst->score.mean_error)}};
+  json["warnings"] = q.warnings;
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
   if (!e.errors.empty())
     json["errors"] = {{"median", quantile(e.errors, 0.5)},

@@ -6,23 +6,20 @@
 #include "cli/simulate_comparison.hpp"
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
+#include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/json_fields.hpp"
 #include "core/base/digest.hpp"
 
 namespace signet {
 
 namespace {
 
-/// The accuracy, or the loss if there is no accuracy.
 std::string judged_rows(const SimulateReport& r) {
-  const Trace& t = r.trace;
-  const std::string on = r.held_out ? "  (on held-out samples)" : "";
-  if (t.test_accuracy)
-    return table_row("test accuracy", fmt::format("{:.2f} %", 100 * *t.test_accuracy) + on);
-  if (!t.test_loss)
-    return table_row("test accuracy", r.held_out ? "too few held-out samples" : "no test data");
-  return table_row("test loss", human_loss(*t.test_loss) + on) +
-         (r.test_mean_error ? table_row("mean absolute error", human_loss(*r.test_mean_error))
-                            : "");
+  const Quality& quality = r.trace.quality;
+  return (quality.score.loss ? result_row(quality)
+                             : table_row("test accuracy", r.held_out ? "too few held-out samples"
+                                                                     : "no test data")) +
+         quality_rows(quality);
 }
 
 /// Boards of a private job send no loss.
@@ -39,33 +36,31 @@ std::string loss_or_privacy_row(const SimulateReport& r) {
 
 std::string model_rows(const SimulateReport& r) {
   std::string rows;
-  for (const std::string& path : r.model_files)
+  for (const std::string& path : r.files.paths)
     rows += table_row(rows.empty() ? "model" : "", path);
-  return rows;
+  return rows + best_row(r.files.best, r.trace.quality);
 }
 
-nlohmann::ordered_json json_score(const SampleScore& score) {
-  return {{"accuracy", or_null(score.accuracy())},
-          {"loss", or_null(score.loss())},
-          {"mean_absolute_error", or_null(score.mean_error())}};
+nlohmann::ordered_json json_score(const ModelScore& score) {
+  return {{"accuracy", or_null(score.accuracy)},
+          {"loss", or_null(score.loss)},
+          {"mean_absolute_error", or_null(score.mean_error)}};
 }
 
-nlohmann::ordered_json json_scores(const ComparedScores& scores, std::uint64_t samples) {
-  return {{"samples", samples},
+nlohmann::ordered_json json_scores(const ComparedScores& scores) {
+  return {{"samples", scores.samples},
           {"trivial", json_score(scores.trivial)},
           {"alone", json_score(scores.alone)},
           {"federated", json_score(scores.federated)},
           {"pooled_adam", json_score(scores.pooled)}};
 }
 
-/// `same_samples`: all boards were judged on the same ones.
 nlohmann::ordered_json json_compared(const std::vector<std::string>& names,
-                                     const std::vector<ComparedScores>& boards, bool same_samples) {
-  if (boards.empty()) return nullptr;
-  const ComparedScores all = total(boards);
-  auto json = json_scores(all, (same_samples ? boards.front() : all).federated.samples);
-  for (std::size_t i = 0; i < boards.size(); ++i)
-    json["boards"][names[i]] = json_scores(boards[i], boards[i].federated.samples);
+                                     const std::optional<ComparedBoards>& compared) {
+  if (!compared) return nullptr;
+  auto json = json_scores(compared->all);
+  for (std::size_t i = 0; i < names.size(); ++i)
+    json["boards"][names[i]] = json_scores(compared->boards[i]);
   return json;
 }
 
@@ -74,8 +69,8 @@ nlohmann::ordered_json json_row(const TraceRow& row) {
           {"rate", row.rate},
           {"train_loss", row.train_loss},
           {"margin", row.margin},
-          {"test_accuracy", or_null(row.test_accuracy)},
-          {"test_loss", or_null(row.test_loss)}};
+          {"test_accuracy", or_null(row.test.accuracy)},
+          {"test_loss", or_null(row.test.loss)}};
 }
 
 }  // namespace
@@ -96,14 +91,14 @@ std::string simulate_table(const SimulateReport& r) {
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
          table_row("peak memory", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
          table_row("digest", to_hex(t.digest)) + model_rows(r) +
-         (r.comparison ? comparison_tables(*r.comparison) : "");
+         (r.comparison ? comparison_tables(*r.comparison, t.quality) : "");
 }
 
 std::string simulate_json(const SimulateReport& r, bool rows) {
   const Trace& t = r.trace;
   nlohmann::ordered_json json{
-      {"test_accuracy", or_null(t.test_accuracy)},
-      {"test_loss", or_null(t.test_loss)},
+      {"test_accuracy", or_null(t.quality.score.accuracy)},
+      {"test_loss", or_null(t.quality.score.loss)},
       {"train_loss", t.train_loss},
       {"diverged", t.diverged},
       {"digest", to_hex(t.digest)},
@@ -119,9 +114,11 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"rounds_per_second", r.rounds_per_second()},
       {"memory_peak_bytes", r.memory_peak_bytes},
       {"memory_per_agent_bytes", or_null(r.memory_per_agent_bytes)},
-      {"test_mean_absolute_error", or_null(r.test_mean_error)},
+      {"test_mean_absolute_error", or_null(t.quality.score.mean_error)},
       {"test_is_held_out", r.held_out},
-      {"model_files", r.model_files},
+      {"model_files", r.files.paths},
+      {"best_model", r.files.best ? r.files.best->path : ""},
+      {"quality", to_json_value(t.quality)},
   };
   if (r.privacy) {
     json["privacy_spent"] = r.privacy->epsilon_after(t.rounds);
@@ -129,8 +126,8 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
   }
   if (const auto& c = r.comparison)
     json["compare"] = {{"adam_rate", c->adam_rate},
-                       {"test", json_compared(c->boards, c->test, true)},
-                       {"held_out", json_compared(c->boards, c->held_out, false)}};
+                       {"test", json_compared(c->boards, c->test)},
+                       {"held_out", json_compared(c->boards, c->held_out)}};
   if (rows) {
     json["rows"] = nlohmann::ordered_json::array();
     for (const TraceRow& row : t.rows) json["rows"].push_back(json_row(row));

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/simulate_export.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "simulation/comparison.hpp"
 #include "simulation/trace.hpp"
@@ -21,10 +22,9 @@ struct SimulateReport {
   /// Additional memory since before the agents were created, divided by their number: the memory
   /// per agent if there are many. None for baselines.
   std::optional<std::uint64_t> memory_per_agent_bytes;
-  bool held_out = false;                  ///< the results are those of held-out samples
-  std::optional<double> test_mean_error;  ///< of a regression: the mean absolute error
+  bool held_out = false;  ///< the results are those of held-out samples
   std::optional<Comparison> comparison;
-  std::vector<std::string> model_files;
+  ExportedFiles files;
   std::optional<PrivacyPlan> privacy;
 
   double rounds_per_second() const {

@@ -11,6 +11,8 @@
 
 #include "cli/watch_tables.hpp"
 #include "coordinator/console/progress.hpp"
+#include "coordinator/console/quality_rows.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace runs_tables_detail {
@@ -28,14 +30,17 @@ std::string date_text(std::int64_t time) {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
 }
 
-std::string result_text(const std::optional<double>& accuracy, const std::optional<double>& loss) {
-  if (accuracy) return fmt::format("{:.2f} %", 100 * *accuracy);
-  return loss ? "loss " + human_loss(*loss) : "-";
-}
-
 std::string worst_text(const RunResult& run) {
   if (run.worst_board.empty()) return "-";
-  return run.worst_board + ": " + result_text(run.worst_accuracy, run.worst_loss);
+  return run.worst_board + ": " + score_figure(run.worst, run.targets);
+}
+
+/// "" unless the result needs a warning.
+std::string verdict_line(const RunResult& run) {
+  const bool hardly = run.verdict == to_string(Verdict::HardlyBetter);
+  if (!hardly && run.verdict != to_string(Verdict::NoBetter)) return "";
+  return fmt::format("run {}: the model is {} better than the trivial answer\n", run.id,
+                     hardly ? "hardly" : "no");
 }
 
 std::string state_text(const RunResult& run) {
@@ -81,16 +86,17 @@ void add_settings(const RunResult& run, std::size_t column, Section& settings) {
 std::string runs_table(std::span<const RunResult> runs) {
   namespace detail = runs_tables_detail;
   if (runs.empty()) return "no runs yet\n";
-  std::vector<TableRow> rows{
-      {"RUN", "JOB", "TRAINED", "STATE", "ROUNDS", "BOARDS", "RESULT", "WORST BOARD", "MODEL"}};
+  std::vector<TableRow> rows{{"RUN", "JOB", "TRAINED", "STATE", "ROUNDS", "BOARDS", "RESULT",
+                              "TRIVIAL", "WORST BOARD", "MODEL"}};
   std::string errors;
   for (const RunResult& run : runs) {
     rows.push_back({run.id, detail::or_dash(run.job), detail::date_text(run.time),
                     detail::state_text(run), std::to_string(run.round), std::to_string(run.agents),
-                    detail::result_text(run.accuracy, run.loss), detail::worst_text(run),
-                    detail::or_dash(run.model)});
+                    score_text(run.score, run.targets), score_figure(run.trivial, run.targets),
+                    detail::worst_text(run), detail::or_dash(run.model)});
     if (run.state == "unreadable" || run.state == "failed")
       errors += "run " + run.id + ": " + run.ended + "\n";
+    errors += detail::verdict_line(run);
   }
   return laid_out(rows) + errors;
 }
@@ -110,17 +116,17 @@ std::string comparison_table(std::span<const RunResult> runs) {
   add("rounds", [](const R& r) { return fmt::format("{} of {}", r.round, r.rounds); });
   add("training time", [](const R& r) { return human_time(r.training_s); });
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
-  add("result", [](const R& r) { return detail::result_text(r.accuracy, r.loss); });
-  add("trivial answer",
-      [](const R& r) { return detail::result_text(r.trivial_accuracy, r.trivial_loss); });
+  add("result", [](const R& r) { return score_text(r.score, r.targets); });
+  add("trivial answer", [](const R& r) { return score_text(r.trivial, r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
   std::string models;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     for (const BoardResult& one : runs[i].boards)
-      boards.set(one.name, i, detail::result_text(one.accuracy, one.loss));
+      boards.set(one.name, i, score_text(one.score, runs[i].targets));
     for (const ClassAnswer& one : runs[i].classes)
-      classes.set(one.name, i, detail::result_text(one.accuracy, std::nullopt));
+      classes.set(one.name, i, score_text({one.accuracy}, {}));
     detail::add_settings(runs[i], i, settings);
+    models += detail::verdict_line(runs[i]);
     if (!runs[i].model.empty())
       models += "model of run " + runs[i].id + ": " + runs[i].model + "\n";
   }

@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 
 namespace signet {
 

@@ -11,6 +11,8 @@
 #include "cli/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
+#include "core/base/error.hpp"
+#include "core/data/holdout_warning.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
@@ -33,7 +35,7 @@ ExitCode end_with(ExitCode code, const Error& error) {
 
 /// Adds the name of the job file to an error.
 Error about_job(const SimulateCommand& command, const Error& error) {
-  return {error.kind, command.job_file + ": " + error.message};
+  return with_prefix(command.job_file + ": ", error);
 }
 
 std::uint64_t memory_now() {
@@ -50,8 +52,7 @@ class Watcher {
   }
 
   void show(const TraceRow& row) {
-    if (row.test_accuracy) figures_.test_accuracy = row.test_accuracy;
-    if (row.test_loss) figures_.test_loss = row.test_loss;
+    if (row.test.loss) figures_.test = row.test;
     RoundReport& report = figures_.report;
     report.round = RoundId{row.round};
     report.rounds = rounds_;
@@ -112,27 +113,17 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
   return model;
 }
 
-bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
-  return !command.trainer &&
-         (command.compare || command.export_path || job.model.loss == LossKind::MeanSquaredError);
+bool needs_data_afterwards(const SimulateCommand& command) {
+  return !command.trainer && (command.compare || command.export_path);
 }
 
-/// Adds the mean error of a regression, and the comparison.
-Status add_scores(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
-                  const ReadyFleet& fleet, std::optional<Dataset> test, SimulateReport& report) {
-  if (fleet.boards.empty()) return {};
-  const FinalModel& model = report.trace.model;
+Status add_comparison(const Job& job, const SimulateOptions& options, const ReadyFleet& fleet,
+                      std::optional<Dataset> test, SimulateReport& report) {
   if (test)
-    if (auto aligned = test->align(model.normalisation); !aligned) return aligned;
-  if (job.model.loss == LossKind::MeanSquaredError) {
-    Scorer scorer(job);
-    report.test_mean_error =
-        (test ? scorer.score_test(model, *test) : scorer.score_held_out(model, fleet)).mean_error();
-  }
-  if (!command.compare) return {};
+    if (auto aligned = test->align(report.trace.model.normalisation); !aligned) return aligned;
   log_info("comparing with Adam{}, on all data and on each board alone",
            job.privacy.enabled() ? " without privacy" : "");
-  auto comparison = compare(job, fleet, test ? &*test : nullptr, report.trace, options);
+  auto comparison = compare(job, fleet, std::move(test), report.trace, options);
   if (!comparison) return comparison.error();
   report.comparison = *std::move(comparison);
   return {};
@@ -143,13 +134,14 @@ Status add_scores(const SimulateCommand& command, const Job& job, const Simulate
 ExitCode finish_run(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
                     SimulationData data, SimulateReport report) {
   ReadyFleet fleet;
-  if (needs_data_afterwards(command, job))
+  if (needs_data_afterwards(command))
     fleet = ready_fleet(job, data.boards, report.trace.model.normalisation);
-  Result<std::vector<std::string>> written = std::vector<std::string>();
+  Result<ExportedFiles> written = ExportedFiles();
   if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);
-  if (written) report.model_files = *written;
-  if (auto added = add_scores(command, job, options, fleet, std::move(data.test), report); !added)
-    return end_with(ExitCode::Data, added.error());
+  if (written) report.files = *written;
+  if (command.compare && !fleet.boards.empty())
+    if (auto added = add_comparison(job, options, fleet, std::move(data.test), report); !added)
+      return end_with(ExitCode::Data, added.error());
   const ExitCode told = tell(command, report);
   return written ? told : end_with(ExitCode::Other, written.error());
 }
@@ -167,9 +159,8 @@ ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job
   options.start_tensors = start->tensors;
   options.start_terms = start->terms;
   const bool held_out = !data.test && job.evaluate.holdout;
-  auto trace = simulate(
-      job, data.boards,
-      needs_data_afterwards(command, job) ? data.test : std::exchange(data.test, {}), options);
+  auto trace = simulate(job, data.boards,
+                        command.compare ? data.test : std::exchange(data.test, {}), options);
   watcher.clear();
   if (!trace) return end_with(ExitCode::Data, trace.error());
 
@@ -245,6 +236,13 @@ void warn_of_small_boards(const Job& job, const Network& network, const Simulate
         small, boards.size(), needed);
 }
 
+void warn_of_odd_holdout(const Job& job, const SimulatedBoards& boards) {
+  for (const SimulatedBoard& board : boards)
+    if (const std::string text = holdout_warning(*board.data, job.evaluate.holdout.value_or(0));
+        !text.empty())
+      return log_warning("{}: {}", board.name, text);
+}
+
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::vector<BoardPath>& paths) {
   // Each agent has a replica, a gradient, momentum and statistics.
@@ -259,6 +257,7 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
   if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)
     return end_with(ExitCode::Configuration, about_job(command, possible.error()));
   warn_of_small_boards(job, network, data->boards);
+  warn_of_odd_holdout(job, data->boards);
   return train_on(*std::move(data), command, job, network);
 }
 

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/base/name.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -108,8 +109,8 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
   const std::string root = as_folder(folder);
   auto entries = list(root);
   if (!entries)
-    return Error{entries.error().kind, "--boards: " + entries.error().message +
-                                           "; give a folder with a file or folder for each board"};
+    return with_remedy(with_prefix("--boards: ", entries.error()),
+                       "give a folder with a file or folder for each board");
   std::erase_if(*entries, [&](const std::string& entry) {
     return is_system_file(entry) || (test && is_same_file(root + entry, *test));
   });

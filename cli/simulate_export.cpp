@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "coordinator/results/model_file.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/export/model_files.hpp"
@@ -27,16 +28,6 @@ std::string model_path(const std::string& path) {
 std::string board_path(const std::string& path, const std::string& board) {
   const bool reserved = board == "best" || board == "diverged";
   return marked_path(path, reserved ? "board-" + board : board);
-}
-
-/// Each result is a run of its own, so that ModelFiles keeps the model of another job.
-ModelCard card_of(const Job& job, const Trace& trace) {
-  ModelCard card = model_card(job);
-  card.run = to_hex(mix(hash_text(canonical_text(job)), trace.digest));
-  add_rounds(trace.rounds, privacy_plan(job), card);
-  card.digest = to_hex(trace.digest);
-  card.tensors = trace.model.tensors;
-  return card;
 }
 
 /// Adds the inputs of one more board, which has `share` of all samples so far.
@@ -85,12 +76,74 @@ TrainedModel finished_for(const ModelCard& card, std::span<const float> paramete
   return with_normal_errors(std::move(model), boards, samples);
 }
 
-Status write(const ModelFiles& files, bool onnx, const TrainedModel& model,
-             const ModelFiles::About& about, std::vector<std::string>& paths) {
-  paths.push_back(files.path());
-  if (onnx) paths.push_back(files.onnx_path());
-  return files.write(model, about);
-}
+/// Writes the files of one simulation.
+class Exporter {
+ public:
+  // Each result is a run of its own, so that ModelFiles keeps the model of another job.
+  Exporter(const std::string& path, const Job& job, const ReadyFleet& fleet, const Trace& trace)
+      : job_(job),
+        boards_(fleet.boards),
+        trace_(trace),
+        run_{mix(hash_text(canonical_text(job)), trace.digest)},
+        onnx_(path.ends_with(".onnx")),
+        final_{RoundId{trace.rounds}, trace.digest,        trace.model.parameters,
+               trace.quality.score,   trace.model.tensors, trace.model.diverged},
+        complete_(!card_of(final_).shared_layers_only),
+        path_(model_path(path)),
+        files_(path_, {.onnx = onnx_ && complete_}) {}
+
+  Result<ExportedFiles> write() {
+    // A repeated simulation has written its best model already.
+    const bool has_best = files_.best(to_hex(run_.value)).has_value();
+    Status done = trace_.best && !has_best ? write_shared(*trace_.best) : Status();
+    if (done) done = write_shared(final_);
+    list(files_, onnx_ && complete_);
+    for (std::size_t i = 0; done && !complete_ && i < boards_.size(); ++i) done = write_board(i);
+    if (!done) return done.error();
+    if (const auto best = files_.best(to_hex(run_.value)); best && best->path != files_.path())
+      written_.best = {best->path, best->round(), best->score()};
+    return written_;
+  }
+
+ private:
+  ModelCard card_of(const ExportedModel& model) const {
+    return shared_card(job_, run_, model, trace_.model.normalisation);
+  }
+
+  void list(const ModelFiles& files, bool onnx) {
+    written_.paths.push_back(files.path());
+    if (onnx) written_.paths.push_back(files.onnx_path());
+  }
+
+  Status write_shared(const ExportedModel& model) const {
+    ModelCard card = card_of(model);
+    const bool with_figures = complete_ && admit_training_figures(card);
+    return files_.write(
+        finished_for(card, model.parameters, with_figures ? boards_ : boards_.first(0)),
+        {model.score, model.diverged});
+  }
+
+  Status write_board(std::size_t i) {
+    ModelCard card = card_of(final_);
+    card.scales_on_boards = card.shared_layers_only = false;
+    add_data(boards_[i].normalisation, card);
+    const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
+    list(files, onnx_);
+    return files.write(finished_for(card, trace_.model.parameters_of(i), boards_.subspan(i, 1)),
+                       {});
+  }
+
+  const Job& job_;
+  std::span<const ReadyBoard> boards_;
+  const Trace& trace_;
+  RunId run_;
+  bool onnx_;
+  ExportedModel final_;
+  bool complete_;  // the shared model is all that a board needs
+  std::string path_;
+  ModelFiles files_;
+  ExportedFiles written_;
+};
 
 }  // namespace simulate_export_detail
 
@@ -101,32 +154,9 @@ Status check_export(const std::string& path, const Job& job) {
   return check_writable(simulate_export_detail::model_path(path));
 }
 
-Result<std::vector<std::string>> export_models(const std::string& path, const Job& job,
-                                               const ReadyFleet& fleet, const Trace& trace) {
-  using namespace simulate_export_detail;
-  const FinalModel& model = trace.model;
-  const bool onnx = path.ends_with(".onnx");
-  const std::string file = model_path(path);
-  std::vector<std::string> paths;
-
-  ModelCard card = card_of(job, trace);
-  card.scales_on_boards = job.normalise == Normalise::Board;
-  card.shared_layers_only = card.scales_on_boards || has_local_layers(job.model);
-  add_data(model.normalisation, card);
-  const bool complete = !card.shared_layers_only;
-  const std::span<const ReadyBoard> boards = fleet.boards;
-  const bool with_figures = complete && admit_training_figures(card);
-  Status done = write(ModelFiles(file, {.onnx = onnx && complete}), onnx && complete,
-                      finished_for(card, model.parameters, with_figures ? boards : boards.first(0)),
-                      {{trace.test_accuracy, trace.test_loss}, model.diverged}, paths);
-  for (std::size_t i = 0; done && !complete && i < boards.size(); ++i) {
-    ModelCard own = card_of(job, trace);
-    add_data(boards[i].normalisation, own);
-    done = write(ModelFiles(board_path(file, boards[i].name), {.onnx = onnx}), onnx,
-                 finished_for(own, model.parameters_of(i), boards.subspan(i, 1)), {}, paths);
-  }
-  if (!done) return done.error();
-  return paths;
+Result<ExportedFiles> export_models(const std::string& path, const Job& job,
+                                    const ReadyFleet& fleet, const Trace& trace) {
+  return simulate_export_detail::Exporter(path, job, fleet, trace).write();
 }
 
 }  // namespace signet

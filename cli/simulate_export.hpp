@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,10 +11,15 @@
 
 namespace signet {
 
+struct ExportedFiles {
+  std::vector<std::string> paths;  ///< of the final model
+  std::optional<KeptModel> best;   ///< an earlier model with a better result
+};
+
 /// Fails if export_models() could not write to `path`, or the job's model not as ONNX.
 Status check_export(const std::string& path, const Job& job);
 
-/// Writes the final model of a simulation as a coordinator does, and returns the paths. `path` is
+/// Writes the final and the best model of a simulation as a coordinator does. `path` is
 /// NAME.safetensors, or NAME.onnx for both files. Ranges of inputs and the errors of normal samples
 /// are those of all boards' data.
 ///
@@ -21,7 +27,7 @@ Status check_export(const std::string& path, const Job& job);
 /// and each board's complete model is NAME.BOARD.safetensors.
 ///
 /// `fleet` has no boards if the model is external. Fails like ModelFiles::write().
-Result<std::vector<std::string>> export_models(const std::string& path, const Job& job,
-                                               const ReadyFleet& fleet, const Trace& trace);
+Result<ExportedFiles> export_models(const std::string& path, const Job& job,
+                                    const ReadyFleet& fleet, const Trace& trace);
 
 }  // namespace signet

@@ -11,7 +11,7 @@
 
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/vote/data_likeness.hpp"
@@ -68,16 +68,17 @@ std::string live_rows(const StatusAnswer& s) {
 }
 
 std::string judged_rows(const StatusAnswer& s) {
-  // A regression only has a loss.
-  std::string loss = s.test_loss ? table_row("test loss", human_loss(*s.test_loss)) : "";
-  if (!s.test_accuracy && s.test_loss) return loss;
-  return table_row("test accuracy", shown("{:.2f} %", s.test_accuracy, 100)) + loss;
-}
-
-std::string comparison_rows(const StatusAnswer& s) {
   Quality quality = s.quality;
-  if (s.holdout_boards > 0) quality.worst_accuracy = quality.worst_loss = {};  // see holdout_rows()
-  return quality_rows(quality);
+  quality.score = s.test.loss || s.test.accuracy ? s.test : quality.score;  // of earlier versions
+  if (s.holdout_boards > 0) quality.worst = {};                             // see holdout_rows()
+  if (!quality.score.loss && !quality.score.accuracy)
+    return table_row(quality.targets.empty() ? "test accuracy" : "test result", "-") +
+           quality_rows(quality);
+  const bool earlier = !is_open_state(s.state) && quality.round > 0 && quality.round != s.round;
+  const bool with_loss = quality.score.accuracy && quality.score.loss;
+  return result_row(quality, earlier ? "after " + counted(quality.round, "round") : "") +
+         (with_loss ? table_row("test loss", human_loss(*quality.score.loss)) : "") +
+         quality_rows(quality);
 }
 
 constexpr std::size_t kClassesShown = 20;
@@ -100,22 +101,18 @@ std::string class_rows(std::vector<ClassAnswer> classes) {
 
 std::string holdout_rows(const StatusAnswer& s) {
   if (s.holdout_boards == 0) return "";
-  const auto result = [](const std::optional<double>& accuracy, const std::optional<double>& loss) {
-    return accuracy ? shown("{:.2f} %", accuracy, 100) : "loss " + human_loss(loss.value_or(0));
-  };
-  std::string text =
-      table_row("on held-out samples", result(s.holdout_accuracy, s.holdout_loss) + "  (" +
-                                           counted(s.holdout_boards, "board") + ")");
-  if (s.holdout_boards > 1 && !s.holdout_worst.empty())
-    text += table_row("  worst board", s.holdout_worst + ": " +
-                                           result(s.holdout_worst_accuracy, s.holdout_worst_loss));
+  const std::vector<std::string>& targets = s.quality.targets;
+  std::string text = table_row("on held-out samples", score_text(s.holdout, targets) + "  (" +
+                                                          counted(s.holdout_boards, "board") + ")");
+  if (s.holdout_boards > 1 && !s.holdout_worst_board.empty())
+    text += table_row("  worst board",
+                      s.holdout_worst_board + ": " + score_text(s.holdout_worst, targets));
   return text + class_rows(s.holdout_classes);
 }
 
 std::string test_class_rows(const StatusAnswer& s) {
   if (s.test_classes.empty()) return "";
-  return table_row("on the test data", shown("{:.2f} %", s.test_accuracy, 100)) +
-         class_rows(s.test_classes);
+  return table_row("on the test data", score_text(s.test, {})) + class_rows(s.test_classes);
 }
 
 std::string difference_rows(const StatusAnswer& s) {
@@ -158,8 +155,7 @@ std::string shown_samples(const AgentAnswer& a) {
 /// Results of the model on held-out samples.
 std::string shown_holdout(const AgentAnswer& a) {
   if (a.holdout_samples == 0) return "-";
-  return a.holdout_accuracy ? shown("{:.1f} %", a.holdout_accuracy, 100)
-                            : human_loss(a.holdout_loss.value_or(0));
+  return score_figure(a.holdout, {});
 }
 
 Row row_of(const AgentAnswer& a) {
@@ -175,16 +171,8 @@ Row row_of(const AgentAnswer& a) {
 }  // namespace
 
 std::string laid_out(const std::vector<Row>& rows) {
-  std::vector<std::size_t> widths(rows.front().size(), 0);
-  for (const Row& row : rows)
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
   std::string text;
-  for (const Row& row : rows) {
-    std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i) line += fmt::format("{:<{}}  ", row[i], widths[i]);
-    line.erase(line.find_last_not_of(' ') + 1);
-    text += line + "\n";
-  }
+  for (const std::string& line : table_lines(rows)) text += line + "\n";
   return text;
 }
 
@@ -206,9 +194,9 @@ std::string status_table(const StatusAnswer& s) {
   return text + optional_row("voting rule", s.rule) + privacy_row(s) +
          table_row("rate", shown("{:.2e}", s.rate)) +
          table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
-         comparison_rows(s) + test_class_rows(s) + holdout_rows(s) + difference_rows(s) +
-         (runs ? live_rows(s) : "") + optional_row("trained model", s.model) +
-         optional_row("best model", s.best_model) +
+         test_class_rows(s) + holdout_rows(s) + difference_rows(s) + (runs ? live_rows(s) : "") +
+         optional_row("trained model", s.model) +
+         (s.best_model.empty() ? "" : best_row(KeptModel{s.best_model, 0, s.best}, s.quality)) +
          table_row("training time", human_time(s.training_s)) +
          (runs || s.serving ? table_row("coordinator up for", human_time(s.uptime_s)) : "");
 }

@@ -1,9 +1,13 @@
 #include "simulation/comparison.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
 #include <utility>
 
+#include "coordinator/model/evaluator.hpp"
 #include "simulation/pool.hpp"
+#include "simulation/scores.hpp"
 
 namespace signet {
 namespace comparison_detail {
@@ -47,6 +51,8 @@ Result<FinalModel> train_alone(const Job& job, ReadyBoard board, const BaselineS
   if (job.model.loss != LossKind::Reconstruction && job.normalise != Normalise::Board) {
     auto own = run_normalisation(job, {{board.name, board.data}}, nullptr, start);
     if (!own) return own.error();
+    own->columns = board.normalisation.columns;
+    own->classes = board.normalisation.classes;
     board.normalisation = *std::move(own);
   }
   auto trace = train_baseline(job, {board.normalisation, {board}}, std::nullopt, spec, 1, {});
@@ -71,20 +77,86 @@ Result<std::vector<FinalModel>> train_each_alone(const Job& job, const ReadyFlee
   return models;
 }
 
-}  // namespace comparison_detail
+struct Models {
+  const FinalModel &federated, &pooled;
+  const std::vector<FinalModel>& alone;
+};
 
-ComparedScores total(const std::vector<ComparedScores>& boards) {
-  ComparedScores sums;
-  for (const ComparedScores& board : boards) {
-    sums.trivial.add(board.trivial);
-    sums.alone.add(board.alone);
-    sums.federated.add(board.federated);
-    sums.pooled.add(board.pooled);
-  }
-  return sums;
+/// The result on samples with the class counts `own` of an answer that only knows the counts `all`:
+/// the most frequent class, with the classes' shares as probabilities.
+ModelScore most_frequent_class(const std::vector<double>& all, const std::vector<double>& own) {
+  const double samples = std::accumulate(own.begin(), own.end(), 0.0);
+  const double total = std::accumulate(all.begin(), all.end(), 0.0);
+  double loss = 0;
+  for (std::size_t label = 0; label < own.size(); ++label)
+    if (own[label] > 0) loss -= own[label] * std::log(all[label] / total);
+  const auto most = static_cast<std::size_t>(std::ranges::max_element(all) - all.begin());
+  return {own[most] / samples, loss / samples};
 }
 
-Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, const Dataset* test,
+template <typename Classes>
+std::vector<double> samples_of(const Classes& classes) {
+  std::vector<double> counts;
+  for (const auto& one : classes) counts.push_back(static_cast<double>(one.samples));
+  return counts;
+}
+
+ComparedBoards on_test_data(Evaluator& evaluator, const Models& models) {
+  const auto test = [&](const FinalModel& model) {
+    return evaluator.test(model.parameters, model.normalisation);
+  };
+  const auto [quality, by_class] = test(models.federated);
+  const std::vector<double> counts = samples_of(by_class.classes);
+  ComparedBoards result{{},
+                        {quality.samples,
+                         counts.empty() ? quality.trivial : most_frequent_class(counts, counts),
+                         {},
+                         quality.score,
+                         test(models.pooled).quality.score}};
+  ModelScore mean;
+  for (const FinalModel& own : models.alone) {
+    const ModelScore& score = result.boards.emplace_back(result.all).alone =
+        test(own).quality.score;
+    for (const auto figure : {&ModelScore::accuracy, &ModelScore::loss, &ModelScore::mean_error})
+      if (const std::optional<double> value = score.*figure)
+        mean.*figure =
+            (mean.*figure).value_or(0) + *value / static_cast<double>(models.alone.size());
+  }
+  result.all.alone = mean;
+  return result;
+}
+
+ComparedBoards on_held_out(const Job& job, const ReadyFleet& fleet, const Models& models) {
+  HeldOutScorer alone(job, fleet), federated(job, fleet), pooled(job, fleet);
+  for (std::size_t i = 0; i < fleet.boards.size(); ++i) {
+    alone.add(i, models.alone[i].parameters, models.alone[i].normalisation);
+    federated.add(i, models.federated.parameters_of(i), fleet.boards[i].normalisation);
+    pooled.add(i, models.pooled.parameters, fleet.boards[i].normalisation);
+  }
+  ComparedBoards result{std::vector<ComparedScores>(fleet.boards.size()), {}};
+  if (federated.boards().empty()) return result;
+  const LossKind loss = job.model.loss;
+  const HoldoutResult all = pool_holdouts(loss, federated.boards());
+  // As in the result of the run, the trivial answer of a classifier is one class for all boards.
+  const std::vector<double> counts = samples_of(all.classes);
+  result.all = {0, counts.empty() ? all.trivial : most_frequent_class(counts, counts),
+                alone.quality().score, all.score, pooled.quality().score};
+  for (std::size_t i = 0; i < fleet.boards.size(); ++i) {
+    const std::string& name = fleet.boards[i].name;
+    if (!federated.boards().contains(name)) continue;
+    const HoldoutSums& sums = federated.boards().at(name).sums;
+    const std::vector<double> own(sums.class_samples.begin(), sums.class_samples.end());
+    result.boards[i] = {sums.samples, own.empty() ? sums.trivial : most_frequent_class(counts, own),
+                        score_of(loss, alone.boards().at(name).sums), score_of(loss, sums),
+                        score_of(loss, pooled.boards().at(name).sums)};
+    result.all.samples += sums.samples;
+  }
+  return result;
+}
+
+}  // namespace comparison_detail
+
+Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
                            const Trace& federated, const SimulateOptions& options) {
   const Job steps = comparison_detail::adam_job(job, federated);
   BaselineSpec spec = comparison_detail::adam_spec(options, fleet.boards.size());
@@ -93,31 +165,16 @@ Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, const Datase
   const auto alone = comparison_detail::train_each_alone(steps, fleet, spec, options);
   if (!alone) return alone.error();
 
-  Scorer scorer(job);
-  ComparedScores on_test;
-  if (test != nullptr)
-    on_test = {scorer.score_trivial_test(*test, fleet.normalisation),
-               {},
-               scorer.score_test(federated.model, *test),
-               scorer.score_test(*pooled, *test)};
+  const comparison_detail::Models models{federated.model, *pooled, *alone};
   Comparison comparison;
   comparison.adam_rate = spec.rate;
-  for (std::size_t i = 0; i < fleet.boards.size(); ++i) {
-    const ReadyBoard& board = fleet.boards[i];
-    const FinalModel& own = (*alone)[i];
-    comparison.boards.push_back(board.name);
-    if (test != nullptr) {
-      on_test.alone = scorer.score_test(own, *test);
-      comparison.test.push_back(on_test);
-    }
-    if (!job.evaluate.holdout) continue;
-    const ScoredSamples held{*board.data, board.split.held, board.normalisation};
-    comparison.held_out.push_back(
-        {scorer.score_trivial(held),
-         scorer.score(own.parameters, {held.data, held.indices, own.normalisation}),
-         scorer.score(federated.model.parameters_of(i), held),
-         scorer.score(pooled->parameters, held)});
-  }
+  for (const ReadyBoard& board : fleet.boards) comparison.boards.push_back(board.name);
+  if (job.evaluate.holdout)
+    comparison.held_out = comparison_detail::on_held_out(job, fleet, models);
+  if (!test) return comparison;
+  auto evaluator = Evaluator::create(job, *std::move(test));
+  if (!evaluator) return evaluator.error();
+  comparison.test = comparison_detail::on_test_data(*evaluator, models);
   return comparison;
 }
 

@@ -8,28 +8,30 @@
 
 #include "core/base/result.hpp"
 #include "simulation/boards.hpp"
-#include "simulation/scores.hpp"
 #include "simulation/simulate.hpp"
 
 namespace signet {
 
 /// The results of four answers on the same samples.
 struct ComparedScores {
-  SampleScore trivial, alone, federated, pooled;
+  std::uint64_t samples = 0;
+  ModelScore trivial, alone, federated, pooled;
 };
 
-/// The results of the fleet and of its alternatives. The lists have the order of the boards.
+struct ComparedBoards {
+  std::vector<ComparedScores> boards;  ///< in the order of the fleet
+  ComparedScores all;
+};
+
+/// The results of the fleet and of its alternatives.
 struct Comparison {
   std::vector<std::string> boards;
   double adam_rate = 0;
-  /// On the test data, of which only `alone` differs between boards; empty without test data.
-  std::vector<ComparedScores> test;
-  /// On each board's own held-out samples; empty without evaluate.holdout.
-  std::vector<ComparedScores> held_out;
+  /// On the test data, of which only `alone` differs between boards; `all` has its mean.
+  std::optional<ComparedBoards> test;
+  /// On each board's own held-out samples; `all` combines them as a coordinator does.
+  std::optional<ComparedBoards> held_out;
 };
-
-/// The sums over all boards.
-ComparedScores total(const std::vector<ComparedScores>& boards);
 
 /// Compares the result of simulate() with the trivial answer, and with Adam on each board alone and
 /// on the data of all boards. Adam has the same start, batches, number of gradients and settings of
@@ -39,9 +41,9 @@ ComparedScores total(const std::vector<ComparedScores>& boards);
 /// Adam's rate falls as a half cosine from 0.003 or 0.03, whichever gives the lower training loss
 /// on the data of all boards.
 ///
-/// `test` may be null, and must have the run's order of columns and classes. Fails like
+/// `test` must have the run's order of columns and classes. Fails like
 /// train_baseline().
-Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, const Dataset* test,
+Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
                            const Trace& federated, const SimulateOptions& options);
 
 }  // namespace signet

@@ -1,62 +1,35 @@
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <span>
+#include <vector>
 
-#include "core/data/dataset.hpp"
+#include "coordinator/round/holdout_result.hpp"
 #include "core/job/job.hpp"
-#include "core/model/network.hpp"
+#include "core/predict/quality.hpp"
 #include "simulation/boards.hpp"
-#include "simulation/trace.hpp"
 
 namespace signet {
 
-/// The result of a model on some samples, as sums. Figures are none without samples.
-struct SampleScore {
-  LossKind kind = LossKind::SoftmaxCrossEntropy;
-  std::uint64_t samples = 0, correct = 0;
-  double loss_sum = 0;
-  double error_sum = 0;  ///< of each sample's mean absolute error, in the units of the targets
-
-  void add(const SampleScore& other);
-  std::optional<double> accuracy() const;  ///< only of a classifier
-  std::optional<double> loss() const;
-  std::optional<double> mean_error() const;  ///< only of a regression
-};
-
-/// Samples with the normalisation that a model expects of them.
-struct ScoredSamples {
-  const Dataset& data;
-  std::span<const std::uint32_t> indices;
-  const Normalisation& normalisation;
-};
-
-/// Scores the models of one job. Not thread-safe.
-class Scorer {
+/// Results of models that were not trained by votes, or that no agent has evaluated. They are
+/// measured as agents measure, and combined as a coordinator combines.
+class HeldOutScorer {
  public:
-  /// job.model must be valid.
-  explicit Scorer(const Job& job);
+  /// job.model must be valid. Both must outlive this object.
+  HeldOutScorer(const Job& job, const ReadyFleet& fleet) : job_(job), fleet_(fleet) {}
 
-  SampleScore score(std::span<const float> parameters, const ScoredSamples& samples);
-  /// Scores each board's own model on its held-out samples, and adds the scores.
-  SampleScore score_held_out(const FinalModel& model, const ReadyFleet& fleet);
-  /// `test` must have the order of the model's columns and classes.
-  SampleScore score_test(const FinalModel& model, const Dataset& test);
+  /// Adds the result of a model on the held-out samples of a board, if it has any. The model
+  /// expects its inputs with `normalisation`.
+  void add(std::size_t board, std::span<const float> parameters,
+           const Normalisation& normalisation);
 
-  /// Scores the best answer without a model: the most frequent class among the samples, the answer
-  /// of trivial_regression(), or the mean of the normalisation as a reconstruction.
-  SampleScore score_trivial(const ScoredSamples& samples);
-  SampleScore score_trivial_test(const Dataset& test, const Normalisation& run);
+  const BoardHoldouts& boards() const { return boards_; }
+  /// Of all boards, without warnings; empty if none has a result.
+  Quality quality() const;
 
  private:
-  Normalisation test_normalisation(const Dataset& test, const Normalisation& run) const;
-  template <typename Visit>
-  void for_each_batch(const ScoredSamples& samples, Visit visit);
-
   const Job& job_;
-  Network network_;
-  Batch batch_;
+  const ReadyFleet& fleet_;
+  BoardHoldouts boards_;
 };
 
 }  // namespace signet

@@ -8,7 +8,6 @@
 
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
-#include "core/model/accuracy.hpp"
 #include "simulation/simulation.hpp"
 
 namespace signet {
@@ -39,10 +38,7 @@ std::optional<std::size_t> batch_of(std::string_view text) {
 class Tracer final : public FleetObserver {
  public:
   Tracer(const SimulateOptions& options, const Job& job)
-      : progress_(options.progress),
-        warn_(options.warn),
-        has_accuracy_(has_accuracy(job.model.loss)),
-        has_loss_(!job.privacy.enabled()) {}
+      : progress_(options.progress), warn_(options.warn), has_loss_(!job.privacy.enabled()) {}
 
   void noted(const Note& note) override {
     if (warn_ && note.level == NoteLevel::Warning) warn_(note.text);
@@ -58,29 +54,17 @@ class Tracer final : public FleetObserver {
     trace_.rows.push_back(row);
   }
 
-  void judged(RoundId next_round, const Judgement& judgement) override {
-    if (trace_.rows.empty() || trace_.rows.back().round + 1 != next_round.value) return;
-    if (has_accuracy_) trace_.rows.back().test_accuracy = judgement.accuracy();
-    trace_.rows.back().test_loss = judgement.loss();
-  }
-
-  void judged(const BoardsJudged& by_boards) override {
-    if (has_accuracy_) trace_.test_accuracy = by_boards.accuracy;
-    trace_.test_loss = by_boards.loss;
-    for (TraceRow& row : trace_.rows) {
-      if (row.round + 1 != by_boards.next_round.value) continue;
-      row.test_accuracy = trace_.test_accuracy;
-      row.test_loss = trace_.test_loss;
-    }
+  // Without faults, there is a row for each round.
+  void evaluated(const Evaluated& evaluation) override {
+    const auto after = static_cast<std::size_t>(evaluation.next_round.value);
+    if (after > 0 && after <= trace_.rows.size()) trace_.rows[after - 1].test = evaluation.score;
   }
 
   Trace take(const FleetResult& result, std::size_t agents) {
     tell();
     finish(trace_);
-    if (!result.judgements.empty()) {
-      if (has_accuracy_) trace_.test_accuracy = result.judgements.back().accuracy();
-      trace_.test_loss = result.judgements.back().loss();
-    }
+    trace_.quality = result.quality;
+    trace_.best = result.best;
     const bool finite =
         std::ranges::all_of(result.parameters, [](float value) { return std::isfinite(value); });
     trace_.diverged = (has_loss_ && trace_.diverged) || result.summary->diverged || !finite;
@@ -106,7 +90,6 @@ class Tracer final : public FleetObserver {
 
   const std::function<void(const TraceRow&)>& progress_;
   const std::function<void(const std::string&)>& warn_;
-  bool has_accuracy_;
   bool has_loss_;  // boards of a private job send none
   Trace trace_;
   std::size_t told_ = 0;

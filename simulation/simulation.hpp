@@ -13,6 +13,7 @@
 #include "agent/session/agent_session.hpp"
 #include "agent/trainer/learner.hpp"
 #include "coordinator/model/evaluator.hpp"
+#include "coordinator/results/run_results.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/time.hpp"
 #include "core/data/dataset.hpp"
@@ -33,10 +34,8 @@ class FleetObserver {
   virtual ~FleetObserver() = default;
   /// A round was closed, saved and published.
   virtual void reported(const RoundReport& report) = 0;
-  /// The parameters x_k with k = `next_round` were evaluated.
-  virtual void judged(RoundId next_round, const Judgement& judgement) = 0;
-  /// Agents have evaluated parameters on held-out samples. This replaces test data.
-  virtual void judged(const BoardsJudged& /*by_boards*/) {}
+  /// An evaluation on the test data, or else by agents, was saved.
+  virtual void evaluated(const Evaluated& evaluation) = 0;
   /// The coordinator writes a line to its log.
   virtual void noted(const Note& /*note*/) {}
 };
@@ -90,7 +89,9 @@ struct FleetResult {
   Duration finished_at{};           ///< time of the coordinator
   std::uint64_t resyncs = 0;        ///< replicas that detected a difference
   std::vector<RoundReport> reports;
-  std::vector<Judgement> judgements;        ///< evaluations on the test data
+  std::vector<Evaluated> evaluations;       ///< as they were saved
+  Quality quality;                          ///< of the final model
+  std::optional<ExportedModel> best;        ///< an earlier model with a better result
   std::vector<BoardsJudged> by_boards;      ///< evaluations by agents
   std::vector<float> parameters;            ///< of the coordinator at the end of the run
   std::optional<std::uint64_t> carry_from;  ///< the first round of votes with a carry
@@ -186,8 +187,15 @@ class Simulation {
   bool perform_one(Publish& publish);
   bool perform_one(const SaveRound& round);
   bool save_by(const std::function<Status()>& call);
-  void finish(const FinishRun& action);
-  void judge(RoundId next_round, std::span<const float> parameters);
+
+  // Its results (simulation_results.cpp):
+  Status recover_results_of_run();
+  bool advance_results();  // false if the coordinator crashed
+  bool perform_result(const ResultAction& action);
+  void write_model(ExportedModel model);
+  std::optional<KeptModel> best_written() const;
+  void check_saved(const ResultAction& action);
+  void finish();
 
   // Agents (fleet_agents.cpp):
   void start_agent(std::size_t index);
@@ -234,6 +242,11 @@ class Simulation {
   bool disk_is_full_ = false, power_was_cut_ = false;
   std::unique_ptr<Store> store_;
   std::unique_ptr<RoundMachine> machine_;
+  std::optional<RunResults> results_;
+  std::optional<RunSummary> summary_;  // of this process of the coordinator
+  // The model files, which outlive the coordinator:
+  std::optional<ExportedModel> last_model_, best_model_;
+  bool write_failed_ = false;  // the best model may be missing since
   std::vector<std::unique_ptr<Node>> nodes_;
   std::size_t present_ = 0;   // running agents that were not told about the end
   std::vector<Later> queue_;  // a heap

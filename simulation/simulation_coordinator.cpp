@@ -71,6 +71,11 @@ bool Simulation::recover_coordinator() {
     return false;
   }
   machine_ = std::move(*machine);
+  if (const Status recovered = recover_results_of_run(); !recovered) {
+    violation("the results cannot be read: " + recovered.error().message);
+    machine_.reset();
+    return false;
+  }
   trace("coordinator starts at round " + std::to_string(machine_->replica().next_round().value));
   referee_->restarted(machine_->replica(), std::exchange(power_was_cut_, false));
   return true;
@@ -90,6 +95,8 @@ void Simulation::crash_coordinator() {
 }
 
 void Simulation::restart_coordinator_later() {
+  results_.reset();
+  summary_.reset();
   machine_.reset();
   store_.reset();
   evaluated_.reset();
@@ -111,7 +118,6 @@ void Simulation::stop_coordinator() {
   CoordinatorActions actions;
   machine_->step(local(*coordinator_), StopRequested{}, actions);
   perform(std::move(actions));
-  if (machine_) restart_coordinator_later();
 }
 
 // --- events ---------------------------------------------------------------------------------
@@ -185,7 +191,12 @@ void Simulation::perform(CoordinatorActions actions) {
   for (auto& action : actions) {
     if (strikes(FaultKind::CoordinatorCrash, kCoordinator)) return crash_coordinator();
     if (!perform_one(action)) return crash_coordinator();
+    results_->follow(local(*coordinator_), action);
   }
+  if (!advance_results()) return crash_coordinator();
+  if (!results_->over() || result_.summary) return;
+  // Somebody starts a stopped coordinator again.
+  results_->ending().how == StoredEnding::How::Stopped ? restart_coordinator_later() : finish();
 }
 
 bool Simulation::perform_one(CoordinatorAction& action) {
@@ -205,20 +216,12 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     if (!save_by([&] { return save(*store_, *snapshot); })) return false;
     referee_->snapshot_saved(snapshot->next_round);
     trace("coordinator saved a snapshot");
-  } else if (const auto* evaluate = std::get_if<Evaluate>(&action)) {
-    evaluated_ = Evaluated{evaluate->snapshot->next_round};
-    judge(evaluate->snapshot->next_round, evaluate->snapshot->parameters);
-    if (evaluator_) {
-      evaluated_->accuracy = result_.judgements.back().accuracy();
-      evaluated_->loss = result_.judgements.back().loss();
-    }
   } else if (const auto* holdout = std::get_if<SaveHoldout>(&action)) {
     return save_by([&] { return save(*store_, *holdout); });
   } else if (const auto* tensors = std::get_if<SaveTensors>(&action)) {
     return save_by([&] { return save(*store_, *tensors); });
   } else if (const auto* judged = std::get_if<BoardsJudged>(&action)) {
     result_.by_boards.push_back(*judged);
-    if (!evaluator_ && options_.observer != nullptr) options_.observer->judged(*judged);
   } else if (const auto* report = std::get_if<Report>(&action)) {
     result_.reports.push_back(report->report);
     check_presence(report->report);
@@ -227,7 +230,7 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     if (options_.trace) trace("coordinator: " + note->text);
     if (options_.observer != nullptr) options_.observer->noted(*note);
   } else if (const auto* over = std::get_if<FinishRun>(&action)) {
-    if (!over->summary.stopped) finish(*over);
+    summary_ = over->summary;
   }
   return true;
 }
@@ -296,23 +299,6 @@ bool Simulation::save_by(const std::function<Status()>& call) {
     violation("store: " + saved.error().message);
   referee_->not_saved();
   return false;
-}
-
-void Simulation::finish(const FinishRun& action) {
-  const Replica& last = machine_->replica();
-  result_.summary = action.summary;
-  result_.finished_at = now_ - Instant{};
-  result_.parameters.assign(last.parameters().begin(), last.parameters().end());
-  if (machine_->begun()) result_.normalisation = machine_->normalisation();
-  result_.tensors = machine_->merger().tensors();
-  judge(last.next_round(), result_.parameters);
-}
-
-void Simulation::judge(RoundId next_round, std::span<const float> parameters) {
-  if (!evaluator_) return;
-  result_.judgements.push_back(evaluator_->judge(parameters, machine_->normalisation()));
-  if (options_.observer != nullptr)
-    options_.observer->judged(next_round, result_.judgements.back());
 }
 
 }  // namespace signet

@@ -6,8 +6,10 @@
 #include <span>
 #include <vector>
 
+#include "coordinator/results/exported_model.hpp"
 #include "core/data/summary.hpp"
 #include "core/model/external_tensors.hpp"
+#include "core/predict/quality.hpp"
 
 namespace signet {
 
@@ -17,7 +19,7 @@ struct TraceRow {
   double rate = 0;          ///< eta of this round
   double train_loss = 0;    ///< mean over the agents, at the parameters before the step
   double margin = 0;        ///< mean vote margin in [0, 1]; 0 for methods without votes
-  std::optional<double> test_accuracy, test_loss;  ///< after the step, if it was evaluated
+  ModelScore test;          ///< after the step, if it was evaluated
 };
 
 /// The model at the end of a simulation.
@@ -39,7 +41,7 @@ struct FinalModel {
 /// Results of a simulation, equal for sign voting and the baselines.
 struct Trace {
   std::vector<TraceRow> rows;
-  std::optional<double> test_accuracy, test_loss;  ///< final; on test data, else held-out ones
+  Quality quality;  ///< of the final model, on test data or else held-out samples
   /// Mean training loss of the last twentieth of the rounds, but at least one.
   double train_loss = 0;
   /// A loss or parameter is not finite, or train_loss is above that of the first round.
@@ -53,6 +55,9 @@ struct Trace {
   std::uint64_t samples = 0;                ///< gradients of single samples, summed over all agents
   std::uint64_t batches_per_round = 1;      ///< of each agent
   FinalModel model;
+  /// An earlier model with a better result. Only of votes, which write models as a coordinator
+  /// does.
+  std::optional<ExportedModel> best;
 };
 
 /// Computes the members that follow from the rows: rounds, train_loss, and diverged if a loss shows

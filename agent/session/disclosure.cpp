@@ -89,6 +89,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::TrainerKilledTooOften, "the trainer failed # times in a row, with signal #"},
     {Cause::OtherColumns, ""},
     {Cause::WrongHeaderLength, ""},
+    {Cause::Diverged, ""},
 });
 
 constexpr bool has_row_for_each_cause() {

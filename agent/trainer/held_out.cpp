@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/data/error_counts.hpp"
+#include "core/data/trivial_answer.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
@@ -42,6 +43,10 @@ std::vector<std::uint32_t> count_errors(Network& network, std::span<const float>
   return counts;
 }
 
+double infinite_if_nan(double value) {
+  return std::isnan(value) ? std::numeric_limits<double>::infinity() : value;
+}
+
 }  // namespace
 
 void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& held) {
@@ -58,7 +63,7 @@ void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& he
 
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
-                             LossKind loss, Workspace& space) {
+                             LossKind loss, GradientSpace& space) {
   const std::vector<std::size_t> indices(held.begin(), held.end());
   data.gather(indices, normalisation, space.batch);
   const BatchView batch = space.batch.view();
@@ -67,14 +72,20 @@ HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset&
   HoldoutSums sums;
   sums.samples = judged.samples;
   sums.correct = judged.correct;
-  sums.loss_sum =
-      std::isnan(judged.loss_sum) ? std::numeric_limits<double>::infinity() : judged.loss_sum;
+  sums.loss_sum = infinite_if_nan(judged.loss_sum);
+  if (loss == LossKind::MeanSquaredError) sums.error_sum = infinite_if_nan(judged.error_sum);
   if (loss == LossKind::Reconstruction)
     sums.error_counts = count_errors(space.network, parameters, batch);
   if (found.empty()) return sums;
   sums.count_classes(space.network.outputs_count());
   for (std::size_t i = 0; i < found.size(); ++i) sums.count(batch.labels[i], found[i]);
   return sums;
+}
+
+ModelScore measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
+                           const Normalisation& normalisation, LossKind loss) {
+  if (loss == LossKind::Reconstruction) return trivial_reconstruction(data, normalisation, held);
+  return trivial_regression(data, held).value_or(TrivialRegression()).score;
 }
 
 }  // namespace signet

@@ -29,6 +29,10 @@ class ReportedSamples {
 /// Errors: as Network::judge() and Dataset::gather().
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
-                             LossKind loss, Workspace& space);
+                             LossKind loss, GradientSpace& space);
+
+/// HoldoutSums::trivial for all samples that a board reports on.
+ModelScore measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
+                           const Normalisation& normalisation, LossKind loss);
 
 }  // namespace signet

@@ -77,7 +77,7 @@ std::string shown(const std::optional<double>& value, const char* format) {
 std::string table_of(const std::vector<RoundRow>& rows) {
   std::string text;
   for (const RoundRow& r : rows) {
-    const auto accuracy = r.test_accuracy ? std::optional(100 * *r.test_accuracy) : std::nullopt;
+    const auto accuracy = r.test.accuracy ? std::optional(100 * *r.test.accuracy) : std::nullopt;
     text += fmt::format("{:>8}  {:>8.2e}  {:>9}  {:>8}  {:>6}  {:>9}  {:>7}  {:>9.1f} s\n", r.round,
                         r.rate, shown(r.train_loss, "{:.4f}"), shown(accuracy, "{:.2f} %"),
                         r.voters, r.abstained, r.refused, r.training_s);

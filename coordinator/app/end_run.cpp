@@ -1,6 +1,5 @@
-// The end of a run: model, report, and the saved outcome.
+// The report at the end of a run.
 #include <cstdio>
-#include <filesystem>
 #include <string>
 
 #include "coordinator/app/run.hpp"
@@ -37,19 +36,6 @@ FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon, const Tr
   return report;
 }
 
-void save_ending(Run& run, const FinalReport& report) {
-  const RunSummary& summary = report.summary;
-  const auto how = summary.diverged  ? StoredEnding::How::Failed
-                   : summary.stopped ? StoredEnding::How::Stopped
-                                     : StoredEnding::How::Done;
-  const auto before = run.store->ending();
-  std::string model;
-  if (!report.model_path.empty()) model = std::filesystem::absolute(report.model_path);
-  if (model.empty() && before && *before) model = (*before)->model;
-  if (auto saved = run.store->save_ending({how, summary.why, summary.next_round, model}); !saved)
-    log_warning("the final status of the run was not saved: {}", saved.error().message);
-}
-
 /// The report of another run is renamed instead of overwritten. One of this run stays unless the
 /// new one `has_news`.
 Status write_report(const std::string& given, const FinalReport& report, bool has_news) {
@@ -66,34 +52,23 @@ Status write_report(const std::string& given, const FinalReport& report, bool ha
 
 }  // namespace
 
-ExitCode report_end(Run& run, CoordinatorDaemon& daemon, const Traffic& traffic, ExitCode code) {
+ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic,
+                    ExitCode code) {
+  const RunResults& results = daemon.results();
   FinalReport report = figures_of(run, daemon, traffic);
-  const auto judged = daemon.judge_final();
-  if (judged) {
-    report.test_accuracy = judged->accuracy;
-    report.test_loss = judged->loss;
-    report.holdout_boards = judged->boards;
-  }
-  report.quality = daemon.final_quality();
-  return_freed_memory();
-  // Before the first round, the parameters are random and not worth exporting.
-  if (report.rounds > 0) {
-    const Status written = daemon.write_final_model(judged);
-    if (written) report.model_path = export_path(run.config, run.job);
-    if (!written) log_error("the model was not written: {}", written.error().message);
-    if (!written && code == ExitCode::Done) code = ExitCode::Other;
-  }
-  if (const auto best = daemon.best_model();
-      best && (report.model_path.empty() || best->path != daemon.model_path()))
-    report.best = {best->path, best->round(), best->score().accuracy, best->score().loss};
-  daemon.save_results();
-  save_ending(run, report);
+  if (results.ending().how != StoredEnding::How::Open) report.summary.why = results.ending().why;
+  report.quality = results.current_quality();
+  report.best = results.better_model();
+  if (results.write_error())
+    log_error("the model was not written: {}", results.write_error()->message);
+  else if (report.rounds > 0 && results.ending().how != StoredEnding::How::Open)
+    report.model_path = export_path(run.config, run.job);
   if (const auto memory = resident_memory()) report.memory_peak_bytes = memory->peak;
   std::fputs(report_table(report).c_str(), stdout);
   std::fflush(stdout);
   if (run.options.json_file)
-    if (auto written =
-            write_report(*run.options.json_file, report, judged || !daemon.repeats_end());
+    if (auto written = write_report(*run.options.json_file, report,
+                                    results.has_evaluated() || !results.repeats_end());
         !written)
       return fail({ExitCode::Other, written.error()});
   return report.summary.different > 0 ? ExitCode::Other : code;

@@ -64,8 +64,7 @@ Status remember_rounds(Store& store, PageFeed& feed) {
   if (!remembered) return remembered;
   const auto evaluations = store.evaluations();
   if (!evaluations) return evaluations.error();
-  for (const StoredEvaluation& one : *evaluations)
-    feed.remember(PageEvaluation{one.next_round.value, one.test_accuracy, one.test_loss});
+  for (const Evaluated& one : *evaluations) feed.remember(one);
   return {};
 }
 

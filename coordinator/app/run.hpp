@@ -61,8 +61,8 @@ std::optional<Failure> check_saved_run(const Run& run);
 /// Opens the state file, and creates the round machine of a new or saved run. Needs the network.
 std::optional<Failure> open_run(Run& run, std::uint16_t update_port);
 
-/// Evaluates and exports the model, and reports the end of the run. `code` is the result of the
-/// daemon.
-ExitCode report_end(Run& run, CoordinatorDaemon& daemon, const Traffic& traffic, ExitCode code);
+/// Reports the end of the run. `code` is the result of the daemon.
+ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic,
+                    ExitCode code);
 
 }  // namespace signet

@@ -58,7 +58,7 @@ class Server {
   void finish(bool may_continue, const std::string& problem);
 
   void list(RunResult run);
-  void show_saved(std::uint64_t number);
+  void show_saved(std::uint64_t number, bool has_problem = false);
   void show_last_run();
   void forget_deleted_runs();
 
@@ -115,8 +115,8 @@ std::optional<Failure> Server::begin() {
   idle_.emplace(service_.loop_parts());
   show_last_run();
   const auto& last = idle_->last_run();
-  service_.open_mqtt({!last || last->result.accuracy || !last->result.loss,
-                      last && last->result.loss.has_value()});
+  service_.open_mqtt({!last || last->result.score.accuracy || !last->result.score.loss,
+                      last && last->result.score.loss.has_value()});
   log_info("`signet start JOB` begins a run; agents may join at {}",
            service_.transport().agent_endpoint());
   ServiceManager().ready();
@@ -273,7 +273,7 @@ void Server::finish(bool may_continue, const std::string& problem) {
   service_.order_stop(false);
   idle_->set_starting(std::nullopt);
   idle_->set_problem(retries ? problem : "");
-  show_saved(number);
+  show_saved(number, !problem.empty());
   idle_->resume();
   service_.operators().answer_waiting(order_done());
 }
@@ -284,7 +284,7 @@ void Server::list(RunResult run) {
   service_.set_runs(runs_);
 }
 
-void Server::show_saved(std::uint64_t number) {
+void Server::show_saved(std::uint64_t number, bool has_problem) {
   auto saved = folders_.read(number);
   if (!saved) {
     log_warning("{} cannot be read: {}", run_name(number), saved.error().message);
@@ -294,6 +294,11 @@ void Server::show_saved(std::uint64_t number) {
     saved->status.ended = "its files cannot be read";
     saved->result = with_figures({saved->status.id}, saved->status, {});
     saved->result.state = "unreadable";
+  }
+  // The state file could not record that this coordinator has closed the run.
+  if (has_problem && saved->status.state == "killed") {
+    saved->status.state = saved->result.state = "stopped";
+    saved->status.ended = saved->result.ended = "the run cannot continue";
   }
   list(saved->result);
   idle_->set_last_run(std::move(*saved));

@@ -6,8 +6,9 @@
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "coordinator/daemon/daemon.hpp"
+#include "coordinator/results/result_store.hpp"
 #include "coordinator/runs/saved_runs.hpp"
-#include "core/job/job_card.hpp"
+#include "core/model/accuracy.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"
@@ -29,15 +30,6 @@ void warn_of_plain_network(const CoordinatorConfig& config) {
 CoordinatorConfig with_state(CoordinatorConfig config, std::string state) {
   config.state = std::move(state);
   return config;
-}
-
-ModelFile model_file_of(const Run& run) {
-  ModelCard card = model_card(run.job);
-  card.scales_on_boards = run.job.normalise == Normalise::Board;
-  card.shared_layers_only = has_local_layers(run.job.model) || card.scales_on_boards;
-  return {std::filesystem::absolute(export_path(run.config, run.job)),
-          {run.machine->status(steady_now()).run, std::move(card), exports_onnx(run.config),
-           privacy_plan(run.job)}};
 }
 
 }  // namespace
@@ -146,14 +138,23 @@ Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready)
   if (page_) page_->show_rounds(*run.store);
   open_mqtt({has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
   ProgressDisplay progress(options_.progress);
-  const ModelFile model_file = model_file_of(run);
+  auto saved = recover_results(*run.store);
+  if (!saved) return {fail({ExitCode::State, saved.error()}), false, saved.error().message};
+  if (saved->ending && !exists(saved->ending->model)) saved->ending->model.clear();
+  const ModelFile model_file(std::filesystem::absolute(export_path(run.config, run.job)), run.job,
+                             run.machine->status(steady_now()).run, exports_onnx(run.config));
   CoordinatorDaemon daemon(
-      run.job, {loop_parts(), *run.machine, *run.store, progress, model_file, budget_, disk_writes_,
-                std::move(run.evaluator), id_of_run(state_path(run.config, run.job))});
+      run.job,
+      {loop_parts(), *run.machine, *run.store, progress, model_file, budget_, disk_writes_,
+       std::move(run.evaluator), id_of_run(state_path(run.config, run.job))},
+      *std::move(saved));
   on_ready();
   const ExitCode code = daemon.run();
   if (!daemon.summary()) return {code, false, daemon.problem()};
-  return {report_end(run, daemon, transport_->traffic(), code), !daemon.summary()->stopped};
+  const StoredEnding::How how = daemon.results().ending().how;
+  const bool over = code != ExitCode::State &&
+                    (how == StoredEnding::How::Done || how == StoredEnding::How::Failed);
+  return {report_end(run, daemon, transport_->traffic(), code), over, daemon.problem()};
 }
 
 void Service::close(bool over) {

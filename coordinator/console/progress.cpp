@@ -31,6 +31,10 @@ std::string human_loss(double loss) {
                                                    : fmt::format("{:.2e}", loss);
 }
 
+std::string human_error(double error) {
+  return error >= 1e3 && error < 1e9 ? fmt::format("{:.0f}", error) : fmt::format("{:.4g}", error);
+}
+
 std::string human_time(double seconds) {
   const auto total = static_cast<long long>(std::llround(std::max(0.0, seconds)));
   const auto hours = total / 3600, minutes = total / 60 % 60, rest = total % 60;
@@ -51,9 +55,10 @@ std::string progress_line(const ProgressFigures& f, std::optional<double> second
   };
   const auto judged = [&f] {
     if (f.has_accuracy)
-      return f.test_accuracy ? fmt::format("acc {:.1f} %", 100 * *f.test_accuracy)
+      return f.test.accuracy ? fmt::format("acc {:.1f} %", 100 * *f.test.accuracy)
                              : std::string("acc -");
-    return "test loss " + (f.test_loss ? human_loss(*f.test_loss) : std::string("-"));
+    if (f.test.mean_error) return "error " + human_error(*f.test.mean_error);
+    return "test loss " + (f.test.loss ? human_loss(*f.test.loss) : std::string("-"));
   };
   const auto train_loss = [&r] {
     if (std::isnan(r.train_loss)) return std::string("-");

@@ -15,15 +15,14 @@ namespace signet {
 /// State of the training for the progress line.
 struct ProgressFigures {
   RoundReport report;
-  std::optional<double> test_accuracy;
+  ModelScore test;  ///< of the last evaluation
   std::size_t agents_wanted = 0;
   std::optional<Traffic> traffic;  ///< of the coordinator; none: not shown
-  std::optional<double> test_loss = {};
-  bool has_accuracy = true;  ///< otherwise the test loss is shown
+  bool has_accuracy = true;        ///< otherwise the test error or loss is shown
 };
 
 /// Such as "round 412/705 acc 87.1 % loss 0.312 rate 3.1e-04 agents 4/4 up 29.3 MB down ...".
-/// Without an accuracy, "test loss 0.0123" replaces it.
+/// Without an accuracy, "error 0.28" or "test loss 0.0123" replaces it.
 std::string progress_line(const ProgressFigures& figures, std::optional<double> seconds_left);
 
 /// Shortens the line to `columns` by omitting traffic, rate and loss in this order as necessary.
@@ -34,6 +33,8 @@ std::string fit_line(std::string line, std::size_t columns);
 std::string human_bytes(double bytes);
 /// A loss such as "0.0123" or "4.5e-11".
 std::string human_loss(double loss);
+/// An error in the unit of a target, with four digits: "0.28" or "46920".
+std::string human_error(double error);
 /// "0:41", "1:02:03".
 std::string human_time(double seconds);
 /// A line of the final table.

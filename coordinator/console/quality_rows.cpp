@@ -1,29 +1,37 @@
 #include "coordinator/console/quality_rows.hpp"
 
+#include <cmath>
 #include <sstream>
 
 #include <fmt/format.h>
 
 #include "coordinator/console/progress.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace quality_rows_detail {
 
-/// The accuracy if there is one, else the loss; no row without both.
-std::string result_row(const char* label, const std::optional<double>& accuracy,
-                       const std::optional<double>& loss, const std::string& about) {
-  if (!accuracy && !loss) return "";
-  const std::string result =
-      accuracy ? fmt::format("{:.2f} %", 100 * *accuracy) : "loss " + human_loss(loss.value_or(0));
-  return table_row(label, result + (about.empty() ? "" : "  (" + about + ")"));
+/// No row for an empty score.
+std::string score_row(const char* label, const ModelScore& score, const Quality& q,
+                      const std::string& about) {
+  if (!score.loss && !score.accuracy) return "";
+  return table_row(label,
+                   score_text(score, q.targets) + (about.empty() ? "" : "  (" + about + ")"));
+}
+
+/// The best model of a regression is the one with the lowest RMS error, so that is shown as well.
+std::string with_rms(const ModelScore& score, const Quality& q) {
+  const std::string text = score_text(score, q.targets);
+  if (!score.mean_error || !score.loss) return text;
+  return text + ", RMS " + human_error(std::sqrt(*score.loss));
 }
 
 std::string rare_row(const RareClass& rare) {
   return table_row(
       "rare class",
-      fmt::format("'{}': recall {:.1f} %{}  ({} sample{})", rare.name, 100 * rare.recall,
+      fmt::format("'{}': recall {:.1f} %{}  ({})", rare.name, 100 * rare.recall,
                   rare.precision ? fmt::format(", precision {:.1f} %", 100 * *rare.precision) : "",
-                  rare.samples, rare.samples == 1 ? "" : "s"));
+                  counted(rare.samples, "sample")));
 }
 
 /// Breaks `text` between words, so that the table fits into 100 columns.
@@ -42,9 +50,34 @@ std::string wrapped_rows(std::string label, const std::string& text) {
 
 }  // namespace quality_rows_detail
 
+std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets) {
+  if (score.accuracy) return fmt::format("{:.2f} %", 100 * *score.accuracy);
+  if (score.mean_error) return human_error(*score.mean_error);
+  if (!score.loss) return "-";
+  return targets.empty() ? human_loss(*score.loss) : "RMS " + human_error(std::sqrt(*score.loss));
+}
+
+std::string score_text(const ModelScore& score, const std::vector<std::string>& targets) {
+  const std::string unit = targets.size() == 1 ? " " + targets.front() : "";
+  if (score.mean_error) return "mean error " + human_error(*score.mean_error) + unit;
+  if (score.accuracy || !score.loss) return score_figure(score, targets);
+  if (targets.empty()) return "loss " + human_loss(*score.loss);
+  return "RMS error " + human_error(std::sqrt(*score.loss)) + unit;
+}
+
+std::string result_row(const Quality& q, const std::string& note) {
+  std::string about =
+      q.boards == 0 ? "" : "on the held-out samples of " + counted(q.boards, "board");
+  if (!note.empty()) about += (about.empty() ? "" : ", ") + note;
+  if (!about.empty()) about = "  (" + about + ")";
+  if (!q.score.accuracy && !q.targets.empty())
+    return table_row("test result", quality_rows_detail::with_rms(q.score, q) + about);
+  return table_row(q.score.accuracy ? "test accuracy" : "test loss",
+                   score_figure(q.score, q.targets) + about);
+}
+
 std::string trivial_row(const Quality& q) {
-  return quality_rows_detail::result_row("trivial answer", q.trivial_accuracy, q.trivial_loss,
-                                         q.trivial);
+  return quality_rows_detail::score_row("trivial answer", q.trivial, q, q.trivial_answer);
 }
 
 std::string warning_rows(const Quality& q) {
@@ -55,12 +88,18 @@ std::string warning_rows(const Quality& q) {
 }
 
 std::string quality_rows(const Quality& q) {
-  using quality_rows_detail::result_row;
-  std::string rows = trivial_row(q) +
-                     result_row("starting model", q.start_accuracy, q.start_loss, "") +
-                     result_row("worst board", q.worst_accuracy, q.worst_loss, q.worst_board);
+  using quality_rows_detail::score_row;
+  std::string rows = trivial_row(q) + score_row("starting model", q.start, q, "") +
+                     score_row("worst board", q.worst, q, q.worst_board);
   for (const RareClass& rare : q.rare_classes) rows += quality_rows_detail::rare_row(rare);
   return rows + warning_rows(q);
+}
+
+std::string best_row(const std::optional<KeptModel>& best, const Quality& q) {
+  if (!best) return "";
+  const std::string after = best->round == 0 ? "" : " after " + counted(best->round, "round");
+  return table_row("best model", best->path + "  (" +
+                                     quality_rows_detail::with_rms(best->score, q) + after + ")");
 }
 
 }  // namespace signet

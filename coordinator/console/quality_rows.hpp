@@ -1,15 +1,30 @@
 #pragma once
 
+#include <optional>
 #include <string>
+#include <vector>
 
+#include "coordinator/results/exported_model.hpp"
 #include "core/predict/quality.hpp"
 
 namespace signet {
 
-// Rows of a table, for the figures that are known.
+// Results for people. All tables use these functions, so that they show the same figures.
+
+/// "93.50 %", "mean error 0.28 kw" or "loss 0.0123"; "-" if the score is empty. `targets` are
+/// Quality::targets. Without a mean error, a regression has "RMS error 0.41 kw".
+std::string score_text(const ModelScore& score, const std::vector<std::string>& targets);
+/// Only the figure of that text, for columns.
+std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets);
+
+/// The result and who has measured it; `note` follows. Needs a result.
+std::string result_row(const Quality& quality, const std::string& note = "");
+/// The trivial answer.
 std::string trivial_row(const Quality& quality);
 std::string warning_rows(const Quality& quality);
 /// The trivial answer, the start, the worst board, rare classes and warnings.
 std::string quality_rows(const Quality& quality);
+/// An earlier model that is better than the last one; "" for none. Its round is 0 if unknown.
+std::string best_row(const std::optional<KeptModel>& best, const Quality& quality);
 
 }  // namespace signet

@@ -31,32 +31,16 @@ std::string against_float32(const std::optional<double>& bytes, double float32) 
 }
 
 std::string judged_row(const FinalReport& r) {
+  if (r.quality.score.loss) return result_row(r.quality);
   const std::string none = r.rounds == 0       ? "no round was done"
                            : r.boards_evaluate ? "not known: no board evaluated the last model"
                                                : "no test data";
-  const std::string by = r.holdout_boards == 0
-                             ? ""
-                             : fmt::format("  (on the held-out samples of {} board{})",
-                                           r.holdout_boards, r.holdout_boards == 1 ? "" : "s");
-  // A finished run that is started again has the result of its earlier end.
-  const auto loss = r.test_loss ? r.test_loss : r.quality.loss;
-  const auto accuracy = r.test_accuracy ? r.test_accuracy : r.quality.accuracy;
-  if (!r.has_accuracy) return table_row("test loss", loss ? human_loss(*loss) + by : none);
-  return table_row("test accuracy",
-                   accuracy ? fmt::format("{:.2f} %", 100 * *accuracy) + by : none);
+  return table_row(r.has_accuracy ? "test accuracy" : "test loss", none);
 }
 
 std::string model_text(const FinalReport& r) {
   if (!r.model_path.empty()) return r.model_path;
   return r.rounds > 0 ? "not written" : "none: no round was done";
-}
-
-std::string best_row(const FinalReport& r) {
-  if (!r.best) return "";
-  const std::string result = r.best->accuracy ? fmt::format("{:.2f} %", 100 * *r.best->accuracy)
-                                              : "loss " + human_loss(r.best->loss.value_or(0));
-  return table_row("best model",
-                   fmt::format("{}  ({} after {} rounds)", r.best->path, result, r.best->round));
 }
 
 }  // namespace
@@ -72,13 +56,14 @@ std::string report_table(const FinalReport& r) {
                    against_float32(r.bytes_down_per_agent, r.float32_bytes_per_agent())) +
          table_row("all replicas equal", replicas_equal_text(r)) +
          table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r)) +
-         best_row(r);
+         best_row(r.best, r.quality);
 }
 
 std::string report_json(const FinalReport& r) {
   const nlohmann::ordered_json json{
-      {"test_accuracy", or_null(r.test_accuracy)},
-      {"test_loss", or_null(r.test_loss)},
+      {"test_accuracy", or_null(r.quality.score.accuracy)},
+      {"test_loss", or_null(r.quality.score.loss)},
+      {"test_mean_error", or_null(r.quality.score.mean_error)},
       {"rounds", r.rounds},
       {"seconds", r.summary.elapsed_s},
       {"rounds_per_second", r.rounds_per_second()},
@@ -95,7 +80,7 @@ std::string report_json(const FinalReport& r) {
       {"ended", r.summary.why},
       {"model", r.model_path},
       {"run", r.run},
-      {"holdout_boards", r.holdout_boards},
+      {"holdout_boards", r.quality.boards},
       {"quality", to_json_value(r.quality)},
       {"best_model", r.best ? r.best->path : ""},
   };

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "coordinator/results/exported_model.hpp"
 #include "coordinator/round/events.hpp"
 #include "core/predict/quality.hpp"
 
@@ -20,19 +21,11 @@ struct FinalReport {
   std::uint64_t rounds_since_start = 0;  ///< since this process started
   double seconds_since_start = 0;        ///< duration of rounds_since_start
   bool has_accuracy = true;              ///< otherwise only the loss evaluates the model
-  std::optional<double> test_accuracy, test_loss;
-  std::uint64_t holdout_boards = 0;  ///< that measured both on their own samples; 0: the test data
-  Quality quality;
-  std::string model_path;  ///< empty if no model was written
-  /// An earlier model of the run with a better result than that in `model_path`.
-  struct Best {
-    std::string path;
-    std::uint64_t round = 0;
-    std::optional<double> accuracy, loss;
-  };
-  std::optional<Best> best;
-  bool boards_evaluate = false;         ///< the job has evaluate.holdout
-  std::uint64_t memory_peak_bytes = 0;  ///< physical memory of this process
+  Quality quality;                       ///< of the final model
+  std::string model_path;                ///< empty if no model was written
+  std::optional<KeptModel> best;         ///< see RunResults::better_model()
+  bool boards_evaluate = false;          ///< the job has evaluate.holdout
+  std::uint64_t memory_peak_bytes = 0;   ///< physical memory of this process
   /// Mean time from the arrival of the last vote to the publication of the update: the
   /// coordinator's part of the duration of a round.
   std::optional<double> closing_seconds;

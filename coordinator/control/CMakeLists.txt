@@ -1,8 +1,8 @@
 # Questions and orders of operators.
 add_library(signet_control STATIC answer_agents.cpp answer_saved.cpp answer_status.cpp column_differences.cpp
   envelope.cpp json_fields.cpp
-  orders.cpp protocol.cpp quality_watch.cpp reading.cpp remarks.cpp round_rows.cpp run_orders.cpp run_results.cpp
-  answer_waiting.cpp words.cpp)
+  orders.cpp protocol.cpp reading.cpp remarks.cpp round_rows.cpp run_orders.cpp run_list.cpp
+  answer_waiting.cpp saved_quality.cpp words.cpp)
 add_library(signet::control ALIAS signet_control)
 target_link_libraries(signet_control
   PUBLIC signet::enrolment signet::quality signet::round

@@ -65,7 +65,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
 }
 
 AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundStatus& status,
-                      Instant now) {
+                      Instant now, bool for_saving) {
   AgentAnswer answer;
   answer.name = m.name;
   if (!m.peer.empty()) answer.heard_s = seconds(now - m.last_heard);
@@ -82,14 +82,15 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (m.response_s > 0) answer.response_s = m.response_s;
   if (m.votes > 0) answer.mismatch = m.mismatch;
   answer.weight = m.weight;
-  if (m.judged) {
-    if (machine.model_has_accuracy()) answer.holdout_accuracy = m.judged->accuracy();
-    answer.holdout_loss = m.judged->loss();
+  // The result of an earlier model would be taken for one of the model that the others evaluated.
+  if (m.judged && m.judged->round >= machine.held_out_round()) {
+    answer.holdout = m.judged->score;
     answer.holdout_samples = m.judged->samples;
   }
   if (m.heat_c) answer.heat_c = *m.heat_c;
   if (m.load) answer.load = *m.load;
-  const Conduct conduct = conduct_of(m, machine, status, answer, now);
+  Conduct conduct = conduct_of(m, machine, status, answer, now);
+  if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = to_string(conduct.state);
   answer.remark = remark_on(conduct);
@@ -109,7 +110,7 @@ AgentAnswer absent_agent(const std::string& name) {
 }  // namespace
 
 AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
-                           std::string_view after, Instant now) {
+                           std::string_view after, Instant now, bool for_saving) {
   const RoundStatus status = machine.status(now);
   const auto& members = machine.roster().members();
   NextNames next(after);
@@ -122,7 +123,7 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
     const auto member = members.find(name);
     answer.agents.push_back(member == members.end()
                                 ? absent_agent(name)
-                                : answer_of(member->second, machine, status, now));
+                                : answer_of(member->second, machine, status, now, for_saving));
     if (fleet != nullptr)
       answer.agents.back().key = fleet->names().contains(name) ? "enrolled" : "revoked";
   }

@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
-#include "coordinator/control/quality_watch.hpp"
 #include "coordinator/control/remarks.hpp"
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
+#include "coordinator/control/saved_quality.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
@@ -20,16 +20,6 @@ namespace {
 
 std::optional<double> known(double value) {
   return std::isnan(value) ? std::nullopt : std::optional(value);
-}
-
-const char* word_of(StoredEnding::How how) {
-  switch (how) {
-    case StoredEnding::How::Open: return "killed";
-    case StoredEnding::How::Stopped: return "stopped";
-    case StoredEnding::How::Done: return "done";
-    case StoredEnding::How::Failed: return "failed";
-  }
-  return "?";
 }
 
 /// The saved ending, or one derived from the rounds if a release without endings has continued the
@@ -60,24 +50,38 @@ Status add_last_round(Store& store, StatusAnswer& answer) {
   });
 }
 
-Status add_evaluation(Store& store, LossKind loss, StatusAnswer& answer) {
-  const auto saved = store.blob(Blob::Quality);
+Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
+  const auto bytes = store.blob(Blob::Quality);
+  const auto saved = bytes ? unpack_quality(*bytes) : bytes.error();
   if (!saved) return saved.error();
-  auto quality = read_quality(*saved);
-  if (!quality) return quality.error();
-  answer.quality = std::move(*quality);
   const auto all = store.evaluations();
   if (!all) return all.error();
-  if (all->empty()) return {};
-  const StoredEvaluation& last = all->back();
-  if (has_accuracy(loss)) answer.test_accuracy = known(last.test_accuracy);
-  answer.test_loss = known(last.test_loss);
-  // A coordinator that was killed has not saved that of its last evaluation.
-  if (answer.quality.round != last.next_round.value) answer.quality = {};
+  Quality& quality = answer.quality = saved->quality;
+  // A coordinator that was killed may have saved only the result of its last evaluation.
+  if (!all->empty() && quality.round < all->back().next_round.value) {
+    const auto& [round, score] = all->back();
+    quality = {};
+    quality.round = round.value;
+    if (has_accuracy(job.model.loss)) quality.score.accuracy = score.accuracy;
+    quality.score.loss = known(score.loss.value_or(NAN));
+  }
+  quality.targets = error_units(job.model, job.data);
+  answer.test = quality.score;
+  answer.holdout_share = job.evaluate.holdout;
   return {};
 }
 
 }  // namespace
+
+const char* saved_state(StoredEnding::How how) {
+  switch (how) {
+    case StoredEnding::How::Open: return "killed";
+    case StoredEnding::How::Stopped: return "stopped";
+    case StoredEnding::How::Done: return "done";
+    case StoredEnding::How::Failed: return "failed";
+  }
+  return "?";
+}
 
 Result<SavedResults> saved_results(Store& store) {
   const auto bytes = store.blob(Blob::Results);
@@ -97,7 +101,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.agents_wanted = job->round.agents;
   answer.quorum = job->round.quorum;
   if (auto told = add_last_round(store, answer); !told) return told.error();
-  if (auto told = add_evaluation(store, job->model.loss, answer); !told) return told.error();
+  if (auto told = add_evaluation(store, *job, answer); !told) return told.error();
   if (const auto plan = privacy_plan(*job)) {
     answer.privacy_epsilon = plan->epsilon;
     answer.privacy_delta = plan->delta;
@@ -109,7 +113,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   const auto saved = store.ending();
   if (!saved) return saved.error();
   const StoredEnding ending = ending_of(*saved, answer);
-  answer.state = word_of(ending.how);
+  answer.state = saved_state(ending.how);
   answer.ended = ending.why;
   answer.model = ending.model;
   const auto results = saved_results(store);
@@ -118,8 +122,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   if (ending.how != StoredEnding::How::Open && results->status.round != answer.round) return answer;
   add_saved(*results, answer);
   answer.best_model = results->status.best_model;
-  answer.best_accuracy = results->status.best_accuracy;
-  answer.best_loss = results->status.best_loss;
+  answer.best = results->status.best;
   return answer;
 }
 

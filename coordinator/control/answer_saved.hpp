@@ -3,11 +3,14 @@
 #include <vector>
 
 #include "coordinator/control/answers.hpp"
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/base/result.hpp"
 
 namespace signet {
+
+/// StatusAnswer::state of a run that no coordinator has open.
+const char* saved_state(StoredEnding::How how);
 
 // Answers from a state file while no coordinator runs. They fail with Missing if it contains no
 // run, and like the store.

@@ -96,21 +96,14 @@ std::map<std::string, std::uint64_t> refused_by_reason(
   return by_reason;
 }
 
-void add_worst_board(const RoundMachine& machine, StatusAnswer& answer) {
-  const auto& [name, result] = machine.worst_board();
-  answer.holdout_worst = name;
-  if (machine.model_has_accuracy()) answer.holdout_worst_accuracy = result.accuracy;
-  answer.holdout_worst_loss = result.loss;
-}
-
 void add_holdout(const RoundMachine& machine, StatusAnswer& answer) {
+  answer.holdout_share = machine.job().evaluate.holdout;
   const std::optional<HoldoutResult>& held_out = machine.held_out();
   if (!held_out) return;
-  // A loss without labels has no classes, and no accuracy.
-  if (machine.model_has_accuracy()) answer.holdout_accuracy = held_out->accuracy;
-  answer.holdout_loss = held_out->loss;
+  answer.holdout = held_out->score;
   answer.holdout_boards = held_out->boards;
-  add_worst_board(machine, answer);
+  answer.holdout_worst_board = machine.worst_board().name;
+  answer.holdout_worst = machine.worst_board().score;
   for (std::size_t i = 0; i < held_out->classes.size(); ++i) {
     const HoldoutResult::Class& one = held_out->classes[i];
     ClassAnswer& shown = answer.holdout_classes.emplace_back();
@@ -127,17 +120,14 @@ void add_holdout(const RoundMachine& machine, StatusAnswer& answer) {
   }
 }
 
-}  // namespace
-
-std::vector<ClassAnswer> class_answers(std::span<const ClassCounts> classes,
-                                       std::span<const std::vector<std::uint64_t>> confusion,
-                                       std::span<const std::string> names) {
-  const auto name = [&](std::size_t label) {
-    return label < names.size() ? printable(names[label]) : std::to_string(label);
-  };
-  std::vector<ClassAnswer> answers;
+void add_test_classes(const RoundMachine& machine, const ClassResults& tested,
+                      StatusAnswer& answer) {
+  const auto& [classes, confusion] = tested;
+  if (classes.empty() || classes.size() > kCountedClassesMax) return;
+  answer.confusion = confusion;
+  const auto name = [&](std::size_t label) { return printable(machine.class_name(label)); };
   for (std::size_t label = 0; label < classes.size(); ++label) {
-    ClassAnswer& one = answers.emplace_back();
+    ClassAnswer& one = answer.test_classes.emplace_back();
     one.name = name(label);
     one.samples = classes[label].samples;
     if (one.samples > 0) one.accuracy = classes[label].recall();
@@ -147,8 +137,9 @@ std::vector<ClassAnswer> class_answers(std::span<const ClassCounts> classes,
     if (const auto most = std::ranges::max_element(mistakes); *most > 0)
       one.taken_for = name(static_cast<std::size_t>(most - mistakes.begin()));
   }
-  return answers;
 }
+
+}  // namespace
 
 StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figures, Instant now) {
   const RoundStatus status = machine.status(now);
@@ -167,8 +158,9 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   if (status.phase == RunPhase::Voting) add_open_round(machine, status, now, answer);
   if (status.rate) answer.rate = double{*status.rate};
   answer.train_loss = status.train_loss;
-  answer.test_accuracy = figures.test_accuracy;
-  answer.test_loss = figures.test_loss;
+  answer.test = figures.quality.score;
+  answer.outcome = figures.outcome;
+  answer.problem = figures.problem;
   answer.model = figures.model;
   answer.quality = figures.quality;
   answer.rule = status.rule;
@@ -179,11 +171,9 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.serving = figures.serving;
   answer.differences = figures.differences;
   answer.best_model = figures.best_model;
-  answer.best_accuracy = figures.best_accuracy;
-  answer.best_loss = figures.best_loss;
+  answer.best = figures.best;
   add_holdout(machine, answer);
-  answer.test_classes = figures.test_classes;
-  if (!figures.test_classes.empty()) answer.confusion = figures.test_confusion;
+  add_test_classes(machine, figures.tested, answer);
   answer.loss_ratio = status.loss_ratio;
   answer.refused = refused_by_reason(status.refused, figures.unframed);
   answer.bytes_up = figures.bytes_up;

@@ -45,14 +45,13 @@ struct StatusAnswer {
   std::uint64_t agents_ready = 0;   ///< live agents with loaded data
   // Open round:
   std::uint64_t quorum = 0, votes = 0;
-  std::uint64_t answers = 0;            ///< votes and abstentions
-  std::uint64_t awaited_count = 0;      ///< agents that it waits for
-  std::vector<std::string> awaited;     ///< the first kAwaitedNamesMax of them by name
-  std::optional<double> deadline_s;     ///< in seconds; 0 if it has passed without a quorum
-  std::optional<double> rate;           ///< of the last round
-  std::optional<double> train_loss;     ///< of the last round with votes
-  std::optional<double> test_accuracy;  ///< of the last evaluation; none without an accuracy
-  std::optional<double> test_loss;      ///< of the last evaluation
+  std::uint64_t answers = 0;         ///< votes and abstentions
+  std::uint64_t awaited_count = 0;   ///< agents that it waits for
+  std::vector<std::string> awaited;  ///< the first kAwaitedNamesMax of them by name
+  std::optional<double> deadline_s;  ///< in seconds; 0 if it has passed without a quorum
+  std::optional<double> rate;        ///< of the last round
+  std::optional<double> train_loss;  ///< of the last round with votes
+  ModelScore test;                   ///< of the last evaluation
   /// Ratio between the observed and the expected variance of the agents' mean losses in the last 50
   /// to 100 rounds: near 1 if their data are similar, above 6 if they differ.
   std::optional<double> loss_ratio;
@@ -62,26 +61,27 @@ struct StatusAnswer {
   double training_s = 0;                       ///< training time over all restarts
   double uptime_s = 0;                         ///< of the coordinator
   std::string ended;                           ///< reason; "" while the run continues
-  std::string model;                           ///< path of the exported model; "" if there is none
+  std::string outcome;  ///< in the state "ended", the next state once it is known; else ""
+  std::string model;    ///< path of the exported model; "" if there is none
   /// Last evaluation of the model by boards, on the samples that they hold out:
-  std::optional<double> holdout_accuracy, holdout_loss;
+  ModelScore holdout;
   std::uint64_t holdout_boards = 0;
   std::vector<ClassAnswer> holdout_classes;
-  /// The board with the worst result, and its accuracy, if the loss has one, or its mean loss.
-  std::string holdout_worst;
-  std::optional<double> holdout_worst_accuracy, holdout_worst_loss;
-  Quality quality;       ///< of the last evaluation
-  std::string id;        ///< the run's name in `signet runs`
-  bool serving = false;  ///< the answer is from `signet-coordinator serve`
-  std::string problem;   ///< why `serve` cannot continue its run; usually ""
-  std::string rule;      ///< the voting rule in use, such as "majority"; "": not known yet
+  std::string holdout_worst_board;  ///< the board with the worst result
+  ModelScore holdout_worst;
+  std::optional<double> holdout_share;  ///< evaluate.holdout of the job
+  Quality quality;                      ///< of the last evaluation
+  std::string id;                       ///< the run's name in `signet runs`
+  bool serving = false;                 ///< the answer is from `signet-coordinator serve`
+  std::string problem;                  ///< why the run or its model cannot be saved; usually ""
+  std::string rule;  ///< the voting rule in use, such as "majority"; "": not known yet
   std::vector<ClassAnswer> test_classes;  ///< of the last evaluation on test data
   /// [true class][predicted class], for test_classes if there are any, else for holdout_classes.
   /// Empty with more than kConfusedClassesMax classes.
   std::vector<std::vector<std::uint64_t>> confusion;
   std::vector<ColumnDifference> differences;  ///< the largest first
   std::string best_model;  ///< path of an earlier model with a better result than `model`, or ""
-  std::optional<double> best_accuracy, best_loss;  ///< of best_model
+  ModelScore best;         ///< of best_model
   /// The limits of a private job, and the largest epsilon that a board has spent in this run.
   std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
 };
@@ -109,7 +109,7 @@ struct AgentAnswer {
   std::int64_t weight = 1;  ///< weight of its votes
   std::string remark;       ///< remarks for the operator; usually ""
   /// Its last evaluation of the model, on the samples that it holds out:
-  std::optional<double> holdout_accuracy, holdout_loss;
+  ModelScore holdout;
   std::uint64_t holdout_samples = 0;
   // From its last heartbeat:
   std::optional<double> heat_c;  ///< temperature in degrees Celsius; none: no sensor
@@ -123,7 +123,7 @@ struct AgentAnswer {
 struct BoardResult {
   std::string name;
   std::uint64_t samples = 0, holdout_samples = 0;
-  std::optional<double> accuracy, loss;  ///< on the samples that it holds out
+  ModelScore score;  ///< on the samples that it holds out
   std::string remark;
 };
 

@@ -28,7 +28,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit("deadline_s", a.deadline_s);
   visit("rate", a.rate);
   visit("train_loss", a.train_loss);
-  visit("test_accuracy", a.test_accuracy);
+  visit("test_accuracy", a.test.accuracy);
   visit("loss_ratio", a.loss_ratio);
   visit("refused", a.refused);
   visit("bytes_up", a.bytes_up);
@@ -36,15 +36,15 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit("training_s", a.training_s);
   visit("uptime_s", a.uptime_s);
   visit("ended", a.ended);
-  visit.later("test_loss", a.test_loss);
+  visit.later("test_loss", a.test.loss);
   visit.later("model", a.model);
-  visit.later("holdout_accuracy", a.holdout_accuracy);
-  visit.later("holdout_loss", a.holdout_loss);
+  visit.later("holdout_accuracy", a.holdout.accuracy);
+  visit.later("holdout_loss", a.holdout.loss);
   visit.later("holdout_boards", a.holdout_boards);
   visit.later("holdout_classes", a.holdout_classes);
-  visit.later("holdout_worst", a.holdout_worst);
-  visit.later("holdout_worst_accuracy", a.holdout_worst_accuracy);
-  visit.later("holdout_worst_loss", a.holdout_worst_loss);
+  visit.later("holdout_worst", a.holdout_worst_board);
+  visit.later("holdout_worst_accuracy", a.holdout_worst.accuracy);
+  visit.later("holdout_worst_loss", a.holdout_worst.loss);
   visit.later("quality", a.quality);
   visit.later("id", a.id);
   visit.later("serving", a.serving);
@@ -54,32 +54,45 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("confusion", a.confusion);
   visit.later("differences", a.differences);
   visit.later("best_model", a.best_model);
-  visit.later("best_accuracy", a.best_accuracy);
-  visit.later("best_loss", a.best_loss);
+  visit.later("best_accuracy", a.best.accuracy);
+  visit.later("best_loss", a.best.loss);
   visit.later("privacy_epsilon", a.privacy_epsilon);
   visit.later("privacy_delta", a.privacy_delta);
   visit.later("privacy_spent", a.privacy_spent);
+  visit.later("test_mean_error", a.test.mean_error);
+  visit.later("holdout_mean_error", a.holdout.mean_error);
+  visit.later("holdout_worst_mean_error", a.holdout_worst.mean_error);
+  visit.later("best_mean_error", a.best.mean_error);
+  visit.later("holdout_share", a.holdout_share);
+  visit.later("outcome", a.outcome);
 }
 
 template <typename Answer, typename Visit>
 void each_quality_field(Answer& a, Visit&& visit) {
   // Not "round": scripts search the text of the status for that key.
   visit("evaluated_round", a.round);
-  visit("accuracy", a.accuracy);
-  visit("loss", a.loss);
-  visit("trivial", a.trivial);
-  visit("trivial_accuracy", a.trivial_accuracy);
-  visit("trivial_loss", a.trivial_loss);
+  visit("accuracy", a.score.accuracy);
+  visit("loss", a.score.loss);
+  visit("trivial", a.trivial_answer);
+  visit("trivial_accuracy", a.trivial.accuracy);
+  visit("trivial_loss", a.trivial.loss);
   visit("classes", a.classes);
   visit("mean_recall", a.mean_recall);
   visit("rare_classes", a.rare_classes);
   visit("worst_board", a.worst_board);
-  visit("worst_accuracy", a.worst_accuracy);
-  visit("worst_loss", a.worst_loss);
-  visit("start_accuracy", a.start_accuracy);
-  visit("start_loss", a.start_loss);
+  visit("worst_accuracy", a.worst.accuracy);
+  visit("worst_loss", a.worst.loss);
+  visit("start_accuracy", a.start.accuracy);
+  visit("start_loss", a.start.loss);
   visit("start_train_loss", a.start_train_loss);
   visit("warnings", a.warnings);
+  visit.later("mean_error", a.score.mean_error);
+  visit.later("trivial_mean_error", a.trivial.mean_error);
+  visit.later("worst_mean_error", a.worst.mean_error);
+  visit.later("start_mean_error", a.start.mean_error);
+  visit.later("targets", a.targets);
+  visit.later("evaluated_samples", a.samples);
+  visit.later("evaluated_boards", a.boards);
 }
 
 template <typename Answer, typename Visit>
@@ -125,14 +138,15 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit("wrong_signs", a.wrong_signs);
   visit("weight", a.weight);
   visit("remark", a.remark);
-  visit.later("holdout_accuracy", a.holdout_accuracy);
-  visit.later("holdout_loss", a.holdout_loss);
+  visit.later("holdout_accuracy", a.holdout.accuracy);
+  visit.later("holdout_loss", a.holdout.loss);
   visit.later("holdout_samples", a.holdout_samples);
   visit.later("heat_c", a.heat_c);
   visit.later("load", a.load);
   visit.later("paused", a.paused);
   visit.later("failed", a.failed);
   visit.later("epsilon_spent", a.epsilon_spent);
+  visit.later("holdout_mean_error", a.holdout.mean_error);
 }
 
 template <typename Answer, typename Visit>
@@ -140,9 +154,10 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit("name", a.name);
   visit("samples", a.samples);
   visit("holdout_samples", a.holdout_samples);
-  visit("accuracy", a.accuracy);
-  visit("loss", a.loss);
+  visit("accuracy", a.score.accuracy);
+  visit("loss", a.score.loss);
   visit("remark", a.remark);
+  visit.later("mean_error", a.score.mean_error);
 }
 
 }  // namespace signet

@@ -1,5 +1,7 @@
 #include "coordinator/control/json_fields.hpp"
 
+#include "core/predict/verdict.hpp"
+
 namespace signet {
 
 Json to_json_value(const std::vector<ClassAnswer>& classes) {
@@ -33,6 +35,7 @@ Json to_json_value(const std::vector<BoardResult>& boards) {
 Json to_json_value(const Quality& quality) {
   Json object = Json::object();
   each_quality_field(quality, FieldWriter{object});
+  object["verdict"] = to_string(verdict_of(quality));
   return object;
 }
 

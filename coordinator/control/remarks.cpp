@@ -9,14 +9,21 @@ namespace signet {
 
 namespace {
 
+std::string since(const Conduct& c, double seconds) {
+  return c.quiet_from ? "since round " + std::to_string(*c.quiet_from)
+                      : "for " + time_text(seconds);
+}
+
 std::string absence(const Conduct& c) {
   if (!c.failure.empty()) return "gave up: " + c.failure;
+  if (c.state == AgentState::Lost && c.heard_s && c.quiet_from)
+    return "lost in round " + std::to_string(*c.quiet_from);
   if (c.state == AgentState::Lost)
     return c.heard_s ? "lost " + time_text(*c.heard_s) + " ago"
                      : "has not reconnected since the coordinator started";
   const bool silent =
       c.state != AgentState::Left && c.heard_s && *c.heard_s >= kSilentHeartbeats * c.heartbeat_s;
-  return silent ? "silent for " + time_text(*c.heard_s) : "";
+  return silent ? "silent " + since(c, *c.heard_s) : "";
 }
 
 bool tosses_coins(const FirstVotes::Opinion& opinion) {
@@ -54,7 +61,7 @@ std::string lateness(const Conduct& c) {
   if (c.lateness >= kOftenLate) return "often late";
   const bool hangs = c.state == AgentState::Late && c.answered_s &&
                      *c.answered_s >= kSilentDeadlines * c.deadline_s;
-  return hangs ? "is connected, but has not voted for " + time_text(*c.answered_s) : "";
+  return hangs ? "is connected, but has not voted " + since(c, *c.answered_s) : "";
 }
 
 std::string connection(const Conduct& c) {

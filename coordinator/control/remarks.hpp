@@ -57,7 +57,9 @@ inline constexpr std::uint64_t kFetchedInARow = 5;
 /// Observations about an agent, from which its remarks are derived.
 struct Conduct {
   AgentState state = AgentState::Voting;
-  std::optional<double> heard_s;     ///< seconds since its last message
+  std::optional<double> heard_s;  ///< seconds since its last message
+  /// The first round after its last vote or abstention. If set, remarks name it in place of times.
+  std::optional<std::uint64_t> quiet_from;
   double heartbeat_s = 1;            ///< of the job
   std::optional<double> answered_s;  ///< seconds since its last vote or abstention
   double deadline_s = 2;             ///< duration of a round's deadline

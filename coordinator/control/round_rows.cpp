@@ -17,8 +17,8 @@ void each_round_field(Row& r, Visit&& visit) {
   visit("round", r.round);
   visit("rate", r.rate);
   visit("train_loss", r.train_loss);
-  visit("test_accuracy", r.test_accuracy);
-  visit("test_loss", r.test_loss);
+  visit("test_accuracy", r.test.accuracy);
+  visit("test_loss", r.test.loss);
   visit("voters", r.voters);
   visit("abstained", r.abstained);
   visit("refused", r.refused);

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 
 namespace signet {
@@ -18,8 +19,8 @@ namespace signet {
 struct RoundRow {
   std::uint64_t round = 0;  ///< from 0
   double rate = 0;
-  std::optional<double> train_loss;                ///< none if nobody voted
-  std::optional<double> test_accuracy, test_loss;  ///< after this round, if it was evaluated
+  std::optional<double> train_loss;  ///< none if nobody voted
+  ModelScore test;                   ///< after this round, if it was evaluated
   std::uint64_t voters = 0, abstained = 0, refused = 0;
   double training_s = 0;  ///< at the end of the round, over all restarts
 

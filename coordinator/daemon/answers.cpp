@@ -19,36 +19,34 @@ constexpr Duration kResultsEvery = std::chrono::minutes(1);
 
 RunFigures CoordinatorDaemon::figures(Instant now) const {
   const Traffic traffic = parts_.transport.traffic();
-  const ModelScore best = better_model_ ? better_model_->score() : ModelScore();
-  return {.test_accuracy = accuracy_,
-          .bytes_up = traffic.received,
+  const KeptModel best = results_.better_model().value_or(KeptModel());
+  return {.bytes_up = traffic.received,
           .bytes_down = traffic.sent,
           .unframed = traffic.refused,
           .uptime = now - parts_.started,
-          .test_loss = loss_,
-          .model = model_path_,
           .written = written_,
           .writes_per_day = parts_.budget.per_day(),
-          .quality = quality_.quality(parts_.machine),
+          .quality = results_.quality(),
+          .model = results_.model_path(),
+          .best_model = best.path,
+          .best = best.score,
+          .outcome = results_.over() ? saved_state(results_.ending().how) : "",
+          .problem = problem(),
           .id = parts_.id,
           .serving = parts_.serving,
-          .test_classes = tested_.classes,
-          .test_confusion = tested_.confusion,
-          .differences = differences_,
-          .best_model = better_model_ ? better_model_->path : "",
-          .best_accuracy = best.accuracy,
-          .best_loss = best.loss};
+          .tested = results_.tested_classes(),
+          .differences = differences_};
 }
 
 StatusAnswer CoordinatorDaemon::status(Instant now) const {
   StatusAnswer answer = answer_status(parts_.machine, figures(now), now);
-  add_saved(results_, answer);
+  add_saved(saved_results_, answer);
   return answer;
 }
 
 AgentsAnswer CoordinatorDaemon::agents(std::string_view after, Instant now) const {
   AgentsAnswer answer = answer_agents(parts_.machine, parts_.operators.fleet(), after, now);
-  add_saved(results_, answer.agents);
+  add_saved(saved_results_, answer.agents);
   return answer;
 }
 
@@ -78,35 +76,35 @@ void CoordinatorDaemon::show_page() {
        : parts_.page->show(parts_.machine, fleet, figures(now), now);
 }
 
-void CoordinatorDaemon::find_best_model() {
-  better_model_ = best_model();
-  if (better_model_ && better_model_->path == model_path()) better_model_.reset();
-}
-
-Status CoordinatorDaemon::restore_results() {
+Status CoordinatorDaemon::restore_board_results() {
   auto results = saved_results(parts_.store);
   if (!results) return results.error();
-  results_ = std::move(*results);
-  if (parts_.page != nullptr) parts_.page->remember(results_);
-  find_best_model();
+  saved_results_ = std::move(*results);
+  if (parts_.page != nullptr) parts_.page->remember(saved_results_);
   return {};
 }
 
-void CoordinatorDaemon::save_results() {
+/// After a new evaluation by boards, their saved scores are those of another model.
+void CoordinatorDaemon::forget_board_scores() {
+  if (saved_results_.boards.empty()) return;
+  saved_results_.boards.clear();
+  if (parts_.page != nullptr) parts_.page->remember(saved_results_);
+}
+
+void CoordinatorDaemon::save_board_results() {
   const Instant now = steady_now();
   results_changed_ = false;
-  if (summary_) {
-    find_best_model();
-    show_page();
-  }
   // A finished run that is started again has nothing to add.
-  if (repeats_end() && rounds_ == 0) return;
-  const bool evaluated = loss_.has_value();
-  if (evaluated) next_results_ = now + kResultsEvery;
-  results_ = {
-      rounds_ > 0 || results_.time == 0 ? unix_time() : results_.time, status(now),
-      board_results(all_agents([&](std::string_view after) { return agents(after, now); }))};
-  if (auto done = parts_.store.save_blob(Blob::Results, pack_results(results_)); !done)
+  if (results_.repeats_end() && rounds_ == 0) return;
+  if (results_.has_evaluated()) next_results_ = now + kResultsEvery;
+  std::vector<AgentAnswer> boards = all_agents([&](std::string_view after) {
+    return answer_agents(parts_.machine, parts_.operators.fleet(), after, now, true);
+  });
+  add_saved(saved_results_, boards);
+  const std::int64_t time =
+      rounds_ > 0 || saved_results_.time == 0 ? unix_time() : saved_results_.time;
+  saved_results_ = {time, status(now), board_results(boards)};
+  if (auto done = parts_.store.save_blob(Blob::Results, pack_results(saved_results_)); !done)
     log_warning("the results of the boards were not saved: {}", done.error().message);
 }
 

@@ -7,7 +7,6 @@
 #include "coordinator/store/persistence.hpp"
 #include "core/model/accuracy.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
@@ -16,28 +15,20 @@ namespace {
 
 constexpr Duration kLongestWait = MemoryGuard::kEvery;
 
-ExportQueue exports_of(const Job& job, const CoordinatorDaemon::Parts& parts) {
-  const auto best = parts.model_file.best();
-  return {best ? best->score() : ModelScore(), job.rate.horizon == Horizon::Open,
-          parts.budget.per_day(), steady_now()};
-}
-
 }  // namespace
 
-CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts)
+CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts, RunResults::Saved saved)
     : job_(job),
       parts_(std::move(parts)),
-      exports_(exports_of(job_, parts_)),
+      results_(parts_.machine,
+               {parts_.evaluator.has_value(), parts_.model_file.path(), parts_.budget.per_day(),
+                parts_.model_file.best()},
+               std::move(saved), steady_now()),
       worker_(parts_.waker) {}
 
 ExitCode CoordinatorDaemon::run() {
-  const auto before = parts_.store.ending();
-  if (!before) return saved(before.error()), *failed_;
-  if (*before && exists((*before)->model)) model_path_ = (*before)->model;
-  if (*before && (*before)->how == StoredEnding::How::Done) ended_before_ = (*before)->next_round;
-  if (!saved(parts_.store.save_ending({StoredEnding::How::Open, "", {}, model_path_})))
-    return *failed_;
-  if (!saved(restore_quality()) || !saved(restore_results())) return *failed_;
+  if (saved(restore_board_results())) advance_results();
+  if (failed_) return *failed_;
   service_.ready();
   first_round_ = last_round_ = steady_now();
   guard_.begin();
@@ -64,20 +55,26 @@ ExitCode CoordinatorDaemon::run() {
     if (parts_.machine.deadline() != Instant::min()) {
       parts_.operators.answer_question(*this);
       parts_.operators.enrol_board();
-      if (!failed_ && results_changed_ && steady_now() >= next_results_) save_results();
+      if (!failed_ && results_changed_ && steady_now() >= next_results_) save_board_results();
     }
     if (!summary_ && !failed_) guard_memory();
     if (!summary_ && !failed_) spare_disk();
-    if (!summary_ && !failed_) write_offered_model();
+    if (!summary_ && !failed_) advance_results();
     if (!summary_ && !failed_ && rounds_ == 0)
       parts_.progress.show_waiting(steady_now(), parts_.machine.status_line());
     show_page();
     report_status();
   }
   parts_.progress.clear();
-  if (failed_ == ExitCode::State) write_waiting_model();
+  if (summary_ || failed_ == ExitCode::State) complete_results();
   if (failed_) return *failed_;
-  return summary_->diverged ? ExitCode::TrainingFailed : ExitCode::Done;
+  if (results_.ending().how == StoredEnding::How::Failed) return ExitCode::TrainingFailed;
+  return results_.write_error() ? ExitCode::Other : ExitCode::Done;
+}
+
+std::string CoordinatorDaemon::problem() const {
+  if (!problem_.empty() || !results_.write_error()) return problem_;
+  return "the model was not written: " + results_.write_error()->message;
 }
 
 void CoordinatorDaemon::look_at_signals() {
@@ -117,9 +114,11 @@ void CoordinatorDaemon::step(const CoordinatorEvent& event) {
   CoordinatorActions actions;
   step_begun_ = steady_now();
   parts_.machine.step(step_begun_, event, actions);
-  for (auto& action : actions)
+  for (auto& action : actions) {
     if (!perform(action)) return;
-  evaluate_start();
+    results_.follow(step_begun_, action);
+  }
+  advance_results();
   for (PeerId& peer : std::exchange(gone_, {})) step(PeerGone{std::move(peer)});
 }
 
@@ -130,6 +129,7 @@ bool CoordinatorDaemon::saved(const Status& status) {
   log_error("cannot save the run: {}", status.error().message);
   failed_ = ExitCode::State;
   problem_ = status.error().message;
+  results_.abandon();
   return false;
 }
 
@@ -164,15 +164,17 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
   } else if (auto* distribution = std::get_if<SaveDistribution>(&action)) {
     return saved(save(parts_.store, *distribution));
   } else if (auto* round = std::get_if<SaveRound>(&action)) {
+    // The saved results name the voting rule.
+    if (round->update->terms.carry && !std::exchange(carries_, true)) {
+      results_changed_ = true;
+      next_results_ = Instant::min();
+    }
     return saved(save(parts_.store, *round));
   } else if (auto* snapshot = std::get_if<SaveSnapshot>(&action)) {
-    if (!saved(save(parts_.store, *snapshot))) return false;
-    on_snapshot(*snapshot);
-  } else if (auto* judged = std::get_if<Evaluate>(&action)) {
-    evaluate(judged->snapshot);
-  } else if (auto* by_boards = std::get_if<BoardsJudged>(&action)) {
-    on_judgement(*by_boards);
-    return !failed_;
+    return saved(save(parts_.store, *snapshot));
+  } else if (std::holds_alternative<BoardsJudged>(action)) {
+    results_changed_ = true;
+    forget_board_scores();
   } else if (auto* holdout = std::get_if<SaveHoldout>(&action)) {
     return saved(save(parts_.store, *holdout));
   } else if (auto* tensors = std::get_if<SaveTensors>(&action)) {
@@ -190,17 +192,14 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
 
 void CoordinatorDaemon::on_report(const RoundReport& report) {
   ++rounds_;
-  quality_.add_round(report.round, report.train_loss);
-  if (report.round == RoundId{0}) save_quality();
   if (report.round == RoundId{0}) results_changed_ = true;
   if (parts_.page != nullptr) parts_.page->add(report);
   untidy_ = true;
   last_round_ = steady_now();
   closing_ += last_round_ - step_begun_;
   live_sum_ += report.live;
-  parts_.progress.show(last_round_,
-                       {report, accuracy_, job_.round.agents, parts_.transport.traffic(), loss_,
-                        has_accuracy(job_.model.loss)});
+  parts_.progress.show(last_round_, {report, results_.score(), job_.round.agents,
+                                     parts_.transport.traffic(), has_accuracy(job_.model.loss)});
 }
 
 std::optional<double> CoordinatorDaemon::closing_seconds() const {

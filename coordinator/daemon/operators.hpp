@@ -9,8 +9,8 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/orders.hpp"
 #include "coordinator/control/round_rows.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/control/run_orders.hpp"
-#include "coordinator/control/run_results.hpp"
 #include "coordinator/enrolment/registrar.hpp"
 #include "core/platform/net/transport.hpp"
 

@@ -6,18 +6,21 @@
 
 #include "core/base/check.hpp"
 #include "core/data/holdout.hpp"
+#include "core/data/trivial_answer.hpp"
 
 namespace signet {
 
 Result<Evaluator> Evaluator::create(const ModelSpec& spec, Dataset test) {
   auto network = Network::create(spec);
   if (!network) return network.error();
-  return Evaluator(std::move(*network), std::move(test));
+  return Evaluator(std::move(*network), spec.loss, std::move(test));
 }
 
 Result<Evaluator> Evaluator::create(const Job& job, Dataset test) {
   auto evaluator = create(job.model, std::move(test));
-  if (evaluator && job.normalise == Normalise::Board)
+  if (!evaluator) return evaluator;
+  evaluator->class_names_ = job.data.class_names;
+  if (job.normalise == Normalise::Board)
     evaluator->own_figures_ = evaluator->test_.summarise(normalised_count(job));
   return evaluator;
 }
@@ -32,16 +35,20 @@ std::uint64_t Evaluator::working_bytes() const {
          network_.scratch_bytes();
 }
 
+Normalisation Evaluator::scales_for(const Normalisation& run) const {
+  return own_figures_ ? own_normalisation(*own_figures_, run) : run;
+}
+
 Judgement Evaluator::judge(std::span<const float> parameters, const Normalisation& normalisation) {
   const std::size_t most = batch_size();
   const Status aligned = align(normalisation);
   SIGNET_CHECK(aligned, "the test data's names were compared when the run began");
-  const Normalisation scales =
-      own_figures_ ? own_normalisation(*own_figures_, normalisation) : normalisation;
+  const Normalisation scales = scales_for(normalisation);
   Judgement sum;
-  classes_.assign(test_.labels().empty() ? 0 : network_.outputs_count(), {});
-  const std::size_t confused = classes_.size() <= kConfusedClassesMax ? classes_.size() : 0;
-  confusion_.assign(confused, std::vector<std::uint64_t>(confused));
+  auto& [classes, confusion] = by_class_;
+  classes.assign(test_.labels().empty() ? 0 : network_.outputs_count(), {});
+  const std::size_t confused = classes.size() <= kConfusedClassesMax ? classes.size() : 0;
+  confusion.assign(confused, std::vector<std::uint64_t>(confused));
   std::vector<std::size_t> indices;
   std::vector<std::int32_t> found;
   for (std::size_t from = 0; from < test_.size(); from += most) {
@@ -49,34 +56,32 @@ Judgement Evaluator::judge(std::span<const float> parameters, const Normalisatio
     std::iota(indices.begin(), indices.end(), from);
     test_.gather(indices, scales, batch_);
     found.resize(batch_.labels.size());
-    const Judgement part = network_.judge(parameters, batch_.view(), found);
+    sum.add(network_.judge(parameters, batch_.view(), found));
     for (std::size_t i = 0; i < found.size(); ++i) {
-      ClassCounts& of_label = classes_[static_cast<std::size_t>(batch_.labels[i])];
+      ClassCounts& of_label = classes[static_cast<std::size_t>(batch_.labels[i])];
       ++of_label.samples;
       if (found[i] == batch_.labels[i]) ++of_label.correct;
       if (found[i] < 0) continue;
       const auto predicted = static_cast<std::size_t>(found[i]);
-      ++classes_[predicted].predicted;
-      if (confused > 0) ++confusion_[static_cast<std::size_t>(batch_.labels[i])][predicted];
+      ++classes[predicted].predicted;
+      if (confused > 0) ++confusion[static_cast<std::size_t>(batch_.labels[i])][predicted];
     }
-    sum.samples += part.samples;
-    sum.correct += part.correct;
-    sum.loss_sum += part.loss_sum;
   }
-  last_ = sum;
   return sum;
 }
 
-Quality Evaluator::quality(const std::vector<std::string>& classes) const {
+TestResult Evaluator::test(std::span<const float> parameters, const Normalisation& normalisation) {
   Quality quality;
-  if (!classes_.empty()) quality.accuracy = last_.accuracy();
-  quality.loss = last_.loss();
-  const auto name = [&](std::size_t label) {
-    return label < classes.size() ? classes[label] : std::to_string(label);
-  };
-  add_classes(classes_, name, quality);
+  quality.score = judge(parameters, normalisation).score(loss_);
+  quality.samples = test_.size();
+  add_classes(by_class_.classes,
+              normalisation.classes.empty() ? class_names_ : normalisation.classes, quality);
   add_trivial_regression(test_, quality);
-  return quality;
+  if (loss_ == LossKind::Reconstruction) {
+    quality.trivial = trivial_reconstruction(test_, scales_for(normalisation));
+    quality.trivial_answer = kTrivialReconstruction;
+  }
+  return {std::move(quality), by_class_};
 }
 
 }  // namespace signet

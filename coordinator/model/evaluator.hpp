@@ -13,6 +13,11 @@
 
 namespace signet {
 
+struct TestResult {
+  Quality quality;  ///< without warnings
+  ClassResults by_class = {};
+};
+
 /// Evaluates parameters on the test data, in batches. Not thread-safe; reused for all evaluations.
 class Evaluator {
  public:
@@ -32,28 +37,25 @@ class Evaluator {
 
   /// Aligns the data first, which must succeed.
   Judgement judge(std::span<const float> parameters, const Normalisation& normalisation);
-  /// The result of the last judge(), with the trivial answer and rare classes. `classes` are the
-  /// names of the labels, if they have some.
-  Quality quality(const std::vector<std::string>& classes) const;
-  /// The counts of each class in the last judge(); empty without labels.
-  const std::vector<ClassCounts>& classes() const { return classes_; }
-  /// [label][found], of the last judge(); empty with more than kConfusedClassesMax classes.
-  const std::vector<std::vector<std::uint64_t>>& confusion() const { return confusion_; }
+  /// judge(), with the trivial answer and the results by class.
+  TestResult test(std::span<const float> parameters, const Normalisation& normalisation);
   /// Limit of the memory that judge() allocates and keeps.
   std::uint64_t working_bytes() const;
 
  private:
   std::size_t batch_size() const;
+  Normalisation scales_for(const Normalisation& run) const;
 
-  Evaluator(Network network, Dataset test) : network_(std::move(network)), test_(std::move(test)) {}
+  Evaluator(Network network, LossKind loss, Dataset test)
+      : network_(std::move(network)), loss_(loss), test_(std::move(test)) {}
 
   Network network_;
+  LossKind loss_;
   Dataset test_;
+  std::vector<std::string> class_names_;    // of the job
   std::optional<DataSummary> own_figures_;  // replace those of the run
   Batch batch_;
-  Judgement last_;
-  std::vector<ClassCounts> classes_;  // of last_; empty without labels
-  std::vector<std::vector<std::uint64_t>> confusion_;
+  ClassResults by_class_;  // of the last judge()
 };
 
 }  // namespace signet

@@ -158,8 +158,8 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                                     {"round", s.round},
                                     {"rounds", s.rounds},
                                     {"train_loss", rounded(s.train_loss)},
-                                    {"test_accuracy", rounded(s.test_accuracy, 100)},
-                                    {"test_loss", rounded(s.test_loss)},
+                                    {"test_accuracy", rounded(s.test.accuracy, 100)},
+                                    {"test_loss", rounded(s.test.loss)},
                                     {"boards", s.agents_ready},
                                     {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
 }

@@ -88,8 +88,8 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.one("step_size", "gauge", "Learning rate of the last round.", s.rate);
   out.one("train_loss", "gauge", "Mean training loss of the boards that voted in the last round.",
           s.train_loss);
-  out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test_accuracy);
-  out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test_loss);
+  out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test.accuracy);
+  out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test.loss);
   if (s.privacy_spent)
     out.one("privacy_spent_epsilon", "gauge", "Largest epsilon that a board has spent in this run.",
             s.privacy_spent);
@@ -142,9 +142,9 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
                [](const A& a) { return a.response_s; });
   write_boards(out, snapshot, "board_accuracy_ratio", "gauge",
                "Accuracy on the board's held-out samples.",
-               [](const A& a) { return a.holdout_accuracy; });
+               [](const A& a) { return a.holdout.accuracy; });
   write_boards(out, snapshot, "board_loss", "gauge", "Mean loss on the board's held-out samples.",
-               [](const A& a) { return a.holdout_loss; });
+               [](const A& a) { return a.holdout.loss; });
   write_boards(out, snapshot, "board_temperature_celsius", "gauge",
                "Temperature of the board's processor.", [](const A& a) { return a.heat_c; });
   write_boards(out, snapshot, "board_load_ratio", "gauge",

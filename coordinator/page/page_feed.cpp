@@ -43,12 +43,12 @@ void PageFeed::expire() {
 }
 
 // Keeps the first evaluation in each span of rounds, and the newest one.
-void PageFeed::remember(const PageEvaluation& evaluation) {
-  const auto same_span = [this](const PageEvaluation& a, const PageEvaluation& b) {
-    return a.round / evaluation_span_ == b.round / evaluation_span_;
+void PageFeed::remember(const Evaluated& evaluation) {
+  const auto same_span = [this](const Evaluated& a, const Evaluated& b) {
+    return a.next_round.value / evaluation_span_ == b.next_round.value / evaluation_span_;
   };
   const std::size_t size = evaluations_.size();
-  if ((size > 0 && evaluations_.back().round == evaluation.round) ||
+  if ((size > 0 && evaluations_.back().next_round == evaluation.next_round) ||
       (size > 1 && same_span(evaluations_[size - 2], evaluations_.back())))
     evaluations_.pop_back();
   while (evaluations_.size() >= kEvaluationsMax) {

@@ -39,7 +39,7 @@ class PageFeed {
 
   /// Adds saved rounds and all evaluations.
   void remember(const RoundFigures& figures) { history_.add(figures); }
-  void remember(const PageEvaluation& evaluation);
+  void remember(const Evaluated& evaluation);
   /// Results from before a restart, which are shown until there are newer ones.
   void remember(SavedResults results) { saved_ = std::move(results); }
 
@@ -76,7 +76,7 @@ class PageFeed {
   std::shared_ptr<PageSnapshot> make(StatusAnswer status, std::vector<AgentAnswer> agents);
 
   RoundHistory history_;
-  std::vector<PageEvaluation> evaluations_;
+  std::vector<Evaluated> evaluations_;
   std::uint64_t evaluation_span_ = 1;  // of rounds, with at most one evaluation besides the last
   SavedResults saved_;
   SharedRuns runs_;

@@ -72,18 +72,19 @@ Json json_of(const std::vector<AgentAnswer>& agents) {
       {"name", column(agents, [](const A& a) { return a.name; })},
       {"state", column(agents, [](const A& a) { return a.key == "revoked" ? a.key : a.state; })},
       {"agreement", column(agents, [](const A& a) { return figure(agreement(a)); })},
-      {"accuracy", column(agents, [](const A& a) { return figure(a.holdout_accuracy); })},
-      {"loss", column(agents, [](const A& a) { return figure(a.holdout_loss); })},
+      {"accuracy", column(agents, [](const A& a) { return figure(a.holdout.accuracy); })},
+      {"loss", column(agents, [](const A& a) { return figure(a.holdout.loss); })},
+      {"mean_error", column(agents, [](const A& a) { return figure(a.holdout.mean_error); })},
       {"held_out", column(agents, [](const A& a) { return a.holdout_samples; })},
       {"failed", column(agents, [](const A& a) { return a.failed ? 1 : 0; })},
       {"remark", column(agents, [](const A& a) { return a.remark; })}};
 }
 
-Json json_of(const std::vector<PageEvaluation>& evaluations) {
-  using E = PageEvaluation;
-  return {{"round", column(evaluations, [](const E& e) { return e.round; })},
-          {"accuracy", column(evaluations, [](const E& e) { return figure(e.accuracy); })},
-          {"loss", column(evaluations, [](const E& e) { return figure(e.loss); })}};
+Json json_of(const std::vector<Evaluated>& evaluations) {
+  using E = Evaluated;
+  return {{"round", column(evaluations, [](const E& e) { return e.next_round.value; })},
+          {"accuracy", column(evaluations, [](const E& e) { return figure(e.score.accuracy); })},
+          {"loss", column(evaluations, [](const E& e) { return figure(e.score.loss); })}};
 }
 
 /// Converts sums at each sample to the differences between samples.

@@ -5,19 +5,12 @@
 #include <optional>
 #include <vector>
 
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/page/answer_strips.hpp"
 #include "coordinator/page/learning.hpp"
 #include "coordinator/page/round_history.hpp"
 
 namespace signet {
-
-/// Test results of the parameters before a round.
-struct PageEvaluation {
-  std::uint64_t round = 0;
-  double accuracy = 0;  ///< NaN if the job's loss has no accuracy
-  double loss = 0;
-};
 
 /// All data of the page and its metrics at one time. Immutable, so that all threads may read it.
 struct PageSnapshot {
@@ -29,7 +22,7 @@ struct PageSnapshot {
   std::string address;              ///< at which boards without keys connect
   LearningVerdict learning;
   std::vector<HistoryPoint> points, newest;
-  std::vector<PageEvaluation> evaluations;
+  std::vector<Evaluated> evaluations;
   std::shared_ptr<const AnswerStrips> strips;
   std::uint64_t dimension = 0;           ///< number of parameters
   std::uint64_t rounds_since_start = 0;  ///< closed since the coordinator started

@@ -1,6 +1,11 @@
-# Which models of a run are exported, and when.
-add_library(signet_results STATIC export_queue.cpp model_file.cpp)
+# The results of a run: its evaluations, which models are written, and what is said about them. No I/O.
+add_library(signet_results STATIC export_queue.cpp quality_watch.cpp result_store.cpp run_results.cpp)
 add_library(signet::results ALIAS signet_results)
 target_link_libraries(signet_results
-  PUBLIC signet::data signet::export signet::round
-  PRIVATE signet::job signet::predict signet::warnings)
+  PUBLIC signet::control signet::evaluator signet::quality signet::round PRIVATE signet::warnings)
+
+# The file of a run's model.
+add_library(signet_run_model_file STATIC model_file.cpp)
+add_library(signet::run_model_file ALIAS signet_run_model_file)
+target_link_libraries(signet_run_model_file
+  PUBLIC signet::data signet::export signet::job signet::round PRIVATE signet::predict signet::warnings)

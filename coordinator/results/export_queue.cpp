@@ -36,17 +36,25 @@ void ExportQueue::add_unevaluated(OfferedModel model) {
 }
 
 std::optional<OfferedModel> ExportQueue::take(Instant now) {
-  if (!waiting_ || budget_.full_until(now, bytes_) > now) return std::nullopt;
+  if (!waiting_ || now < retry_at_ || budget_.full_until(now, bytes_) > now) return std::nullopt;
   if (!waiting_is_best_ && taken_ && now < *taken_ + kNewestEvery) return std::nullopt;
   taken_ = now;
   bytes_ += kBytesOfAnyFile + waiting_->snapshot->parameters.size() * sizeof(float);
   // At once, so that the time until the next call repays it.
   budget_.full_until(now, bytes_);
-  waiting_is_best_ = false;
+  taken_is_best_ = std::exchange(waiting_is_best_, false);
   return std::exchange(waiting_, std::nullopt);
 }
 
+void ExportQueue::give_back(OfferedModel model, Instant now) {
+  if (!taken_is_best_ || waiting_is_best_) return;
+  waiting_ = std::move(model);
+  waiting_is_best_ = true;
+  retry_at_ = now + kNewestEvery;
+}
+
 std::optional<OfferedModel> ExportQueue::take_best() {
+  taken_is_best_ = false;  // this is its last try
   auto last = std::exchange(waiting_, std::nullopt);
   return std::exchange(waiting_is_best_, false) ? last : std::nullopt;
 }

@@ -6,8 +6,8 @@
 
 #include "coordinator/round/events.hpp"
 #include "coordinator/store/write_budget.hpp"
+#include "core/base/model_score.hpp"
 #include "core/base/time.hpp"
-#include "core/export/model_score.hpp"
 
 namespace signet {
 
@@ -37,6 +37,9 @@ class ExportQueue {
 
   /// The model to write now, if any.
   std::optional<OfferedModel> take(Instant now);
+  /// `model` is the last one taken, and could not be written. If it is still the best, it is due
+  /// again in a minute.
+  void give_back(OfferedModel model, Instant now);
   /// At the end: the best model if it still waits, regardless of the limit.
   std::optional<OfferedModel> take_best();
 
@@ -46,7 +49,8 @@ class ExportQueue {
   WriteBudget budget_;
   std::uint64_t bytes_ = 0;  // of all models that were taken
   std::optional<OfferedModel> waiting_;
-  bool waiting_is_best_ = false;
+  bool waiting_is_best_ = false, taken_is_best_ = false;
+  Instant retry_at_ = Instant::min();
   std::optional<Instant> taken_;  // time of the last one
 };
 

@@ -9,22 +9,33 @@
 
 namespace signet {
 
-ModelFile::ModelFile(const std::string& path, Source source)
-    : files_(path, {.onnx = source.onnx}),
-      card_(std::move(source.card)),
-      privacy_(std::move(source.privacy)) {
-  card_.run = to_hex(source.run.value);
+ModelCard shared_card(const Job& job, RunId run, const ExportedModel& model,
+                      const Normalisation& normalisation) {
+  ModelCard card = model_card(job);
+  card.run = to_hex(run.value);
+  add_rounds(model.round.value, privacy_plan(job), card);
+  card.digest = to_hex(model.digest);
+  card.tensors = model.tensors;
+  card.scales_on_boards = job.normalise == Normalise::Board;
+  card.shared_layers_only = card.scales_on_boards || has_local_layers(job.model);
+  add_data(normalisation, card);
+  return card;
+}
+
+ModelFile::ModelFile(const std::string& path, Job job, RunId run, bool onnx)
+    : files_(path, {.onnx = onnx}), job_(std::move(job)), run_(run) {}
+
+std::optional<KeptModel> ModelFile::best() const {
+  const auto labels = files_.best(to_hex(run_.value));
+  if (!labels) return std::nullopt;
+  return KeptModel{labels->path, labels->round(), labels->score()};
 }
 
 Status ModelFile::write(const ExportedModel& model, const Normalisation& normalisation,
                         const Dataset* test) const {
-  ModelCard card = card_;
-  add_rounds(model.round.value, privacy_, card);
-  card.digest = to_hex(model.digest);
-  card.tensors = model.tensors;
+  ModelCard card = shared_card(job_, run_, model, normalisation);
   if (card.model.loss == LossKind::Reconstruction)
     card.normal_errors = quantiles_of_counts(model.error_counts);
-  add_data(normalisation, card);
   return files_.write(
       finished_model(std::move(card), {model.parameters.begin(), model.parameters.end()}, test),
       {model.score, model.diverged});

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "core/base/ids.hpp"
+#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/data/dataset.hpp"
-#include "core/model/network.hpp"
 #include "core/rules/voter.hpp"
 #include "core/vote/dissent.hpp"
 #include "core/wire/messages.hpp"
@@ -83,11 +83,18 @@ struct Member : Voter {
   bool asked_since_vote = false;      ///< has requested the update of the round in which it voted
   std::uint64_t fetched = 0;          ///< successive updates that were not broadcast to it
   Instant last_answer{};              ///< time of its last vote or abstention
+  RoundId quiet_from;                 ///< the round after it; 0 if there was none
   double lateness = 0;                ///< smoothed share of its votes that came too late
   std::string last_failure;           ///< error with which it left, if it could not continue
   std::string misfit;                 ///< why its data were last refused: "has other columns: ..."
   std::string outlying;               ///< how its data differed from the others' when the run began
-  std::optional<Judgement> judged;    ///< last evaluation of the model on its held-out samples
+  /// Its last evaluation of a model, on its held-out samples.
+  struct Judged {
+    RoundId round;
+    std::uint64_t samples = 0;
+    ModelScore score;
+  };
+  std::optional<Judged> judged;
 };
 
 /// The agents of a run: who is connected, who takes part in the open round, and who has answered.

@@ -1,15 +1,16 @@
 #pragma once
 
+#include <cmath>
 #include <cstdint>
 #include <optional>
 
-#include "core/model/accuracy.hpp"
+#include "core/base/model_score.hpp"
 
 namespace signet {
 
 /// Larger is better: the accuracy, or the negative test loss if there is no accuracy.
-constexpr double evaluation_score(LossKind kind, double accuracy, double loss) {
-  return has_accuracy(kind) ? accuracy : -loss;
+inline double evaluation_score(const ModelScore& score) {
+  return score.accuracy ? *score.accuracy : -score.loss.value_or(NAN);
 }
 
 /// The best evaluation of a run so far. Only counts the evaluations after every evaluate.every

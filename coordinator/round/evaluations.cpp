@@ -42,7 +42,7 @@ void Evaluations::test_if_due(CatchUpServer& snapshots) {
 
 void Evaluations::add(const Evaluated& result) {
   testing_ = false;
-  best_.add(evaluation_score(run_.job.model.loss, result.accuracy, result.loss));
+  best_.add(evaluation_score(result.score));
 }
 
 /// True if the boards have to evaluate the model after `done` rounds. They get no request while an
@@ -82,9 +82,8 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   if (!wanted || told == 0) return false;  // too late
   if (!open_->boards.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second)
     return false;
-  const HoldoutSums& sums = holdout.sums;
-  member.judged = Judgement{static_cast<std::size_t>(sums.samples),
-                            static_cast<std::size_t>(sums.correct), sums.loss_sum};
+  member.judged = {holdout.round, holdout.sums.samples,
+                   score_of(run_.job.model.loss, holdout.sums)};
   open_->missing.erase(member.name);
   if (run_.phase == RunPhase::Finishing) return false;  // the end of the run combines the results
   if (open_->missing.empty()) return close();
@@ -100,9 +99,10 @@ bool Evaluations::close() {
   if (!open_) return false;
   const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
   if (closed.boards.empty()) return false;
-  held_out_ = pool_holdouts(closed.boards);
+  held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
+  held_out_round_ = closed.round;
   worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
-  BoardsJudged judged{closed.round, closed.snapshot, held_out_->accuracy, held_out_->loss, false};
+  BoardsJudged judged{closed.round, closed.snapshot, held_out_->score};
   const std::size_t usual = std::max(closed.expected, run_.job.round.agents);
   const bool enough =
       closed.boards.size() >= run_.job.round.quorum && 2 * closed.boards.size() >= usual;

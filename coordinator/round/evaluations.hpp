@@ -39,6 +39,7 @@ class Evaluations {
 
   const BestEvaluation& best() const { return best_; }
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
+  RoundId held_out_round() const { return held_out_round_; }
   const WorstBoard& worst_board() const { return worst_board_; }
 
  private:
@@ -61,6 +62,7 @@ class Evaluations {
   bool testing_ = false;
   std::optional<BoardEvaluation> open_;
   std::optional<HoldoutResult> held_out_;
+  RoundId held_out_round_;
   WorstBoard worst_board_;
   HoldoutBest holdout_best_;
 };

@@ -11,6 +11,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/machine_events.hpp"
+#include "core/base/model_score.hpp"
 #include "core/base/shared_bytes.hpp"
 #include "core/base/time.hpp"
 #include "core/job/job.hpp"
@@ -48,12 +49,7 @@ struct AgentRenamed {
 struct RoundsHeld {
   Instant until;
 };
-/// Result of the action Evaluate.
-struct Evaluated {
-  RoundId next_round;
-  double accuracy = 0;  ///< means nothing where the job's loss has none
-  double loss = 0;
-};
+/// Evaluated is the result of the action Evaluate.
 using CoordinatorEvent =
     std::variant<PeerMessage, PeerGarbage, PeerGone, AgentRevoked, AgentRenamed, TimePassed,
                  RoundsHeld, Evaluated, StopRequested>;
@@ -151,8 +147,7 @@ struct Evaluate {
 struct BoardsJudged {
   RoundId next_round;
   SharedSnapshot snapshot;  ///< null where test data decide, and at the end of the run
-  double accuracy = 0;      ///< means nothing where the job's loss has none
-  double loss = 0;
+  ModelScore score;
   bool best = false;   ///< so far, as far as the boards can tell
   bool enough = true;  ///< so many boards answered that the result can be compared with others
 };

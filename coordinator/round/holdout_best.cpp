@@ -34,24 +34,28 @@ bool take(ByteView& bytes, T& figures) {
   return true;
 }
 
-double score_of(LossKind loss, const std::vector<const BoardHoldout*>& boards) {
-  const HoldoutResult result = pool_holdouts(boards);
-  return evaluation_score(loss, result.accuracy, result.loss);
+double pooled_score(LossKind loss, const std::vector<const BoardHoldout*>& boards) {
+  return evaluation_score(pool_holdouts(loss, boards).score);
 }
 
 }  // namespace
 
-HoldoutBest::Verdict HoldoutBest::judge(LossKind loss, const BoardHoldouts& boards) {
+HoldoutBest::Verdict HoldoutBest::judge(LossKind loss, const BoardHoldouts& evaluated) {
+  // Only the sums that are saved, so that a restart changes no comparison.
+  BoardHoldouts boards;
+  for (const auto& [name, board] : evaluated) {
+    const HoldoutSums& sums = board.sums;
+    boards[name] = {board.told, {sums.samples, sums.correct, sums.loss_sum, {}, {}, {}}};
+  }
   std::vector<const BoardHoldout*> now, before;
   for (const auto& [name, board] : boards)
     if (const auto found = boards_.find(name); found != boards_.end()) {
       now.push_back(&board);
       before.push_back(&found->second);
     }
-  const HoldoutResult all = pool_holdouts(boards);
-  const double score = evaluation_score(loss, all.accuracy, all.loss);
+  const double score = evaluation_score(pool_holdouts(loss, boards).score);
   const bool comparable = !now.empty() && 2 * now.size() >= std::max(boards.size(), boards_.size());
-  if (comparable && !(score_of(loss, now) > score_of(loss, before))) {
+  if (comparable && !(pooled_score(loss, now) > pooled_score(loss, before))) {
     ++evaluation_.since;
     // stop.target_accuracy refers to the score of all boards.
     if (score > evaluation_.score) evaluation_.score = score;
@@ -59,11 +63,7 @@ HoldoutBest::Verdict HoldoutBest::judge(LossKind loss, const BoardHoldouts& boar
   }
   const bool first = boards_.empty();
   evaluation_ = {score, 0};
-  boards_.clear();
-  for (const auto& [name, board] : boards) {
-    const HoldoutSums& sums = board.sums;
-    boards_[name] = {board.told, {sums.samples, sums.correct, sums.loss_sum, {}, {}, {}}};
-  }
+  boards_ = std::move(boards);
   return comparable || first ? Verdict::Better : Verdict::Anew;
 }
 

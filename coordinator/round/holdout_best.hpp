@@ -22,7 +22,7 @@ class HoldoutBest {
     /// on.
     Anew,
   };
-  Verdict judge(LossKind loss, const BoardHoldouts& boards);
+  Verdict judge(LossKind loss, const BoardHoldouts& evaluated);
 
   /// The score includes all boards that evaluated the model, which may differ between models.
   const BestEvaluation& evaluation() const { return evaluation_; }

@@ -1,10 +1,10 @@
 #include "coordinator/round/holdout_result.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "coordinator/round/best_evaluation.hpp"
 #include "core/base/check.hpp"
+#include "core/model/accuracy.hpp"
 
 namespace signet {
 
@@ -27,19 +27,42 @@ std::vector<double> weights_of(std::span<const BoardHoldout* const> boards) {
   return weights;
 }
 
-/// Weighted mean of a loss of each board, limited relative to their median.
-template <typename Loss>
-double mean_loss(std::span<const BoardHoldout* const> boards, const std::vector<double>& weights,
-                 const Loss& loss_of) {
-  std::vector<double> losses;
-  for (const BoardHoldout* board : boards) losses.push_back(loss_of(board->sums));
-  const double most = kHoldoutLossMost * middle(losses);
+using Figure = std::optional<double> ModelScore::*;
+
+/// Empty if a score lacks the figure.
+std::vector<double> values_of(const std::vector<ModelScore>& scores, Figure figure) {
+  std::vector<double> values;
+  for (const ModelScore& score : scores) {
+    const std::optional<double> value = score.*figure;
+    if (!value) return {};
+    values.push_back(*value);
+  }
+  return values;
+}
+
+std::optional<double> limited_mean(const std::vector<double>& values,
+                                   const std::vector<double>& weights, double most) {
+  if (values.empty()) return std::nullopt;
   double sum = 0, weight = 0;
-  for (std::size_t i = 0; i < losses.size(); ++i) {
-    sum += weights[i] * std::min(losses[i], most);
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    sum += weights[i] * std::min(values[i], most);
     weight += weights[i];
   }
   return sum / weight;
+}
+
+/// Model and trivial answer have the same limit, so that it favours neither.
+void add_errors(const std::vector<ModelScore>& scores, const std::vector<ModelScore>& trivials,
+                const std::vector<double>& weights, HoldoutResult& result) {
+  for (const Figure figure : {&ModelScore::loss, &ModelScore::mean_error}) {
+    const std::vector<double> own = values_of(scores, figure),
+                              trivial = values_of(trivials, figure);
+    if (own.empty()) continue;
+    const double most = std::max(kHoldoutLossMost * middle(own),
+                                 trivial.empty() ? 0 : kHoldoutTrivialMost * middle(trivial));
+    result.score.*figure = limited_mean(own, weights, most);
+    result.trivial.*figure = limited_mean(trivial, weights, most);
+  }
 }
 
 void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result) {
@@ -68,47 +91,55 @@ void find_mistakes(HoldoutResult& result) {
 
 }  // namespace
 
-HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards) {
+ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
+  const auto samples = static_cast<double>(sums.samples);
+  ModelScore score{.loss = sums.loss_sum / samples};
+  if (has_accuracy(loss)) score.accuracy = static_cast<double>(sums.correct) / samples;
+  if (loss == LossKind::MeanSquaredError && sums.error_sum)
+    score.mean_error = *sums.error_sum / samples;
+  return score;
+}
+
+HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> boards) {
   SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
   const std::vector<double> weights = weights_of(boards);
   HoldoutResult result;
+  std::vector<ModelScore> scores, trivials;
+  double correct = 0;
   for (std::size_t i = 0; i < boards.size(); ++i) {
     const HoldoutSums& sums = boards[i]->sums;
     const double scale = weights[i] / static_cast<double>(sums.samples);
     ++result.boards;
     result.weight += weights[i];
-    result.accuracy += scale * static_cast<double>(sums.correct);
+    correct += scale * static_cast<double>(sums.correct);
+    scores.push_back(score_of(loss, sums));
+    trivials.push_back(has_accuracy(loss) ? ModelScore() : sums.trivial);
     add_classes_of(sums, scale, result);
     result.error_counts.resize(std::max(result.error_counts.size(), sums.error_counts.size()));
     for (std::size_t range = 0; range < sums.error_counts.size(); ++range)
       result.error_counts[range] += scale * sums.error_counts[range];
   }
-  result.accuracy /= result.weight;
-  result.loss = mean_loss(boards, weights, [](const HoldoutSums& sums) {
-    return sums.loss_sum / static_cast<double>(sums.samples);
-  });
-  if (std::ranges::all_of(
-          boards, [](const BoardHoldout* board) { return board->sums.trivial_loss.has_value(); }))
-    result.trivial_loss = mean_loss(
-        boards, weights, [](const HoldoutSums& sums) { return sums.trivial_loss.value_or(0); });
+  add_errors(scores, trivials, weights, result);
+  if (has_accuracy(loss)) result.score.accuracy = correct / result.weight;
   find_mistakes(result);
   return result;
 }
 
-HoldoutResult pool_holdouts(const BoardHoldouts& boards) {
+HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards) {
   std::vector<const BoardHoldout*> all;
   for (const auto& [name, board] : boards) all.push_back(&board);
-  return pool_holdouts(all);
+  return pool_holdouts(loss, all);
 }
 
 WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards) {
   SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
-  const auto alone = [](const BoardHoldout& board) { return pool_holdouts(std::array{&board}); };
+  const bool by_error = std::ranges::all_of(
+      boards, [](const auto& named) { return named.second.sums.error_sum.has_value(); });
   const auto worst = std::ranges::min_element(boards, {}, [&](const auto& named) {
-    const HoldoutResult result = alone(named.second);
-    return evaluation_score(loss, result.accuracy, result.loss);
+    const ModelScore score = score_of(loss, named.second.sums);
+    return by_error && score.mean_error ? -*score.mean_error : evaluation_score(score);
   });
-  return {worst->first, alone(worst->second)};
+  return {worst->first, score_of(loss, worst->second.sums)};
 }
 
 }  // namespace signet

@@ -23,6 +23,9 @@ using BoardHoldouts = std::map<std::string, BoardHoldout, std::less<>>;
 /// Limits, relative to the median board, of the weight of a board (its number of samples) and of
 /// its mean loss.
 inline constexpr double kHoldoutWeightMost = 2, kHoldoutLossMost = 10;
+/// The limit of a loss or error is at least this multiple of the median board's trivial one, so
+/// that a model cannot look good by fitting only half of the boards.
+inline constexpr double kHoldoutTrivialMost = 100;
 
 /// Combined result of several boards. A board can change the accuracy by at most its share of
 /// `weight`, which is 2 / (n + 1) for n boards with equally many samples.
@@ -35,23 +38,25 @@ struct HoldoutResult {
   };
   std::uint64_t boards = 0;
   double weight = 0;  ///< sum of the boards' weights
-  double accuracy = 0, loss = 0;
-  std::optional<double> trivial_loss;  ///< of a regression, if all boards have sent theirs
-  std::vector<Class> classes;          ///< empty without classes, or if there are too many
-  std::vector<double> error_counts;    ///< of a reconstruction; weighted like the boards
+  /// Each figure is only known if all boards have sent it. `trivial` is empty for a classifier.
+  ModelScore score, trivial;
+  std::vector<Class> classes;        ///< empty without classes, or if there are too many
+  std::vector<double> error_counts;  ///< of a reconstruction; weighted like the boards
   /// [true class, predicted class], weighted like the boards; empty if there are too many classes.
   std::vector<double> confusion = {};
 };
 
 /// `boards` must not be empty, and must have counts for the same classes.
-HoldoutResult pool_holdouts(std::span<const BoardHoldout* const> boards);
-HoldoutResult pool_holdouts(const BoardHoldouts& boards);
+HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> boards);
+HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards);
+
+ModelScore score_of(LossKind loss, const HoldoutSums& sums);
 
 struct WorstBoard {
   std::string name;
-  HoldoutResult result;
+  ModelScore score;
 };
-/// The board with the lowest accuracy, or with the highest loss if `loss` has no accuracy.
+/// The board with the lowest accuracy, or else with the highest mean error or loss.
 /// `boards` must not be empty.
 WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards);
 

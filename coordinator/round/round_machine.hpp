@@ -74,6 +74,7 @@ class RoundMachine {
   /// Time of the next event TimePassed.
   Instant deadline() const;
 
+  const Job& job() const { return job_; }
   const Roster& roster() const { return roster_; }
   const Replica& replica() const { return replica_; }
   const TensorMerger& merger() const { return merger_; }
@@ -93,8 +94,8 @@ class RoundMachine {
   const std::optional<HoldoutResult>& held_out() const { return evaluations_.held_out(); }
   /// The board with the worst result in held_out(), which must have a value.
   const WorstBoard& worst_board() const { return evaluations_.worst_board(); }
-  /// Whether the job's loss has an accuracy.
-  bool model_has_accuracy() const { return has_accuracy(job_.model.loss); }
+  /// The round of the model in held_out(); 0 without one.
+  RoundId held_out_round() const { return evaluations_.held_out_round(); }
   /// The name of a class, or its number if it has none.
   std::string class_name(std::size_t label) const;
 

@@ -94,6 +94,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   if (!was_paused && answer != Answer::Pause) measure_response(now, member);
   roster_.answer(member, answer);
   member.last_answer = now;
+  member.quiet_from = RoundId{replica_.next_round().value + 1};
   member.abstaining = answer != Answer::Vote;
   member.vote = vote;
   epsilon_reported_ = std::max(epsilon_reported_, double{vote.epsilon.value_or(0)});

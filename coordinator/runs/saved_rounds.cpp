@@ -13,15 +13,13 @@ std::optional<double> if_known(double value) {
 }
 
 /// The parameters x_k are those after round k - 1.
-void add_evaluations(const std::vector<StoredEvaluation>& evaluations,
-                     std::vector<RoundRow>& rounds) {
+void add_evaluations(const std::vector<Evaluated>& evaluations, std::vector<RoundRow>& rounds) {
   for (RoundRow& row : rounds) {
     const RoundId after{row.round + 1};
     const auto found =
-        std::ranges::lower_bound(evaluations, after, std::less<>(), &StoredEvaluation::next_round);
+        std::ranges::lower_bound(evaluations, after, std::less<>(), &Evaluated::next_round);
     if (found == evaluations.end() || found->next_round != after) continue;
-    row.test_accuracy = if_known(found->test_accuracy);
-    row.test_loss = if_known(found->test_loss);
+    row.test = {found->score.accuracy, if_known(found->score.loss.value_or(NAN))};
   }
 }
 
@@ -34,7 +32,7 @@ Result<RoundRows> saved_rounds(Store& store, RoundId first, std::size_t count) {
     // An error that only ends the iteration.
     if (rows.more) return Error{ErrorKind::Full, ""};
     rows.rounds.push_back({round.round.value, double{round.rate}, if_known(round.train_loss),
-                           std::nullopt, std::nullopt, round.voters, round.abstained, round.refused,
+                           ModelScore(), round.voters, round.abstained, round.refused,
                            round.elapsed_s});
     return {};
   });

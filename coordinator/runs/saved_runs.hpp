@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/base/result.hpp"
 

@@ -150,9 +150,10 @@ Status MemoryStore::save_snapshot(const SnapshotView& snapshot) {
   return {};
 }
 
-Status MemoryStore::save_evaluation(const StoredEvaluation& evaluation) {
+Status MemoryStore::save_evaluation(const Evaluated& evaluation) {
   if (auto room = take_room(); !room) return room;
-  disk_->written_.evaluations[evaluation.next_round] = evaluation;
+  disk_->written_.evaluations[evaluation.next_round] = {
+      evaluation.next_round, {evaluation.score.accuracy, evaluation.score.loss}};
   return {};
 }
 
@@ -198,8 +199,8 @@ Status MemoryStore::rounds_from(RoundId first,
   return {};
 }
 
-Result<std::vector<StoredEvaluation>> MemoryStore::evaluations() {
-  std::vector<StoredEvaluation> all;
+Result<std::vector<Evaluated>> MemoryStore::evaluations() {
+  std::vector<Evaluated> all;
   for (const auto& [round, evaluation] : disk_->written_.evaluations) all.push_back(evaluation);
   return all;
 }

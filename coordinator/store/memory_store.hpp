@@ -34,7 +34,7 @@ class MemoryDisk {
     std::map<std::string, StoredAgent> agents;
     std::map<RoundId, std::shared_ptr<const StoredRound>> rounds;
     std::map<RoundId, std::shared_ptr<const StoredSnapshot>> snapshots;
-    std::map<RoundId, StoredEvaluation> evaluations;
+    std::map<RoundId, Evaluated> evaluations;
     std::optional<StoredEnding> ending;
     std::map<Blob, Bytes> blobs;
   };
@@ -65,7 +65,7 @@ class MemoryStore final : public Store {
   Status save_round(const StoredRound& round) override;
   Status tidy() override { return {}; }
   Status save_snapshot(const SnapshotView& snapshot) override;
-  Status save_evaluation(const StoredEvaluation& evaluation) override;
+  Status save_evaluation(const Evaluated& evaluation) override;
   Status save_ending(const StoredEnding& ending) override;
   Status save_blob(Blob which, ByteView content) override;
   Result<std::optional<StoredSnapshot>> latest_snapshot() override;
@@ -73,7 +73,7 @@ class MemoryStore final : public Store {
                       const std::function<Status(const StoredRound&)>& visit) override;
   Status rounds_from(RoundId first,
                      const std::function<Status(const StoredRound&)>& visit) override;
-  Result<std::vector<StoredEvaluation>> evaluations() override;
+  Result<std::vector<Evaluated>> evaluations() override;
   Result<std::optional<RoundId>> last_round() override;
   Result<std::optional<StoredEnding>> ending() override { return disk_->written_.ending; }
   Result<Bytes> blob(Blob which) override { return disk_->written_.blobs[which]; }

@@ -9,6 +9,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
+#include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
 #include "core/wire/tensors_codec.hpp"
 
@@ -193,9 +194,10 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   if (!evaluations) return evaluations.error();
   // Without evaluations that were only made because the coordinator ended.
   const std::uint64_t every = plan.job.evaluate.every;
-  for (const auto& [next_round, accuracy, loss] : *evaluations)
+  for (const auto& [next_round, score] : *evaluations)
     if (every > 0 && next_round.value % every == 0)
-      state.best.add(evaluation_score(plan.job.model.loss, accuracy, loss));
+      state.best.add(evaluation_score(
+          has_accuracy(plan.job.model.loss) ? score : ModelScore{.loss = score.loss}));
   auto holdout = store.blob(Blob::Holdout);
   if (!holdout) return holdout.error();
   state.holdout = *std::move(holdout);

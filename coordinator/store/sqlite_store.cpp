@@ -68,12 +68,13 @@ class SqliteStore final : public Store {
   Status save_round(const StoredRound& round) override;
   Status tidy() override;
   Status save_snapshot(const SnapshotView& snapshot) override;
-  Status save_evaluation(const StoredEvaluation& evaluation) override {
+  Status save_evaluation(const Evaluated& evaluation) override {
     logged_ += kRowSize;
     return file_.run(
         "INSERT OR REPLACE INTO evaluations (next_round, test_accuracy, test_loss)"
         " VALUES (?, ?, ?)",
-        evaluation.next_round.value, evaluation.test_accuracy, evaluation.test_loss);
+        evaluation.next_round.value, evaluation.score.accuracy.value_or(std::nan("")),
+        evaluation.score.loss.value_or(std::nan("")));
   }
   Status save_ending(const StoredEnding& ending) override;
   Status save_blob(Blob which, ByteView content) override;
@@ -82,7 +83,7 @@ class SqliteStore final : public Store {
                       const std::function<Status(const StoredRound&)>& visit) override;
   Status rounds_from(RoundId first,
                      const std::function<Status(const StoredRound&)>& visit) override;
-  Result<std::vector<StoredEvaluation>> evaluations() override;
+  Result<std::vector<Evaluated>> evaluations() override;
   Result<std::optional<RoundId>> last_round() override {
     if (const auto last = journal_.last()) return std::optional(*last);
     return last_in_file();
@@ -509,17 +510,19 @@ Result<std::optional<StoredEnding>> SqliteStore::ending() {
                            RoundId{rows->unsigned_integer(2)}, rows->text(3)});
 }
 
-Result<std::vector<StoredEvaluation>> SqliteStore::evaluations() {
+Result<std::vector<Evaluated>> SqliteStore::evaluations() {
   auto rows = file_.query(
       "SELECT next_round, test_accuracy, test_loss FROM evaluations"
       " ORDER BY next_round");
   if (!rows) return rows.error();
-  std::vector<StoredEvaluation> all;
+  std::vector<Evaluated> all;
   for (;;) {
     const auto any = rows->next();
     if (!any) return any.error();
     if (!*any) return all;
-    all.push_back({RoundId{rows->unsigned_integer(0)}, rows->real(1), rows->real(2)});
+    all.push_back({RoundId{rows->unsigned_integer(0)}, {.loss = rows->real(2)}});
+    if (const double accuracy = rows->real(1); !std::isnan(accuracy))
+      all.back().score.accuracy = accuracy;
   }
 }
 

@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/ids.hpp"
+#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/base/shared_bytes.hpp"
 #include "core/base/time.hpp"
@@ -53,16 +54,11 @@ struct StoredAgent {
   std::uint64_t samples = 0;
 };
 
-struct StoredEvaluation {
-  RoundId next_round;  ///< of the evaluated parameters x_k, with k = next_round
-  double test_accuracy = 0, test_loss = 0;
-};
-
 /// State of the run when the last process ended, for questions while no coordinator runs.
 struct StoredEnding {
   enum class How {
     Open,     ///< a coordinator uses the run, or was killed
-    Stopped,  ///< by a signal; the run can continue
+    Stopped,  ///< by a signal, or its model was not written; the run can continue
     Done,     ///< the run is over
     Failed,   ///< the run is over because training diverged
   };
@@ -141,8 +137,8 @@ class Store {
   /// Returns when the snapshot and everything before it are on the disk. Prunes old rounds; see
   /// below.
   virtual Status save_snapshot(const SnapshotView& snapshot) = 0;
-  /// Replaces an earlier evaluation of the same parameters.
-  virtual Status save_evaluation(const StoredEvaluation& evaluation) = 0;
+  /// Replaces an earlier evaluation of the same parameters. The mean error is not saved.
+  virtual Status save_evaluation(const Evaluated& evaluation) = 0;
   /// Replaces the saved ending.
   virtual Status save_ending(const StoredEnding& ending) = 0;
   /// Replaces the saved content.
@@ -157,8 +153,8 @@ class Store {
   /// Calls `visit` for the rounds from `first` on, in order, until it returns an error.
   virtual Status rounds_from(RoundId first,
                              const std::function<Status(const StoredRound&)>& visit) = 0;
-  virtual Result<std::vector<StoredEvaluation>> evaluations() = 0;  ///< by round
-  virtual Result<std::optional<RoundId>> last_round() = 0;          ///< the last saved round
+  virtual Result<std::vector<Evaluated>> evaluations() = 0;  ///< by round
+  virtual Result<std::optional<RoundId>> last_round() = 0;   ///< the last saved round
   /// nullopt if the file is from an earlier release.
   virtual Result<std::optional<StoredEnding>> ending() = 0;
   virtual Result<Bytes> blob(Blob which) = 0;  ///< empty: none was saved

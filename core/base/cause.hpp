@@ -54,6 +54,7 @@ enum class Cause : std::uint8_t {
   // Errors that no board reports.
   OtherColumns,       ///< those of an agent differ from those of the run
   WrongHeaderLength,  ///< of a safetensors file
+  Diverged,           ///< a model is useless, and was not written to its path
 
   Count,  ///< not a cause, but their number
 };

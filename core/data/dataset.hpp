@@ -21,6 +21,9 @@ namespace signet {
 /// of rows if the data have no dates.
 struct SamplePeriod {
   std::int64_t first = 0, last = 0;
+  /// How many rows before the window's last row the log has the time of the target a day earlier,
+  /// and a week earlier. 0 if it has no such row.
+  std::uint32_t rows_to_yesterday = 0, rows_to_last_week = 0;
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of

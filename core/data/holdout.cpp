@@ -208,7 +208,8 @@ void HoldoutSums::add(const HoldoutSums& other) {
   add_each(other.class_samples, class_samples);
   add_each(other.class_correct, class_correct);
   add_each(other.confusion, confusion);
-  if (!trivial_loss) trivial_loss = other.trivial_loss;
+  if (!trivial.loss) trivial = other.trivial;
+  if (other.error_sum) error_sum = error_sum.value_or(0) + *other.error_sum;
   error_counts.resize(std::max(error_counts.size(), other.error_counts.size()));
   for (std::size_t i = 0; i < other.error_counts.size(); ++i)
     error_counts[i] += other.error_counts[i];
@@ -217,8 +218,10 @@ void HoldoutSums::add(const HoldoutSums& other) {
 Status check_sums(const HoldoutSums& sums) {
   const std::size_t classes = sums.class_samples.size();
   // Not written as "< 0": a NaN is wrong as well.
-  if (!(sums.loss_sum >= 0 && sums.trivial_loss.value_or(0) >= 0))
+  if (!(sums.loss_sum >= 0 && sums.trivial.loss.value_or(0) >= 0))
     return untrue("the loss must be a non-negative number");
+  if (!(sums.error_sum.value_or(0) >= 0 && sums.trivial.mean_error.value_or(0) >= 0))
+    return untrue("the absolute error must be a non-negative number");
   if (sums.samples == 0 || sums.correct > sums.samples)
     return untrue("more correct predictions than samples");
   if (sums.error_counts.size() > kErrorRanges || total(sums.error_counts) > sums.samples)

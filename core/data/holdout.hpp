@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 
@@ -37,12 +38,14 @@ struct HoldoutSums {
   /// [label, found]; empty with more than kConfusedClassesMax classes. Does not count samples for
   /// which the model found no class.
   std::vector<std::uint32_t> confusion;
-  /// TrivialRegression::loss of all evaluated samples; none without targets, or from earlier
-  /// versions.
-  std::optional<double> trivial_loss = {};
+  /// The result of the trivial answer on all evaluated samples (trivial_answer.hpp). Empty for a
+  /// classifier, whose trivial answer follows from class_samples. Earlier versions send less.
+  ModelScore trivial = {};
   /// For a reconstruction: the number of samples in each range of errors (error_counts.hpp). Empty
   /// from earlier versions.
   std::vector<std::uint32_t> error_counts = {};
+  /// Of a regression: see Judgement. None from earlier versions and external models.
+  std::optional<double> error_sum = {};
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.
   void count_classes(std::size_t classes);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/error.hpp"
 #include "core/export/divergence.hpp"
 #include "core/export/kept_file.hpp"
 #include "core/onnx/onnx.hpp"
@@ -98,14 +99,16 @@ Status ModelFiles::put(const std::string& path, ByteView content) const {
 
 // Finite parameters are kept, because the training may have failed for another reason.
 Status ModelFiles::write_diverged(const TrainedModel& model, const About& about) const {
-  const std::string why = path_ + ": the training has diverged, and its model ";
-  const std::string remedy = "; check the data, or begin a new run with a lower rate";
-  if (!has_finite_parameters(model))
-    return Error{ErrorKind::Mismatch, why + "has parameters that are not finite" + remedy};
+  const auto diverged = [this](const std::string& model_is) {
+    return error_in({path_}, ErrorKind::Mismatch,
+                    "the training has diverged, and its model " + model_is,
+                    "check the data, or begin a new run with a lower rate", Cause::Diverged);
+  };
+  if (!has_finite_parameters(model)) return diverged("has parameters that are not finite");
   const std::string path = marked_path(path_, "diverged");
   if (auto moved = move_away_unless_of_run(path, model.card.run); !moved) return moved;
   if (auto written = put(path, content_of(model, about)); !written) return written;
-  return Error{ErrorKind::Mismatch, why + "is only in " + path + remedy};
+  return diverged("is only in " + path);
 }
 
 // The other files go first, so that they are never beside the model of another run.

@@ -47,7 +47,7 @@ class ModelFiles {
   /// The file with the best evaluated model of a run; none if no file of it has a result.
   std::optional<ModelLabels> best(const std::string& run) const;
 
-  /// Fails with Mismatch if the model has diverged, or like write_file_atomically().
+  /// Fails with Cause::Diverged if the model has diverged, or like write_file_atomically().
   Status write(const TrainedModel& model, const About& about) const;
   /// Like write(), for a file that repeats the newest of several others. Its earlier model is only
   /// kept if `original` lacks it.

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/export/model_score.hpp"
+#include "core/base/model_score.hpp"
 #include "core/model/file/safetensors.hpp"
 
 namespace signet {

@@ -34,23 +34,37 @@ std::optional<std::uint32_t> ForecastTargets::row_ahead(Stretch stretch, std::si
     return rows_[row].series_rows == last.series_rows + spec_.ahead_rows ? std::optional(row)
                                                                          : std::nullopt;
   }
-  const auto first_from = [&](std::int64_t ms) {
-    return std::ranges::lower_bound(later, ms, {},
+  const auto nearest = row_near(later, last.ms + spec_.ahead_ms,
+                                std::min(reading_.usual_interval_ms, spec_.ahead_ms));
+  return nearest && last.timed ? std::optional(later[*nearest]) : std::nullopt;
+}
+
+/// The place in `rows` of the first row that is nearest to `ms`, if less than half a span away.
+std::optional<std::size_t> ForecastTargets::row_near(Stretch rows, std::int64_t ms,
+                                                     std::int64_t span_ms) const {
+  const auto first_from = [&](std::int64_t from) {
+    return std::ranges::lower_bound(rows, from, {},
                                     [&](std::uint32_t row) { return rows_[row].ms; });
   };
-  const std::int64_t due_ms = last.ms + spec_.ahead_ms;
-  const auto distance = [&](auto row) { return std::abs(rows_[*row].ms - due_ms); };
-  auto nearest = first_from(due_ms);
-  if (nearest != later.begin() &&
-      (nearest == later.end() || distance(nearest - 1) < distance(nearest)))
+  const auto distance = [&](auto row) { return std::abs(rows_[*row].ms - ms); };
+  auto nearest = first_from(ms);
+  if (nearest != rows.begin() &&
+      (nearest == rows.end() || distance(nearest - 1) < distance(nearest)))
     nearest = first_from(rows_[*(nearest - 1)].ms);
-  const bool near = 2 * distance(nearest) < std::min(reading_.usual_interval_ms, spec_.ahead_ms);
-  return near && last.timed && rows_[*nearest].timed ? std::optional(*nearest) : std::nullopt;
+  if (2 * distance(nearest) >= span_ms || !rows_[*nearest].timed) return std::nullopt;
+  return static_cast<std::size_t>(nearest - rows.begin());
+}
+
+/// The distance from the last row of `past` to the one at the time `ms`; 0 if there is none.
+std::uint32_t ForecastTargets::rows_back(Stretch past, std::int64_t ms) const {
+  const auto row = row_near(past, ms, reading_.usual_interval_ms);
+  return row ? static_cast<std::uint32_t>(past.size() - 1 - *row) : 0;
 }
 
 /// The rows of a stretch are of one series, and their times do not go back.
 void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
                                     std::span<float> ahead) {
+  constexpr std::int64_t kDayMs = 86'400'000;
   const std::size_t width = own.size() / rows_.size();
   const auto moment = [&](std::uint32_t row) {
     return dated_ > 0 && dated_ == timed_ ? rows_[row].ms : std::int64_t{row};
@@ -67,7 +81,10 @@ void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
       continue;
     }
     std::ranges::copy(own.subspan(*row * width, width), ahead.subspan(last * width).begin());
-    periods_[last] = {moment(stretch[at + 1 - spec_.rows]), moment(*row)};
+    const Stretch past = stretch.first(at + 1);
+    periods_[last] = {moment(stretch[at + 1 - spec_.rows]), moment(*row),
+                      rows_back(past, rows_[*row].ms - kDayMs),
+                      rows_back(past, rows_[*row].ms - 7 * kDayMs)};
     ++samples_;
   }
 }

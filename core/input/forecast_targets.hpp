@@ -40,6 +40,8 @@ class ForecastTargets {
   using Stretch = std::span<const std::uint32_t>;
 
   std::optional<std::uint32_t> row_ahead(Stretch stretch, std::size_t at) const;
+  std::optional<std::size_t> row_near(Stretch rows, std::int64_t ms, std::int64_t span_ms) const;
+  std::uint32_t rows_back(Stretch past, std::int64_t ms) const;
   void shift_stretch(Stretch stretch, std::span<const float> own, std::span<float> ahead);
   std::string ahead_text() const;
 

@@ -85,6 +85,16 @@ double squared_error(std::span<const float> outputs, std::span<const float> targ
   return sum / static_cast<double>(outputs_count);
 }
 
+double absolute_error(std::span<const float> outputs, std::span<const float> targets,
+                      std::size_t outputs_count, std::span<const float> units) {
+  SIGNET_CHECK(targets.size() == outputs.size(), "one target for each output");
+  double sum = 0;
+  for (std::size_t i = 0; i < outputs.size(); ++i)
+    sum += std::abs(double{outputs[i]} - double{targets[i]}) *
+           (units.empty() ? 1 : double{units[i % outputs_count]});
+  return sum / static_cast<double>(outputs_count);
+}
+
 void largest_outputs(std::span<const float> outputs, std::span<std::int32_t> found) {
   const std::size_t classes = found.empty() ? 0 : outputs.size() / found.size();
   for (std::size_t sample = 0; sample < found.size(); ++sample) {

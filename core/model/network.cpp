@@ -329,6 +329,23 @@ double Network::add_clipped_gradients(std::span<const float> parameters, const B
   return loss;
 }
 
+void Judgement::add(const Judgement& other) {
+  samples += other.samples;
+  correct += other.correct;
+  loss_sum += other.loss_sum;
+  error_sum += other.error_sum;
+}
+
+ModelScore Judgement::score(LossKind kind) const {
+  ModelScore score;
+  if (samples == 0) return score;
+  if (kind == LossKind::SoftmaxCrossEntropy) score.accuracy = accuracy();
+  score.loss = loss();
+  if (kind == LossKind::MeanSquaredError)
+    score.mean_error = error_sum / static_cast<double>(samples);
+  return score;
+}
+
 Judgement Network::judge(std::span<const float> parameters, const BatchView& batch,
                          std::span<std::int32_t> found) {
   SIGNET_CHECK(parameters.size() == dimension_, "one value for each parameter of the model");
@@ -346,6 +363,9 @@ Judgement Network::judge(std::span<const float> parameters, const BatchView& bat
       judgement.correct += count_hits(outputs, part.labels);
       if (!found.empty()) largest_outputs(outputs, found.subspan(first, part.size));
     }
+    if (body_->loss == LossKind::MeanSquaredError)
+      judgement.error_sum +=
+          absolute_error(outputs, part.targets, outputs_count(), part.target_deviation);
     judgement.loss_sum += body_->loss_of(part, outputs, 1.0F, pipeline.output_gradient(part.size));
   });
   return judgement;

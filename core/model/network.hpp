@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/data/batch.hpp"
 #include "core/model/frozen_part.hpp"
@@ -25,8 +26,12 @@ struct Judgement {
   /// Number of samples whose label is the largest output (the first one of equal outputs, never
   /// NaN). 0 unless the loss is softmax cross-entropy, the only one for classes.
   std::size_t correct = 0;
-  double loss_sum = 0;  ///< in the unit of the training loss, summed over samples
+  double loss_sum = 0;   ///< in the unit of the training loss, summed over samples
+  double error_sum = 0;  ///< of a regression: see absolute_error()
 
+  void add(const Judgement& other);
+  /// Empty without samples.
+  ModelScore score(LossKind kind) const;
   double loss() const { return samples == 0 ? 0 : loss_sum / static_cast<double>(samples); }
   double accuracy() const {
     return samples == 0 ? 0 : static_cast<double>(correct) / static_cast<double>(samples);

@@ -1,7 +1,7 @@
 # Whether a result is any good. The coordinator uses it without the readers of data.
-add_library(signet_quality STATIC quality.cpp)
+add_library(signet_quality STATIC quality.cpp verdict.cpp)
 add_library(signet::quality ALIAS signet_quality)
-target_link_libraries(signet_quality PUBLIC signet::data PRIVATE signet::config signet::warnings)
+target_link_libraries(signet_quality PUBLIC signet::core_model signet::data PRIVATE signet::config signet::warnings)
 
 add_library(signet_predict STATIC
   data_figures.cpp evaluation.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp

@@ -6,8 +6,10 @@
 #include <string>
 #include <utility>
 
+#include "core/data/trivial_answer.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/predictor.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace evaluation_detail {
@@ -37,7 +39,7 @@ class Judge {
 
   Evaluation judge() {
     const ModelCard& card = predictor_.card();
-    result_.samples = data_.size();
+    all_.samples = data_.size();
     if (card.model.loss == LossKind::SoftmaxCrossEntropy)
       result_.classes.resize(predictor_.outputs_count());
     if (card.model.loss == LossKind::MeanSquaredError) {
@@ -47,7 +49,6 @@ class Judge {
     const std::size_t most = predictor_.samples_at_once();
     for (std::size_t first = 0; first < data_.size(); first += most)
       take(first, std::min(most, data_.size() - first));
-    result_.loss /= static_cast<double>(data_.size());
     finish_targets();
     std::sort(result_.errors.begin(), result_.errors.end());
     compare_with_trivial();
@@ -61,36 +62,13 @@ class Judge {
     std::iota(indices.begin(), indices.end(), first);
     data_.gather(indices, {}, batch_);  // labels, and targets in their own units
     // For targets, the loss is computed from the errors in their own units.
-    if (result_.targets.empty()) result_.loss += predictor_.judge(batch_.view()).loss_sum;
+    if (result_.targets.empty()) all_.loss_sum += predictor_.judge(batch_.view()).loss_sum;
     for (std::size_t i = 0; i < count; ++i) {
       if (!result_.classes.empty()) count_class(found, i);
       if (!result_.targets.empty()) add_targets(found, first, i);
     }
     result_.errors.insert(result_.errors.end(), found.errors.begin(), found.errors.end());
-    if (!found.errors.empty()) add_inputs(first, count);
-  }
-
-  /// Welford's running mean and squared deviations of each normalised input.
-  void add_inputs(std::size_t first, std::size_t count) {
-    const std::size_t width = predictor_.outputs_count();
-    input_means_.resize(width);
-    for (std::size_t i = 0; i < count; ++i)
-      for (std::size_t k = 0; k < width; ++k) {
-        const double value = predictor_.inputs()[i * width + k], before = value - input_means_[k];
-        input_means_[k] += before / static_cast<double>(first + i + 1);
-        input_squares_ += before * (value - input_means_[k]);
-      }
-  }
-
-  void compare_with_mean_input() {
-    Quality& quality = result_.quality;
-    const double loss = input_squares_ / static_cast<double>(data_.size() * input_means_.size());
-    quality.trivial = "the mean of each input";
-    quality.trivial_loss = loss;
-    if (loss > 0 && !(result_.loss < loss))
-      quality.warnings.push_back(
-          "The model is no better than the trivial answer (" + quality.trivial +
-          "). If these data are normal, train for more rounds, or widen the bottleneck layer.");
+    if (!found.errors.empty()) trivial_.add(predictor_.inputs(), predictor_.outputs_count());
   }
 
   void count_class(const Predictions& found, std::size_t i) {
@@ -99,6 +77,7 @@ class Judge {
     ++result_.classes[label].samples;
     ++result_.classes[predicted].predicted;
     result_.classes[label].correct += label == predicted ? 1 : 0;
+    all_.correct += label == predicted ? 1 : 0;
     ++result_.confusion[{label, predicted}];
   }
 
@@ -127,7 +106,8 @@ class Judge {
     for (std::size_t t = 0; t < result_.targets.size(); ++t) {
       const TargetSums& sums = sums_[t];
       const double spread = sums.value_squares - sums.values * sums.values / count;
-      result_.loss += sums.squares / (count * static_cast<double>(sums_.size()));
+      all_.loss_sum += sums.squares / static_cast<double>(sums_.size());
+      all_.error_sum += sums.absolute / static_cast<double>(sums_.size());
       result_.targets[t].mean = sums.absolute / count;
       result_.targets[t].root_mean_square = std::sqrt(sums.squares / count);
       result_.targets[t].explained = spread > 0 ? 1 - sums.squares / spread : 0;
@@ -137,12 +117,12 @@ class Judge {
   void compare_with_trivial() {
     Quality& quality = result_.quality;
     const ModelCard& card = predictor_.card();
-    if (!result_.classes.empty()) quality.accuracy = result_.accuracy();
-    quality.loss = result_.loss;
-    if (!input_means_.empty()) return compare_with_mean_input();
-    add_classes(
-        result_.classes, [&](std::size_t label) { return name_or_number(card.class_names, label); },
-        quality);
+    quality.score = all_.score(card.model.loss);
+    quality.samples = all_.samples;
+    quality.targets = error_units(card.model, card.data);
+    quality.trivial = trivial_.score();
+    if (quality.trivial.loss) quality.trivial_answer = kTrivialReconstruction;
+    add_classes(result_.classes, card.class_names, quality);
     add_trivial_regression(data_, quality);
     add_warnings(quality);
   }
@@ -151,18 +131,13 @@ class Judge {
   Predictor& predictor_;
   Batch batch_;
   std::vector<TargetSums> sums_;
-  std::vector<double> origins_, input_means_;
-  double input_squares_ = 0;
+  std::vector<double> origins_;
+  Judgement all_;
+  TrivialReconstruction trivial_;
   Evaluation result_;
 };
 
 }  // namespace evaluation_detail
-
-double Evaluation::accuracy() const {
-  std::uint64_t correct = 0;
-  for (const ClassCounts& each : classes) correct += each.correct;
-  return samples == 0 ? 0 : static_cast<double>(correct) / static_cast<double>(samples);
-}
 
 Result<Evaluation> evaluate(TrainedModel model, const Dataset& data) {
   Predictor predictor(std::move(model));

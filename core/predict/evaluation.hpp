@@ -25,17 +25,14 @@ struct TargetErrors {
   double explained = 0;          ///< R^2: 1 is perfect, 0 no better than the mean of the targets
 };
 
-/// The file or folder with the lowest accuracy, or without classes the highest loss.
+/// The file or folder with the lowest accuracy, or without classes the highest error.
 struct WorstPart {
   std::string path;
   std::size_t samples = 0;
-  std::optional<double> accuracy;
-  double loss = 0;
+  ModelScore score;
 };
 
 struct Evaluation {
-  std::size_t samples = 0;
-  double loss = 0;  ///< mean, as computed in training
   std::vector<ClassCounts> classes;
   std::map<std::pair<std::size_t, std::size_t>, std::uint64_t> confusion;  ///< (label, predicted)
   std::vector<TargetErrors> targets;
@@ -43,8 +40,6 @@ struct Evaluation {
   std::vector<double> errors;
   Quality quality;
   std::optional<WorstPart> worst;  ///< see find_worst_part(); evaluate() does not set it
-
-  double accuracy() const;
 };
 
 /// Evaluates a model on data with labels or targets. Fails with Mismatch if the data have none that

@@ -1,13 +1,15 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "core/base/model_score.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/spec.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 
@@ -25,6 +27,13 @@ struct ClassCounts {
   }
 };
 
+/// The results of a classifier by class; empty without labels.
+struct ClassResults {
+  std::vector<ClassCounts> classes = {};
+  /// [label][predicted]; empty with more than kConfusedClassesMax classes.
+  std::vector<std::vector<std::uint64_t>> confusion = {};
+};
+
 /// A class with less than a fifth of the samples of the most frequent one.
 struct RareClass {
   std::string name;
@@ -33,31 +42,35 @@ struct RareClass {
   std::optional<double> precision;  ///< none if it was never predicted, or if that is not known
 };
 
-/// The result of a model, and the figures that show whether it is any good. Fields are keys of JSON
-/// objects (docs/json.md); nullopt and "" mean unknown. Texts are printable.
+/// The result of a model, and the figures that show whether it is any good. docs/json.md has the
+/// keys of its JSON object; nullopt and "" mean unknown. Texts are printable.
 struct Quality {
   std::uint64_t round = 0;  ///< of the evaluated model
-  std::optional<double> accuracy, loss;
-  std::string trivial;  ///< the best answer without a model, such as "always 'no'"
-  std::optional<double> trivial_accuracy, trivial_loss;
+  ModelScore score;
+  std::uint64_t samples = 0;         ///< that were evaluated
+  std::uint64_t boards = 0;          ///< that evaluated their held-out samples; 0: test data
+  std::vector<std::string> targets;  ///< see error_units()
+  std::string trivial_answer;        ///< the best answer without a model, such as "always 'no'"
+  ModelScore trivial;
   std::vector<RareClass> rare_classes;  ///< the ten with the lowest recall
   std::optional<double> mean_recall;    ///< over the classes that have samples
   std::uint64_t classes = 0;            ///< number of those
   std::string worst_board;              ///< of two or more that evaluated the model
-  std::optional<double> worst_accuracy, worst_loss;
-  std::optional<double> start_accuracy, start_loss;  ///< of model.start, on the test data
-  std::optional<double> start_train_loss;            ///< of the first round
-  std::vector<std::string> warnings;                 ///< sentences with a remedy
+  ModelScore worst;
+  ModelScore start;                        ///< of model.start, on the test data
+  std::optional<double> start_train_loss;  ///< of the first round
+  std::vector<std::string> warnings;       ///< sentences with a remedy
 };
 
-/// Sets the trivial answer and the rare classes of a classifier. `name` names a label.
-void add_classes(std::span<const ClassCounts> classes,
-                 const std::function<std::string(std::size_t)>& name, Quality& quality);
+/// The names of the targets if the loss is their squared error; else empty.
+std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data);
+
+/// Sets the trivial answer and the rare classes of a classifier. Labels without a name have their
+/// number.
+void add_classes(std::span<const ClassCounts> classes, std::span<const std::string> names,
+                 Quality& quality);
 /// Sets the trivial answer for the targets of `data`, if it has any.
 void add_trivial_regression(const Dataset& data, Quality& quality);
-
-/// Adds a warning if the result is no better than the trivial answer, and one if it is clearly
-/// worse than that of the starting model.
-void add_warnings(Quality& quality);
+inline constexpr const char* kTrivialReconstruction = "the mean of each input";
 
 }  // namespace signet

@@ -22,8 +22,9 @@ std::map<std::string, Sources> parts_of(const Sources& all) {
 }
 
 /// A loss that is no number is the worst.
-bool is_worse(const WorstPart& a, const WorstPart& b) {
-  return a.accuracy ? a.accuracy < b.accuracy : !(a.loss <= b.loss);
+bool is_worse(const ModelScore& a, const ModelScore& b) {
+  if (a.accuracy) return a.accuracy < b.accuracy;
+  return !(a.mean_error ? a.mean_error <= b.mean_error : a.loss <= b.loss);
 }
 
 }  // namespace
@@ -43,8 +44,8 @@ std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string
     const auto result = data ? evaluate(predictor, *data) : data.error();
     if (!result) continue;
     ++parts;
-    WorstPart part{name, result->samples, result->quality.accuracy, result->loss};
-    if (!worst || is_worse(part, *worst)) worst = std::move(part);
+    WorstPart part{name, data->size(), result->quality.score};
+    if (!worst || is_worse(part.score, worst->score)) worst = std::move(part);
   }
   return parts < 2 ? std::nullopt : worst;
 }

@@ -140,9 +140,10 @@ Bytes header_of(const Holdout& m) {
   const auto correct = vector_if_any(b, m.sums.class_correct);
   const auto confusion = vector_if_any(b, m.sums.confusion);
   const auto errors = vector_if_any(b, m.sums.error_counts);
-  const auto body = fb::CreateHoldout(b, m.run.value, m.round.value, m.digest, m.sums.samples,
-                                      m.sums.correct, m.sums.loss_sum, samples, correct, confusion,
-                                      optional_of(m.sums.trivial_loss), errors);
+  const auto body = fb::CreateHoldout(
+      b, m.run.value, m.round.value, m.digest, m.sums.samples, m.sums.correct, m.sums.loss_sum,
+      samples, correct, confusion, optional_of(m.sums.trivial.loss), errors,
+      optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error));
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -430,7 +431,9 @@ Result<Message> read(const fb::Holdout& t) {
   m.sums.class_correct = numbers_of(t.class_correct());
   m.sums.confusion = numbers_of(t.confusion());
   m.sums.error_counts = numbers_of(t.error_counts());
-  if (const auto loss = t.trivial_loss()) m.sums.trivial_loss = *loss;
+  if (const auto loss = t.trivial_loss()) m.sums.trivial.loss = *loss;
+  if (const auto error = t.trivial_error()) m.sums.trivial.mean_error = *error;
+  if (const auto sum = t.error_sum()) m.sums.error_sum = *sum;
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};
 }

@@ -2,6 +2,8 @@
 #include <cmath>
 #include <utility>
 
+#include "coordinator/model/evaluator.hpp"
+#include "coordinator/results/quality_watch.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "simulation/baselines/methods.hpp"
@@ -25,13 +27,13 @@ bool all_finite(const std::vector<float>& x) {
 class Training {
  public:
   Training(const Job& job, const BaselineSpec& spec, const ReadyFleet& fleet, Cohort& cohort,
-           std::optional<Dataset> test)
+           std::optional<Evaluator> test)
       : job_(job),
         spec_(spec),
         fleet_(fleet),
         cohort_(cohort),
         test_(std::move(test)),
-        scorer_(job),
+        watch_(job),
         presence_(spec.presence, cohort.size(), job.seed),
         method_(make_method(spec, job, cohort)),
         x_(cohort.initial_parameters()) {
@@ -44,10 +46,7 @@ class Training {
       if (progress) progress(trace_.rows.back());
     }
     finish(trace_);
-    if (!trace_.rows.empty()) {
-      trace_.test_accuracy = trace_.rows.back().test_accuracy;
-      trace_.test_loss = trace_.rows.back().test_loss;
-    }
+    trace_.quality = watch_.quality();
     trace_.digest = digest(std::span<const float>(model().parameters));
     trace_.batches_per_round = spec_.local_steps;
     count();
@@ -66,13 +65,20 @@ class Training {
     trace_.diverged = trace_.model.diverged = !std::isfinite(done.loss) || !all_finite(x_);
     const bool is_last = k + 1 == job_.stop.rounds || trace_.diverged;
     const bool due = job_.evaluate.every > 0 && (k + 1) % job_.evaluate.every == 0;
+    watch_.add_round(RoundId{k}, done.loss);
     if (due || is_last) {
-      const SampleScore score =
-          test_ ? scorer_.score_test(model(), *test_) : scorer_.score_held_out(model(), fleet_);
-      row.test_accuracy = score.accuracy();
-      row.test_loss = score.loss();
+      watch_.add_evaluation(RoundId{k + 1}, evaluate(model()));
+      row.test = watch_.score();
     }
     return row;
+  }
+
+  Quality evaluate(const FinalModel& trained) {
+    if (test_) return test_->test(trained.parameters, trained.normalisation).quality;
+    HeldOutScorer scorer(job_, fleet_);
+    for (std::size_t i = 0; i < fleet_.boards.size(); ++i)
+      scorer.add(i, trained.parameters, fleet_.boards[i].normalisation);
+    return scorer.quality();
   }
 
   const FinalModel& model() {
@@ -98,8 +104,8 @@ class Training {
   const BaselineSpec& spec_;
   const ReadyFleet& fleet_;
   Cohort& cohort_;
-  std::optional<Dataset> test_;
-  Scorer scorer_;
+  std::optional<Evaluator> test_;
+  QualityWatch watch_;
   Presence presence_;
   std::unique_ptr<BaselineMethod> method_;
   std::vector<float> x_;      // the trained parameters
@@ -137,10 +143,12 @@ Result<Trace> train_baseline(const Job& job, const ReadyFleet& fleet, std::optio
   if (const auto enough = presence.check(1, job.stop.rounds); !enough) return enough.error();
   auto cohort = Cohort::create(job, fleet, spec.batches, threads, spec.start);
   if (!cohort) return cohort.error();
-  if (test)
-    if (const auto aligned = test->align(fleet.normalisation); !aligned)
-      return with_prefix("test data: ", aligned.error());
-  return Training(job, spec, fleet, *cohort, std::move(test)).run(progress);
+  if (!test) return Training(job, spec, fleet, *cohort, std::nullopt).run(progress);
+  if (const auto aligned = test->align(fleet.normalisation); !aligned)
+    return with_prefix("test data: ", aligned.error());
+  auto evaluator = Evaluator::create(job, *std::move(test));
+  if (!evaluator) return evaluator.error();
+  return Training(job, spec, fleet, *cohort, *std::move(evaluator)).run(progress);
 }
 
 }  // namespace signet

@@ -29,7 +29,8 @@ TEST_CASE("an evaluation is shown with names, and the mistakes of many classes",
   ModelCard card;
   card.class_names = {"off", "on"};
   Evaluation two;
-  two.samples = 4;
+  two.quality.samples = 4;
+  two.quality.score = {0.75, 0.5};
   two.classes = {{3, 2, 2}, {1, 2, 1}};
   two.confusion = {{{0, 0}, 2}, {{0, 1}, 1}, {{1, 1}, 1}};
   const std::string table = evaluation_table(card, two);
@@ -39,7 +40,7 @@ TEST_CASE("an evaluation is shown with names, and the mistakes of many classes",
   CHECK(evaluation_json(card, two).find("\"predicted\": \"on\"") != std::string::npos);
 
   Evaluation many;
-  many.samples = 3;
+  many.quality.samples = 3;
   many.classes.resize(30);
   many.confusion = {{{7, 8}, 2}, {{9, 9}, 1}};
   CHECK(evaluation_table({}, many).find("MOST FREQUENT MISTAKES") != std::string::npos);

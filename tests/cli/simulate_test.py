@@ -64,7 +64,7 @@ class Simulate(Workbench):
         for method in ("vote", "adam"):
             result = self.simulate("--boards", "boards", "--method", method, "--export", "m.safetensors")
             self.assertGreater(result["test_accuracy"], 0.97)
-            self.assertIn("(on held-out samples)", result["out"])
+            self.assertIn("(on the held-out samples of 2 boards)", result["out"])
             self.assertNotIn("not measured", result["log"])
         self.assertEqual(len(list(self.folder.glob("m.*safetensors"))), 2, "the first model is kept")
 

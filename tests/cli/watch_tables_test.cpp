@@ -33,7 +33,7 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
   status.deadline_s = 1.25;
   status.rate = 3.14e-4;
   status.train_loss = 0.5;
-  status.test_accuracy = 0.8712;
+  status.test.accuracy = 0.8712;
   status.loss_ratio = 7.25;
   status.bytes_up = 1'500'000;
   status.uptime_s = 61;
@@ -53,10 +53,10 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
   CHECK(words_missing(status_table(status), {"ending: 705 rounds done\n"}) == "");
 }
 
-TEST_CASE("a regression's status has a test loss and no accuracy", "[cli]") {
+TEST_CASE("a reconstruction's status has a test loss and no accuracy", "[cli]") {
   StatusAnswer status;
   status.state = "collecting";
-  status.test_loss = 4.5e-11;
+  status.test.loss = 4.5e-11;
   const std::string table = status_table(status);
   CHECK(words_missing(table, {"  test loss                    4.50e-11\n"}) == "");
   CHECK(table.find("accuracy") == std::string::npos);
@@ -67,7 +67,7 @@ TEST_CASE("the status of an inactive run shows how it ended, without agents", "[
   status.state = "done";
   status.ended = "60 rounds done";
   status.round = status.rounds = 60;
-  status.test_accuracy = 0.975;
+  status.test.accuracy = 0.975;
   status.agents_known = 4;
   status.model = "/home/ada/run.safetensors";
   const std::string table = status_table(status);
@@ -86,9 +86,9 @@ TEST_CASE("the status names the rule, the worst board, classes and columns", "[c
   status.serving = true;
   status.rule = "votes with a carry";
   status.holdout_boards = 3;
-  status.holdout_accuracy = 0.7647;
-  status.holdout_worst = "cellar";
-  status.holdout_worst_accuracy = 0.4024;
+  status.holdout.accuracy = 0.7647;
+  status.holdout_worst_board = "cellar";
+  status.holdout_worst.accuracy = 0.4024;
   status.holdout_classes = {{"busy", 96, 0.7083, "empty"}};
   status.differences = {{"cellar", "heat", 15, 20, 2}};
   CHECK(words_missing(

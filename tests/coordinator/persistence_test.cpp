@@ -276,15 +276,15 @@ TEST_CASE("time and the best accuracy are recovered", "[coordinator][store]") {
   SavingRun run(job, recovered(**store, job), store->get());
   run.join_all();
   run.run_rounds(4);
-  REQUIRE((*store)->save_evaluation({RoundId{2}, 0.5, 1}));
-  REQUIRE((*store)->save_evaluation({RoundId{4}, 0.75, 0.5}));
-  REQUIRE((*store)->save_evaluation({RoundId{6}, 0.75, 0.25}));
-  REQUIRE((*store)->save_evaluation({RoundId{8}, 0.25, 2}));
+  REQUIRE((*store)->save_evaluation({RoundId{2}, {0.5, 1}}));
+  REQUIRE((*store)->save_evaluation({RoundId{4}, {0.75, 0.5}}));
+  REQUIRE((*store)->save_evaluation({RoundId{6}, {0.75, 0.25}}));
+  REQUIRE((*store)->save_evaluation({RoundId{8}, {0.25, 2}}));
   CHECK(recovered(**store, job).best.score == 0.75);
   CHECK(recovered(**store, job).best.since == 2);
   // Those that the coordinator made when it was stopped do not end a run.
   for (const std::uint64_t round : {1U, 3U, 5U, 7U, 9U, 11U})
-    REQUIRE((*store)->save_evaluation({RoundId{round}, 0.9, 0.1}));
+    REQUIRE((*store)->save_evaluation({RoundId{round}, {0.9, 0.1}}));
   CHECK(recovered(**store, job).best.score == 0.75);
   CHECK(recovered(**store, job).best.since == 2);
 
@@ -307,9 +307,9 @@ TEST_CASE("the best test loss is recovered where there is no accuracy", "[coordi
   REQUIRE(recover(**store, plan));
   plan.job.model.loss = LossKind::MeanSquaredError;
   // Releases that knew no better saved an accuracy of 0.
-  REQUIRE((*store)->save_evaluation({RoundId{1}, 0, 0.5}));
-  REQUIRE((*store)->save_evaluation({RoundId{2}, 0, 0.25}));
-  REQUIRE((*store)->save_evaluation({RoundId{3}, 0, 0.75}));
+  REQUIRE((*store)->save_evaluation({RoundId{1}, {0, 0.5}}));
+  REQUIRE((*store)->save_evaluation({RoundId{2}, {0, 0.25}}));
+  REQUIRE((*store)->save_evaluation({RoundId{3}, {0, 0.75}}));
   REQUIRE((*store)->save_job(canonical_text(plan.job)));
   const auto state = recover(**store, plan);
   REQUIRE(state);

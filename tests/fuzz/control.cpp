@@ -2,8 +2,8 @@
 
 #include "coordinator/control/orders.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/control/run_orders.hpp"
-#include "coordinator/control/run_results.hpp"
 #include "core/base/check.hpp"
 #include "tests/fuzz/input.hpp"
 #include "tests/fuzz/targets.hpp"

@@ -65,7 +65,7 @@ class FuzzedRound {
     if (what == 253) return step(PeerGone{std::to_string(input.byte() % 4)});
     if (what == 252) return step(AgentRevoked{"agent-" + std::to_string(input.byte() % 4)});
     if (what == 251) return rename(input);
-    if (what == 254) return step(Evaluated{machine_->replica().next_round(), 0.5, 1});
+    if (what == 254) return step(Evaluated{machine_->replica().next_round(), {0.5, 1}});
     const PeerId peer = std::to_string(input.byte() % 4);
     std::vector<Bytes> frames;
     auto message = fuzz_arrival(input, scene(), frames);

@@ -44,7 +44,7 @@ void save_some(Store& store) {
           store.save_snapshot({replica.next_round(), replica.digest(), replica.parameters()}),
           "there is room");
   }
-  SIGNET_CHECK(store.save_evaluation({RoundId{3}, 0.5, 1.25}), "there is room");
+  SIGNET_CHECK(store.save_evaluation({RoundId{3}, {0.5, 1.25}}), "there is room");
 }
 
 Bytes file_after(bool crash, const char* path) {

@@ -82,7 +82,7 @@ TEST_CASE("the state file of version 1 is opened with its original content", "[g
     REQUIRE(evaluations);
     REQUIRE(evaluations->size() == 1);
     CHECK(evaluations->front().next_round == v1::kEvaluation.next_round);
-    CHECK(evaluations->front().test_accuracy == v1::kEvaluation.test_accuracy);
+    CHECK(evaluations->front().score.accuracy == v1::kEvaluation.score.accuracy);
     // And the run goes on in it.
     CHECK((*store)->save_round(v1::round(v1::kRounds)));
   }

@@ -66,7 +66,7 @@ TEST_CASE("the model of version 1 is evaluated and exported", "[golden][model]")
   }
   const auto evaluation = evaluate(golden_model(), Dataset({6}, kSamples, labels, {}));
   REQUIRE(evaluation);
-  CHECK(evaluation->accuracy() == 1);
+  CHECK(evaluation->quality.score.accuracy == 1);
 
   const TrainedModel model = golden_model();
   CHECK(to_onnx(model, true).find("0.dense.weight") != std::string::npos);

@@ -56,7 +56,7 @@ inline std::vector<std::pair<std::string, Message>> messages() {
 inline constexpr std::uint64_t kRounds = 7;
 inline constexpr std::uint64_t kSnapshots[] = {3, 6};
 inline const std::vector<StoredAgent> kAgents{{"ada", AgentId{1}, 100}, {"bob", AgentId{2}, 250}};
-inline constexpr StoredEvaluation kEvaluation{RoundId{5}, 0.75, 0.5};
+inline constexpr Evaluated kEvaluation{RoundId{5}, {0.75, 0.5}};
 
 inline StoredRound round(std::uint64_t number) {
   StoredRound stored;

@@ -74,7 +74,8 @@ inline std::vector<std::pair<std::string, Message>> messages() {
   static const SignVector signs = random_signs(v2::kDimension, 1);
   static const SignVector plane = random_signs(v2::kDimension, 2);
   static const Bytes chunk(400, std::byte{0xa5});
-  const HoldoutSums sums{60, 40, 2.5, {40, 20}, {30, 10}, {30, 10, 10, 10}, 1.25, {0, 41, 19}};
+  const HoldoutSums sums{60,         40, 2.5, {40, 20}, {30, 10}, {30, 10, 10, 10}, {.loss = 1.25},
+                         {0, 41, 19}};
   return {
       {"hello", hello()},
       {"hello-with-sizes", hello_with_sizes()},

@@ -164,6 +164,42 @@ class Serve(unittest.TestCase):
         self.served.ask("resume", "--rounds", "9")
         self.assertEqual(self.served.ask("status")["model"], model)
 
+    def test_a_run_is_done_only_when_its_model_is_written(self) -> None:
+        share = os.path.join(self.fleet.home, "share")
+        model = os.path.join(share, "m.safetensors")
+        for board in self.fleet.boards:
+            board.agent.end(signal.SIGKILL)
+        self.served.start(JOB, "--rounds", "6")
+        self.served.ask("stop")
+        os.mkdir(share)
+        os.symlink(model, os.path.join(self.fleet.home, "runs", "1", JOB.name + ".safetensors"))
+        self.served.ask("resume")
+        wait_for("the run", lambda: self.served.ask("status")["state"] == "waiting", 0.1)
+        os.rmdir(share)
+        self.fleet.start_boards()
+        status = self.served.await_status("the end", state="stopped")
+        self.assertEqual((status["ended"], status["model"]), ("6 rounds done, but the model was not written", ""))
+        self.assertIn("the model was not written", status["problem"])
+        os.mkdir(share)
+        self.served.ask("resume")
+        done = self.served.await_idle("done")
+        self.assertEqual((done["problem"], done["model"], done["quality"]), ("", model, status["quality"]))
+        self.assertEqual(read_model(model).score, done["test_accuracy"])
+
+    def test_status_and_runs_show_the_same_verdict_in_the_unit_of_the_target(self) -> None:
+        self.served.start(replace(JOB, loss="mean_squared_error"), "--rounds", "6")
+        status = self.served.await_idle("done")
+        quality, (run,) = status["quality"], self.served.ask("runs")["runs"]
+        self.assertLess(quality["mean_error"], quality["loss"] ** 0.5)
+        self.assertEqual(status["holdout_mean_error"], quality["mean_error"])
+        for key in ("verdict", "targets", "mean_error", "trivial_mean_error", "worst_mean_error"):
+            self.assertTrue(quality[key], key)
+            self.assertEqual(run[key], quality[key])
+        for text in (self.served.command("status").stdout, self.served.command("runs").stdout,
+                     self.fleet.coordinator.text()):
+            self.assertIn(f"mean error {quality['mean_error']:.4g}", text)
+            self.assertIn(f"{quality['trivial_mean_error']:.4g}", text)
+
     def test_open_sizes_come_from_the_boards_also_after_a_kill(self) -> None:
         self.served.start_text(without_sizes(JOB), "--agents", "3")
         self.served.await_status("two boards", state="waiting", agents_ready=2)

@@ -168,7 +168,7 @@ void coordinate(Job job, const std::function<void()>& begin) {
       if (const auto* judged = std::get_if<Evaluate>(&action)) {
         evaluator->judge(judged->snapshot->parameters, (*machine)->normalisation());
         CoordinatorActions more;
-        (*machine)->step(now, Evaluated{judged->snapshot->next_round, 0.5, 1}, more);
+        (*machine)->step(now, Evaluated{judged->snapshot->next_round, {0.5, 1}}, more);
       }
   };
   for (const bool ready : {false, true})

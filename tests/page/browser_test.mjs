@@ -56,7 +56,7 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
     await soon("more rounds", async () => (await rounds(page)) > before);
     await soon("three boards", async () => /3 of 3 boards/.test(await text(page, "#taking-part")));
     await soon("a verdict", async () => !/Too early/.test(await text(page, "#learning")));
-    await soon("a comparison", async () => /at least as good as the trivial answer/.test(await text(page, "#quality")));
+    await soon("a comparison", async () => /It is better than the trivial answer/.test(await text(page, "#quality")));
     assert.match(await text(page, "#quality"), /Accuracy on the test data: \d/);
     assert.match(await text(page, "#classes"), /Confusion matrix on the test data/);
     assert.match(await text(page, "#quality"), /Trivial answer\s+33\.3 % \(always '0'\)/);
@@ -210,7 +210,7 @@ round = { agents = 1, heartbeat_s = 0.2 }
 
     await start('targets = ["y"]', 'loss = "mean_squared_error",', "--rounds", "300");
     await board.ended;
-    await shows(pages, "regression", "#quality", /Loss on held-out samples[^]*Trivial answer/);
+    await shows(pages, "regression", "#quality", /Mean error [\d.]+ y on held-out samples[^]*Trivial answer\s+mean error [\d.]+ y/);
     assert.ok(await pages.phone.locator("#boards .meter").evaluate((box) => box.scrollHeight <= box.clientHeight + 2), "the loss is cut off");
 
     fleet.startAgent("attic", "--data", "log.csv");

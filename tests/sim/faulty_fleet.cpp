@@ -271,7 +271,7 @@ std::vector<std::string> broken_by(const FaultyFleet& drawn, const FleetResult& 
   demand(summary.different == 0, "replicas differ");
   demand(summary.confirmed <= summary.agents, "more agents confirmed than were there");
   for (const BoardsJudged& judged : result.by_boards)
-    demand(judged.accuracy >= 0 && judged.accuracy <= 1 && judged.loss >= 0,
+    demand(judged.score.accuracy >= 0 && judged.score.accuracy <= 1 && judged.score.loss >= 0,
            "boards judged the model to be better than it can be");
   // A disk that keeps its promise leaves no replica on a way of its own.
   if (drawn.job.state.durability == Durability::Round) {

@@ -30,8 +30,8 @@ TEST_CASE("a fleet without faults trains and ends with equal replicas", "[sim]")
   CHECK(result.summary->different == 0);
   CHECK(result.summary->digest == result.digest);
   for (const auto& report : result.reports) CHECK(report.voters == 4);
-  REQUIRE_FALSE(result.judgements.empty());
-  CHECK(result.judgements.back().accuracy() > 0.95);
+  REQUIRE_FALSE(result.evaluations.empty());
+  CHECK(result.quality.score.accuracy > 0.95);
 }
 
 TEST_CASE("the same job and seed give the same digest, another seed another", "[sim]") {
@@ -98,8 +98,8 @@ TEST_CASE("every voting rule trains, and satisfies the referee through restarts"
     const auto result = run_fleet(*test::job_with(lines), faults);
     for (const auto& v : result.violations) FAIL_CHECK(v);
     CHECK(result.coordinator_crashes > 0);
-    REQUIRE_FALSE(result.judgements.empty());
-    CHECK(result.judgements.back().accuracy() > 0.9);
+    REQUIRE_FALSE(result.evaluations.empty());
+    CHECK(result.quality.score.accuracy > 0.9);
   }
 }
 
@@ -158,7 +158,7 @@ TEST_CASE("boards that name things differently share a body, and each has its ow
     for (const auto& v : result.violations) FAIL_CHECK(v);
     REQUIRE(result.summary);
     CHECK(result.summary->different == 0);
-    return result.by_boards.back().accuracy;
+    return result.by_boards.back().score.accuracy.value_or(0);
   };
   CHECK(run(false) < 0.7);
   CHECK(run(true) > 0.9);
@@ -190,7 +190,7 @@ TEST_CASE("a fleet begins with a given model, and its frozen layer does not chan
   for (const auto& v : undisturbed.violations) FAIL_CHECK(v);
   REQUIRE(undisturbed.summary);
   CHECK(undisturbed.summary->confirmed == 4);
-  CHECK(undisturbed.judgements.back().accuracy() > 0.9);
+  CHECK(undisturbed.quality.score.accuracy > 0.9);
   const auto& x = undisturbed.parameters;
   REQUIRE(x.size() == options.start.size());
   CHECK(std::equal(x.begin(), x.begin() + kFrozen, options.start.begin()));

@@ -258,3 +258,15 @@ signet_mutant(carry-rate-not-doubled "the rate is that of the plain majority"
 signet_mutant(carry-rate-signed "negative estimates lower the rate"
   core/rules/round_statistics.cpp
 [[std::abs(double{voter->vote.local})]] [[double{voter->vote.local}]] formulas)
+
+# --- results: a model is written before it is reported ---------------------------------------
+
+signet_mutant(evaluation-before-model "the best evaluation is saved before its model is written"
+  coordinator/results/run_results.cpp
+[[  test_start();
+]] [[  test_start();
+  save_evaluations(unsaved_.size());
+]])
+signet_mutant(done-without-model "a run is done although its model was not written"
+  coordinator/results/run_results.cpp
+[[} else if (write_error_) {]] [[} else if (write_error_ && summary.stopped) {]])

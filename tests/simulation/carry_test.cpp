@@ -34,10 +34,10 @@ evaluate.every = 0
 TEST_CASE("without a setting, boards with one class each learn all classes", "[fleet]") {
   const Trace automatic = run_with("", "classes:1");
   CHECK(automatic.carry_from == 22U);
-  CHECK(*automatic.test_accuracy > 0.98);
+  CHECK(*automatic.quality.score.accuracy > 0.98);
   const Trace plain = run_with("vote.feedback = 'none'", "classes:1");
   CHECK_FALSE(plain.carry_from);
-  CHECK(*plain.test_loss > 3 * *automatic.test_loss);
+  CHECK(*plain.quality.score.loss > 3 * *automatic.quality.score.loss);
 }
 
 TEST_CASE("votes with a carry survive a liar of each kind that the coordinator can find",
@@ -46,7 +46,7 @@ TEST_CASE("votes with a carry survive a liar of each kind that the coordinator c
     INFO(kind);
     const Trace trace = run_with("", "classes:2", std::string("0.125:") + kind);
     CHECK(trace.carry_from);
-    CHECK(*trace.test_accuracy > 0.95);
+    CHECK(*trace.quality.score.accuracy > 0.95);
   }
 }
 

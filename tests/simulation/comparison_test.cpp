@@ -44,13 +44,13 @@ Comparison compared(const Job& job, std::vector<Dataset> shards) {
   const auto trace = simulate(job, boards, std::nullopt, {});
   if (!trace) FAIL(trace.error().message);
   auto comparison =
-      compare(job, ready_fleet(job, boards, trace->model.normalisation), nullptr, *trace, {});
+      compare(job, ready_fleet(job, boards, trace->model.normalisation), std::nullopt, *trace, {});
   if (!comparison) FAIL(comparison.error().message);
   return *std::move(comparison);
 }
 
-double error_of(const SampleScore& score) {
-  return score.mean_error().value_or(NAN);
+double error_of(const ModelScore& score) {
+  return score.mean_error.value_or(NAN);
 }
 
 std::vector<float> first_gradient(const Job& job, const std::vector<Dataset>& shards) {
@@ -63,7 +63,8 @@ std::vector<float> first_gradient(const Job& job, const std::vector<Dataset>& sh
 
 TEST_CASE("boards with levels of their own are better alone than with one normalisation",
           "[fleet][compare]") {
-  const ComparedScores all = total(compared(line_job(""), {line(0), line(10)}).held_out);
+  const ComparedScores all =
+      compared(line_job(""), {line(0), line(10)}).held_out.value_or(ComparedBoards()).all;
   CHECK(error_of(all.trivial) == Approx(0.75).margin(0.08));  // a quarter of the range
   CHECK(error_of(all.alone) < 0.1);
   CHECK(error_of(all.federated) == Approx(5).margin(0.3));
@@ -72,7 +73,8 @@ TEST_CASE("boards with levels of their own are better alone than with one normal
 
 TEST_CASE("all compared methods normalise by each board if the job says so", "[fleet][compare]") {
   const Job job = line_job(R"(, normalise = "board")");
-  const ComparedScores all = total(compared(job, {line(0), line(10)}).held_out);
+  const ComparedScores all =
+      compared(job, {line(0), line(10)}).held_out.value_or(ComparedBoards()).all;
   CHECK(error_of(all.alone) < 0.1);
   CHECK(error_of(all.federated) < 0.1);
   CHECK(error_of(all.pooled) < 0.1);
@@ -134,24 +136,48 @@ TEST_CASE("a baseline keeps the normalisation of a starting model", "[fleet][bas
   CHECK(trace->model.normalisation.deviation == std::vector<float>{2});
 }
 
-TEST_CASE("the trivial answer of a classifier is the most frequent class", "[fleet][compare]") {
-  const Job job = test::small_job();
-  const Dataset data({1}, std::vector<float>{0, 0, 0, 0}, {2, 1, 2, 2}, {});
-  const SampleScore score = Scorer(job).score_trivial_test(data, {});
-  CHECK(score.accuracy() == 0.75);
-  CHECK(score.loss().value_or(0) == Approx(-0.75 * std::log(0.75) - 0.25 * std::log(0.25)));
-  CHECK_FALSE(score.mean_error());
+TEST_CASE("a comparison has the same figures as the run", "[fleet][compare]") {
+  Job job = test::small_job();
+  job.round.agents = 2;
+  job.evaluate.holdout = 0.3;
+  // The boards have different most frequent classes, and one has many more samples.
+  const Dataset all = test::make_blobs(3000, test::kSmallFeatures, test::kSmallClasses, 1);
+  std::vector<std::size_t> small, large;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all.labels()[i] != 0 || i < 300)
+      (i < 300 && all.labels()[i] != 1 ? small : large).push_back(i);
+  }
+  const SimulatedBoards boards = numbered_boards({all.pick(small), all.pick(large)});
+  for (const bool with_test : {false, true}) {
+    const auto test = with_test ? std::optional(all.pick(large)) : std::nullopt;
+    const auto trace = simulate(job, boards, test, {});
+    REQUIRE(trace);
+    const auto both =
+        compare(job, ready_fleet(job, boards, trace->model.normalisation), test, *trace, {});
+    REQUIRE(both);
+    const ComparedScores scores =
+        (with_test ? both->test : both->held_out).value_or(ComparedBoards()).all;
+    const Quality& run = trace->quality;
+    CHECK(scores.federated.accuracy.value_or(-1) == Approx(run.score.accuracy.value_or(-2)));
+    CHECK(scores.trivial.accuracy.value_or(-1) == Approx(run.trivial.accuracy.value_or(-2)));
+    CHECK_FALSE(scores.trivial.mean_error);
+  }
 }
 
-TEST_CASE("the trivial answer of windows is the last value if that is better", "[fleet][compare]") {
-  std::vector<float> values(50), next(50);
-  std::iota(values.begin(), values.end(), 0.0F);
-  std::iota(next.begin(), next.end(), 2.0F);
-  const Dataset windows = Dataset::windows(Dataset({1}, values, {}, next), 1, {0, 20, 40}, {1});
-  const Job job = line_job("");
-  const SampleScore score = Scorer(job).score_trivial_test(windows, {});
-  CHECK(score.mean_error() == 2);
-  CHECK(score.loss() == 4);
+TEST_CASE("the trivial answer of a classifier is the most frequent class", "[fleet][compare]") {
+  Job job = test::small_job();
+  job.stop.rounds = 1;
+  const SimulatedBoards boards = numbered_boards(test::small_shards(job));
+  const Dataset data({test::kSmallFeatures}, std::vector<float>(4 * test::kSmallFeatures),
+                     {2, 1, 2, 2}, {});
+  const auto trace = simulate(job, boards, data, {});
+  REQUIRE(trace);
+  const auto all =
+      compare(job, ready_fleet(job, boards, trace->model.normalisation), data, *trace, {});
+  REQUIRE(all);
+  const ModelScore score = all->test.value_or(ComparedBoards()).all.trivial;
+  CHECK(score.accuracy == 0.75);
+  CHECK(score.loss.value_or(0) == Approx(-0.75 * std::log(0.75) - 0.25 * std::log(0.25)));
 }
 
 }  // namespace comparison_test

@@ -43,7 +43,7 @@ Dataset blobs(std::size_t samples, std::uint64_t seed) {
 Trace trace_of(const Job& job, const SimulateOptions& options) {
   auto trace = simulate(job, blobs(960, 1), blobs(400, 1), options);
   if (!trace) FAIL(trace.error().message);
-  REQUIRE(trace->test_accuracy);
+  REQUIRE(trace->quality.score.accuracy);
   return std::move(*trace);
 }
 
@@ -99,7 +99,7 @@ TEST_CASE("the default rate learns in 20 rounds as in 2000, with and without a k
       job.rate.horizon = horizon;
       const Trace trace = trace_of(job, {});
       CHECK_FALSE(trace.diverged);
-      CHECK(*trace.test_accuracy > (rounds == 20 ? 0.8 : 0.95));
+      CHECK(*trace.quality.score.accuracy > (rounds == 20 ? 0.8 : 0.95));
     }
 }
 
@@ -109,7 +109,7 @@ TEST_CASE("agents of one class each learn with the setting for unequal data", "[
   job.distribution = Distribution::Unequal;
   const Trace trace = trace_of(job, one_class);
   CHECK_FALSE(trace.diverged);
-  CHECK(*trace.test_accuracy > 0.95);
+  CHECK(*trace.quality.score.accuracy > 0.95);
   CHECK(trace.samples == 60 * 4 * 8 * 10);
   // One bit a parameter and round, as for equal data.
   const double bits = static_cast<double>(trace.bytes_up_per_agent) * 8 / 60;
@@ -136,7 +136,7 @@ TEST_CASE("boards of unequal strength vote with batches of their own size", "[fl
   options.batches = *range;
   const Trace trace = trace_of(blobs_job(5, 100), options);
   CHECK(trace.samples == 100 * (2 + 4 + 8 + 16 + 32));
-  CHECK(*trace.test_accuracy > 0.95);
+  CHECK(*trace.quality.score.accuracy > 0.95);
   for (const char* bad : {"", "8", "0-8", "9-8", "8-65537", "a-b", "8-"}) {
     const auto refused = parse_batches(bad);
     REQUIRE_FALSE(refused);
@@ -147,11 +147,11 @@ TEST_CASE("boards of unequal strength vote with batches of their own size", "[fl
 TEST_CASE("votes weighted by mismatch outlive a third of flippers and five colluders of twelve",
           "[fleet]") {
   Job job = blobs_job(12, 150);
-  const double clean = *trace_of(job, {}).test_accuracy;
+  const double clean = *trace_of(job, {}).quality.score.accuracy;
   REQUIRE(clean > 0.95);
   job.weights = VoteWeights::Mismatch;
-  CHECK(*trace_of(job, with_liars("0.34:flip")).test_accuracy > clean - 0.01);
-  CHECK(*trace_of(job, with_liars("0.42:collude")).test_accuracy > clean - 0.03);
+  CHECK(*trace_of(job, with_liars("0.34:flip")).quality.score.accuracy > clean - 0.01);
+  CHECK(*trace_of(job, with_liars("0.42:collude")).quality.score.accuracy > clean - 0.03);
 }
 
 TEST_CASE("the classes of a minority are learned after the model fits most boards", "[fleet]") {
@@ -162,7 +162,7 @@ TEST_CASE("the classes of a minority are learned after the model fits most board
       job.seed = seed;
       job.distribution = Distribution::Unequal;
       job.model.layers.front().units = 160;
-      CHECK(*trace_of(job, with_split("classes:2")).test_accuracy > 0.98);
+      CHECK(*trace_of(job, with_split("classes:2")).quality.score.accuracy > 0.98);
     }
 }
 
@@ -175,7 +175,7 @@ TEST_CASE("with unequal data, three liars of twelve do not spoil the model", "[f
     CAPTURE(kind);
     SimulateOptions options = with_split("classes:2");
     options.liars = with_liars("0.25:" + kind).liars;
-    CHECK(*trace_of(job, options).test_accuracy > *clean.test_accuracy - 0.02);
+    CHECK(*trace_of(job, options).quality.score.accuracy > *clean.quality.score.accuracy - 0.02);
   }
 }
 
@@ -204,7 +204,7 @@ stop.rounds = 70
   REQUIRE(job);
   const auto trace = simulate(*job, readings(1), readings(2), {});
   REQUIRE(trace);
-  CHECK(trace->test_loss < 1.5);
+  CHECK(trace->quality.score.loss < 1.5);
 }
 
 TEST_CASE("one voter may be left with the means of three", "[fleet][presence]") {
@@ -246,7 +246,7 @@ TEST_CASE("agents that come and go take part in the same rounds with votes and w
   const Trace votes = trace_of(job, options);
   CHECK(votes.rounds == 60);
   CHECK(votes.samples == visits * 8 * 10);
-  CHECK(*votes.test_accuracy > 0.8);
+  CHECK(*votes.quality.score.accuracy > 0.8);
   options.threads = 3;
   CHECK(trace_of(job, options).digest == votes.digest);
 
@@ -254,7 +254,7 @@ TEST_CASE("agents that come and go take part in the same rounds with votes and w
   const Trace fedavg = trace_of(job, options);
   CHECK(fedavg.samples == votes.samples);
   CHECK(fedavg.bytes_up_per_agent == visits * 4 * 212 / 12);
-  CHECK(*fedavg.test_accuracy > 0.8);
+  CHECK(*fedavg.quality.score.accuracy > 0.8);
 }
 
 TEST_CASE("an agent that is away has no part in the result", "[fleet][presence]") {
@@ -262,7 +262,7 @@ TEST_CASE("an agent that is away has no part in the result", "[fleet][presence]"
   options.presence.away = RoundRange{0, 39};
   const Trace trace = trace_of(blobs_job(4, 40), options);
   CHECK(trace.samples == 40 * 3 * 8);
-  CHECK(*trace.test_accuracy > 0.9);
+  CHECK(*trace.quality.score.accuracy > 0.9);
   for (const TraceRow& row : trace.rows) CHECK(row.rate > 0);
 }
 
@@ -317,9 +317,9 @@ TEST_CASE("a round that needs agents which are away ends the simulation", "[flee
 TEST_CASE("the median of the changes outlives colluders that the mean does not", "[fleet]") {
   SimulateOptions options = with_liars("0.42:collude");
   options.baseline = usual_spec(Method::FedAvg);
-  const double mean = *trace_of(blobs_job(12, 60), options).test_accuracy;
+  const double mean = *trace_of(blobs_job(12, 60), options).quality.score.accuracy;
   options.baseline->combine = Combine::Median;
-  const double median = *trace_of(blobs_job(12, 60), options).test_accuracy;
+  const double median = *trace_of(blobs_job(12, 60), options).quality.score.accuracy;
   CHECK(median > 0.95);
   CHECK(median > mean + 0.05);
 }
@@ -329,7 +329,7 @@ TEST_CASE("Algorithm 2 is a method of the same command", "[fleet][paper:alg2]") 
   BaselineSpec spec = usual_spec(Method::Centralised);
   options.baseline = spec;
   const Trace trace = trace_of(blobs_job(4, 100), options);
-  CHECK(*trace.test_accuracy > 0.95);
+  CHECK(*trace.quality.score.accuracy > 0.95);
   CHECK(trace.bytes_up_per_agent == 0);
 }
 
@@ -339,7 +339,7 @@ TEST_CASE("a measured smoothness finds a rate that learns, and Algorithm 2 canno
   job.rate.smoothness = BySecant{};
   const Trace trace = trace_of(job, {});
   CHECK_FALSE(trace.diverged);
-  CHECK(*trace.test_accuracy > 0.95);
+  CHECK(*trace.quality.score.accuracy > 0.95);
   Job by_dimension = job;
   by_dimension.rate.smoothness = ByDimension{};
   CHECK(trace_of(by_dimension, {}).digest != trace.digest);
@@ -380,7 +380,7 @@ Trace judged_by_boards(const std::string& liars) {
   job.rate.value = 1e-4;  // Too slow to learn all that there is to learn.
   auto trace = simulate(job, blobs(1800, 1), std::nullopt, with_liars(liars));
   if (!trace) FAIL(trace.error().message);
-  REQUIRE(trace->test_accuracy);
+  REQUIRE(trace->quality.score.accuracy);
   return std::move(*trace);
 }
 
@@ -392,10 +392,10 @@ TEST_CASE("without test data boards judge the model on samples that they hold ou
   job.evaluate.holdout = 0.2;
   const auto trace = simulate(job, blobs(960, 1), std::nullopt, {});
   REQUIRE(trace);
-  CHECK(trace->test_accuracy.value() > 0.95);
-  CHECK(trace->test_loss.value() > 0);
+  CHECK(trace->quality.score.accuracy.value() > 0.95);
+  CHECK(trace->quality.score.loss.value() > 0);
   for (const TraceRow& row : trace->rows)
-    CHECK(row.test_accuracy.has_value() == ((row.round + 1) % 10 == 0));
+    CHECK(row.test.accuracy.has_value() == ((row.round + 1) % 10 == 0));
   // Whoever judges is not trained on: the vote is that of fewer samples.
   CHECK(trace->digest != trace_of(blobs_job(4, 60), {}).digest);
 }
@@ -405,7 +405,7 @@ TEST_CASE("a board that boasts moves the accuracy by its share at most", "[fleet
   const Trace boasted = simulate_test::judged_by_boards("0.12:boast");
   CHECK(boasted.digest == honest.digest);
   // One of nine boards, which counts as two of ten, whatever it claims.
-  const double before = *honest.test_accuracy, after = *boasted.test_accuracy;
+  const double before = *honest.quality.score.accuracy, after = *boasted.quality.score.accuracy;
   REQUIRE(before < 0.9);
   CHECK(after > before);
   CHECK(after < before + (1 - before) * 0.2 + 0.03);
@@ -419,7 +419,7 @@ TEST_CASE("a run stops where the boards see no better model any more", "[fleet]"
   const auto trace = simulate(job, blobs(960, 1), std::nullopt, {});
   REQUIRE(trace);
   CHECK(trace->rounds < 1000);
-  CHECK(trace->test_accuracy.value() > 0.95);
+  CHECK(trace->quality.score.accuracy.value() > 0.95);
 }
 
 }  // namespace signet

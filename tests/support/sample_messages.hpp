@@ -74,7 +74,8 @@ inline std::vector<Message> sample_messages() {
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true},
       Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, {}, tensors},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, {}, true},
-      Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, 1.25}},
+      Holdout{
+          run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {.loss = 1.25, .mean_error = 0.75}, {}, 1.5}},
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, kJobVersion},
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true},
       Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, carry},

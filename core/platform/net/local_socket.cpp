@@ -183,12 +183,10 @@ Status LocalConnection::receive(std::span<std::byte> into, Instant deadline) {
     const auto count = ::recv(fd_, into.data(), into.size(), 0);
     if (count > 0) {
       into = into.subspan(static_cast<std::size_t>(count));
-    } else if (count == 0) {
-      return local_socket_detail::connection_closed();
-    } else if (errno == EAGAIN) {
+    } else if (count < 0 && errno == EAGAIN) {
       if (!local_socket_detail::wait_for(fd_, POLLIN, deadline))
         return Error{ErrorKind::Unavailable, "did not answer in time", Cause::NoAnswer};
-    } else if (errno != EINTR) {
+    } else if (count == 0 || errno != EINTR) {
       return local_socket_detail::connection_closed();
     }
   }

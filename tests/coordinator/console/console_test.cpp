@@ -25,7 +25,7 @@ FinalReport sample_report() {
   report.rounds = 20;
   report.rounds_since_start = 10;
   report.seconds_since_start = 2;
-  report.test_accuracy = 0.875;
+  report.quality.score = {0.875, 0.5};
   report.model_path = "m.safetensors";
   return report;
 }
@@ -46,7 +46,7 @@ TEST_CASE("the progress line shows round, accuracy, loss, rate, agents, bytes an
           "[coordinator][console]") {
   ProgressFigures figures;
   figures.report = {RoundId{411}, 705, 3.1e-4F, 0.3125, 0.5, 3, 0, 0, 4, 12.0};
-  figures.test_accuracy = 0.8712;
+  figures.test.accuracy = 0.8712;
   figures.agents_wanted = 4;
   figures.traffic.emplace();
   figures.traffic->sent = 30'000'000;
@@ -54,7 +54,7 @@ TEST_CASE("the progress line shows round, accuracy, loss, rate, agents, bytes an
   CHECK(progress_line(figures, 41.0) ==
         "round 412/705  acc 87.1 %  loss 0.312  rate 3.1e-04  agents 3/4  up 29.3 MB  "
         "down 30.0 MB  left 0:41");
-  figures.test_accuracy.reset();
+  figures.test.accuracy.reset();
   figures.report.train_loss = std::numeric_limits<double>::quiet_NaN();
   const std::string unknown = progress_line(figures, std::nullopt);
   CHECK(unknown.find("acc -  loss -") != std::string::npos);
@@ -67,7 +67,7 @@ TEST_CASE("the progress line has the test loss where there is no accuracy",
   figures.report = {RoundId{11}, 20, 3.1e-4F, 0.3125, 0.5, 3, 0, 0, 4, 12.0};
   figures.has_accuracy = false;
   CHECK(progress_line(figures, 41.0).find("round 12/20  test loss -  loss 0.312") == 0);
-  figures.test_loss = 0.0123;
+  figures.test.loss = 0.0123;
   CHECK(progress_line(figures, 41.0).find("round 12/20  test loss 0.0123  loss 0.312") == 0);
   figures.report.train_loss = 1.25e-7;
   CHECK(progress_line(figures, 41.0).find("  loss 1.2e-07  rate") != std::string::npos);
@@ -81,11 +81,39 @@ TEST_CASE("a loss is written with the digits that count", "[coordinator][console
   CHECK(human_loss(1234567) == "1.23e+06");
 }
 
-TEST_CASE("a regression ends with its test loss, and has no accuracy", "[coordinator][console]") {
+TEST_CASE("a regression ends with errors in the unit of its target", "[coordinator][console]") {
   FinalReport report = sample_report();
   report.has_accuracy = false;
-  report.test_accuracy.reset();
-  report.test_loss = 0.25;
+  Quality& quality = report.quality;
+  quality.targets = {"co2"};
+  quality.boards = 3;
+  quality.score = {.loss = 46'900, .mean_error = 150.25};
+  quality.trivial = {.loss = 90'000, .mean_error = 12'345.6};
+  quality.trivial_answer = "the mean";
+  report.best = {"m.best.safetensors", 15, {.loss = 40'000, .mean_error = 151}};
+  const auto has = [&](const char* row) {
+    return report_table(report).find(row) != std::string::npos;
+  };
+  CHECK(has("mean error 150.2 co2, RMS 216.6  (on the held-out samples of 3 boards)\n"));
+  CHECK(has("trivial answer               mean error 12346 co2  (the mean)\n"));
+  CHECK(has("m.best.safetensors  (mean error 151 co2, RMS 200 after 15 rounds)\n"));
+  CHECK_FALSE(has("loss"));
+  const auto json = nlohmann::json::parse(report_json(report));
+  CHECK(json["test_loss"] == 46'900);
+  CHECK(json["test_mean_error"] == 150.25);
+  CHECK(json["quality"]["verdict"] == "better");
+  // Agents of earlier versions only send losses.
+  quality.score.mean_error = quality.trivial.mean_error = std::nullopt;
+  CHECK(has("test result                  RMS error 216.6 co2  (on"));
+  CHECK(has("trivial answer               RMS error 300 co2  (the mean)\n"));
+}
+
+TEST_CASE("a reconstruction ends with its test loss, and has no accuracy",
+          "[coordinator][console]") {
+  FinalReport report = sample_report();
+  report.has_accuracy = false;
+  report.quality.score.accuracy.reset();
+  report.quality.score.loss = 0.25;
   const std::string table = report_table(report);
   CHECK(table.find("test loss                    0.2500\n") != std::string::npos);
   CHECK(table.find("accuracy") == std::string::npos);
@@ -107,8 +135,8 @@ TEST_CASE("a report names the file of a better model", "[coordinator][console]")
   FinalReport report = sample_report();
   CHECK(report_table(report).find("best model") == std::string::npos);
   CHECK(nlohmann::json::parse(report_json(report))["best_model"].get<std::string>().empty());
-  report.best = {"m.best.safetensors", 15, 0.9, 0.3};
-  report.test_accuracy.reset();
+  report.best = {"m.best.safetensors", 15, {0.9, 0.3}};
+  report.quality.score = {};
   report.boards_evaluate = true;
   const std::string table = report_table(report);
   CHECK(table.find("m.best.safetensors  (90.00 % after 15 rounds)") != std::string::npos);
@@ -136,7 +164,8 @@ TEST_CASE("the report has the figures that were measured", "[coordinator][consol
   CHECK(report.float32_bytes_per_agent() == Approx(10 * 1000 * 4 * 2));
   const auto json = nlohmann::json::parse(report_json(report));
   CHECK(json["test_accuracy"] == 0.875);
-  CHECK(json["test_loss"].is_null());
+  CHECK(json["test_loss"] == 0.5);
+  CHECK(json["test_mean_error"].is_null());
   CHECK(json["rounds"] == 20);
   CHECK(json["seconds"] == 4);
   CHECK(json["rounds_per_second"] == 5);

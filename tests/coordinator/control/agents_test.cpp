@@ -129,6 +129,8 @@ TEST_CASE("silence, loss and leaving are three things", "[coordinator][control]"
   CHECK(agent_of(fixture, "cid").state == "lost");
   CHECK(*agent_of(fixture, "cid").heard_s == Approx(40));
   CHECK(agent_of(fixture, "cid").remark == "lost 40 s ago");
+  CHECK(answer_agents(fixture.machine(), nullptr, "bob", fixture.now, true).agents.at(0).remark ==
+        "lost in round 1");
 
   fixture.tell(RoundFixture::peer_of("bob"),
                Goodbye{test::kRoundRun, GoodbyeReason::Failed, "no \x1b[2J space", {}, 0, 0, 0});

@@ -137,7 +137,7 @@ TEST_CASE("an answer of the first release, which has fewer keys, is read",
   for (const char* later : {"test_loss", "model"}) REQUIRE(json["answer"].erase(later) == 1);
   const auto status = read_status(json.dump());
   REQUIRE(status);
-  CHECK_FALSE(status->test_loss);
+  CHECK_FALSE(status->test.loss);
   json["answer"]["model"] = 7;
   CHECK_FALSE(read_status(json.dump()));
 }

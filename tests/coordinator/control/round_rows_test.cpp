@@ -7,10 +7,10 @@ namespace signet {
 namespace control_round_rows_test {
 
 RoundRow judged_row() {
-  return {7, 0.0003, 0.25, 0.5, 1.5, 4, 1, 2, 12.5};
+  return {7, 0.0003, 0.25, {0.5, 1.5}, 4, 1, 2, 12.5};
 }
 RoundRow row_without_votes() {
-  return {8, 0, std::nullopt, std::nullopt, std::nullopt, 0, 4, 0, 13};
+  return {8, 0, std::nullopt, {}, 0, 4, 0, 13};
 }
 
 TEST_CASE("an answer about rounds is decoded without changes", "[coordinator][control]") {

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "coordinator/control/answer.hpp"
+#include "coordinator/control/run_list.hpp"
 #include "coordinator/control/run_orders.hpp"
-#include "coordinator/control/run_results.hpp"
-#include "tests/support/catch.hpp"
+#include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
 namespace serving_test {
@@ -43,7 +43,8 @@ TEST_CASE("an uploaded file stays in the folder of its run", "[coordinator][cont
 }
 
 TEST_CASE("saved results fill in only what is not known", "[coordinator][control]") {
-  SavedResults results{5, {}, {{"attic", 100, 10, 0.9, 0.1, ""}, {"cellar", 50, 5, 0.4, 2, ""}}};
+  SavedResults results{
+      5, {}, {{"attic", 100, 10, {0.9, 0.1}, ""}, {"cellar", 50, 5, {0.4, 2}, ""}}};
   results.status.holdout_boards = 2;
   results.status.holdout_classes = {{"a", 9, 1, ""}, {"b", 6, 0.5, "a"}};
   results.status.confusion = {{9, 0}, {3, 3}};
@@ -59,12 +60,36 @@ TEST_CASE("saved results fill in only what is not known", "[coordinator][control
   std::vector<AgentAnswer> agents(2);
   agents[0].name = "attic";
   agents[0].holdout_samples = 10;
-  agents[0].holdout_accuracy = 1;
+  agents[0].holdout.accuracy = 1;
   agents[1].name = "cellar";
   add_saved(*saved, agents);
-  CHECK(agents[0].holdout_accuracy == 1);
-  CHECK(agents[1].holdout_accuracy == 0.4);
+  CHECK(agents[0].holdout.accuracy == 1);
+  CHECK(agents[1].holdout.accuracy == 0.4);
   CHECK(unpack_results(view_bytes(std::string("[]"))).error().kind == ErrorKind::Corrupt);
+}
+
+TEST_CASE("the saved results of an earlier model are not shown beside a later one",
+          "[coordinator][control]") {
+  SavedResults saved;
+  saved.status.quality.round = 100;
+  saved.status.holdout = {0.9073, 0.3};
+  saved.status.holdout_boards = 3;
+  saved.status.holdout_classes = {{"a", 9, 1, ""}};
+  StatusAnswer status;
+  status.quality.round = 900;
+  status.quality.score = {0.9463, 0.2};
+  status.quality.boards = 2;
+  add_saved(saved, status);
+  CHECK(status.holdout == status.quality.score);
+  CHECK(status.holdout_boards == 2);
+  CHECK(status.holdout_classes.empty());
+}
+
+TEST_CASE("the list of runs counts the boards of a private run", "[coordinator][control]") {
+  StatusAnswer status;
+  status.agents_known = 3;
+  status.privacy_epsilon = 3;
+  CHECK(with_figures({"1"}, status, std::vector<AgentAnswer>(3)).agents == 3);
 }
 
 TEST_CASE("the board and column that differ are named", "[coordinator][control]") {
@@ -88,7 +113,11 @@ TEST_CASE("the board and column that differ are named", "[coordinator][control]"
 TEST_CASE("a class without samples has no accuracy", "[coordinator][control]") {
   const std::vector<ClassCounts> counts{{4, 1, 1}, {0, 1, 0}, {2, 4, 2}};
   const std::vector<std::vector<std::uint64_t>> confusion{{1, 1, 2}, {0, 0, 0}, {0, 0, 2}};
-  const auto classes = class_answers(counts, confusion, std::vector<std::string>{"a", "b"});
+  Job job = test::round_job();
+  job.data.class_names = {"a", "b"};
+  const auto classes =
+      answer_status(test::RoundFixture(job).machine(), {.tested = {counts, confusion}}, Instant{})
+          .test_classes;
   CHECK(classes.at(0).accuracy == 0.25);
   CHECK(classes.at(0).taken_for == "2");
   CHECK_FALSE(classes.at(1).accuracy);

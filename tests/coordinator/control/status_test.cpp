@@ -10,7 +10,7 @@ using test::RoundFixture;
 
 StatusAnswer status_of(RoundFixture& fixture) {
   RunFigures figures;
-  figures.test_accuracy = 0.5;
+  figures.quality.score.accuracy = 0.5;
   figures.bytes_up = 10;
   figures.bytes_down = 20;
   figures.uptime = std::chrono::seconds(7);
@@ -49,7 +49,7 @@ TEST_CASE("the status of a run that has not begun shows the number of missing ag
   CHECK_FALSE(status.deadline_s);
   CHECK_FALSE(status.rate);
   CHECK_FALSE(status.train_loss);
-  CHECK(status.test_accuracy == 0.5);
+  CHECK(status.test.accuracy == 0.5);
   CHECK(status.bytes_up == 10);
   CHECK(status.bytes_down == 20);
   CHECK(status.uptime_s == 7);
@@ -92,10 +92,10 @@ TEST_CASE("evaluations by boards are shown for each class and each board",
                 {20, 10U + correct, 10, {10, 10}, {10, correct}, {10, 0, 10 - correct, correct}}});
   const StatusAnswer status = status_of(fixture);
   CHECK(status.holdout_boards == 2);
-  CHECK(status.holdout_accuracy == Approx(0.85));
-  CHECK(status.holdout_loss == Approx(0.5));
-  CHECK(status.holdout_worst == "bob");
-  CHECK(status.holdout_worst_accuracy == Approx(0.7));
+  CHECK(status.holdout.accuracy == Approx(0.85));
+  CHECK(status.holdout.loss == Approx(0.5));
+  CHECK(status.holdout_worst_board == "bob");
+  CHECK(status.holdout_worst.accuracy == Approx(0.7));
   REQUIRE(status.holdout_classes.size() == 2);
   CHECK(status.holdout_classes[0].name == "off");
   CHECK(status.holdout_classes[0].accuracy == 1);
@@ -106,8 +106,8 @@ TEST_CASE("evaluations by boards are shown for each class and each board",
   CHECK(status.holdout_classes[1].taken_for == "off");
   const AgentsAnswer agents = answer_agents(fixture.machine(), nullptr, "", fixture.now);
   REQUIRE(agents.agents.size() == 2);
-  CHECK(agents.agents[0].holdout_accuracy == Approx(1));
-  CHECK(agents.agents[1].holdout_accuracy == Approx(0.7));
+  CHECK(agents.agents[0].holdout.accuracy == Approx(1));
+  CHECK(agents.agents[1].holdout.accuracy == Approx(0.7));
   CHECK(agents.agents[1].holdout_samples == 20);
   // Through JSON and back, as an operator's program gets it.
   const std::string answer =
@@ -137,8 +137,8 @@ TEST_CASE("the worst board is that of the same evaluation as the mean", "[coordi
                          {10, correct, 1, {10, 0}, {correct, 0}, {correct, 10 - correct, 0, 0}}});
   };
   const auto check_worst = [&](const std::string& name, double accuracy) {
-    CHECK(status_of(fixture).holdout_worst == name);
-    CHECK(status_of(fixture).holdout_worst_accuracy == Approx(accuracy));
+    CHECK(status_of(fixture).holdout_worst_board == name);
+    CHECK(status_of(fixture).holdout_worst.accuracy == Approx(accuracy));
   };
   for (const std::string name : {"ada", "bob"}) fixture.vote(name);
   evaluate("ada", 6);
@@ -157,6 +157,9 @@ TEST_CASE("the worst board is that of the same evaluation as the mean", "[coordi
     fixture.vote("ada");
     evaluate("ada", 9);
     check_worst("ada", 0.9);
+    for (const AgentAnswer& agent :
+         answer_agents(fixture.machine(), nullptr, "", fixture.now).agents)
+      CHECK(agent.holdout.known() == (agent.name == "ada"));
   }
 }
 

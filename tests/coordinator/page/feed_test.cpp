@@ -11,11 +11,12 @@ using test::PageScene;
 
 TEST_CASE("evaluations are thinned evenly, and the newest one stays", "[coordinator][page]") {
   PageScene scene;
-  for (std::uint64_t k = 10; k <= 100'000; k += 10) scene.feed.remember(PageEvaluation{k, 0.9, 1});
+  for (std::uint64_t k = 10; k <= 100'000; k += 10)
+    scene.feed.remember(Evaluated{RoundId{k}, {0.9, 1}});
   const auto kept = scene.snapshot()->evaluations;
   REQUIRE(kept.size() == 392);  // 391 spans of 256 rounds
-  for (std::size_t i = 0; i + 1 < kept.size(); ++i) CHECK(kept[i].round / 256 == i);
-  CHECK(kept.back().round == 100'000);
+  for (std::size_t i = 0; i + 1 < kept.size(); ++i) CHECK(kept[i].next_round.value / 256 == i);
+  CHECK(kept.back().next_round.value == 100'000);
 }
 
 TEST_CASE("the loop only creates a snapshot after a request", "[coordinator][page]") {
@@ -62,7 +63,7 @@ TEST_CASE("a thread that looks waits for the loop", "[coordinator][page]") {
 
 TEST_CASE("a snapshot contains the run, its boards and the saved bytes", "[coordinator][page]") {
   PageScene scene;
-  scene.feed.remember(PageEvaluation{2, 0.5, 1.25});
+  scene.feed.remember(Evaluated{RoundId{2}, {0.5, 1.25}});
   const auto snapshot = scene.snapshot();
   const json run = json::parse(run_json(*snapshot));
   INFO(run.dump());

@@ -30,7 +30,7 @@ TEST_CASE("a metric that is not known is left out, and a text stays one label",
           "[coordinator][page]") {
   PageScene scene({"ada"}, 0);
   PageSnapshot snapshot = *scene.snapshot();
-  snapshot.status.test_accuracy = std::nullopt;
+  snapshot.status.test.accuracy = std::nullopt;
   snapshot.status.job = "a\"b\\c\nd";
   const std::string text = metrics_text(snapshot);
   INFO(text);
@@ -56,8 +56,8 @@ TEST_CASE("metrics have failed and paused boards, and the test loss", "[coordina
   snapshot.agents[0].state = "left";
   snapshot.agents[0].failed = true;
   snapshot.agents[1].paused = true;
-  snapshot.agents[2].holdout_loss = 0.5;
-  snapshot.status.test_loss = 0.25;
+  snapshot.agents[2].holdout.loss = 0.5;
+  snapshot.status.test.loss = 0.25;
   snapshot.seconds_left = 90;
   const std::string text = metrics_text(snapshot);
   for (const char* line : {"signet_board_up{board=\"ada\"} 0", "signet_board_up{board=\"bob\"} 1",

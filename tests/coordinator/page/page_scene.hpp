@@ -25,7 +25,7 @@ struct PageScene {
 
   RunFigures figures() const {
     RunFigures run;
-    run.test_accuracy = 0.75;
+    run.quality.score.accuracy = 0.75;
     run.bytes_up = 1000;
     run.bytes_down = 2000;
     return run;

@@ -1,1 +1,2 @@
-signet_add_tests(results SOURCES export_queue_test.cpp model_file_test.cpp LINK signet::platform signet::results)
+signet_add_tests(results SOURCES export_queue_test.cpp model_file_test.cpp quality_watch_test.cpp run_results_test.cpp
+  LINK signet::memory_store signet::platform signet::results signet::run_model_file)

@@ -7,18 +7,19 @@
 namespace signet {
 
 TEST_CASE("a model file describes its content", "[coordinator][results]") {
-  ModelCard card;
-  card.job = "kites";
-  card.model.input = {1};
-  card.model.loss = LossKind::MeanSquaredError;
-  card.model.outputs = 1;
-  card.model.layers.emplace_back().units = 1;
+  Job job;
+  job.name = "kites";
+  job.model.input = {1};
+  job.model.loss = LossKind::MeanSquaredError;
+  job.model.outputs = 1;
+  job.model.layers.emplace_back().units = 1;
   const test::TemporaryFolder folder;
-  const ModelFile file(folder / "run.safetensors", {RunId{0xab}, card});
+  const ModelFile file(folder / "run.safetensors", job, RunId{0xab}, false);
   CHECK_FALSE(file.best());
   const std::vector<float> parameters{1, 2};
-  REQUIRE(file.write({RoundId{50}, 7, parameters, {0.75, 0.5}}, {{0.5F}, {2}}, nullptr));
-  const ModelLabels labels = file.best().value_or(ModelLabels());
+  REQUIRE(file.write({RoundId{50}, 7, parameters, {0.75, 0.5, 0.25}}, {{0.5F}, {2}}, nullptr));
+  CHECK(file.best().value_or(KeptModel()).score == ModelScore{0.75, 0.5, 0.25});
+  const ModelLabels labels = read_labels(file.path()).value_or(ModelLabels());
   CHECK(labels.path == folder / "run.safetensors");
   CHECK(labels.text("job") == "kites");
   CHECK(labels.text("run") == "00000000000000ab");

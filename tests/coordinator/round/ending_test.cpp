@@ -240,9 +240,9 @@ TEST_CASE("reaching the target accuracy ends the run", "[coordinator][round]") {
   CHECK(fixture.count<Evaluate>() == 0);
   one_round(fixture);
   REQUIRE(fixture.count<Evaluate>() == 1);
-  fixture.step(Evaluated{RoundId{3}, 0.8999, 1});
+  fixture.step(Evaluated{RoundId{3}, {0.8999, 1}});
   CHECK(fixture.last<Goodbye>("*") == nullptr);
-  fixture.step(Evaluated{RoundId{6}, 0.9, 1});
+  fixture.step(Evaluated{RoundId{6}, {0.9, 1}});
   REQUIRE(fixture.last<Goodbye>("*") != nullptr);
   CHECK(fixture.last<Goodbye>("*")->text == "target accuracy reached");
 }
@@ -257,7 +257,7 @@ TEST_CASE("the next evaluation waits for a slow one", "[coordinator][round]") {
     asked += fixture.count<Evaluate>();
   }
   CHECK(asked == 1);
-  fixture.step(Evaluated{RoundId{2}, 0.5, 1});
+  fixture.step(Evaluated{RoundId{2}, {0.5, 1}});
   one_round(fixture);
   one_round(fixture);
   CHECK(fixture.count<Evaluate>() == 1);
@@ -270,7 +270,7 @@ TEST_CASE("a run ends when the accuracy has not risen for so many evaluations",
   job.stop.patience = 3;
   RoundFixture fixture = pair_fixture(job);
   const auto judged = [&fixture](std::uint64_t round, double accuracy) {
-    fixture.step(Evaluated{RoundId{round}, accuracy, 1});
+    fixture.step(Evaluated{RoundId{round}, {accuracy, 1}});
     return fixture.last<Goodbye>("*") != nullptr;
   };
   CHECK_FALSE(judged(5, 0.5));
@@ -289,7 +289,7 @@ TEST_CASE("patience follows the test loss where there is no accuracy", "[coordin
   job.stop.patience = 2;
   RoundFixture fixture = pair_fixture(job);
   const auto judged = [&fixture](std::uint64_t round, double loss) {
-    fixture.step(Evaluated{RoundId{round}, 0, loss});
+    fixture.step(Evaluated{RoundId{round}, {.loss = loss}});
     return fixture.last<Goodbye>("*");
   };
   CHECK(judged(5, 3.0) == nullptr);
@@ -307,11 +307,11 @@ TEST_CASE("evaluations that were skipped do not count against patience", "[coord
   job.evaluate.every = 5;
   job.stop.patience = 3;
   RoundFixture fixture = pair_fixture(job);
-  fixture.step(Evaluated{RoundId{5}, 0.5, 1});
-  fixture.step(Evaluated{RoundId{25}, 0.4, 1});
-  fixture.step(Evaluated{RoundId{45}, 0.4, 1});
+  fixture.step(Evaluated{RoundId{5}, {0.5, 1}});
+  fixture.step(Evaluated{RoundId{25}, {0.4, 1}});
+  fixture.step(Evaluated{RoundId{45}, {0.4, 1}});
   CHECK(fixture.last<Goodbye>("*") == nullptr);
-  fixture.step(Evaluated{RoundId{65}, 0.4, 1});
+  fixture.step(Evaluated{RoundId{65}, {0.4, 1}});
   CHECK(fixture.last<Goodbye>("*") != nullptr);
 }
 
@@ -323,9 +323,9 @@ TEST_CASE("after a restart, patience continues with the best earlier result",
   RunState state = test::restarted_state(30, {});
   state.best = {0.7, 1};
   RoundFixture fixture(job, state);
-  fixture.step(Evaluated{RoundId{30}, 0.6, 1});
+  fixture.step(Evaluated{RoundId{30}, {0.6, 1}});
   CHECK(fixture.last<Goodbye>("*") == nullptr);
-  fixture.step(Evaluated{RoundId{35}, 0.6, 1});
+  fixture.step(Evaluated{RoundId{35}, {0.6, 1}});
   CHECK(fixture.last<Goodbye>("*") != nullptr);
 }
 

@@ -16,10 +16,39 @@ BoardHoldout board(std::uint64_t samples, std::uint64_t correct, double loss = 1
 }
 
 double accuracy_of(const BoardHoldouts& boards) {
-  return pool_holdouts(boards).accuracy;
+  return pool_holdouts(kClassifies, boards).score.accuracy.value_or(-1);
 }
 
 }  // namespace holdout_result_test
+
+TEST_CASE("a model that fits only one of two boards does not look good", "[coordinator][round]") {
+  const auto pooled = [](double other_loss) {
+    BoardHoldouts boards{{"ada", holdout_result_test::board(10, 0, 0.001)},
+                         {"bob", holdout_result_test::board(10, 0, other_loss)}};
+    for (auto& [name, board] : boards) board.sums.trivial.loss = 1;
+    return pool_holdouts(LossKind::Reconstruction, boards).score.loss.value_or(0);
+  };
+  CHECK(pooled(9) == Approx(4.5005));
+  CHECK(pooled(1e30) == Approx(50.0005));
+}
+
+TEST_CASE("boards have a mean error only if all of them send one", "[coordinator][round]") {
+  const auto regression = [](double loss, std::optional<double> error) {
+    BoardHoldout one = holdout_result_test::board(10, 0, loss);
+    one.sums.trivial = {.loss = 9, .mean_error = error ? std::optional(3.0) : std::nullopt};
+    if (error) one.sums.error_sum = 10 * *error;
+    return one;
+  };
+  constexpr auto kind = LossKind::MeanSquaredError;
+  BoardHoldouts boards{{"ada", regression(8, 1)}, {"bob", regression(4, 2)}};
+  CHECK(pool_holdouts(kind, boards).score == ModelScore{.loss = 6, .mean_error = 1.5});
+  CHECK(pool_holdouts(kind, boards).trivial == ModelScore{.loss = 9, .mean_error = 3});
+  CHECK(find_worst_board(kind, boards).name == "bob");
+  boards["eve"] = regression(6, std::nullopt);
+  CHECK(pool_holdouts(kind, boards).score == ModelScore{.loss = 6});
+  CHECK(pool_holdouts(kind, boards).trivial == ModelScore{.loss = 9});
+  CHECK(find_worst_board(kind, boards).name == "ada");
+}
 
 using holdout_result_test::accuracy_of;
 using holdout_result_test::board;
@@ -27,11 +56,11 @@ using holdout_result_test::kClassifies;
 
 TEST_CASE("boards count by the samples that they hold out", "[coordinator][round]") {
   const HoldoutResult result =
-      pool_holdouts({{"ada", board(100, 90, 0.5)}, {"bob", board(150, 60, 1)}});
+      pool_holdouts(kClassifies, {{"ada", board(100, 90, 0.5)}, {"bob", board(150, 60, 1)}});
   CHECK(result.boards == 2);
   CHECK(result.weight == 250);
-  CHECK(result.accuracy == Approx(0.6));
-  CHECK(result.loss == Approx(0.8));
+  CHECK(result.score.accuracy.value_or(-1) == Approx(0.6));
+  CHECK(result.score.loss.value_or(-1) == Approx(0.8));
 }
 
 TEST_CASE("a board changes the accuracy by its limited share, for any claimed number of samples",
@@ -45,9 +74,9 @@ TEST_CASE("a board changes the accuracy by its limited share, for any claimed nu
       boards["liar"] = board(claimed, claimed, 0);
       CHECK(accuracy_of(boards) <= 0.5 + 0.5 * share + 1e-12);
       boards["liar"] = board(claimed, 0, std::numeric_limits<double>::infinity());
-      const HoldoutResult result = pool_holdouts(boards);
-      CHECK(result.accuracy >= 0.5 - 0.5 * share - 1e-12);
-      CHECK(result.loss <= 1 + (kHoldoutLossMost - 1) * share + 1e-12);
+      const HoldoutResult result = pool_holdouts(kClassifies, boards);
+      CHECK(result.score.accuracy.value_or(-1) >= 0.5 - 0.5 * share - 1e-12);
+      CHECK(result.score.loss.value_or(-1) <= 1 + (kHoldoutLossMost - 1) * share + 1e-12);
     }
   }
 }
@@ -68,7 +97,7 @@ TEST_CASE("classes and their confusions are summed over boards", "[coordinator][
   bob.sums.class_samples = {5, 5, 0};
   bob.sums.class_correct = {4, 2, 0};
   bob.sums.confusion = {4, 1, 0, 0, 2, 3, 0, 0, 0};
-  const auto classes = pool_holdouts({{"ada", ada}, {"bob", bob}}).classes;
+  const auto classes = pool_holdouts(kClassifies, {{"ada", ada}, {"bob", bob}}).classes;
   REQUIRE(classes.size() == 3);
   CHECK(classes[0].samples == 10);
   CHECK(classes[0].correct == 9);

@@ -96,14 +96,14 @@ TEST_CASE("boards evaluate the model after the configured number of rounds",
   const BoardsJudged* judged = run.judged();
   REQUIRE(judged != nullptr);
   CHECK(judged->next_round == RoundId{2});
-  CHECK(judged->accuracy == Approx(0.5));
-  CHECK(judged->loss == Approx(0.5));
+  CHECK(judged->score.accuracy == Approx(0.5));
+  CHECK(judged->score.loss == Approx(0.5));
   CHECK(judged->best);
   REQUIRE(judged->snapshot != nullptr);
   CHECK(judged->snapshot->next_round == RoundId{2});
   CHECK(run.count<SaveHoldout>() == 1);
   CHECK(run.machine().held_out()->boards == 3);
-  CHECK(run.member("ada").judged->accuracy() == 1);
+  CHECK(run.member("ada").judged->score.accuracy == 1);
 }
 
 TEST_CASE("a judgement that is late, of other parameters or of other classes does not count",
@@ -127,7 +127,7 @@ TEST_CASE("a judgement that is late, of other parameters or of other classes doe
   CHECK(run.judged() == nullptr);
   run.judge("ada", 5);
   REQUIRE(run.judged() != nullptr);
-  CHECK(run.judged()->accuracy == Approx(0.25));
+  CHECK(run.judged()->score.accuracy == Approx(0.25));
 }
 
 TEST_CASE("the wait for a missing evaluation is a multiple of the time that others needed",
@@ -174,7 +174,7 @@ TEST_CASE("one of three boards cannot reach the target accuracy alone", "[coordi
   run.judge("ada", kHeld);
   run.pass(std::chrono::seconds(21));
   REQUIRE(run.judged() != nullptr);
-  CHECK(run.judged()->accuracy == 1);
+  CHECK(run.judged()->score.accuracy == 1);
   CHECK_FALSE(run.judged()->best);
   CHECK(run.last<Goodbye>("*") == nullptr);
   run.evaluation(kHeld, kHeld, kHeld - 3);
@@ -219,7 +219,7 @@ TEST_CASE("the final model is judged before the agents leave", "[coordinator][ro
   REQUIRE(run.summaries.size() == 1);
   REQUIRE(run.judged() != nullptr);
   CHECK(run.judged()->next_round == RoundId{3});
-  CHECK(run.judged()->accuracy == Approx(0.8));
+  CHECK(run.judged()->score.accuracy == Approx(0.8));
 }
 
 TEST_CASE("with test data the boards' judgements are shown, and decide nothing",
@@ -258,7 +258,7 @@ TEST_CASE("agents that do not know of holdouts vote as before, and are named onc
   run.judge("ada", 20);
   run.judge("eve", 10);
   REQUIRE(run.judged() != nullptr);
-  CHECK(run.judged()->accuracy == Approx(0.5));
+  CHECK(run.judged()->score.accuracy == Approx(0.5));
 }
 
 }  // namespace signet

@@ -49,7 +49,7 @@ TEST_CASE("a disk in memory fills up after the writes it was given", "[coordinat
   CHECK(store->save_agent({"a", AgentId{0}, 1}));
   for (const auto& refused :
        {store->save_round(sample_round(1)), store->save_snapshot(sample_snapshot(1).view()),
-        store->save_agent({"b", AgentId{1}, 1}), store->save_evaluation({RoundId{1}, 0, 0}),
+        store->save_agent({"b", AgentId{1}, 1}), store->save_evaluation({RoundId{1}, {0, 0}}),
         store->begin_run(sample_header())}) {
     REQUIRE_FALSE(refused);
     CHECK(refused.error().kind == ErrorKind::Full);

@@ -106,7 +106,7 @@ TEST_CASE("a closed state file is one file", "[coordinator][store]") {
     const auto store = Store::open(folder / "state", durability);
     const std::uint64_t first = durability == Durability::Round ? 0 : 2;
     for (const std::uint64_t k : {first, first + 1}) REQUIRE((*store)->save_round(sample_round(k)));
-    REQUIRE((*store)->save_evaluation({RoundId{1}, 0, 0}));
+    REQUIRE((*store)->save_evaluation({RoundId{1}, {0, 0}}));
   }
   CHECK(files_in(folder.path()) == std::vector<std::string>{"state"});
 }

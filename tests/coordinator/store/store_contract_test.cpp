@@ -228,18 +228,18 @@ TEMPLATE_TEST_CASE("an evaluation replaces the earlier one of the same parameter
   const double none = std::numeric_limits<double>::quiet_NaN();
   {
     const auto store = site.open();
-    REQUIRE((*store)->save_evaluation({RoundId{100}, 0.5, 1.5}));
-    REQUIRE((*store)->save_evaluation({RoundId{50}, 0.25, none}));
-    REQUIRE((*store)->save_evaluation({RoundId{100}, 0.75, 0.5}));
+    REQUIRE((*store)->save_evaluation({RoundId{100}, {0.5, 1.5}}));
+    REQUIRE((*store)->save_evaluation({RoundId{50}, {0.25, none}}));
+    REQUIRE((*store)->save_evaluation({RoundId{100}, {0.75, 0.5}}));
   }
   const auto store = site.open();
   const auto all = (*store)->evaluations();
   REQUIRE(all->size() == 2);
   CHECK(all->at(0).next_round == RoundId{50});
-  CHECK(std::isnan(all->at(0).test_loss));
+  CHECK(std::isnan(all->at(0).score.loss.value_or(0)));
   CHECK(all->at(1).next_round == RoundId{100});
-  CHECK(all->at(1).test_accuracy == 0.75);
-  CHECK(all->at(1).test_loss == 0.5);
+  CHECK(all->at(1).score.accuracy == 0.75);
+  CHECK(all->at(1).score.loss == 0.5);
 }
 
 TEMPLATE_TEST_CASE("the newest snapshot is read without changes, for any size",
@@ -358,7 +358,7 @@ TEMPLATE_TEST_CASE("a visitor may save other data than rounds", "[coordinator][s
   const auto store = site.open();
   for (std::uint64_t k = 0; k < 3; ++k) REQUIRE((*store)->save_round(sample_round(k)));
   REQUIRE((*store)->rounds_from(RoundId{0}, [&](const StoredRound& round) {
-    return (*store)->save_evaluation({round.round, 0.5, 0.5});
+    return (*store)->save_evaluation({round.round, {0.5, 0.5}});
   }));
   CHECK((*store)->evaluations()->size() == 3);
 }

@@ -132,7 +132,7 @@ TEST_CASE("another process cannot open a store that is open, and can when it is 
     REQUIRE(store);
     // Also before anything was read or written through it.
     CHECK(kind_in_another_process(folder / "state") == static_cast<int>(ErrorKind::Unavailable));
-    REQUIRE((*store)->save_evaluation({RoundId{0}, 0, 0}));
+    REQUIRE((*store)->save_evaluation({RoundId{0}, {0, 0}}));
     CHECK(kind_in_another_process(folder / "state") == static_cast<int>(ErrorKind::Unavailable));
   }
   CHECK(kind_in_another_process(folder / "state") == -1);

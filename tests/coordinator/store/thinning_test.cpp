@@ -73,7 +73,7 @@ TEST_CASE("a long run opens whole, and is thinned evenly when it goes on", "[coo
   CHECK(evaluations->size() <= thinned / kSpan + Thinning::kWholeEvaluations + 200);
   CHECK(rounds.size() <= wanted.size() + evaluations->size());
   std::uint64_t before = 0, largest_gap = 0;
-  for (const StoredEvaluation& one : *evaluations)
+  for (const Evaluated& one : *evaluations)
     largest_gap =
         std::max(largest_gap, one.next_round.value - std::exchange(before, one.next_round.value));
   CHECK(largest_gap == 2 * kEvery);
@@ -82,8 +82,8 @@ TEST_CASE("a long run opens whole, and is thinned evenly when it goes on", "[coo
   const auto rows = saved_rounds(store, RoundId{kBest - 100}, 50);
   REQUIRE(rows);
   for (const RoundRow& row : rows->rounds) {
-    CHECK(row.test_accuracy.has_value() == ((row.round + 1) % kEvery == 0));
-    CHECK((row.test_accuracy == 0.9) == (row.round + 1 == kBest));
+    CHECK(row.test.accuracy.has_value() == ((row.round + 1) % kEvery == 0));
+    CHECK((row.test.accuracy == 0.9) == (row.round + 1 == kBest));
   }
   CHECK(std::ranges::count(rows->rounds, kBest - 1, &RoundRow::round) == 1);
 }

@@ -33,13 +33,13 @@ TEST_CASE("a reconstruction is compared with the mean of each input", "[core][pr
   const auto far =
       evaluate(detector_model(), Dataset({2}, std::vector<float>{8, 1, 16, 3}, {}, {}));
   REQUIRE(far);
-  CHECK(far->quality.trivial_loss == 2.5);
-  CHECK(far->loss == 2.5);
+  CHECK(far->quality.trivial.loss == 2.5);
+  CHECK(far->quality.score.loss == 2.5);
   CHECK(far->quality.warnings.size() == 1);
   const auto near =
       evaluate(detector_model(), Dataset({2}, std::vector<float>{8, -1, 16, 1}, {}, {}));
   REQUIRE(near);
-  CHECK(near->quality.trivial_loss == 2.5);
+  CHECK(near->quality.trivial.loss == 2.5);
   CHECK(near->quality.warnings.empty());
 }
 
@@ -55,7 +55,7 @@ TEST_CASE("the worst of several files or folders is found", "[core][predict]") {
   const auto file = find_worst_part(predictor, "d", files);
   REQUIRE(file);
   CHECK(file->path == "d/cellar.csv");
-  CHECK(file->accuracy == 0.5);
+  CHECK(file->score.accuracy == 0.5);
   const auto folder = find_worst_part(predictor, "b/*/*.csv", files);
   REQUIRE(folder);
   CHECK(folder->path == "b/cellar/");

@@ -252,14 +252,14 @@ TEST_CASE("evaluate counts classes, and how they are confused", "[core][predict]
   const Dataset data({2}, std::vector<float>{12, 0, 12, 0, 8, 0, 8, 0, 8, 0}, {1, 0, 0, 0, 1}, {});
   const auto found = evaluate(threshold_model(), data);
   REQUIRE(found);
-  CHECK(found->accuracy() == 0.6);
+  CHECK(found->quality.score.accuracy == 0.6);
   CHECK(found->confusion == std::map<std::pair<std::size_t, std::size_t>, std::uint64_t>{
                                 {{0, 0}, 2}, {{0, 1}, 1}, {{1, 0}, 1}, {{1, 1}, 1}});
   CHECK(found->classes[0].precision() == Approx(2.0 / 3));
   CHECK(found->classes[0].recall() == Approx(2.0 / 3));
   CHECK(found->classes[1].precision() == 0.5);
   const double right = std::log(1 + std::exp(-2.0)), wrong = right + 2;
-  CHECK(found->loss == Approx((3 * right + 2 * wrong) / 5));
+  CHECK(found->quality.score.loss == Approx((3 * right + 2 * wrong) / 5));
 }
 
 TEST_CASE("evaluate gives the errors of targets in their units", "[core][predict]") {
@@ -268,7 +268,7 @@ TEST_CASE("evaluate gives the errors of targets in their units", "[core][predict
   REQUIRE(found);
   REQUIRE(found->targets.size() == 1);
   CHECK(found->targets[0].mean == Approx(7.0 / 3));
-  CHECK(found->loss == Approx(37.0 / 3));
+  CHECK(found->quality.score.loss == Approx(37.0 / 3));
   CHECK(found->targets[0].worst == Approx(6));
   CHECK(found->targets[0].worst_sample == 2);
   CHECK(found->targets[0].root_mean_square == Approx(std::sqrt(37.0 / 3)));

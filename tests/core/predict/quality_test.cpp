@@ -1,7 +1,6 @@
-#include "core/predict/quality.hpp"
-
 #include <cmath>
 
+#include "core/predict/verdict.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -11,10 +10,10 @@ namespace quality_test {
 Quality of_counts(const std::vector<ClassCounts>& counts) {
   const std::vector<std::string> names{"ok", "worn", "broken", "unused"};
   Quality quality;
-  quality.accuracy =
+  quality.samples = 1000;
+  quality.score.accuracy =
       static_cast<double>(counts[0].correct + counts[1].correct + counts[2].correct) / 1000;
-  add_classes(
-      counts, [&](std::size_t label) { return names[label]; }, quality);
+  add_classes(counts, names, quality);
   add_warnings(quality);
   return quality;
 }
@@ -25,8 +24,8 @@ bool warns(const Quality& quality, const char* words) {
 
 TEST_CASE("a classifier is compared with the most frequent class", "[core][predict]") {
   const Quality good = of_counts({{900, 910, 890}, {90, 90, 72}, {10, 0, 0}, {}});
-  CHECK(good.trivial == "always 'ok'");
-  CHECK(good.trivial_accuracy == 0.9);
+  CHECK(good.trivial_answer == "always 'ok'");
+  CHECK(good.trivial.accuracy == 0.9);
   CHECK(good.classes == 3);
   REQUIRE(good.rare_classes.size() == 2);
   CHECK(good.rare_classes[0].name == "broken");
@@ -44,9 +43,9 @@ TEST_CASE("a loss is compared with the trivial one, and with that of the start",
           "[core][predict]") {
   const auto judged = [](double loss, std::optional<double> trivial, std::optional<double> start) {
     Quality quality;
-    quality.loss = loss;
-    quality.trivial_loss = trivial;
-    quality.start_loss = start;
+    quality.score.loss = loss;
+    quality.trivial.loss = trivial;
+    quality.start.loss = start;
     add_warnings(quality);
     return quality;
   };
@@ -56,6 +55,56 @@ TEST_CASE("a loss is compared with the trivial one, and with that of the start",
   CHECK(warns(judged(1.06, 2, 1), "worse than before training"));
   CHECK(warns(judged(2, 2, {}), "no better than the trivial answer"));
   CHECK(warns(judged(NAN, 2, {}), "no better than the trivial answer"));
+}
+
+TEST_CASE("a lead that may be chance is not called better", "[core][predict]") {
+  const auto with_hits = [](std::uint64_t hits) {
+    return of_counts({{500, 500, hits}, {500, 500, hits}, {}});
+  };
+  // The standard error of 1000 guesses is 1.58 points.
+  CHECK(verdict_of(with_hits(250)) == Verdict::NoBetter);
+  CHECK(verdict_of(with_hits(262)) == Verdict::HardlyBetter);
+  CHECK(warns(with_hits(262), "hardly better than the trivial answer (always 'ok')"));
+  CHECK(verdict_of(with_hits(264)) == Verdict::Better);
+  CHECK(verdict_of(of_counts({{900, 760, 750}, {90, 200, 80}, {10, 40, 9}})) ==
+        Verdict::FindsRareClasses);
+  CHECK(verdict_of(Quality()) == Verdict::Unknown);
+}
+
+TEST_CASE("a regression is judged by the mean error that is shown", "[core][predict]") {
+  const auto verdict = [](double error) {
+    Quality quality;
+    quality.score = {.loss = 1, .mean_error = error};
+    quality.trivial = {.loss = 9, .mean_error = 1};
+    return verdict_of(quality);
+  };
+  CHECK(verdict(1.2) == Verdict::NoBetter);
+  CHECK(verdict(0.99) == Verdict::HardlyBetter);
+  CHECK(verdict(0.97) == Verdict::Better);
+}
+
+TEST_CASE("advice fits the curve of the evaluations", "[core][predict]") {
+  const auto after = [](const std::vector<double>& losses) {
+    LossCurve curve;
+    for (std::size_t i = 0; i < losses.size(); ++i)
+      curve.add({RoundId{100 * (i + 1)}, {.loss = losses[i]}});
+    Quality quality;
+    quality.targets = {"kw"};
+    quality.score.loss = losses.back();
+    quality.trivial.loss = 0.5;
+    add_warnings(quality, curve);
+    return quality;
+  };
+  CHECK(warns(after({4, 3, 2, 1}), "still falling: train for more rounds"));
+  CHECK(warns(after({4, 2, 1, 1.1, 1.2}), "has risen since round 300: train for fewer rounds"));
+  CHECK(warns(after({4, 1, 1, NAN}), "has risen since round 200"));
+  for (const Quality& level : {after({4, 1, 1, 1}), after({4})}) {
+    CHECK(warns(level, "Check that the inputs determine the targets"));
+    CHECK_FALSE(warns(level, "rounds"));
+  }
+  std::vector<double> long_run(5000, 2);
+  long_run[6] = 1;
+  CHECK(warns(after(long_run), "has risen since round 700"));
 }
 
 }  // namespace quality_test

@@ -55,7 +55,7 @@ TEST_CASE("every baseline reaches the accuracy of a linear model", "[fleet][base
       spec.rate = 0.05;
     const Trace trace = train(short_job(4, 60), spec);
     INFO(to_text(method));
-    CHECK(*trace.test_accuracy > 0.95);
+    CHECK(*trace.quality.score.accuracy > 0.95);
     CHECK_FALSE(trace.diverged);
     CHECK(trace.train_loss < 0.5 * trace.rows.front().train_loss);
   }
@@ -73,7 +73,7 @@ TEST_CASE("the number of threads changes no bit of a baseline", "[fleet][baselin
         CHECK(more.rows[k].train_loss == one.rows[k].train_loss);
         CHECK(more.rows[k].rate == one.rows[k].rate);
       }
-      CHECK(more.test_loss == one.test_loss);
+      CHECK(more.quality.score.loss == one.quality.score.loss);
     }
   }
 }
@@ -95,13 +95,13 @@ TEST_CASE("a baseline is evaluated as often as the job requires, and at its end"
   CHECK(heard == std::vector<std::uint64_t>{0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
   for (const TraceRow& row : trace->rows) {
     const bool due = row.round == 3 || row.round == 7 || row.round == 9;
-    CHECK(row.test_accuracy.has_value() == due);
-    CHECK(row.test_loss.has_value() == due);
+    CHECK(row.test.accuracy.has_value() == due);
+    CHECK(row.test.loss.has_value() == due);
   }
-  CHECK(trace->test_accuracy == trace->rows.back().test_accuracy);
+  CHECK(trace->quality.score.accuracy == trace->rows.back().test.accuracy);
   const auto blind =
       train_baseline(job, fleet_of(job, test::small_shards(job)), std::nullopt, {}, 1, {});
-  CHECK_FALSE(blind->test_accuracy.has_value());
+  CHECK_FALSE(blind->quality.score.accuracy.has_value());
   CHECK(blind->digest == trace->digest);
 }
 
@@ -133,7 +133,7 @@ TEST_CASE("a baseline whose values are not finite stops with an error", "[fleet]
   CHECK(lost.diverged);
   CHECK(lost.rounds < 50);
   CHECK(lost.rounds == lost.rows.size());
-  CHECK(lost.test_accuracy.has_value());
+  CHECK(lost.quality.score.accuracy.has_value());
 }
 
 TEST_CASE("a training that ends worse than it began has diverged", "[fleet][baselines]") {

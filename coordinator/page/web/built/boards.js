@@ -1,3 +1,4 @@
+import { scoreOf } from "./data.js";
 import { byId, make, setMood, setText, showFacts, update } from "./dom.js";
 import { count, number, percent, result, time } from "./words.js";
 const listed = 12;
@@ -23,7 +24,7 @@ function meter(board, hasResults) {
         box.classList.add("loss");
     }
     if (hasResults && board.loss !== null)
-        box.append(result(board.accuracy, board.loss));
+        box.append(board.mean_error === null ? result(board, board.targets) : `error ${number(board.mean_error, 4)}`);
     else if (share !== null)
         box.append(`agrees ${percent(share)}`);
     box.title = hasResults ? "Result of the model on its held-out samples" : "Fraction of its signs that match the majority";
@@ -108,10 +109,10 @@ function drawStrip(strip) {
     box.setAttribute("role", "img");
     box.setAttribute("aria-label", answers);
 }
-function facts(agent) {
+function facts(agent, targets) {
     const data = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
     if (agent.holdout_samples > 0)
-        data.unshift(["Result", `${result(agent.holdout_accuracy, agent.holdout_loss)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+        data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets)} on ${count(agent.holdout_samples, "held-out sample")}`]);
     if (["idle", "absent"].includes(agent.state))
         return data;
     const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
@@ -136,6 +137,6 @@ export function showBoard(name, details) {
     setMood(byId("board-state"), board === undefined ? "" : stateMood(board));
     setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
     drawStrip(details?.strip ?? null);
-    const known = board === undefined || board.loss === null ? [] : [["Result", result(board.accuracy, board.loss)]];
-    showFacts(byId("board-facts"), details === null ? known : facts(details.agent));
+    const known = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets)]];
+    showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? []));
 }

@@ -1,3 +1,6 @@
+export function scoreOf(figures, prefix) {
+    return { accuracy: figures[`${prefix}accuracy`], loss: figures[`${prefix}loss`], mean_error: figures[`${prefix}mean_error`] };
+}
 export function isOver({ state }) {
     return ["ended", "done", "stopped", "failed", "killed"].includes(state);
 }

@@ -10,6 +10,7 @@ const every = 2000;
 const charts = {
     accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
     testLoss: new Chart("Evaluation loss", (value) => number(value)),
+    testError: new Chart("Evaluation error (RMS)", (value) => number(value)),
     loss: new Chart("Training loss", (value) => number(value)),
     rate: new Chart("Learning rate", (value) => number(value, 3)),
     agreement: new Chart("Agreement of the votes", (value) => percent(value, 1), "share"),
@@ -96,13 +97,15 @@ function showProgress({ status, seconds_left: left }) {
     if (rest)
         setText(rest, left === null ? "" : `about ${time(left)} left`);
 }
-function showCharts({ rounds, newest: single, evaluations }) {
+function showCharts({ rounds, newest: single, evaluations, status }) {
     byId("charts-section").hidden = rounds.round.length === 0;
     const shown = newest.checked ? single : rounds;
     const from = shown.round[0] ?? 0;
     const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null]).filter(([round]) => round >= from);
+    const inUnits = status.quality.targets.length > 0;
     charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
-    charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null ? loss : null)) });
+    charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
+    charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
     const x = shown.round.map((round, i) => round + (shown.count[i] ?? 1));
     charts.loss.show({ x, y: shown.loss });
     charts.rate.show({ x, y: shown.rate });
@@ -138,7 +141,7 @@ function showState({ status }) {
     document.title = status.job === "" ? "Signet" : `${done} – ${status.job} – Signet`;
     byId("next").hidden = status.state !== "idle";
     byId("problem").hidden = status.problem === "";
-    setText(byId("problem"), `The run cannot continue: ${status.problem}`);
+    setText(byId("problem"), isOver(status) ? `The run cannot continue: ${status.problem}` : capital(status.problem));
 }
 function showRun() {
     if (run === null)

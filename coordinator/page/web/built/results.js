@@ -1,21 +1,29 @@
-import { isOver } from "./data.js";
+import { isOver, scoreOf } from "./data.js";
 import { byId, child, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import { count, number, percent, result } from "./words.js";
+import { capital, count, number, percent, result } from "./words.js";
 const classesListed = 20;
-function source({ status }) {
-    return status.holdout_loss !== null && status.holdout_loss === status.quality.loss ? "held-out samples" : "the test data";
+function headline({ quality: q }) {
+    const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
+    return q.accuracy === null ? `${capital(result(q, q.targets))} on ${source}` : `Accuracy on ${source}: ${result(q, [])}`;
+}
+function whyNotEvaluated(status) {
+    if (status.state === "killed")
+        return "The run was interrupted before its last model was evaluated.";
+    if (status.holdout_share === null)
+        return `The last model was not evaluated. That needs test data${status.privacy_epsilon === null ? ", or evaluate.holdout = 0.1 in the job" : ""}.`;
+    return status.round < status.rounds ? "The run ended before the boards evaluated a model." : "No board evaluated the model. A board needs at least ten held-out samples.";
 }
 function showQuality(run, boards) {
     const q = run.status.quality;
     const facts = [];
-    const add = (name, accuracy, loss, about = "") => {
-        if (accuracy !== null || loss !== null)
-            facts.push([name, result(accuracy, loss) + (about === "" ? "" : ` (${about})`)]);
+    const add = (name, score, about = "") => {
+        if (score.accuracy !== null || score.loss !== null)
+            facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
     };
-    add("Trivial answer", q.trivial_accuracy, q.trivial_loss, q.trivial);
-    add("Starting model", q.start_accuracy, q.start_loss);
+    add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
+    add("Starting model", scoreOf(q, "start_"));
     if (q.worst_board !== "")
-        facts.push(["Worst board", `${q.worst_board}: ${result(q.worst_accuracy, q.worst_loss)}`]);
+        facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
     for (const { name, samples, recall, precision } of q.rare_classes) {
         const right = precision === null ? "" : `, precision ${percent(precision)}`;
         facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
@@ -23,22 +31,20 @@ function showQuality(run, boards) {
     const evaluated = q.accuracy !== null || q.loss !== null;
     if (evaluated)
         facts.push(["Evaluated", `after ${count(q.evaluated_round, "round")}`]);
-    const figure = q.accuracy === null ? `Loss on ${source(run)}: ${number(q.loss)}` : `Accuracy on ${source(run)}: ${percent(q.accuracy, 1)}`;
+    const figure = headline(run.status);
     const weak = boards.filter(({ resultMood }) => resultMood === "bad");
     const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";
     const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.${outvoted}`];
     if (q.warnings.length > 0)
         showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", [...q.warnings, ...worse].join(" "));
-    else if (!evaluated && run.status.state === "killed")
-        showAnswer("quality", "off", "Not known", "The run was interrupted before its last model was evaluated.");
     else if (!evaluated)
-        showAnswer("quality", "off", "Not known", `The last model was not evaluated. That needs test data${run.status.privacy_epsilon === null ? ", or evaluate.holdout = 0.1 in the job" : ""}.`);
+        showAnswer("quality", "off", "Not known", whyNotEvaluated(run.status));
     else if (weak.length > 0)
         showAnswer("quality", "wait", figure, worse.join(" "));
-    else if (q.trivial === "")
-        showAnswer("quality", "off", figure, "There is no trivial answer to compare with.");
+    else if (q.verdict === "better")
+        showAnswer("quality", "good", figure, "It is better than the trivial answer.");
     else
-        showAnswer("quality", "good", figure, "It is at least as good as the trivial answer.");
+        showAnswer("quality", "off", figure, q.verdict === "" ? "There is no trivial answer that it could beat." : "It is not clearly better than the trivial answer.");
     byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
     showFacts(child(byId("quality"), ".facts"), facts);
 }
@@ -52,7 +58,7 @@ function showModel(status) {
     byId("model").hidden = !isOver(status) || status.model === "";
     setText(byId("model-file"), status.model);
     byId("best-text").hidden = byId("best-file").hidden = status.best_model === "";
-    setText(byId("best-text"), `An earlier model was better (${result(status.best_accuracy, status.best_loss)}):`);
+    setText(byId("best-text"), `An earlier model had ${status.best_accuracy === null ? "a lower loss" : "a higher accuracy"} (${result(scoreOf(status, "best_"), status.quality.targets)}):`);
     setText(byId("best-file"), status.best_model);
 }
 function confusionTable(classes, confusion) {

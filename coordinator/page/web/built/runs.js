@@ -1,7 +1,8 @@
-import { askRuns } from "./data.js";
+import { askRuns, scoreOf } from "./data.js";
 import { byId, make, setText, table, tableRow, update } from "./dom.js";
-import { count, result, runState, time } from "./words.js";
+import { count, percent, result, runState, time } from "./words.js";
 const listed = 6;
+const verdicts = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
 const more = byId("more-runs");
 const selected = new Set();
@@ -17,11 +18,13 @@ function row(run) {
     box.checked = selected.has(run.id);
     const [mood, state] = runState(run);
     const about = [state, mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+    if (run.trivial_accuracy !== null || run.trivial_loss !== null)
+        about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
     if (run.worst_board !== "")
-        about.push(`worst board ${run.worst_board}: ${result(run.worst_accuracy, run.worst_loss)}`);
+        about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
     const label = make("label");
     const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
-    label.append(box, make("span", "name", name), make("span", "figure", result(run.accuracy, run.loss)), make("span", "remark", about.filter((part) => part !== "").join(" · ")));
+    label.append(box, make("span", "name", name), make("span", "figure", result(run, run.targets)), make("span", "remark", about.filter((part) => part !== "").join(" · ")));
     const item = make("li");
     item.append(label);
     return item;
@@ -54,13 +57,13 @@ async function compare() {
     const line = (label, cell) => tableRow(label, chosen.map(cell));
     const rows = [
         line("Job", (run) => run.job),
-        line("Result", (run) => result(run.accuracy, run.loss)),
-        line("Trivial answer", (run) => result(run.trivial_accuracy, run.trivial_loss)),
+        line("Result", (run) => result(run, run.targets)),
+        line("Trivial answer", (run) => result(scoreOf(run, "trivial_"), run.targets)),
         line("Rounds", (run) => run.round.toLocaleString("en")),
         line("Training time", (run) => time(run.training_s)),
         line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
-        ...group("By board", chosen.map(({ boards = [] }) => new Map(boards.map((one) => [one.name, result(one.accuracy, one.loss)])))),
-        ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, result(one.accuracy, null)])))),
+        ...group("By board", chosen.map(({ boards = [], targets }) => new Map(boards.map((one) => [one.name, result(one, targets)])))),
+        ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, percent(one.accuracy, 1)])))),
         ...group("Keys that differ", chosen.map(settingsOf), true),
         line("Model", (run) => (run.model === "" ? "–" : run.model)),
     ];

@@ -45,7 +45,7 @@ export function standings(run) {
         if (remark !== "")
             moods.push("wait");
         const mood = moods.reduce((a, b) => (order[a] <= order[b] ? a : b));
-        return { name, state, accuracy, loss, agreement: boards.agreement[i] ?? null, resultMood, mood, remarks };
+        return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, agreement: boards.agreement[i] ?? null, resultMood, mood, remarks };
     });
     const rank = (one) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
     const score = (one) => (one.resultMood === "good" ? -Number.MAX_VALUE : (one.accuracy ?? -(one.loss ?? 0)));

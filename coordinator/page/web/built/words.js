@@ -21,26 +21,30 @@ const runStates = {
     waiting: ["wait", "waiting for boards"],
     collecting: ["good", "training"],
     ending: ["good", "ending"],
-    ended: ["good", "finished"],
+    ended: ["good", "ending"],
     done: ["good", "finished"],
     stopped: ["off", "stopped"],
     killed: ["wait", "interrupted"],
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, ended }) {
-    const closed = ended === "stopped" ? "stopped" : ended.endsWith("diverged") ? "failed" : state;
-    return runStates[state === "ended" ? closed : state] ?? ["off", state];
+export function runState({ state, outcome }) {
+    return runStates[state === "ended" && outcome !== "" ? outcome : state] ?? ["off", state];
 }
 export function capital(text) {
     if (/^\w+\.\w/.test(text))
         return text;
     return text.charAt(0).toUpperCase() + text.slice(1);
 }
-export function result(accuracy, loss) {
+export function result({ accuracy, loss, mean_error: error }, targets) {
+    const unit = targets.length === 1 ? ` ${targets[0] ?? ""}` : "";
     if (accuracy !== null)
         return percent(accuracy, 1);
-    return loss === null ? "–" : `loss ${number(loss)}`;
+    if (error !== null)
+        return `mean error ${number(error, 4)}${unit}`;
+    if (loss === null)
+        return "–";
+    return targets.length === 0 ? `loss ${number(loss)}` : `RMS error ${number(Math.sqrt(loss), 4)}${unit}`;
 }
 export function number(value, digits = 3) {
     if (value === null)

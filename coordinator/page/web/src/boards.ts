@@ -1,4 +1,4 @@
-import type { Board, Strip } from "./data.js";
+import { scoreOf, type Board, type Strip } from "./data.js";
 import { byId, make, setMood, setText, showFacts, update } from "./dom.js";
 import type { Standing } from "./standing.js";
 import { count, number, percent, result, time } from "./words.js";
@@ -29,7 +29,7 @@ function meter(board: Standing, hasResults: boolean): HTMLElement {
   } else if (hasResults && board.loss !== null) {
     box.classList.add("loss");
   }
-  if (hasResults && board.loss !== null) box.append(result(board.accuracy, board.loss));
+  if (hasResults && board.loss !== null) box.append(board.mean_error === null ? result(board, board.targets) : `error ${number(board.mean_error, 4)}`);
   else if (share !== null) box.append(`agrees ${percent(share)}`);
   box.title = hasResults ? "Result of the model on its held-out samples" : "Fraction of its signs that match the majority";
   return box;
@@ -124,9 +124,9 @@ function drawStrip(strip: Strip | null): void {
   box.setAttribute("aria-label", answers);
 }
 
-function facts(agent: Board["agent"]): [string, string][] {
+function facts(agent: Board["agent"], targets: string[]): [string, string][] {
   const data: [string, string][] = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
-  if (agent.holdout_samples > 0) data.unshift(["Result", `${result(agent.holdout_accuracy, agent.holdout_loss)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+  if (agent.holdout_samples > 0) data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets)} on ${count(agent.holdout_samples, "held-out sample")}`]);
   if (["idle", "absent"].includes(agent.state)) return data;
   const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
   const all: [string, string][] = [
@@ -152,6 +152,6 @@ export function showBoard(name: string, details: Board | null): void {
   setMood(byId("board-state"), board === undefined ? "" : stateMood(board));
   setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
   drawStrip(details?.strip ?? null);
-  const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board.accuracy, board.loss)]];
-  showFacts(byId("board-facts"), details === null ? known : facts(details.agent));
+  const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets)]];
+  showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? []));
 }

@@ -1,18 +1,22 @@
 // The answers of the coordinator: coordinator/page/page_json.hpp. null is "not known".
 
-export interface Quality {
+/** The keys of a model's result, each after a prefix such as "trivial_". */
+export type Score<Prefix extends string = ""> = Record<`${Prefix}${"accuracy" | "loss" | "mean_error"}`, number | null>;
+
+export function scoreOf<Prefix extends string>(figures: Score<NoInfer<Prefix>>, prefix: Prefix): Score {
+  return { accuracy: figures[`${prefix}accuracy`], loss: figures[`${prefix}loss`], mean_error: figures[`${prefix}mean_error`] };
+}
+
+export type Verdict = "" | "better" | "finds_rare_classes" | "hardly_better" | "no_better";
+
+export interface Quality extends Score, Score<"trivial_">, Score<"worst_">, Score<"start_"> {
   evaluated_round: number;
-  accuracy: number | null;
-  loss: number | null;
+  evaluated_boards: number;
+  targets: string[];
+  verdict: Verdict;
   trivial: string;
-  trivial_accuracy: number | null;
-  trivial_loss: number | null;
   rare_classes: { name: string; samples: number; recall: number; precision: number | null }[];
   worst_board: string;
-  worst_accuracy: number | null;
-  worst_loss: number | null;
-  start_accuracy: number | null;
-  start_loss: number | null;
   warnings: string[];
 }
 
@@ -31,7 +35,7 @@ export interface Difference {
   usual_deviation: number;
 }
 
-export interface Status {
+export interface Status extends Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
@@ -56,16 +60,15 @@ export interface Status {
   training_s: number;
   uptime_s: number;
   ended: string;
+  outcome: string;
   quality: Quality;
-  holdout_loss: number | null;
+  holdout_share: number | null;
   holdout_classes: ClassResult[];
   test_classes: ClassResult[];
   confusion: number[][];
   differences: Difference[];
   model: string;
   best_model: string;
-  best_accuracy: number | null;
-  best_loss: number | null;
   privacy_epsilon: number | null;
   privacy_delta: number | null;
   privacy_spent: number | null;
@@ -95,13 +98,13 @@ export interface Run {
   has_keys: boolean;
   address: string;
   runs: number;
-  boards: { name: string[]; state: string[]; agreement: Column; accuracy: Column; loss: Column; held_out: number[]; failed: number[]; remark: string[] };
+  boards: { name: string[]; state: string[]; agreement: Column; accuracy: Column; loss: Column; mean_error: Column; held_out: number[]; failed: number[]; remark: string[] };
   rounds: Rounds;
   newest: Rounds;
   evaluations: { round: number[]; accuracy: Column; loss: Column };
 }
 
-export interface Agent {
+export interface Agent extends Score<"holdout_"> {
   name: string;
   key: string;
   state: string;
@@ -120,8 +123,6 @@ export interface Agent {
   remark: string;
   heat_c: number | null;
   load: number | null;
-  holdout_accuracy: number | null;
-  holdout_loss: number | null;
   holdout_samples: number;
 }
 
@@ -140,24 +141,21 @@ export interface Board {
 }
 
 /** An entry of `signet runs --json`; the last three keys only come for a single run. */
-export interface RunResult {
+export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   id: string;
   job: string;
   state: string;
   ended: string;
+  outcome: string;
   time: number;
   round: number;
   training_s: number;
   rule: string;
-  accuracy: number | null;
-  loss: number | null;
-  trivial_accuracy: number | null;
-  trivial_loss: number | null;
+  targets: string[];
+  verdict: Verdict;
   worst_board: string;
-  worst_accuracy: number | null;
-  worst_loss: number | null;
   model: string;
-  boards?: { name: string; accuracy: number | null; loss: number | null }[];
+  boards?: (Score & { name: string })[];
   classes?: ClassResult[];
   settings?: string;
 }

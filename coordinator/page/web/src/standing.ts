@@ -1,12 +1,12 @@
 // Which boards need somebody's attention, and why.
-import { isOver, type Run } from "./data.js";
+import { isOver, type Run, type Score } from "./data.js";
 import { boardState, number, type Mood, type Word } from "./words.js";
 
-export interface Standing {
+export interface Standing extends Score {
   name: string;
   state: Word;
-  accuracy: number | null;
-  loss: number | null;
+  /** Of a regression. */
+  targets: string[];
   agreement: number | null;
   /** Of its result. */
   resultMood: Mood;
@@ -58,7 +58,7 @@ export function standings(run: Run): Standing[] {
     if (resultMood !== "good") moods.push(resultMood);
     if (remark !== "") moods.push("wait");
     const mood = moods.reduce((a, b) => (order[a] <= order[b] ? a : b));
-    return { name, state, accuracy, loss, agreement: boards.agreement[i] ?? null, resultMood, mood, remarks };
+    return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, agreement: boards.agreement[i] ?? null, resultMood, mood, remarks };
   });
   const rank = (one: Standing) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
   const score = (one: Standing) => (one.resultMood === "good" ? -Number.MAX_VALUE : (one.accuracy ?? -(one.loss ?? 0)));

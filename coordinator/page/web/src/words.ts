@@ -1,4 +1,5 @@
 // Figures and states in words.
+import type { Score } from "./data.js";
 
 /** How a state looks: the name of a class in page.css. */
 export type Mood = "good" | "wait" | "bad" | "off";
@@ -35,7 +36,7 @@ const runStates: Record<string, [Mood, string]> = {
   waiting: ["wait", "waiting for boards"],
   collecting: ["good", "training"],
   ending: ["good", "ending"],
-  ended: ["good", "finished"],
+  ended: ["good", "ending"],
   done: ["good", "finished"],
   stopped: ["off", "stopped"],
   killed: ["wait", "interrupted"],
@@ -43,10 +44,9 @@ const runStates: Record<string, [Mood, string]> = {
   unreadable: ["bad", "unreadable"],
 };
 
-/** `ended` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, ended }: { state: string; ended: string }): [Mood, string] {
-  const closed = ended === "stopped" ? "stopped" : ended.endsWith("diverged") ? "failed" : state;
-  return runStates[state === "ended" ? closed : state] ?? ["off", state];
+/** `outcome` tells how a run ended that the coordinator has not closed yet. */
+export function runState({ state, outcome }: { state: string; outcome: string }): [Mood, string] {
+  return runStates[state === "ended" && outcome !== "" ? outcome : state] ?? ["off", state];
 }
 
 /** Keys such as data.classes keep their spelling. */
@@ -55,10 +55,13 @@ export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The accuracy if there is one, else the loss. */
-export function result(accuracy: number | null, loss: number | null): string {
+/** Like score_text() of the tables. `targets` are those of a regression. */
+export function result({ accuracy, loss, mean_error: error }: Score, targets: string[]): string {
+  const unit = targets.length === 1 ? ` ${targets[0] ?? ""}` : "";
   if (accuracy !== null) return percent(accuracy, 1);
-  return loss === null ? "–" : `loss ${number(loss)}`;
+  if (error !== null) return `mean error ${number(error, 4)}${unit}`;
+  if (loss === null) return "–";
+  return targets.length === 0 ? `loss ${number(loss)}` : `RMS error ${number(Math.sqrt(loss), 4)}${unit}`;
 }
 
 export function number(value: number | null, digits = 3): string {

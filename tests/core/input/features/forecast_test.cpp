@@ -1,8 +1,9 @@
 // Windows whose targets lie ahead.
 #include <cmath>
+#include <numeric>
 
 #include "core/data/holdout.hpp"
-#include "core/data/trivial_regression.hpp"
+#include "core/data/trivial_answer.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
 
@@ -144,8 +145,37 @@ TEST_CASE("a forecast that the data cannot give is refused with a remedy", "[inp
 TEST_CASE("the trivial forecast is the last value", "[input][forecast]") {
   const auto trivial =
       trivial_regression(load_rows(forecast(3), hours(0, 99))).value_or(TrivialRegression());
-  CHECK(trivial.columns == std::vector<std::optional<std::size_t>>{0});
-  CHECK(trivial.loss == 9);
+  CHECK(trivial.rules == std::vector{TrivialRule{TrivialRule::Kind::LastValue, 0}});
+  CHECK(trivial.score == ModelScore{.loss = 9, .mean_error = 3});
+}
+
+/// Four weeks of a load that repeats every `period` hours, and rises by a thousandth each hour.
+/// Returns the trivial answer of the last 100 samples.
+TrivialRegression trivial_of_period(int period, std::int64_t ahead, int missing_hour = -1) {
+  std::string text;
+  for (int hour = 0; hour < 4 * 168; ++hour)
+    if (hour != missing_hour)
+      text += std::to_string(1'728'000'000 + 3600 * hour) + "," +
+              std::to_string((hour % period) * (hour % period) % 37 + 0.001 * hour) + "\n";
+  const Dataset data = load_rows(forecast(ahead), text);
+  std::vector<std::uint32_t> last(100);
+  std::iota(last.begin(), last.end(), static_cast<std::uint32_t>(data.size() - last.size()));
+  return trivial_regression(data, last).value_or(TrivialRegression());
+}
+
+TEST_CASE("the trivial forecast is the same time yesterday or last week if that is better",
+          "[input][forecast]") {
+  using Kind = TrivialRule::Kind;
+  const auto check = [](const TrivialRegression& trivial, Kind kind, double error) {
+    CHECK(trivial.rules.at(0).kind == kind);
+    CHECK(trivial.score.mean_error.value_or(0) == Approx(error).epsilon(1e-3));
+  };
+  check(trivial_of_period(24, 6), Kind::Yesterday, 0.024);
+  check(trivial_of_period(168, 6), Kind::LastWeek, 0.168);
+  // The value of a day before the target is not known yet 30 hours ahead.
+  check(trivial_of_period(24, 30), Kind::LastWeek, 0.168);
+  // Times are compared, not numbers of rows: the last week of some samples is before this gap.
+  check(trivial_of_period(168, 6, 3 * 168 + 20), Kind::LastWeek, 0.168);
 }
 
 TEST_CASE("a forecast holds out rows that no training sample has seen, also when the log grows",

@@ -3,13 +3,25 @@
 #include <cmath>
 #include <optional>
 
+#include "core/base/ids.hpp"
+
 namespace signet {
 
 /// The result of a model on test data or held-out samples; empty if it was not evaluated.
 struct ModelScore {
-  std::optional<double> accuracy = {}, loss = {};
+  std::optional<double> accuracy = {};  ///< only of a classifier
+  std::optional<double> loss = {};      ///< mean, in the unit of the training loss
+  /// Only of a regression: the mean absolute error, in the units of the targets.
+  std::optional<double> mean_error = {};
 
   bool known() const { return accuracy || (loss && std::isfinite(*loss)); }
+  bool operator==(const ModelScore&) const = default;
+};
+
+/// The result of the parameters x_k, with k = next_round.
+struct Evaluated {
+  RoundId next_round;
+  ModelScore score;
 };
 
 /// Compares by accuracy, or else by loss. An evaluated model is better than one without a result.

@@ -28,7 +28,8 @@ Result<SavedResults> unpack_results(ByteView saved);
 /// The agents that have taken part or tried to.
 std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents);
 
-/// Fills in what is unknown in `status` or `agents`, for example after a restart.
+/// Fills in what is unknown in `status` or `agents`, for example after a restart. Classes and the
+/// worst board are only taken from the evaluation in status.quality.
 void add_saved(const SavedResults& saved, StatusAnswer& status);
 void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents);
 
@@ -38,13 +39,16 @@ struct RunResult {
   std::string job = {}, run = {};
   std::string state = {};  ///< as in StatusAnswer, or "unreadable"
   std::string ended = {};  ///< the reason, or the error
-  std::int64_t time = 0;   ///< see SavedResults
+  std::string outcome = {};
+  std::int64_t time = 0;  ///< see SavedResults
   std::uint64_t round = 0, rounds = 0, agents = 0;
   double training_s = 0;
   std::string rule = {};
-  std::optional<double> accuracy = {}, loss = {}, trivial_accuracy = {}, trivial_loss = {};
+  ModelScore score = {}, trivial = {};
+  std::vector<std::string> targets = {};  ///< see Quality
+  std::string verdict = {};               ///< to_string(Verdict)
   std::string worst_board = {};
-  std::optional<double> worst_accuracy = {}, worst_loss = {};
+  ModelScore worst = {};
   std::string model = {}, state_file = {};
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};

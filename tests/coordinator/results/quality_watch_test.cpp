@@ -1,24 +1,25 @@
-#include "coordinator/control/quality_watch.hpp"
+#include "coordinator/results/quality_watch.hpp"
 
 #include <cmath>
 
+#include "coordinator/control/saved_quality.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
 namespace quality_watch_test {
 
 TEST_CASE("a training loss that stays above the first one is reported, also after a restart",
-          "[coordinator][control]") {
+          "[coordinator][results]") {
   test::RoundFixture fixture;
   QualityWatch before(fixture.job()), watch(fixture.job());
   before.add_round(RoundId{0}, 0.4);
-  const auto saved = read_quality(saved_quality(before.quality(fixture.machine())));
+  const auto saved = unpack_quality(pack_quality({before.quality()}));
   REQUIRE(saved);
-  watch.restore(*saved);
+  watch.restore(saved->quality, {});
   std::uint64_t round = 1;
   const auto after = [&](int rounds, double loss) {
     for (int i = 0; i < rounds; ++i) watch.add_round(RoundId{round++}, loss);
-    return watch.quality(fixture.machine()).warnings;
+    return watch.quality().warnings;
   };
   CHECK(after(20, 0.69).empty());
   CHECK(after(9, 2.3).empty());
@@ -27,33 +28,32 @@ TEST_CASE("a training loss that stays above the first one is reported, also afte
   CHECK(after(1, 0.3).empty());
 }
 
-TEST_CASE("the final table has no result of an earlier model", "[coordinator][control]") {
-  test::RoundFixture fixture(test::round_job(), test::restarted_state(7, {}));
-  QualityWatch watch(fixture.job());
+TEST_CASE("the final table has no result of an earlier model", "[coordinator][results]") {
+  QualityWatch watch(test::round_job());
   Quality result;
-  result.accuracy = 0.5;
-  watch.add_test(RoundId{5}, result);
-  CHECK(watch.quality(fixture.machine()).accuracy == 0.5);
-  CHECK_FALSE(watch.current_quality(fixture.machine()).accuracy);
-  watch.add_test(RoundId{7}, result);
-  CHECK(watch.current_quality(fixture.machine()).accuracy == 0.5);
+  result.score.accuracy = 0.5;
+  watch.add_evaluation(RoundId{5}, result);
+  CHECK(watch.quality().score.accuracy == 0.5);
+  CHECK_FALSE(watch.quality_after(RoundId{7}).score.accuracy);
+  watch.add_evaluation(RoundId{7}, result);
+  CHECK(watch.quality_after(RoundId{7}).score.accuracy == 0.5);
 }
 
-TEST_CASE("a quality has no key round, and is also read with one", "[coordinator][control]") {
+TEST_CASE("a quality has no key round, and is also read with one", "[coordinator][results]") {
   Quality quality;
   quality.round = 7;
-  std::string text = to_text(saved_quality(quality));
+  std::string text = to_text(pack_quality({quality}));
   CHECK(text.find("\"round\"") == std::string::npos);
   text.erase(text.find("evaluated_round"), std::string("evaluated_").size());
-  const auto read = read_quality(view_bytes(text));
+  const auto read = unpack_quality(view_bytes(text));
   REQUIRE(read);
-  CHECK(read->round == 7);
+  CHECK(read->quality.round == 7);
 }
 
-TEST_CASE("a damaged saved quality is an error", "[coordinator][control]") {
-  CHECK(read_quality({}));
+TEST_CASE("a damaged saved quality is an error", "[coordinator][results]") {
+  CHECK(unpack_quality({}));
   for (const std::string text : {"{", "[]", R"({"round": "x"})"}) {
-    const auto read = read_quality(view_bytes(text));
+    const auto read = unpack_quality(view_bytes(text));
     REQUIRE_FALSE(read);
     CHECK(read.error().kind == ErrorKind::Corrupt);
   }

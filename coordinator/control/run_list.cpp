@@ -1,13 +1,14 @@
-#include "coordinator/control/run_results.hpp"
+#include "coordinator/control/run_list.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
-namespace run_results_detail {
+namespace run_list_detail {
 
 template <typename Run, typename Visit>
 void each_run_field(Run& r, bool details, Visit&& visit) {
@@ -22,15 +23,21 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit("agents", r.agents);
   visit("training_s", r.training_s);
   visit("rule", r.rule);
-  visit("accuracy", r.accuracy);
-  visit("loss", r.loss);
-  visit("trivial_accuracy", r.trivial_accuracy);
-  visit("trivial_loss", r.trivial_loss);
+  visit("accuracy", r.score.accuracy);
+  visit("loss", r.score.loss);
+  visit("trivial_accuracy", r.trivial.accuracy);
+  visit("trivial_loss", r.trivial.loss);
   visit("worst_board", r.worst_board);
-  visit("worst_accuracy", r.worst_accuracy);
-  visit("worst_loss", r.worst_loss);
+  visit("worst_accuracy", r.worst.accuracy);
+  visit("worst_loss", r.worst.loss);
   visit("model", r.model);
   visit("state_file", r.state_file);
+  visit.later("mean_error", r.score.mean_error);
+  visit.later("trivial_mean_error", r.trivial.mean_error);
+  visit.later("worst_mean_error", r.worst.mean_error);
+  visit.later("targets", r.targets);
+  visit.later("verdict", r.verdict);
+  visit.later("outcome", r.outcome);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -45,16 +52,25 @@ Json list_of(std::span<const RunResult> runs, bool details) {
 }
 
 void add_holdout(const StatusAnswer& saved, StatusAnswer& status) {
-  status.holdout_accuracy = saved.holdout_accuracy;
-  status.holdout_loss = saved.holdout_loss;
+  status.holdout = saved.holdout;
   status.holdout_boards = saved.holdout_boards;
   status.holdout_classes = saved.holdout_classes;
+  status.holdout_worst_board = saved.holdout_worst_board;
   status.holdout_worst = saved.holdout_worst;
-  status.holdout_worst_accuracy = saved.holdout_worst_accuracy;
-  status.holdout_worst_loss = saved.holdout_worst_loss;
+  // Earlier versions did not save who has evaluated the model.
+  if (status.quality.score.loss && status.quality.score.loss == saved.holdout.loss)
+    status.quality.boards = saved.holdout_boards;
 }
 
-}  // namespace run_results_detail
+void add_holdout(const Quality& quality, StatusAnswer& status) {
+  if (quality.boards == 0) return;
+  status.holdout = quality.score;
+  status.holdout_boards = quality.boards;
+  status.holdout_worst_board = quality.worst_board;
+  status.holdout_worst = quality.worst;
+}
+
+}  // namespace run_list_detail
 
 Bytes pack_results(const SavedResults& results) {
   Json json{{"time", results.time}, {"boards", to_json_value(results.boards)}};
@@ -78,21 +94,24 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
     if (a.samples == 0 && a.remark.empty()) continue;
-    boards.push_back(
-        {a.name, a.samples, a.holdout_samples, a.holdout_accuracy, a.holdout_loss, a.remark});
+    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark});
   }
   return boards;
 }
 
 void add_saved(const SavedResults& saved, StatusAnswer& status) {
   const StatusAnswer& earlier = saved.status;
-  if (status.holdout_boards == 0 && status.test_classes.empty())
-    status.confusion = earlier.confusion;
-  if (status.holdout_boards == 0) run_results_detail::add_holdout(earlier, status);
-  if (status.test_classes.empty() && status.confusion == earlier.confusion)
-    status.test_classes = earlier.test_classes;
   if (status.rule.empty()) status.rule = earlier.rule;
   if (status.differences.empty()) status.differences = earlier.differences;
+  if (earlier.quality.round != status.quality.round) {
+    if (status.holdout_boards == 0) run_list_detail::add_holdout(status.quality, status);
+    return;
+  }
+  if (status.holdout_boards == 0 && status.test_classes.empty())
+    status.confusion = earlier.confusion;
+  if (status.holdout_boards == 0) run_list_detail::add_holdout(earlier, status);
+  if (status.test_classes.empty() && status.confusion == earlier.confusion)
+    status.test_classes = earlier.test_classes;
 }
 
 void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
@@ -101,8 +120,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
     if (board == saved.boards.end() || board->name != agent.name || agent.holdout_samples > 0)
       continue;
     agent.holdout_samples = board->holdout_samples;
-    agent.holdout_accuracy = board->accuracy;
-    agent.holdout_loss = board->loss;
+    agent.holdout = board->score;
   }
 }
 
@@ -112,21 +130,22 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.run = status.run;
   run.state = status.state;
   run.ended = status.ended;
+  run.outcome = status.outcome;
   run.round = status.round;
   run.rounds = status.rounds;
   run.training_s = status.training_s;
   run.rule = status.rule;
-  run.accuracy = status.test_accuracy ? status.test_accuracy : status.quality.accuracy;
-  run.loss = status.test_loss ? status.test_loss : status.quality.loss;
-  run.trivial_accuracy = status.quality.trivial_accuracy;
-  run.trivial_loss = status.quality.trivial_loss;
-  run.worst_board = status.holdout_worst;
-  run.worst_accuracy = status.holdout_worst_accuracy;
-  run.worst_loss = status.holdout_worst_loss;
+  run.score = status.quality.score;
+  run.trivial = status.quality.trivial;
+  run.targets = status.quality.targets;
+  run.verdict = to_string(verdict_of(status.quality));
+  run.worst_board = status.holdout_worst_board;
+  run.worst = status.holdout_worst;
   run.model = status.model;
   run.boards = board_results(agents);
   run.agents = static_cast<std::uint64_t>(
       std::ranges::count_if(run.boards, [](const BoardResult& one) { return one.samples > 0; }));
+  if (status.privacy_epsilon) run.agents = status.agents_known;  // they send no numbers of samples
   run.classes = status.test_classes.empty() ? status.holdout_classes : status.test_classes;
   return run;
 }
@@ -156,7 +175,7 @@ std::vector<RunResult> select_runs(std::span<const RunResult> runs, std::string_
 }
 
 std::string runs_answer(std::span<const RunResult> runs, bool details) {
-  return enveloped("answer", run_results_detail::list_of(runs, details));
+  return enveloped("answer", run_list_detail::list_of(runs, details));
 }
 
 Result<std::vector<RunResult>> read_runs(std::string_view answer) {
@@ -167,14 +186,14 @@ Result<std::vector<RunResult>> read_runs(std::string_view answer) {
   std::vector<RunResult> runs;
   for (const Json& one : *list) {
     FieldReader reader{one, ""};
-    run_results_detail::each_run_field(runs.emplace_back(), true, reader);
+    run_list_detail::each_run_field(runs.emplace_back(), true, reader);
     if (!reader.wrong.empty()) return no_answer("\"" + reader.wrong + "\" is missing or wrong");
   }
   return runs;
 }
 
 std::string runs_json(std::span<const RunResult> runs, bool details) {
-  return written(run_results_detail::list_of(runs, details), 2) + "\n";
+  return written(run_list_detail::list_of(runs, details), 2) + "\n";
 }
 
 bool is_open_state(std::string_view state) {

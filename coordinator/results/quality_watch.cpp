@@ -1,0 +1,115 @@
+#include "coordinator/results/quality_watch.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "coordinator/control/words.hpp"
+#include "core/base/short_number.hpp"
+#include "core/model/accuracy.hpp"
+
+namespace signet {
+
+namespace {
+
+// The loss of a batch is noisy. It has risen if it was well above the first one in all these
+// rounds; that of a classifier must also have risen by a fixed amount, because it can be near zero.
+constexpr std::size_t kRoundsCompared = 10;
+constexpr double kRiseFactor = 1.5, kRiseOfClassifier = 0.1;
+// A rare class is mostly missed below this recall, if it has enough samples to tell.
+constexpr double kRecallLow = 0.5;
+
+std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
+  const auto whole = [](double weighted) {
+    return static_cast<std::uint64_t>(std::llround(weighted));
+  };
+  std::vector<ClassCounts> counts;
+  for (const HoldoutResult::Class& one : result.classes)
+    counts.push_back({whole(one.samples), whole(one.predicted), whole(one.correct)});
+  return counts;
+}
+
+/// Each board chooses its own trivial answer. Those of earlier versions try fewer.
+std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
+  if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
+  if (job.data.series.forecasts() && trivial.mean_error)
+    return "each board's best of last value, yesterday and last week";
+  return job.data.series.windows() ? "each board's mean or last value" : "each board's mean";
+}
+
+}  // namespace
+
+Quality held_out_quality(const Job& job, const HoldoutResult& result, const Normalisation& run) {
+  Quality quality;
+  quality.score = result.score;
+  quality.samples = static_cast<std::uint64_t>(std::llround(result.weight));
+  quality.boards = result.boards;
+  quality.trivial = result.trivial;
+  if (result.trivial.loss) quality.trivial_answer = trivial_answer_of_boards(job, result.trivial);
+  add_classes(counts_of(result), run.classes.empty() ? job.data.class_names : run.classes, quality);
+  // Unlike the counts, the weighted shares are not rounded.
+  if (quality.trivial.accuracy)
+    quality.trivial.accuracy =
+        std::ranges::max(result.classes, {}, &HoldoutResult::Class::samples).samples /
+        result.weight;
+  return quality;
+}
+
+QualityWatch::QualityWatch(const Job& job)
+    : classifies_(has_accuracy(job.model.loss)),
+      balanced_(job.training.balance_classes),
+      targets_(error_units(job.model, job.data)) {}
+
+void QualityWatch::restore(Quality saved, std::span<const Evaluated> evaluations) {
+  last_ = std::move(saved);
+  for (const Evaluated& evaluation : evaluations) curve_.add(evaluation);
+}
+
+Quality QualityWatch::with_start(Quality quality) const {
+  quality.start = last_.start;
+  quality.start_train_loss = last_.start_train_loss;
+  return quality;
+}
+
+void QualityWatch::add_evaluation(RoundId round, Quality result) {
+  last_ = with_start(std::move(result));
+  last_.round = round.value;
+  curve_.add({round, last_.score});
+}
+
+void QualityWatch::add_round(RoundId round, double loss) {
+  if (std::isnan(loss)) return;
+  if (round == RoundId{0}) last_.start_train_loss = loss;
+  losses_.push_back(loss);
+  if (losses_.size() > kRoundsCompared) losses_.pop_front();
+}
+
+Quality QualityWatch::with_warnings(Quality quality) const {
+  quality.targets = targets_;
+  // Without new rounds, the saved warnings still hold.
+  if (losses_.empty() && !quality.warnings.empty()) return quality;
+  quality.warnings.clear();
+  add_warnings(quality, curve_);
+  const std::optional<double> first = quality.start_train_loss;
+  if (first && !quality.start.loss && losses_.size() == kRoundsCompared &&
+      std::ranges::min(losses_) > kRiseFactor * *first + (classifies_ ? kRiseOfClassifier : 0))
+    quality.warnings.push_back(
+        "The model is worse than before training: the training loss rose from " +
+        short_number(*first) + " to " + short_number(losses_.back()) +
+        ". Train again with a lower learning rate, and look for remarks in signet agents.");
+  const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {
+    return rare.recall < kRecallLow && rare.samples >= kGroupMin;
+  });
+  if (!balanced_ && missed != quality.rare_classes.end())
+    quality.warnings.push_back("The model finds only " + percent_text(missed->recall) +
+                               " of the rare class '" + missed->name +
+                               "'. With training.balance_classes = \"yes\" it finds more, and "
+                               "gives more false alarms.");
+  return quality;
+}
+
+Quality QualityWatch::quality_after(RoundId round) const {
+  return with_warnings(last_.round == round.value ? last_ : with_start({}));
+}
+
+}  // namespace signet

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <deque>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "coordinator/round/holdout_result.hpp"
+#include "core/job/job.hpp"
+#include "core/predict/verdict.hpp"
+
+namespace signet {
+
+/// The result of the boards with its trivial answer.
+Quality held_out_quality(const Job& job, const HoldoutResult& result, const Normalisation& run);
+
+/// Collects the evaluations and losses of a run, and says whether its model is any good.
+class QualityWatch {
+ public:
+  explicit QualityWatch(const Job& job);
+
+  /// Continues with what an earlier process saved.
+  void restore(Quality saved, std::span<const Evaluated> evaluations);
+  /// The starting model's result on the test data.
+  void add_start(const ModelScore& score) { last_.start = score; }
+  /// An evaluation on the test data, or by boards.
+  void add_evaluation(RoundId round, Quality result);
+  /// The mean training loss of a round; NaN if nobody voted.
+  void add_round(RoundId round, double loss);
+
+  const ModelScore& score() const { return last_.score; }
+  /// The last evaluation with all warnings.
+  Quality quality() const { return with_warnings(last_); }
+  /// The same, but without an evaluation of another model than that after `round` rounds.
+  Quality quality_after(RoundId round) const;
+
+ private:
+  Quality with_start(Quality quality) const;
+  Quality with_warnings(Quality quality) const;
+
+  bool classifies_, balanced_;
+  std::vector<std::string> targets_;
+  Quality last_;
+  LossCurve curve_;
+  std::deque<double> losses_;  // of the last rounds
+};
+
+}  // namespace signet

@@ -1,0 +1,282 @@
+#include "coordinator/results/run_results.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "core/base/cause.hpp"
+#include "core/base/check.hpp"
+
+namespace signet {
+namespace run_results_detail {
+
+ExportedModel exported(const OfferedModel& model) {
+  const SnapshotRecord& x = *model.snapshot;
+  return {x.next_round,  x.digest, x.parameters,       model.score,
+          model.tensors, false,    model.error_counts, model.snapshot};
+}
+
+SharedSnapshot copy_of(RoundId round, std::uint64_t digest, std::span<const float> parameters) {
+  return std::make_shared<const SnapshotRecord>(
+      SnapshotRecord{round, digest, {parameters.begin(), parameters.end()}});
+}
+
+}  // namespace run_results_detail
+
+RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, Instant now)
+    : machine_(machine),
+      setup_(std::move(setup)),
+      watch_(machine.job()),
+      exports_(setup_.best ? setup_.best->score : ModelScore(),
+               machine.job().rate.horizon == Horizon::Open, setup_.bytes_per_day, now),
+      comparable_(saved.quality.comparable),
+      error_counts_(std::move(saved.quality.error_counts)),
+      model_path_(saved.ending ? saved.ending->model : "") {
+  watch_.restore(std::move(saved.quality.quality), saved.evaluations);
+  if (saved.ending && saved.ending->how == StoredEnding::How::Done)
+    done_before_ = saved.ending->next_round;
+  ending_.model = model_path_;
+  actions_.emplace_back(ending_);
+}
+
+// --- events ---------------------------------------------------------------------------------
+
+void RunResults::follow(Instant now, const CoordinatorAction& action) {
+  if (const auto* report = std::get_if<Report>(&action)) {
+    watch_.add_round(report->report.round, report->report.train_loss);
+    if (report->report.round == RoundId{0}) save_quality();
+  } else if (const auto* due = std::get_if<Evaluate>(&action)) {
+    // Without test data, the machine gets no result, and therefore asks only once.
+    test(TestModel::Reason::Due, run_results_detail::exported({due->snapshot}));
+  } else if (const auto* judged = std::get_if<BoardsJudged>(&action)) {
+    on_judgement(*judged);
+  } else if (const auto* snapshot = std::get_if<SaveSnapshot>(&action)) {
+    on_snapshot(now, *snapshot);
+  } else if (const auto* finish = std::get_if<FinishRun>(&action)) {
+    on_finish(finish->summary);
+  }
+}
+
+void RunResults::add_evaluation(RoundId round, Quality result, bool comparable) {
+  unsaved_.push_back({round, result.score});
+  watch_.add_evaluation(round, std::move(result));
+  has_evaluated_ = true;
+  comparable_ = comparable;
+}
+
+void RunResults::on_judgement(const BoardsJudged& judged) {
+  const std::optional<HoldoutResult>& result = machine_.held_out();
+  SIGNET_CHECK(result, "the round machine keeps the result that it reports");
+  error_counts_ = result->error_counts;
+  if (setup_.has_test_data) return;  // they decide, because they are the same for all models
+  add_evaluation(judged.next_round,
+                 held_out_quality(machine_.job(), *result, machine_.normalisation()),
+                 judged.enough);
+  if (judged.enough && judged.snapshot != nullptr)
+    exports_.add_evaluated(
+        {judged.snapshot, judged.score, machine_.merger().tensors(), error_counts_}, judged.best);
+}
+
+// Without evaluations, snapshots are exported.
+void RunResults::on_snapshot(Instant now, const SaveSnapshot& snapshot) {
+  const Job& job = machine_.job();
+  const bool by_boards = job.evaluate.holdout && exports_.has_evaluations();
+  const bool evaluates = (setup_.has_test_data || by_boards) && job.evaluate.every > 0;
+  if (evaluates || machine_.finished() || !exports_.wants_unevaluated(now)) return;
+  const TensorMerger& merger = machine_.merger();
+  if (merger.has_buffers()) {
+    if (merger.snapshot()) exports_.add_unevaluated({merger.snapshot(), {}, merger.tensors()});
+    return;
+  }
+  if (snapshot.next_round == RoundId{0}) return;  // the parameters are not trained yet
+  exports_.add_unevaluated(
+      {run_results_detail::copy_of(snapshot.next_round, snapshot.digest, snapshot.parameters),
+       {},
+       merger.tensors(),
+       error_counts_});
+}
+
+void RunResults::on_finish(const RunSummary& summary) {
+  summary_ = summary;
+  stage_ = Stage::Finished;
+  if (summary.next_round > RoundId{0}) test(TestModel::Reason::End, current_model());
+}
+
+void RunResults::tested(const TestModel& request, TestResult result) {
+  --tests_open_;
+  // The starting model is no candidate for the best one, and does not count for stop.patience.
+  if (request.reason == TestModel::Reason::Start) {
+    watch_.add_start(result.quality.score);
+    return save_quality();
+  }
+  by_class_ = std::move(result.by_class);
+  add_evaluation(request.model.round, std::move(result.quality), true);
+  if (request.reason == TestModel::Reason::Due)
+    exports_.add_evaluated({request.model.owner, score()}, false);
+}
+
+void RunResults::written(Instant now, const Status& status, std::optional<KeptModel> best) {
+  SIGNET_CHECK(writing_, "a model was to be written");
+  const ExportedModel model = *std::exchange(writing_, std::nullopt);
+  setup_.best = std::move(best);
+  write_error_ = status ? std::nullopt : std::optional(status.error());
+  if (status) model_path_ = setup_.model_path;
+  if (!status && stage_ != Stage::FinalModelOffered) {
+    actions_.emplace_back(
+        Note{NoteLevel::Warning, "the model was not written: " + status.error().message});
+    if (status.error().cause != Cause::Diverged)
+      exports_.give_back({model.owner, model.score, model.tensors, model.error_counts}, now);
+  }
+  if (stage_ != Stage::Training) return;
+  if (std::exchange(ending_.model, model_path_) != model_path_) actions_.emplace_back(ending_);
+  save_evaluations(covered_);
+}
+
+void RunResults::abandon() {
+  if (stage_ != Stage::Over) stage_ = Stage::Abandoned;
+  std::erase_if(actions_, [](const ResultAction& action) {
+    return !std::holds_alternative<TestModel>(action) &&
+           !std::holds_alternative<WriteModel>(action);
+  });
+}
+
+// --- actions --------------------------------------------------------------------------------
+
+std::optional<ResultAction> RunResults::next(Instant now) {
+  if (actions_.empty() && !writing_) plan(now);
+  if (actions_.empty()) return std::nullopt;
+  ResultAction action = std::move(actions_.front());
+  actions_.pop_front();
+  return action;
+}
+
+void RunResults::plan(Instant now) {
+  if (stage_ != Stage::Training) return plan_end();
+  test_start();
+  if (const auto model = exports_.take(now)) return write(run_results_detail::exported(*model));
+  save_evaluations(unsaved_.size());
+}
+
+// The best model comes first, regardless of the limit of writes. The files then decide whether the
+// final one is better.
+void RunResults::plan_end() {
+  if (stage_ == Stage::Over || tests_open_ > 0) return;
+  if (const auto best = exports_.take_best()) return write(run_results_detail::exported(*best));
+  if (stage_ == Stage::Finished) {
+    stage_ = Stage::FinalModelOffered;
+    write_error_.reset();
+    if (auto model = final_model()) return write(*std::move(model));
+  }
+  if (stage_ != Stage::Abandoned) {
+    if (unsaved_.empty()) save_quality();
+    save_evaluations(unsaved_.size());
+    ending_ = final_ending();
+    actions_.emplace_back(ending_);
+  }
+  stage_ = Stage::Over;
+}
+
+void RunResults::test_start() {
+  const Replica& x = machine_.replica();
+  if (machine_.job().start.empty() || !setup_.has_test_data || !machine_.begun() ||
+      x.next_round() != RoundId{0} || std::exchange(start_tested_, true))
+    return;
+  const SharedSnapshot start = run_results_detail::copy_of(RoundId{0}, x.digest(), x.parameters());
+  test(TestModel::Reason::Start, run_results_detail::exported({start}));
+}
+
+void RunResults::test(TestModel::Reason reason, ExportedModel model) {
+  if (!setup_.has_test_data) return;
+  ++tests_open_;
+  actions_.emplace_back(TestModel{reason, std::move(model)});
+}
+
+void RunResults::write(ExportedModel model) {
+  covered_ = unsaved_.size();
+  writing_ = model;
+  actions_.emplace_back(WriteModel{std::move(model)});
+}
+
+void RunResults::save_evaluations(std::size_t count) {
+  if (count == 0) return;
+  for (; count > 0; --count, unsaved_.pop_front())
+    actions_.emplace_back(SaveEvaluation{unsaved_.front(), setup_.has_test_data && !summary_});
+  save_quality();
+}
+
+void RunResults::save_quality() {
+  if (stage_ != Stage::Abandoned)
+    actions_.emplace_back(SavedQuality{quality(), comparable_, error_counts_});
+}
+
+// --- the end --------------------------------------------------------------------------------
+
+ExportedModel RunResults::current_model() const {
+  const Replica& x = machine_.replica();
+  return {x.next_round(),
+          x.digest(),
+          x.parameters(),
+          comparable_ ? current_quality().score : ModelScore(),
+          machine_.merger().tensors(),
+          summary_ && summary_->diverged,
+          error_counts_};
+}
+
+/// None before the first round, and if the last file has to stay.
+std::optional<ExportedModel> RunResults::final_model() {
+  const ExportedModel model = current_model();
+  if (model.round == RoundId{0}) return std::nullopt;
+  const TensorMerger& merger = machine_.merger();
+  // Buffers only fit the parameters of their round.
+  const bool stopped = summary_ && summary_->stopped;
+  if (!stopped || !merger.has_buffers() || model.tensors->buffers_round == model.round.value)
+    return model;
+  const SharedSnapshot& last = merger.snapshot();
+  if (!last) return model_path_.empty() ? std::optional(model) : std::nullopt;
+  actions_.emplace_back(Note{
+      NoteLevel::Info, "the model file is from round " + std::to_string(last->next_round.value) +
+                           ", the last one with merged BatchNorm statistics"});
+  return run_results_detail::exported({last, {}, merger.tensors()});
+}
+
+StoredEnding RunResults::final_ending() const {
+  using How = StoredEnding::How;
+  const RunSummary summary = summary_.value_or(RunSummary());
+  StoredEnding ending{How::Done, summary.why, summary.next_round, model_path_};
+  if (summary.diverged) {
+    ending.how = How::Failed;
+  } else if (write_error_ && !summary.stopped && write_error_->cause == Cause::Diverged) {
+    ending.how = How::Failed;
+    ending.why += ", but training has diverged";
+  } else if (write_error_) {
+    ending.how = How::Stopped;
+    ending.why += ", but the model was not written";
+  } else if (summary.stopped) {
+    ending.how = How::Stopped;
+  }
+  return ending;
+}
+
+// --- questions ------------------------------------------------------------------------------
+
+Quality RunResults::with_worst_board(Quality quality) const {
+  if (const auto& held_out = machine_.held_out(); held_out && held_out->boards > 1) {
+    quality.worst_board = machine_.worst_board().name;
+    quality.worst = machine_.worst_board().score;
+  }
+  return quality;
+}
+
+Quality RunResults::current_quality() const {
+  const RoundId round = machine_.replica().next_round();
+  const Quality quality = watch_.quality_after(round);
+  return machine_.held_out_round() == round ? with_worst_board(quality) : quality;
+}
+
+std::optional<KeptModel> RunResults::better_model() const {
+  const bool final_is_missing = summary_ && write_error_;
+  if (setup_.best && setup_.best->path == setup_.model_path && !final_is_missing)
+    return std::nullopt;
+  return setup_.best;
+}
+
+}  // namespace signet

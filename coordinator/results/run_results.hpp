@@ -1,0 +1,144 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "coordinator/control/saved_quality.hpp"
+#include "coordinator/model/evaluator.hpp"
+#include "coordinator/results/export_queue.hpp"
+#include "coordinator/results/exported_model.hpp"
+#include "coordinator/results/quality_watch.hpp"
+#include "coordinator/round/round_machine.hpp"
+#include "coordinator/store/store.hpp"
+
+namespace signet {
+
+// Actions for the caller of RunResults, to be performed in this order. TestModel and WriteModel may
+// run in the background, one after the other.
+
+/// Evaluate `model` on the test data, then call RunResults::tested().
+struct TestModel {
+  enum class Reason { Start, Due, End };
+  Reason reason = Reason::Due;
+  ExportedModel model;
+};
+/// Write `model`, then call RunResults::written().
+struct WriteModel {
+  ExportedModel model;
+};
+/// Save it. If the round machine `waits` for it, give it the event Evaluated afterwards.
+struct SaveEvaluation {
+  Evaluated evaluation;
+  bool waits = false;
+};
+/// SavedQuality and StoredEnding are to be saved, and a Note is to be logged.
+using ResultAction =
+    std::variant<TestModel, WriteModel, SaveEvaluation, SavedQuality, StoredEnding, Note>;
+
+/// Owns the results of a run: has models evaluated, chooses those to write, says how good they are,
+/// and decides how the run has ended. A state machine without I/O, clock or threads, which follows
+/// the actions of the round machine. Coordinator and simulation both use it. Guarantees:
+///
+/// - An evaluation is saved after its model was written, if that is the best one so far. Only a
+///   failed write or the limit of disk writes delays the model.
+/// - A run is saved as done only after its final model was written.
+class RunResults {
+ public:
+  struct Setup {
+    bool has_test_data = false;
+    std::string model_path;
+    std::uint64_t bytes_per_day = 0;  ///< the limit of disk writes
+    std::optional<KeptModel> best;    ///< in the files of this run
+  };
+  /// The contents of the state file; see recover_results().
+  struct Saved {
+    std::optional<StoredEnding> ending;
+    SavedQuality quality;
+    std::vector<Evaluated> evaluations;
+  };
+  /// `machine` must outlive this object.
+  RunResults(const RoundMachine& machine, Setup setup, Saved saved, Instant now);
+
+  /// Takes each action of the round machine, after it was performed.
+  void follow(Instant now, const CoordinatorAction& action);
+  void tested(const TestModel& request, TestResult result);
+  /// `best`: the best model in the files of this run afterwards.
+  void written(Instant now, const Status& status, std::optional<KeptModel> best);
+  /// Nothing can be saved any more. Only the best model is still written, if it waits.
+  void abandon();
+
+  /// The next action, if one is due. Call it until there is none after each of the functions above,
+  /// and from time to time.
+  std::optional<ResultAction> next(Instant now);
+  /// True after the last action of a run that has finished or was abandoned.
+  bool over() const { return stage_ == Stage::Over && actions_.empty(); }
+
+  /// The result of the last evaluation.
+  const ModelScore& score() const { return watch_.score(); }
+  /// The last evaluation with the worst board and all warnings.
+  Quality quality() const { return with_worst_board(watch_.quality()); }
+  /// The same, but without the evaluation of another model than the current one.
+  Quality current_quality() const;
+  const ClassResults& tested_classes() const { return by_class_; }
+  /// True if a model was evaluated since this process started.
+  bool has_evaluated() const { return has_evaluated_; }
+  /// "" until a model has been written.
+  const std::string& model_path() const { return model_path_; }
+  /// The best model, unless it is the final one or the one in model_path().
+  std::optional<KeptModel> better_model() const;
+  /// Why the last model was not written; none if it was.
+  const std::optional<Error>& write_error() const { return write_error_; }
+  /// Open until over().
+  const StoredEnding& ending() const { return ending_; }
+  /// True if the run had been done in the same round before this process started.
+  bool repeats_end() const { return summary_ && done_before_ == summary_->next_round; }
+
+ private:
+  enum class Stage { Training, Abandoned, Finished, FinalModelOffered, Over };
+
+  void on_judgement(const BoardsJudged& judged);
+  void on_snapshot(Instant now, const SaveSnapshot& snapshot);
+  void on_finish(const RunSummary& summary);
+  void add_evaluation(RoundId round, Quality result, bool comparable);
+
+  void plan(Instant now);
+  void plan_end();
+  void test_start();
+  void test(TestModel::Reason reason, ExportedModel model);
+  void write(ExportedModel model);
+  void save_evaluations(std::size_t count);
+  void save_quality();
+  ExportedModel current_model() const;
+  std::optional<ExportedModel> final_model();
+  StoredEnding final_ending() const;
+  Quality with_worst_board(Quality quality) const;
+
+  const RoundMachine& machine_;
+  Setup setup_;
+  QualityWatch watch_;
+  ExportQueue exports_;
+  std::deque<ResultAction> actions_;
+  Stage stage_ = Stage::Training;
+  std::optional<RunSummary> summary_;
+  StoredEnding ending_;
+  std::optional<RoundId> done_before_;
+
+  // The last evaluation:
+  bool has_evaluated_ = false, comparable_;
+  std::vector<double> error_counts_;
+  ClassResults by_class_;
+  bool start_tested_ = false;
+  std::size_t tests_open_ = 0;
+  std::deque<Evaluated> unsaved_;  // evaluations that may have to wait for their model
+
+  std::optional<ExportedModel> writing_;
+  std::size_t covered_ = 0;  // entries of unsaved_ that only wait for writing_
+  std::string model_path_;
+  std::optional<Error> write_error_;
+};
+
+}  // namespace signet

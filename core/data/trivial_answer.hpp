@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "core/base/model_score.hpp"
+#include "core/data/dataset.hpp"
+
+namespace signet {
+
+// The best answers that need no model. The functions judge `samples` of `data`, or all samples if
+// that list is empty.
+
+/// An answer for one target.
+struct TrivialRule {
+  enum class Kind { Mean, LastValue, Yesterday, LastWeek };
+  Kind kind = Kind::Mean;
+  std::size_t column = 0;  ///< whose value is the answer; not for Mean
+
+  bool operator==(const TrivialRule&) const = default;
+};
+
+struct TrivialRegression {
+  std::vector<TrivialRule> rules;  ///< for each target, the one with the lowest absolute error
+  ModelScore score;                ///< their mean error, and the lowest loss of any rules
+};
+
+/// Tries the mean of the targets, for windows also the last value of each column, and for forecasts
+/// also the target's value at the same time yesterday and last week. The last value replaces a
+/// missing earlier one, and the mean a missing last one. None if the data have no targets, or
+/// cannot be read.
+std::optional<TrivialRegression> trivial_regression(const Dataset& data,
+                                                    std::span<const std::uint32_t> samples = {});
+
+/// The loss of a reconstruction that always answers with the mean of each input.
+class TrivialReconstruction {
+ public:
+  /// `inputs` are normalised samples of `width` values each.
+  void add(std::span<const float> inputs, std::size_t width);
+  /// Empty without samples.
+  ModelScore score() const;
+
+ private:
+  std::vector<double> means_;
+  double samples_ = 0, squares_ = 0;
+};
+ModelScore trivial_reconstruction(const Dataset& data, const Normalisation& normalisation,
+                                  std::span<const std::uint32_t> samples = {});
+
+}  // namespace signet

@@ -1,0 +1,157 @@
+#include "coordinator/results/run_results.hpp"
+
+#include "coordinator/results/result_store.hpp"
+#include "coordinator/store/memory_store.hpp"
+#include "core/base/cause.hpp"
+#include "tests/coordinator/round/round_fixture.hpp"
+
+namespace signet {
+namespace run_results_test {
+
+using How = StoredEnding::How;
+using Words = std::vector<std::string>;
+
+Job tested_job(std::uint64_t rounds) {
+  Job job = test::round_job(1);
+  job.stop.rounds = rounds;
+  job.evaluate.every = 2;
+  return job;
+}
+
+/// A run of one board with test data. Its actions are performed at once, and listed in words.
+class TestedRun : public test::RoundFixture {
+ public:
+  explicit TestedRun(const Job& job, RunResults::Saved earlier = {})
+      : RoundFixture(job),
+        results(machine(), {true, "m.safetensors", 1'000'000'000, {}}, std::move(earlier), now) {
+    join("ada");
+    advance();
+  }
+
+  /// Two rounds, after which the model has this accuracy.
+  Words train(double next_accuracy) {
+    accuracy = next_accuracy;
+    vote("ada");
+    Words done = advance();
+    vote("ada");
+    for (std::string& word : advance()) done.push_back(std::move(word));
+    return done;
+  }
+  /// The board does not confirm the end.
+  Words finish() {
+    pass(std::chrono::minutes(1));
+    return advance();
+  }
+  Words advance() {
+    for (const CoordinatorAction& action : std::exchange(actions, {})) results.follow(now, action);
+    Words done;
+    while (const auto action = results.next(now))
+      if (std::string word = perform(*action); !word.empty()) done.push_back(std::move(word));
+    return done;
+  }
+
+  RunResults results;
+  double accuracy = 0;
+  Status disk;
+  RunResults::Saved stored;
+
+ private:
+  std::string perform(const ResultAction& action) {
+    if (const auto* test = std::get_if<TestModel>(&action)) {
+      TestResult result;
+      result.quality.score = {accuracy, 1 - accuracy};
+      results.tested(*test, result);
+      return "test " + std::to_string(test->model.round.value);
+    }
+    if (const auto* write = std::get_if<WriteModel>(&action)) {
+      results.written(now, disk, std::nullopt);
+      return "write " + std::to_string(write->model.round.value);
+    }
+    if (const auto* save = std::get_if<SaveEvaluation>(&action)) {
+      if (save->waits) step(save->evaluation);
+      return "save " + std::to_string(save->evaluation.next_round.value);
+    }
+    if (const auto* quality = std::get_if<SavedQuality>(&action)) stored.quality = *quality;
+    if (const auto* ending = std::get_if<StoredEnding>(&action)) stored.ending = *ending;
+    return "";
+  }
+};
+
+TEST_CASE("a best model is written before its evaluation is saved", "[coordinator][results]") {
+  TestedRun run(tested_job(8));
+  CHECK(run.train(0.5) == Words{"test 2", "write 2", "save 2"});
+  CHECK(run.train(0.4) == Words{"test 4", "save 4"});
+  CHECK(run.stored.quality.quality.score.accuracy == 0.4);
+  CHECK(run.train(0.6) == Words{"test 6", "write 6", "save 6"});
+  CHECK(run.stored.ending == StoredEnding{How::Open, "", {}, "m.safetensors"});
+  CHECK(run.train(0.55).empty());
+  CHECK_FALSE(run.results.over());
+  CHECK(run.finish() == Words{"test 8", "write 8", "save 8"});
+  CHECK(run.results.over());
+  CHECK(run.stored.ending == StoredEnding{How::Done, "8 rounds done", RoundId{8}, "m.safetensors"});
+}
+
+TEST_CASE("a run whose final model is not written is not done", "[coordinator][results]") {
+  TestedRun run(tested_job(2));
+  run.train(0.5);
+  StoredEnding expected{How::Stopped, "2 rounds done, but the model was not written", RoundId{2},
+                        ""};
+  run.disk = Error{ErrorKind::Full, "the disk is full"};
+  SECTION("the disk is full") {}
+  SECTION("the model has diverged") {
+    run.disk = Error{ErrorKind::Mismatch, "the training has diverged", Cause::Diverged};
+    expected = {How::Failed, "2 rounds done, but training has diverged", RoundId{2}, ""};
+  }
+  CHECK(run.finish() == Words{"test 2", "write 2", "save 2"});
+  CHECK(run.stored.ending == expected);
+  CHECK(run.results.write_error());
+}
+
+TEST_CASE("a best model that was not written is tried again", "[coordinator][results]") {
+  TestedRun run(tested_job(6));
+  run.disk = Error{ErrorKind::Full, "the disk is full"};
+  CHECK(run.train(0.9) == Words{"test 2", "write 2", "save 2"});
+  CHECK(run.results.write_error());
+  CHECK(run.train(0.5) == Words{"test 4", "save 4"});
+  SECTION("after a minute") {
+    run.disk = {};
+    run.now += std::chrono::minutes(1);
+    CHECK(run.advance() == Words{"write 2"});
+    CHECK_FALSE(run.results.write_error());
+  }
+  SECTION("once at the end") {
+    run.train(0.5);
+    run.pass(std::chrono::seconds(30));
+    CHECK(run.advance() == Words{"test 6", "write 2", "write 6", "save 6"});
+  }
+  SECTION("when the state cannot be saved any more") {
+    run.results.abandon();
+    CHECK(run.advance() == Words{"write 2"});
+    CHECK(run.results.over());
+    CHECK(run.results.ending().how == How::Open);
+  }
+}
+
+TEST_CASE("advice takes the evaluations before a restart into account", "[coordinator][results]") {
+  const auto store = MemoryStore::open(std::make_shared<MemoryDisk>(), Durability::Round);
+  REQUIRE((*store)->begin_run({test::kRoundRun, "job", test::kRoundDimension, {}}));
+  SavedQuality last{{}, true, {0, 2}};
+  last.quality.round = 900;
+  last.quality.score = {0.4, 2};
+  last.quality.classes = 2;
+  last.quality.trivial.accuracy = 0.5;
+  for (const ResultAction& action :
+       std::vector<ResultAction>{SaveEvaluation{{RoundId{300}, {0.6, 1}}},
+                                 SaveEvaluation{{RoundId{900}, {0.4, 2}}}, last})
+    REQUIRE(save_result(**store, action));
+  const auto saved = recover_results(**store);
+  REQUIRE(saved);
+  CHECK(saved->quality.comparable);
+  CHECK(saved->quality.error_counts == last.error_counts);
+  const TestedRun run(tested_job(1000), *saved);
+  CHECK(run.results.quality().warnings.at(0).find("has risen since round 300") !=
+        std::string::npos);
+}
+
+}  // namespace run_results_test
+}  // namespace signet
