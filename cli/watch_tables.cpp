@@ -155,7 +155,9 @@ std::string shown_samples(const AgentAnswer& a) {
 /// Results of the model on held-out samples.
 std::string shown_holdout(const AgentAnswer& a) {
   if (a.holdout_samples == 0) return "-";
-  return score_figure(a.holdout, {});
+  if (a.holdout.accuracy) return shown("{:.1f} %", a.holdout.accuracy, 100);
+  return a.holdout.mean_error ? "error " + human_error(*a.holdout.mean_error)
+                              : score_text(a.holdout, {});
 }
 
 Row row_of(const AgentAnswer& a) {

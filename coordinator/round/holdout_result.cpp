@@ -139,7 +139,9 @@ WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards) {
     const ModelScore score = score_of(loss, named.second.sums);
     return by_error && score.mean_error ? -*score.mean_error : evaluation_score(score);
   });
-  return {worst->first, score_of(loss, worst->second.sums)};
+  ModelScore score = score_of(loss, worst->second.sums);
+  if (!by_error) score.mean_error.reset();  // as in the result of all boards
+  return {worst->first, score};
 }
 
 }  // namespace signet

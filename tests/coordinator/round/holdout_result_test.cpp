@@ -48,6 +48,7 @@ TEST_CASE("boards have a mean error only if all of them send one", "[coordinator
   CHECK(pool_holdouts(kind, boards).score == ModelScore{.loss = 6});
   CHECK(pool_holdouts(kind, boards).trivial == ModelScore{.loss = 9});
   CHECK(find_worst_board(kind, boards).name == "ada");
+  CHECK(find_worst_board(kind, boards).score == ModelScore{.loss = 8});
 }
 
 using holdout_result_test::accuracy_of;
