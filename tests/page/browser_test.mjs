@@ -194,11 +194,12 @@ test("the page shows a job without sizes, its failure, a regression, many classe
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const rows = Array.from({ length: 2000 }, (_, i) => `${(i % 40) + Math.sin(i) / 4},${2 * (i % 40)},on,kind ${i % 40}`);
     fleet.write("log.csv", ["x,y,state,kind", ...rows, ""].join("\n"));
+    let every = 50;
     const start = (data, model, ...options) => {
       fleet.write("open.toml", `name = "open"
 data = { format = "csv", features = ["x"], ${data} }
 model = { ${model} layers = [{ type = "dense", units = 32 }, { type = "relu" }, { type = "dense" }] }
-evaluate.holdout = 0.2
+evaluate = { holdout = 0.2, every = ${every} }
 round = { agents = 1, heartbeat_s = 0.2 }
 `);
       return fleet.signet("start", "open.toml", ...options);
@@ -214,11 +215,18 @@ round = { agents = 1, heartbeat_s = 0.2 }
     assert.ok(await pages.phone.locator("#boards .meter").evaluate((box) => box.scrollHeight <= box.clientHeight + 2), "the loss is cut off");
 
     fleet.startAgent("attic", "--data", "log.csv");
+    every = 1000000;
+    await start('label = "kind"', "", "--rounds", "1000000");
+    await soon("rounds", async () => (await fleet.run()).status.state === "collecting" && (await fleet.run()).status.round > 0);
+    await fleet.signet("stop");
+    await shows(pages, "not-evaluated", "#quality", /The run ended before the boards evaluated a model/);
+
+    every = 50;
     await start('label = "kind"', "", "--rounds", "1000000");
     await shows(pages, "many-classes", "#classes", /kind \d+/);
 
     await fleet.stop(fleet.coordinator, "SIGKILL");
-    fleet.write("runs/3/job.toml", "damaged");
+    fleet.write("runs/4/job.toml", "damaged");
     await fleet.startCoordinator(["serve"]);
     await shows(pages, "problem", "#run", /open\.toml/);
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
