@@ -97,6 +97,7 @@ ModelScore most_frequent_class(const std::vector<double>& all, const std::vector
 template <typename Classes>
 std::vector<double> samples_of(const Classes& classes) {
   std::vector<double> counts;
+  counts.reserve(classes.size());
   for (const auto& one : classes) counts.push_back(static_cast<double>(one.samples));
   return counts;
 }

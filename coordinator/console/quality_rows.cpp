@@ -21,7 +21,7 @@ std::string score_row(const char* label, const ModelScore& score, const Quality&
 
 /// The best model of a regression is the one with the lowest RMS error, so that is shown as well.
 std::string with_rms(const ModelScore& score, const Quality& q) {
-  const std::string text = score_text(score, q.targets);
+  std::string text = score_text(score, q.targets);
   if (!score.mean_error || !score.loss) return text;
   return text + ", RMS " + human_error(std::sqrt(*score.loss));
 }
