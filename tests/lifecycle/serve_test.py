@@ -249,10 +249,12 @@ class Serve(unittest.TestCase):
     def test_a_run_that_cannot_be_opened_is_named_and_can_be_stopped(self) -> None:
         self.served.start(replace(JOB, evaluation="test data"))
         self.served.await_rounds()
-        self.fleet.end_coordinator(signal.SIGTERM)
+        self.fleet.end_coordinator(signal.SIGKILL)  # Like a full disk, this leaves the run open in its state file.
         shutil.rmtree(os.path.join(self.fleet.home, "runs", "1", "data"))
         self.served.begin()
         wait_for("the problem", lambda: "test" in self.served.ask("status")["problem"], 0.1)
+        self.assertEqual(self.served.ask("status")["state"], "stopped")
+        self.assertEqual(self.served.ask("runs")["runs"][0]["state"], "stopped")
         self.served.ask("stop")
         self.assertEqual(self.served.ask("status")["problem"], "")
         self.served.start(JOB, "--rounds", "3")
