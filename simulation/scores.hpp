@@ -23,7 +23,7 @@ class HeldOutScorer {
            const Normalisation& normalisation);
 
   const BoardHoldouts& boards() const { return boards_; }
-  /// Of all boards, without warnings; empty if none has a result.
+  /// The result of all boards, without warnings; empty if none has a result.
   Quality quality() const;
 
  private:

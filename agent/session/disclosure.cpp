@@ -41,7 +41,7 @@ std::vector<double> unknown_moments(std::size_t entries) {
 
 constexpr const char* kSeeLog = "; see the board's log";
 
-/// What may leave the board for a cause.
+/// The text that a board may send for a cause.
 struct CauseRow {
   Cause cause;
   /// Empty: the phrase for the kind of the error. '#' is the next of TrainerProblem::numbers.

@@ -16,7 +16,7 @@ class App;
 
 namespace signet {
 
-/// What a valid command line asks for. It logs its errors.
+/// The action of a valid command line. It logs its errors.
 using Action = std::function<ExitCode()>;
 
 /// The action that calls a function with the checked options of a command.

@@ -57,7 +57,7 @@ class RunFolders {
   Result<SavedRun> read(std::uint64_t number) const;
 
  private:
-  /// Of present and deleted runs; 0 if there are none.
+  /// The highest number of all present and deleted runs; 0 if there are none.
   Result<std::uint64_t> highest_number() const;
 
   std::string root_;

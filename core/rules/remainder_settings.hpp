@@ -7,7 +7,7 @@
 
 namespace signet {
 
-/// What the rule of remainder.cpp takes from the job.
+/// The settings of a job that the rule of remainder.cpp uses.
 struct RemainderSettings {
   static constexpr std::uint64_t kFeedbackSeed = 0x666565646261636b;
 
