@@ -11,6 +11,7 @@
 
 #include "core/base/version.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/model/layers/ramps.hpp"
 #include "core/onnx/graph_writer.hpp"
 #include "core/onnx/media_graph.hpp"
 
@@ -74,6 +75,20 @@ void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   graph.add("Mul", {graph.constant("scale", shape, reciprocals(card.normalisation.deviation))});
 }
 
+void add_ramps(GraphWriter& graph, std::size_t count) {
+  std::vector<std::string> parts{graph.current()};
+  for (std::size_t ramp = 0; ramp < count; ++ramp) {
+    // HardSigmoid is clamp(alpha x + beta, 0, 1). Older versions of OpenCV cannot read Clip.
+    graph.add_node("HardSigmoid", {parts[0]}, {}, "",
+                   {{"alpha", kRampSlope / 2}, {"beta", (ramp_offset(ramp, count) + 1) / 2}});
+    const float two = 2, minus_one = -1;
+    graph.add("Mul", {graph.constant(graph.current() + "_factor", {1}, {&two, 1})});
+    graph.add("Add", {graph.constant(graph.current() + "_offset", {1}, {&minus_one, 1})});
+    parts.push_back(graph.current());
+  }
+  graph.add_node("Concat", parts, {{"axis", {1}, false}});
+}
+
 /// Adds all layers with their parameters, which have the order of the layers.
 void add_layers(GraphWriter& graph, const TrainedModel& model) {
   const auto& blocks = model.network.blocks();
@@ -91,6 +106,7 @@ void add_layers(GraphWriter& graph, const TrainedModel& model) {
           std::span(model.parameters).subspan(blocks[next].offset, blocks[next].size)));
     }
     const LayerType& type = layer_type(layers[i].kind);
+    if (layers[i].kind == LayerKind::Ramps) add_ramps(graph, layers[i].units);
     if (type.onnx == nullptr) continue;
     const OnnxOperator node = type.onnx(layers[i]);
     graph.add(node.name, weights, node.attributes);

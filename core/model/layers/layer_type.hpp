@@ -67,7 +67,8 @@ struct LayerType {
   int window_dimensions = 0;  ///< 1 or 2 if it moves a window over its input
   /// Creates layer `index` of a model. Fails with Mismatch; the message does not name the layer.
   MadeLayer (*make)(const LayerSpec& spec, const Shape& input, std::size_t index) = nullptr;
-  /// Null if the layer has no effect on predictions.
+  /// Null if the layer has no effect on predictions, or if core/onnx writes several operators for
+  /// it.
   OnnxOperator (*onnx)(const LayerSpec& spec) = nullptr;
 };
 

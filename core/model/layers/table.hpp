@@ -23,13 +23,14 @@ enum class LayerKind {
   Sigmoid,
   Flatten,
   Dropout,
+  Ramps,
   External
 };
 
 struct LayerType;  // see layer_type.hpp
 extern const LayerType kDenseLayer, kConv1dLayer, kConv2dLayer, kMaxPool1dLayer,
     kAveragePool1dLayer, kMaxPoolLayer, kAveragePoolLayer, kReluLayer, kTanhLayer, kSigmoidLayer,
-    kFlattenLayer, kDropoutLayer, kExternalLayer;
+    kFlattenLayer, kDropoutLayer, kRampsLayer, kExternalLayer;
 
 struct LayerRow {
   LayerKind kind;
@@ -51,6 +52,7 @@ inline constexpr std::array kLayerTable = {
     LayerRow{LayerKind::Sigmoid, "sigmoid", &kSigmoidLayer},
     LayerRow{LayerKind::Flatten, "flatten", &kFlattenLayer},
     LayerRow{LayerKind::Dropout, "dropout", &kDropoutLayer},
+    LayerRow{LayerKind::Ramps, "ramps", &kRampsLayer},
     LayerRow{LayerKind::External, "external", &kExternalLayer},
 };
 

@@ -170,7 +170,7 @@ TEST_CASE("errors of layers name missing keys and values out of bounds", "[core]
 TEST_CASE("an unknown or missing type of a layer names the types there are", "[core][job]") {
   const std::string types =
       "allowed: dense, conv1d, conv2d, max_pool1d, average_pool1d, max_pool, average_pool, relu, "
-      "tanh, sigmoid, flatten, dropout, external";
+      "tanh, sigmoid, flatten, dropout, ramps, external";
   CHECK(message_of("{ type = \"dens\", units = 2 },") ==
         "x.toml:5: model.layers[0].type: is 'dens'; " + types + "; did you mean dense?");
   CHECK(message_of("{ units = 2 },") == "x.toml:5: model.layers[0].type: is missing; " + types);

@@ -238,5 +238,23 @@ TEST_CASE("an element's tanh does not depend on its place in memory or in the ba
   }
 }
 
+TEST_CASE("ramps give each input, and its position in each interval", "[core][model]") {
+  const LayerSpec ramps{.kind = LayerKind::Ramps, .units = 4};
+  const auto layer = make_layer(ramps, {2}, 0);
+  REQUIRE(layer);
+  std::vector<float> output(10);
+  (*layer)->forward({.samples = 1}, {}, std::vector<float>{0.25F, -7}, output);
+  CHECK(output == std::vector<float>{0.25F, -7, 1, -1, 1, -1, -0.5F, -1, -1, -1});
+  (*layer)->forward({.samples = 1}, {}, std::vector<float>{kNan, 0}, output);
+  CHECK((std::isnan(output[0]) && std::isnan(output[8]) && output[9] == -1));
+
+  const auto refusal = [](const LayerSpec& spec, const Shape& input) {
+    return make_layer(spec, input, 0).error().message;
+  };
+  CHECK(refusal(ramps, {2, 1, 3}).ends_with("put a flatten layer before it"));
+  CHECK(refusal(ramps, {kElementsMax / 2}).ends_with("set a lower count"));
+  CHECK(refusal({.kind = LayerKind::Ramps}, {2}).ends_with("count is 0, must be at least 1"));
+}
+
 }  // namespace
 }  // namespace signet::test

@@ -58,6 +58,7 @@ class ReferenceNetwork {
       case LayerKind::Sigmoid: return apply_each([](double x) { return 1 / (1 + std::exp(-x)); });
       case LayerKind::Flatten: shape_ = {values_.size()}; return;
       case LayerKind::Dropout: return apply_dropout(layer, index, sample);
+      case LayerKind::Ramps: return apply_ramps(layer);
       case LayerKind::External: SIGNET_CHECK(false, "another program computes this layer");
     }
   }
@@ -65,6 +66,15 @@ class ReferenceNetwork {
   template <typename Function>
   void apply_each(Function function) {
     for (double& value : values_) value = function(value);
+  }
+
+  void apply_ramps(const LayerSpec& layer) {
+    const std::vector<double> inputs = values_;
+    for (std::size_t ramp = 0; ramp < layer.units; ++ramp) {
+      const double k = static_cast<double>(ramp) - static_cast<double>(layer.units - 1) / 2;
+      for (const double x : inputs) values_.push_back(std::clamp(2 * (x - k), -1.0, 1.0));
+    }
+    shape_ = {values_.size()};
   }
 
   void apply_dense(const LayerSpec& layer) {
