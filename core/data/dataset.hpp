@@ -24,6 +24,9 @@ struct SamplePeriod {
   /// How many rows before the window's last row the log has the time of the target a day earlier,
   /// and a week earlier. 0 if it has no such row.
   std::uint32_t rows_to_yesterday = 0, rows_to_last_week = 0;
+  /// For Derive::Statistics, `first` and `last` number the rows of the window, with a separate
+  /// range for each series. This is a hash for the section of its series; see split_holdout().
+  std::uint32_t section = 0;
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
