@@ -8,6 +8,7 @@
 #include "coordinator/round/data_terms.hpp"
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
 #include "core/job/privacy_plan.hpp"
@@ -63,7 +64,7 @@ SimulatedBoards numbered_boards(std::vector<Dataset> shards) {
 
 Job with_test_names(Job job, const Dataset* test) {
   if (test == nullptr) return job;
-  job.data.feature_columns = test->notes().columns;
+  job.data.feature_columns = source_columns(job.data, test->notes().columns);
   if (job.data.gathers_classes) job.data.class_names = test->notes().classes;
   return job;
 }

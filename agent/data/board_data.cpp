@@ -255,7 +255,7 @@ void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const bool pixels = format_->supports("backbone") && !spec_.media.has_backbone();
   const bool large = (format_->file_is_sample || format_->has_columns()) && data.in_file();
   if (path.empty() || !(pixels || large)) return;
-  if (data.window_rows() != nullptr || !data.rows().is_whole()) return;
+  if (spec_.series.windows() || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();
   Status kept = file ? Status() : Status(file.error());
   if (kept) {

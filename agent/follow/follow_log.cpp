@@ -45,6 +45,9 @@ class FollowedTable final : public SampleSink {
       for (; end < places.size() && &section_of(places[end].line) == &section; ++end)
         if (places[end].line > old_lines_)
           own.emplace_back(places[end]).line = section.line_in_file(places[end].line);
+      const std::size_t old = end - first - own.size();
+      const auto old_values = std::span(features).subspan(first * width, old * width);
+      service_.recall({old_values.begin(), old_values.end()}, places.subspan(first, old));
       const auto values =
           std::span(features).subspan((end - own.size()) * width, own.size() * width);
       service_.answer(section.file, {values.begin(), values.end()}, std::move(own));

@@ -11,7 +11,7 @@
 namespace signet {
 namespace {
 
-constexpr std::size_t kEarlierFilesMax = 256;
+constexpr std::size_t kEarlierFilesMax = 512;  // three weeks of hourly files
 
 std::string without_numbers(const std::string& path) {
   std::string name = folder_part(path) + unrotated(name_part(path));

@@ -11,7 +11,8 @@ namespace {
 
 constexpr std::size_t kReadBytes = std::size_t{1} << 16, kLastBytes = 256;
 /// Length of the old lines, if earlier files have to provide them.
-constexpr std::uint64_t kWindowContextBytes = 8 << 20, kRowContextBytes = 1 << 20;
+constexpr std::uint64_t kWindowContextBytes = 8 << 20, kRowContextBytes = 1 << 20,
+                        kLongLineBytes = 512;
 
 // Programs that rewrite a file write whole blocks; a logger begins with a few lines.
 constexpr std::uint64_t kBlockBytes = 4096;
@@ -57,8 +58,10 @@ void LogReader::begin_file(const std::string& path) {
 }
 
 void LogReader::begin_table(std::uint64_t old_bytes) {
-  const auto earlier = files_.earlier_than(
-      *current_, followed_.spec.series.windows() ? kWindowContextBytes : kRowContextBytes);
+  const std::uint64_t bytes =
+      std::max(followed_.spec.series.windows() ? kWindowContextBytes : kRowContextBytes,
+               rows_recalled(followed_.spec) * kLongLineBytes);
+  const auto earlier = files_.earlier_than(*current_, bytes);
   earlier_.assign(earlier.begin(), earlier.end());
   earlier_bytes_.reset();
   old_bytes_ = old_bytes;

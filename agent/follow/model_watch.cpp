@@ -3,6 +3,7 @@
 #include <set>
 #include <vector>
 
+#include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/predict/threshold.hpp"
 
@@ -14,6 +15,7 @@ std::string outputs_text(const ModelCard& card) {
     case LossKind::SoftmaxCrossEntropy:
       return card.data.label_column.empty() ? "classes"
                                             : "the class " + names_text({card.data.label_column});
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: return names_text(card.data.target_columns);
     case LossKind::Reconstruction: break;
   }
@@ -23,7 +25,7 @@ std::string outputs_text(const ModelCard& card) {
 /// The columns of the table: the inputs of a category, such as "wind=N", have one.
 std::vector<std::string> input_columns(const ModelCard& card) {
   std::set<std::string> names;
-  for (const std::string& name : card.feature_names)
+  for (const std::string& name : source_columns(card.data, card.feature_names))
     names.insert(card.data.table.categories.empty() ? name : name.substr(0, name.find('=')));
   return {names.begin(), names.end()};
 }

@@ -30,6 +30,7 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
       for (std::size_t i = 0; format.all_probabilities && i < card.model.outputs; ++i)
         sensors.push_back({"p_" + name_or_number(card.class_names, i), Kind::Number});
       break;
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError:
       for (std::size_t i = 0; i < card.model.outputs; ++i)
         sensors.push_back({name_or_number(card.data.target_columns, i), Kind::Number});

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "agent/board/wall_clock.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -72,6 +73,7 @@ void PredictionService::use(ServedModel model) {
   model_ = std::move(model);
   spec_ = input_settings(card());
   format_.threshold = model_->threshold;
+  fallback_ = ForecastFallback(spec_.series);
   if (publisher_) publisher_->set_model(card(), format_);
   log_info("using the model {}: job '{}', round {}", setup_.options.model, card().job,
            card().round);
@@ -99,7 +101,7 @@ bool PredictionService::renew_model(bool may_restart) {
     return false;
   }
   use(std::move(*next));
-  return restarts;
+  return restarts || (may_restart && rows_recalled(spec_) > 0);
 }
 
 FollowedPath PredictionService::followed() {
@@ -148,14 +150,43 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
   if (format_.file) format_.file = file;
-  const Dataset data({card().inputs_count()}, std::move(features), {}, {});
-  const Predictions& predictions = model_->predictor.predict(data, 0, data.size());
+  const Predictions predictions = predict(std::move(features), places);
+  note_last_values(predictions, places);
   answers_ += places.size();
   if (publisher_) publish(predictions, places);
   // The journal would keep each of them on the memory card.
   if (!publisher_ || !manager_.present())
     print(prediction_lines(card(), format_, predictions, places));
   note_outside(model_->predictor.outside());
+}
+
+void PredictionService::recall(std::vector<float> features, std::span<const SamplePlace> places) {
+  if (!places.empty() && rows_recalled(spec_) > 0) predict(std::move(features), places);
+}
+
+Predictions PredictionService::predict(std::vector<float> features,
+                                       std::span<const SamplePlace> places) {
+  const Dataset data({card().inputs_count()}, std::move(features), {}, {});
+  Predictions predictions = model_->predictor.predict(data, 0, data.size());
+  fallback_.apply(predictions, places);
+  return predictions;
+}
+
+void PredictionService::note_last_values(const Predictions& predictions,
+                                         std::span<const SamplePlace> places) {
+  const auto targets = std::ssize(predictions.is_last_value) / std::ssize(places);
+  auto first = predictions.is_last_value.begin();
+  for (const SamplePlace& place : places) {
+    const bool falls_back = std::count(first, first + targets, true) > 0;
+    first += targets;
+    const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
+    if (falls_back && fallen_back_.insert(place.group).second)
+      warn("the forecast" + of +
+           " is now the last value, because the model has been clearly worse in the last days; "
+           "train it again with recent rows");
+    if (!falls_back && fallen_back_.erase(place.group) > 0)
+      log_info("the forecast{} is the model's again", of);
+  }
 }
 
 void PredictionService::publish(const Predictions& predictions,

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,6 +14,7 @@
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
+#include "core/predict/forecast_fallback.hpp"
 
 namespace signet {
 
@@ -42,12 +45,16 @@ class PredictionService {
   /// since 1970, or else the present time.
   void answer(const std::string& file, std::vector<float> features, std::vector<SamplePlace> places,
               std::optional<std::int64_t> time_ms = {});
+  /// Takes samples from before the start, if later answers depend on them.
+  void recall(std::vector<float> features, std::span<const SamplePlace> places);
   /// Logs a warning; of a flood, one a minute.
   void warn(const std::string& text);
 
  private:
   const ModelCard& card() const { return model_->predictor.card(); }
   void use(ServedModel model);
+  Predictions predict(std::vector<float> features, std::span<const SamplePlace> places);
+  void note_last_values(const Predictions& predictions, std::span<const SamplePlace> places);
   void print(const std::string& text);
   void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
   void note_outside(std::uint64_t count);
@@ -61,7 +68,9 @@ class PredictionService {
   std::optional<ServedModel> model_;
   DataSpec spec_;
   PredictionFormat format_;
-  std::string header_;  // the last one that was printed
+  ForecastFallback fallback_{spec_.series};
+  std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
+  std::string header_;                 // the last one that was printed
   std::int64_t started_ms_;
   std::uint64_t answers_ = 0, outside_ = 0, omitted_ = 0;
   Instant warnings_until_ = Instant::min();  // each warning adds a minute

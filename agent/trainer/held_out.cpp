@@ -73,7 +73,7 @@ HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset&
   sums.samples = judged.samples;
   sums.correct = judged.correct;
   sums.loss_sum = infinite_if_nan(judged.loss_sum);
-  if (loss == LossKind::MeanSquaredError) sums.error_sum = infinite_if_nan(judged.error_sum);
+  if (is_regression(loss)) sums.error_sum = infinite_if_nan(judged.error_sum);
   if (loss == LossKind::Reconstruction)
     sums.error_counts = count_errors(space.network, parameters, batch);
   if (found.empty()) return sums;
@@ -85,7 +85,9 @@ HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset&
 ModelScore measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
                            const Normalisation& normalisation, LossKind loss) {
   if (loss == LossKind::Reconstruction) return trivial_reconstruction(data, normalisation, held);
-  return trivial_regression(data, held).value_or(TrivialRegression()).score;
+  return trivial_regression(data, held)
+      .value_or(TrivialRegression())
+      .score_for(loss == LossKind::MeanAbsoluteError);
 }
 
 }  // namespace signet

@@ -38,6 +38,8 @@ std::string table_text(const char* name, const std::vector<DraftKey>& keys) {
 std::vector<DraftKey> model_keys(const JobDraft& draft) {
   std::vector<DraftKey> keys = draft.model;
   if (draft.loss == LossKind::MeanSquaredError) keys.push_back({"loss", R"("mean_squared_error")"});
+  if (draft.loss == LossKind::MeanAbsoluteError)
+    keys.push_back({"loss", R"("mean_absolute_error")", "predicts the median"});
   if (draft.loss == LossKind::Reconstruction)
     keys.push_back({"loss", R"("reconstruction")",
                     "a sample with a large reconstruction error is an anomaly"});

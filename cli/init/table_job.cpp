@@ -8,13 +8,15 @@
 #include "cli/init/networks.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
+#include "core/data/changes.hpp"
 
 namespace signet {
 namespace table_job_detail {
 
 constexpr std::int64_t kDayMs = 86'400'000;
 constexpr std::size_t kListedMax = 60;  // features that a job names one by one
-constexpr std::size_t kPastMin = 6, kPastMax = 48, kAnomalyRows = 16;
+constexpr std::size_t kPastMin = 24, kPastMax = 48, kAnomalyRows = 16;
+constexpr std::uint64_t kForecastRounds = 1500;
 constexpr std::size_t kRowsPerWindow = 20;     // of a short log
 constexpr std::uint64_t kTargetRounds = 3000;  // numbers take longer to learn than classes
 
@@ -86,8 +88,8 @@ class TableDrafter {
       draft_.loss = LossKind::Reconstruction;
     } else {
       draft_.name = names(ColumnUse::Target).front() + (command_.forecasts() ? "-forecast" : "");
-      draft_.loss = LossKind::MeanSquaredError;
-      draft_.rounds = kTargetRounds;
+      draft_.loss = command_.forecasts() ? LossKind::MeanAbsoluteError : LossKind::MeanSquaredError;
+      draft_.rounds = command_.forecasts() ? kForecastRounds : kTargetRounds;
       add("targets", toml_list(names(ColumnUse::Target)));
     }
     if (command_.ahead_rows > 0) add("ahead", std::to_string(command_.ahead_rows), "rows");
@@ -121,8 +123,17 @@ class TableDrafter {
     draft_.samples = command_.forecasts() || rows == 0 ? survey_.rows : survey_.rows / rows;
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
+    if (command_.forecasts()) add_changes();
     if (const auto group = names(ColumnUse::Group); !group.empty())
       add("group", config::toml_text(group.front()), "one time series per value");
+  }
+
+  void add_changes() {
+    add("derive", R"("changes")", "predict the change from the last value");
+    if (times_.interval_ms == 0 || times_.interval_ms > kDayMs) return;
+    const std::int64_t rows = (kDayMs + times_.interval_ms / 2) / times_.interval_ms;
+    if (rows <= kRowsPerDayMax)
+      add("rows_per_day", std::to_string(rows), "also see the same time on the last seven days");
   }
 
   /// Only for targets, and for periods that the data cover several times.

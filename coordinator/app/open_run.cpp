@@ -11,6 +11,7 @@
 #include "coordinator/store/set_aside.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
@@ -243,7 +244,7 @@ Job job_of_machine(const Job& job, const std::optional<Evaluator>& evaluator) {
     if (!job.evaluate.holdout) known.evaluate.every = 0;
     return known;
   }
-  known.data.feature_columns = evaluator->notes().columns;
+  known.data.feature_columns = source_columns(job.data, evaluator->notes().columns);
   if (job.data.gathers_classes) known.data.class_names = evaluator->notes().classes;
   return known;
 }

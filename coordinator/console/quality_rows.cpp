@@ -19,11 +19,11 @@ std::string score_row(const char* label, const ModelScore& score, const Quality&
                    score_text(score, q.targets) + (about.empty() ? "" : "  (" + about + ")"));
 }
 
-/// The best model of a regression is the one with the lowest RMS error, so that is shown as well.
+/// The best model is the one with the lowest loss, so a squared error is shown as well.
 std::string with_rms(const ModelScore& score, const Quality& q) {
-  std::string text = score_text(score, q.targets);
-  if (!score.mean_error || !score.loss) return text;
-  return text + ", RMS " + human_error(std::sqrt(*score.loss));
+  const std::string text = score_text(score, q.targets);
+  const auto rms = score.rms_error();
+  return score.mean_error && rms ? text + ", RMS " + human_error(*rms) : text;
 }
 
 std::string rare_row(const RareClass& rare) {

@@ -76,7 +76,7 @@ TestResult Evaluator::test(std::span<const float> parameters, const Normalisatio
   quality.samples = test_.size();
   add_classes(by_class_.classes,
               normalisation.classes.empty() ? class_names_ : normalisation.classes, quality);
-  add_trivial_regression(test_, quality);
+  add_trivial_regression(test_, loss_, quality);
   if (loss_ == LossKind::Reconstruction) {
     quality.trivial = trivial_reconstruction(test_, scales_for(normalisation));
     quality.trivial_answer = kTrivialReconstruction;

@@ -34,7 +34,7 @@ std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) 
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
     return "each board's best of last value, yesterday and last week";
-  return job.data.series.windows() ? "each board's mean or last value" : "each board's mean";
+  return job.data.series.keeps_windows() ? "each board's mean or last value" : "each board's mean";
 }
 
 }  // namespace

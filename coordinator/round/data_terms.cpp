@@ -4,6 +4,7 @@
 
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -43,7 +44,7 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
   }
   for (const DataSummary* other : others)
     if (terms.columns.empty()) terms.columns = other->columns;
-  if (terms.columns.empty()) terms.columns = named_features(job.data);
+  if (terms.columns.empty()) terms.columns = input_names(job.data, named_features(job.data));
   if (!job.data.gathers_classes) return terms;
   terms.classes = job.data.class_names;
   for (const DataSummary* other : others) add_classes(other->classes, terms.classes);

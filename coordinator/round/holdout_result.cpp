@@ -95,8 +95,7 @@ ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
   const auto samples = static_cast<double>(sums.samples);
   ModelScore score{.loss = sums.loss_sum / samples};
   if (has_accuracy(loss)) score.accuracy = static_cast<double>(sums.correct) / samples;
-  if (loss == LossKind::MeanSquaredError && sums.error_sum)
-    score.mean_error = *sums.error_sum / samples;
+  if (is_regression(loss) && sums.error_sum) score.mean_error = *sums.error_sum / samples;
   return score;
 }
 

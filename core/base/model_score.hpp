@@ -14,6 +14,10 @@ struct ModelScore {
   /// Only of a regression: the mean absolute error, in the units of the targets.
   std::optional<double> mean_error = {};
 
+  /// The root of a regression's loss; none if that loss is the absolute error.
+  std::optional<double> rms_error() const {
+    return loss && loss != mean_error ? std::optional(std::sqrt(*loss)) : std::nullopt;
+  }
   bool known() const { return accuracy || (loss && std::isfinite(*loss)); }
   bool operator==(const ModelScore&) const = default;
 };

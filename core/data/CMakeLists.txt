@@ -1,6 +1,6 @@
 add_library(signet_data STATIC
-  array.cpp batch.cpp dataset.cpp dataset_windows.cpp error_counts.cpp feature_rows.cpp holdout.cpp keys.cpp names.cpp outlying_boards.cpp
-  sampler.cpp saved_dataset.cpp spec.cpp summary.cpp trivial_answer.cpp)
+  array.cpp batch.cpp changes.cpp dataset.cpp dataset_windows.cpp derived_names.cpp error_counts.cpp feature_rows.cpp
+  holdout.cpp keys.cpp names.cpp outlying_boards.cpp sampler.cpp saved_dataset.cpp spec.cpp summary.cpp trivial_answer.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 # Every round copies its batch with functions of this file.

@@ -9,6 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/changes.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -167,6 +168,13 @@ Dataset::Dataset(std::vector<std::size_t> sample_shape, FeatureRows features,
                "a name for each feature");
 }
 
+Dataset Dataset::derived(Dataset samples, Derive kind, std::vector<SamplePeriod> periods) {
+  SIGNET_CHECK(periods.empty() || periods.size() == samples.size_, "a period for each sample");
+  samples.derive_ = kind;
+  samples.periods_ = std::move(periods);
+  return samples;
+}
+
 const FeatureRows::Values& Dataset::features() const {
   const FeatureRows::Values* values = features_.in_memory();
   SIGNET_CHECK(values != nullptr, "features in a file are read with rows()");
@@ -248,6 +256,8 @@ void Dataset::gather(std::span<const std::size_t> indices, const Normalisation& 
   } else {
     gather_rows(indices, normalisation, batch);
   }
+  if (derive_ == Derive::Changes)
+    hide_inputs(targets_count(), normalisation, features_count_, batch.features);
   copy_rows(labels_, labels_.empty() ? 0 : 1, indices, batch.labels);
   copy_rows(targets_, targets_count(), indices, batch.targets);
   batch.target_deviation.assign(normalisation.target_deviation.begin(),
@@ -334,6 +344,8 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   copy_rows(targets_, targets_count(), indices, picked.targets_);
   picked.column_means_ = column_means_;  // Missing values get the means of the whole data set.
   picked.notes_ = notes_;
+  copy_rows(periods_, periods_.empty() ? 0 : 1, indices, picked.periods_);
+  picked.derive_ = derive_;
   return picked;
 }
 

@@ -13,6 +13,7 @@
 #include "core/data/data_storage.hpp"
 #include "core/data/feature_rows.hpp"
 #include "core/data/notes.hpp"
+#include "core/data/spec.hpp"
 #include "core/data/summary.hpp"
 
 namespace signet {
@@ -54,7 +55,12 @@ class Dataset {
                          std::vector<std::size_t> sample_shape, const std::string& about = "",
                          std::vector<SamplePeriod> periods = {});
 
+  /// `samples` with inputs that were derived from rows. A forecast has a period for each sample.
+  static Dataset derived(Dataset samples, Derive kind, std::vector<SamplePeriod> periods);
+
   std::size_t size() const { return size_; }
+  /// With Derive::Changes, the targets are differences from the first features; see changes.hpp.
+  Derive derive() const { return derive_; }
   std::size_t features_count() const { return features_count_; }
   std::size_t targets_count() const { return size_ == 0 ? 0 : targets_.size() / size_; }
   /// Number of features with their own name, mean and range: those of one row if samples are
@@ -140,6 +146,7 @@ class Dataset {
   std::shared_ptr<const Dataset> rows_;
   std::vector<std::uint32_t> first_rows_;
   std::vector<SamplePeriod> periods_;
+  Derive derive_ = Derive::None;
 };
 
 }  // namespace signet

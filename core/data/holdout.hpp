@@ -44,7 +44,7 @@ struct HoldoutSums {
   /// For a reconstruction: the number of samples in each range of errors (error_counts.hpp). Empty
   /// from earlier versions.
   std::vector<std::uint32_t> error_counts = {};
-  /// Of a regression: see Judgement. None from earlier versions and external models.
+  /// The sum of a regression's absolute errors. Earlier versions and external models send none.
   std::optional<double> error_sum = {};
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.

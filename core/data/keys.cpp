@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "core/data/changes.hpp"
 #include "core/data/media_words.hpp"
 
 namespace signet {
@@ -34,8 +35,8 @@ std::vector<DataKey> make_keys() {
       {.path = "data.targets",
        .type = Texts{&DataSpec::target_columns},
        .formats = {"csv", "npy"},
-       .help = "Columns to predict with the loss mean_squared_error; for arrays, a name for each "
-               "target.",
+       .help = "Columns to predict with the loss mean_squared_error or mean_absolute_error; for "
+               "arrays, a name for each target.",
        .example = R"(["temperature"])",
        .written = Always},
       {.path = "data.ignore",
@@ -103,6 +104,22 @@ std::vector<DataKey> make_keys() {
        .help = "Forecast horizon: predict the targets this long, or this many rows, after a "
                "window's last row. Past values of the targets are also inputs.",
        .example = R"("24h")"},
+      {.path = "data.derive",
+       .type = Word{&SeriesSpec::derive, {{"changes", Derive::Changes}}},
+       .formats = {"csv"},
+       .since = 4,
+       .changes_inputs = true,
+       .help = "Inputs that are computed from the rows of a window, in place of these rows. A "
+               "forecast with changes sees and predicts differences from the last value.",
+       .example = R"("changes")"},
+      {.path = "data.rows_per_day",
+       .type = Integer{&SeriesSpec::rows_per_day, 1, kRowsPerDayMax, "rows"},
+       .formats = {"csv"},
+       .since = 4,
+       .changes_inputs = true,
+       .help = "Rows that the log has in a day. With it, a forecast of changes also sees its "
+               "targets at the same time on the last seven days.",
+       .example = "24"},
       {.path = "data.group",
        .type = Text{&SeriesSpec::group_column},
        .formats = {"csv"},

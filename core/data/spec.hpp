@@ -16,6 +16,9 @@ enum class DateOrder { Unknown, DayFirst, MonthFirst };
 
 enum class TimeFeature { Hour, Weekday };
 
+/// What a sample has in place of the rows of its window; see core/data/derived_names.hpp.
+enum class Derive { None, Changes, Statistics, Running };
+
 /// The job's settings for rows that follow each other in time.
 struct SeriesSpec {
   std::size_t rows = 0;      ///< consecutive rows per sample; 0: each row is a sample
@@ -30,8 +33,15 @@ struct SeriesSpec {
   /// a window. At most one is set.
   std::size_t ahead_rows = 0;
   std::int64_t ahead_ms = 0;
+  Derive derive = Derive::None;
+  std::size_t rows_per_day = 0;  ///< of the log, for inputs from earlier days; 0: there are none
 
   bool windows() const { return rows > 0; }
+  bool derives() const { return derive != Derive::None; }
+  /// True if the inputs of a sample are the rows of its window, one column after the other.
+  bool keeps_windows() const { return windows() && !derives(); }
+  /// The consecutive rows that a sample needs. Changes may be missing, like other values.
+  std::size_t rows_needed() const { return derive == Derive::Changes && rows > 3 ? 3 : rows; }
   bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
   bool operator==(const SeriesSpec&) const = default;
 };

@@ -4,6 +4,9 @@
 #include <cmath>
 #include <variant>
 
+#include "core/data/changes.hpp"
+#include "core/data/derived_names.hpp"
+
 namespace signet {
 namespace trivial_detail {
 
@@ -16,9 +19,6 @@ struct Selection {
 
   std::size_t size() const { return samples.empty() ? data.size() : samples.size(); }
   std::size_t operator[](std::size_t i) const { return samples.empty() ? i : samples[i]; }
-  double target(std::size_t i, std::size_t t) const {
-    return data.targets()[(*this)[i] * data.targets_count() + t];
-  }
 };
 
 struct Candidate {
@@ -29,27 +29,41 @@ struct Candidate {
 /// The simplest rules come first, so that they win ties.
 std::vector<Candidate> candidates_for(const Dataset& data, std::size_t target) {
   std::vector<Candidate> all(1);
+  const DataNotes& notes = data.notes();
+  const auto add = [&](Kind kind, const std::string& name) {
+    if (const auto found = std::ranges::find(notes.columns, name); found != notes.columns.end())
+      all.push_back({{kind, static_cast<std::size_t>(found - notes.columns.begin())}});
+  };
+  if (data.derive() == Derive::Changes) {
+    all.push_back({{Kind::LastValue, target}});
+    add(Kind::Yesterday, derived_name(notes.targets.at(target), days_before_forecast(1)));
+    add(Kind::LastWeek, derived_name(notes.targets.at(target), days_before_forecast(7)));
+  }
   if (data.window_rows() == nullptr) return all;
   for (std::size_t column = 0; column < data.columns_count(); ++column)
     all.push_back({{Kind::LastValue, column}});
-  const DataNotes& notes = data.notes();
   if (data.periods().empty() || target >= notes.targets.size()) return all;
-  const auto own = std::ranges::find(notes.columns, notes.targets[target]);
-  if (own == notes.columns.end()) return all;
-  for (const Kind kind : {Kind::Yesterday, Kind::LastWeek})
-    all.push_back({{kind, static_cast<std::size_t>(own - notes.columns.begin())}});
+  for (const Kind kind : {Kind::Yesterday, Kind::LastWeek}) add(kind, notes.targets[target]);
   return all;
 }
 
-/// Reads the answers of rules from the rows of windows.
+/// Reads the answers of rules for one target from the rows of windows, or from derived changes.
 class Answers {
  public:
-  explicit Answers(const Dataset& data) : data_(data) {}
+  Answers(const Dataset& data, std::size_t target) : data_(data), target_(target) {}
 
   bool failed() const { return failed_; }
+  double truth(std::size_t sample) {
+    const double stored = data_.targets()[sample * data_.targets_count() + target_];
+    return data_.derive() == Derive::Changes ? stored + value(sample, target_) : stored;
+  }
   /// NaN for Kind::Mean, and if the values are missing.
   double of(const TrivialRule& rule, std::size_t sample) {
     if (rule.kind == Kind::Mean) return NAN;
+    if (data_.derive() == Derive::Changes) {
+      const double change = rule.kind == Kind::LastValue ? 0 : value(sample, rule.column);
+      return value(sample, target_) + (std::isnan(change) ? 0 : change);
+    }
     const std::size_t last = data_.last_row(sample);
     if (rule.kind == Kind::LastValue) return value(last, rule.column);
     const SamplePeriod& period = data_.periods()[sample];
@@ -61,7 +75,8 @@ class Answers {
 
  private:
   double value(std::size_t row, std::size_t column) {
-    if (row_ != row) values_ = data_.window_rows()->rows().read(row, 1, buffer_);
+    const Dataset& rows = data_.window_rows() == nullptr ? data_ : *data_.window_rows();
+    if (row_ != row) values_ = rows.rows().read(row, 1, buffer_);
     row_ = row;
     failed_ = failed_ || !values_;
     if (!values_) return NAN;
@@ -69,25 +84,30 @@ class Answers {
   }
 
   const Dataset& data_;
+  std::size_t target_;
   RowBuffer buffer_;
   std::optional<std::size_t> row_;  // of values_
   Result<FeatureView> values_ = FeatureView();
   bool failed_ = false;
 };
 
-std::vector<Candidate> judged_candidates(const Selection& selection, std::size_t target,
-                                         Answers& answers) {
+/// Empty if the data cannot be read.
+std::vector<Candidate> judged_candidates(const Selection& selection, std::size_t target) {
+  Answers answers(selection.data, target);
   double mean = 0;
-  for (std::size_t i = 0; i < selection.size(); ++i) mean += selection.target(i, target);
+  for (std::size_t i = 0; i < selection.size(); ++i) mean += answers.truth(selection[i]);
   mean /= static_cast<double>(selection.size());
   std::vector<Candidate> all = candidates_for(selection.data, target);
-  for (std::size_t i = 0; i < selection.size(); ++i)
+  for (std::size_t i = 0; i < selection.size(); ++i) {
+    const double truth = answers.truth(selection[i]);
     for (Candidate& one : all) {
       const double answer = answers.of(one.rule, selection[i]);
-      const double error = selection.target(i, target) - (std::isnan(answer) ? mean : answer);
+      const double error = truth - (std::isnan(answer) ? mean : answer);
       one.absolute += std::abs(error);
       one.squares += error * error;
     }
+  }
+  if (answers.failed()) all.clear();
   return all;
 }
 
@@ -99,17 +119,16 @@ std::optional<TrivialRegression> trivial_regression(const Dataset& data,
   const std::size_t targets = data.targets_count();
   if (targets == 0) return std::nullopt;
   const trivial_detail::Selection selection{data, samples};
-  trivial_detail::Answers answers(data);
   std::vector<TrivialRule> rules;
   double absolute = 0, squares = 0;
   for (std::size_t target = 0; target < targets; ++target) {
-    const auto all = trivial_detail::judged_candidates(selection, target, answers);
+    const auto all = trivial_detail::judged_candidates(selection, target);
+    if (all.empty()) return std::nullopt;
     const Candidate best = std::ranges::min(all, {}, &Candidate::absolute);
     rules.push_back(best.rule);
     absolute += best.absolute;
     squares += std::ranges::min(all, {}, &Candidate::squares).squares;
   }
-  if (answers.failed()) return std::nullopt;
   const auto values = static_cast<double>(selection.size() * targets);
   return TrivialRegression{rules, {.loss = squares / values, .mean_error = absolute / values}};
 }

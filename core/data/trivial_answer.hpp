@@ -25,7 +25,11 @@ struct TrivialRule {
 
 struct TrivialRegression {
   std::vector<TrivialRule> rules;  ///< for each target, the one with the lowest absolute error
-  ModelScore score;                ///< their mean error, and the lowest loss of any rules
+  ModelScore score;  ///< their mean error, and the lowest squared error of any rules as the loss
+
+  ModelScore score_for(bool absolute_loss) const {
+    return {.loss = absolute_loss ? score.mean_error : score.loss, .mean_error = score.mean_error};
+  }
 };
 
 /// Tries the mean of the targets, for windows also the last value of each column, and for forecasts

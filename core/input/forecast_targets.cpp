@@ -7,21 +7,17 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/changes.hpp"
+#include "core/input/series_clock.hpp"
 
 namespace signet {
 
 void ForecastTargets::add(const InputRow& row) {
-  Series& series = series_[row.series];
-  std::int64_t ms = series.rows.empty() ? 0 : rows_[series.rows.back()].ms;
-  if (row.time) {
-    const bool dated = row.time->has_date && !row.time->is_ambiguous();
-    if (dated) ms = row.time->latest_utc_ms(0);
-    if (!dated && series.last) ms += time_between(*series.last, *row.time).value_or(0);
-    series.last = row.time;
-    ++timed_;
-    dated_ += dated ? 1 : 0;
-  }
-  series.rows.push_back(static_cast<std::uint32_t>(rows_.size()));
+  std::vector<std::uint32_t>& series = series_[row.series];
+  const std::int64_t ms = row.series_ms.value_or(series.empty() ? 0 : rows_[series.back()].ms);
+  timed_ += row.time ? 1 : 0;
+  dated_ += row.time && SeriesClock::is_dated(*row.time) ? 1 : 0;
+  series.push_back(static_cast<std::uint32_t>(rows_.size()));
   rows_.push_back({ms, static_cast<std::uint32_t>(row.series_rows), row.time.has_value(),
                    row.ends_sample && !row.problem});
 }
@@ -64,13 +60,12 @@ std::uint32_t ForecastTargets::rows_back(Stretch past, std::int64_t ms) const {
 /// The rows of a stretch are of one series, and their times do not go back.
 void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
                                     std::span<float> ahead) {
-  constexpr std::int64_t kDayMs = 86'400'000;
   const std::size_t width = own.size() / rows_.size();
   const auto moment = [&](std::uint32_t row) {
     return dated_ > 0 && dated_ == timed_ ? rows_[row].ms : std::int64_t{row};
   };
   const auto is_missing_value = [](float value) { return std::isnan(value); };
-  for (std::size_t at = spec_.rows - 1;
+  for (std::size_t at = spec_.rows_needed() - 1;
        at + std::max<std::size_t>(1, spec_.ahead_rows) < stretch.size(); ++at) {
     const std::uint32_t last = stretch[at];
     if (!rows_[last].ends_sample) continue;
@@ -82,9 +77,9 @@ void ForecastTargets::shift_stretch(Stretch stretch, std::span<const float> own,
     }
     std::ranges::copy(own.subspan(*row * width, width), ahead.subspan(last * width).begin());
     const Stretch past = stretch.first(at + 1);
-    periods_[last] = {moment(stretch[at + 1 - spec_.rows]), moment(*row),
-                      rows_back(past, rows_[*row].ms - kDayMs),
-                      rows_back(past, rows_[*row].ms - 7 * kDayMs)};
+    periods_[last] = {moment(stretch[at + 1 - std::min(at + 1, spec_.rows)]), moment(*row),
+                      rows_back(past, rows_[*row].ms - kMsPerDay),
+                      rows_back(past, rows_[*row].ms - 7 * kMsPerDay)};
     ++samples_;
   }
 }
@@ -102,9 +97,9 @@ Result<std::vector<SamplePeriod>> ForecastTargets::shift(const std::string& file
     return rows_[b].ms < rows_[a].ms;
   };
   for (const auto& [number, series] : series_)
-    for (auto first = series.rows.begin(); first != series.rows.end();) {
-      auto end = std::adjacent_find(first, series.rows.end(), goes_back);
-      if (end != series.rows.end()) ++end;
+    for (auto first = series.begin(); first != series.end();) {
+      auto end = std::adjacent_find(first, series.end(), goes_back);
+      if (end != series.end()) ++end;
       shift_stretch({first, end}, own, targets);
       first = end;
     }

@@ -33,10 +33,6 @@ class ForecastTargets {
     std::uint32_t series_rows;
     bool timed, ends_sample;
   };
-  struct Series {
-    std::vector<std::uint32_t> rows;
-    std::optional<WrittenTime> last;
-  };
   using Stretch = std::span<const std::uint32_t>;
 
   std::optional<std::uint32_t> row_ahead(Stretch stretch, std::size_t at) const;
@@ -48,7 +44,7 @@ class ForecastTargets {
   Reading& reading_;
   const SeriesSpec& spec_;
   std::vector<Row> rows_;
-  std::map<std::uint32_t, Series> series_;
+  std::map<std::uint32_t, std::vector<std::uint32_t>> series_;  // the rows of each
   std::vector<SamplePeriod> periods_;
   std::size_t timed_ = 0, dated_ = 0, samples_ = 0, lacking_ = 0;
 };

@@ -12,6 +12,7 @@
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
+#include "core/input/derived/derived_samples.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
@@ -53,7 +54,7 @@ class DatasetBuilder final : public RowSink {
     if (windows ? !row.has_features() : !usable) return {};
     if (!bytes_ && !floats_) prepare(row);
     if (sharded_ && seen_++ % storage_.shards != storage_.shard) return {};
-    if (windows) places_.push_back({row.series, usable && row.ends_sample});
+    if (windows) places_.push_back(SeriesPlace::of(row, usable && row.ends_sample));
     if (forecasts_) forecast_.add(row);
     if (reading_.selection.newest > 0) note_time(row);
     if (reading_.has_labels()) labels_.push_back(row.label);
@@ -89,7 +90,9 @@ class DatasetBuilder final : public RowSink {
     notes_.classes_gathered = spec_.gathers_classes;
     if (format_.file_is_sample) notes_.items = format_.items;
     Dataset data(shape_, *std::move(rows), std::move(labels_), std::move(targets_), notes_);
-    if (spec_.series.windows()) data = into_windows(std::move(data));
+    if (spec_.series.keeps_windows()) data = into_windows(std::move(data));
+    if (spec_.series.derives())
+      if (auto derived = derive(data, training); !derived) return derived.error();
     if (data.size() == 0 && !sharded_) return no_samples();
     if (reading_.selection.newest > 0 && reading_.selection.newest < data.size())
       data = data.pick(newest());
@@ -102,11 +105,6 @@ class DatasetBuilder final : public RowSink {
   }
 
  private:
-  struct Place {
-    std::uint32_t series;
-    bool ends_sample;
-  };
-
   void leave_out(const InputRow& row) {
     ++notes_.lines_left_out;
     // A power cut, or a logger at work, leaves the last line unfinished.
@@ -185,11 +183,22 @@ class DatasetBuilder final : public RowSink {
         notes_.remarks);
   }
 
+  /// Replaces the rows by the samples of data.derive.
+  Status derive(Dataset& data, bool training) {
+    auto samples = derive_samples(spec_, {data, places_, periods_, file_, training}, storage_);
+    if (!samples) return samples.error();
+    data = std::move(samples->data);
+    const std::vector<std::int64_t> of_rows = std::exchange(times_ms_, {});
+    for (const std::size_t row : samples->last_rows)
+      if (!of_rows.empty()) times_ms_.push_back(of_rows[row]);
+    return {};
+  }
+
   /// Makes the rows of each series adjacent, so that a window is a range of rows.
   Dataset into_windows(Dataset rows) {
     std::vector<std::size_t> order(places_.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    if (!std::ranges::is_sorted(places_, {}, &Place::series)) {
+    if (!std::ranges::is_sorted(places_, {}, &SeriesPlace::series)) {
       std::ranges::stable_sort(order, {}, [&](std::size_t row) { return places_[row].series; });
       rows = rows.pick(order);
     }
@@ -234,7 +243,7 @@ class DatasetBuilder final : public RowSink {
   std::optional<RowCollector<float>> floats_;
   std::vector<std::int32_t> labels_;
   std::vector<float> targets_;
-  std::vector<Place> places_;
+  std::vector<SeriesPlace> places_;
   bool forecasts_ = spec_.series.forecasts() && reading_.answers;
   ForecastTargets forecast_{reading_};
   std::vector<SamplePeriod> periods_;  // of each row

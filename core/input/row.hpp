@@ -46,6 +46,7 @@ struct InputRow {
   bool ends_sample = true;
   std::uint32_t series = 0;
   std::size_t series_rows = 0;  ///< rows of the series since its last gap, with this one
+  std::optional<std::int64_t> series_ms = {};    ///< `time` by the series' SeriesClock
   std::span<const std::string_view> words = {};  ///< the cells of the categories
   std::optional<WrittenTime> forecast_time = {};
 

@@ -8,6 +8,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/reading.hpp"
@@ -18,7 +19,9 @@ namespace {
 class SizesSink final : public RowSink {
  public:
   Status begin(const RowLayout& layout) override {
-    if (shape.empty()) shape = layout.shape;
+    if (!shape.empty()) return {};
+    shape = layout.shape;
+    columns = layout.columns;
     return {};
   }
   Status add(InputRow& row) override {
@@ -30,6 +33,7 @@ class SizesSink final : public RowSink {
   }
 
   std::vector<std::size_t> shape;
+  std::vector<std::string> columns;
   std::uint64_t rows = 0;
   std::int32_t largest_label = -1;
   std::optional<Error> first_problem;
@@ -89,7 +93,8 @@ Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
     return sink.first_problem.value_or(error_in({path}, ErrorKind::Mismatch, "there are no samples",
                                                 "at least one is needed", Cause::NoSamples));
   DataSizes sizes{.shape = std::move(sink.shape), .words = std::move(reading.notes.words)};
-  if (spec.series.windows())
+  if (spec.series.derives()) sizes.shape = {input_names(spec, sink.columns).size()};
+  if (spec.series.keeps_windows())
     sizes.shape = {element_count(sizes.shape).value_or(0), 1, spec.series.rows};
   if (spec.gathers_classes) {
     sizes.classes = std::move(reading.notes.classes);

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/input/derived/deriver.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 
@@ -11,11 +12,16 @@ namespace {
 
 class SampleBatcher final : public RowSink {
  public:
-  SampleBatcher(const Reading& reading, SampleSink& sink) : reading_(reading), sink_(sink) {}
+  SampleBatcher(Reading& reading, SampleSink& sink) : reading_(reading), sink_(sink) {}
 
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
-    if (!reading_.spec.series.forecasts()) rings_.clear();
+    const SeriesSpec& series = reading_.spec.series;
+    if (!series.forecasts()) rings_.clear();
+    if (!series.derives() || deriver_ || layout.shape.empty()) return {};
+    auto deriver = Deriver::create(reading_.spec, layout.columns, file_);
+    if (!deriver) return deriver.error();
+    deriver_ = *std::move(deriver);
     return {};
   }
 
@@ -27,14 +33,18 @@ class SampleBatcher final : public RowSink {
       if (auto told = sink_.add_unreadable(file_, *row.problem); !told) return told;
       if (!windows || !row.has_features()) return {};
     }
-    if (windows) {
+    Group& group = group_of(row);
+    if (deriver_) {
+      derive(row);
+    } else if (windows) {
       add_to_window(row);
     } else {
       append_floats(row.features, features_);
     }
     if (row.ends_sample)
       places_.push_back({row.line, std::string(row.group), row.time, row.forecast_time,
-                         std::string(row.time ? "" : row.time_text)});
+                         std::string(row.time ? "" : row.time_text), row.series_ms, row.series_rows,
+                         !std::exchange(group.has_samples, true)});
     return places_.size() < samples_max && features_.size() < values_max ? Status() : idle();
   }
 
@@ -54,6 +64,28 @@ class SampleBatcher final : public RowSink {
     std::size_t next = 0;
   };
 
+  /// The current series of a group.
+  struct Group {
+    std::uint32_t series = 0;
+    bool has_samples = false;
+  };
+
+  Group& group_of(const InputRow& row) {
+    Group& group = groups_.try_emplace(std::string(row.group), Group{row.series}).first->second;
+    if (group.series == row.series) return group;
+    if (deriver_) deriver_->end_series(group.series);
+    return group = {row.series};
+  }
+
+  void derive(InputRow& row) {
+    const auto inputs = deriver_->add(SeriesPlace::of(row, row.ends_sample),
+                                      std::get<std::span<const float>>(row.features));
+    if (row.ends_sample && inputs.empty() && reading_.spec.series.forecasts())
+      reading_.remark("rows without a value of each target get no forecast");
+    row.ends_sample = !inputs.empty();
+    features_.insert(features_.end(), inputs.begin(), inputs.end());
+  }
+
   void add_to_window(const InputRow& row) {
     const std::size_t length = reading_.spec.series.rows;
     Ring& ring = rings_[row.series];
@@ -66,10 +98,12 @@ class SampleBatcher final : public RowSink {
         features_.push_back(ring.rows[(ring.next + i) % length][column]);
   }
 
-  const Reading& reading_;
+  Reading& reading_;
   SampleSink& sink_;
   std::string file_;
   std::map<std::uint32_t, Ring> rings_;
+  std::map<std::string, Group> groups_;
+  std::optional<Deriver> deriver_;
   std::vector<float> features_;
   std::vector<SamplePlace> places_;
   std::size_t remarks_ = 0;  // passed on

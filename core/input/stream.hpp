@@ -21,6 +21,10 @@ struct SamplePlace {
   std::optional<WrittenTime> time = {};
   std::optional<WrittenTime> forecast_time = {};  ///< the time that a forecast is for, if known
   std::string time_text = {};  ///< what the format has in place of a time, if there is none
+  /// With windows: see InputRow.
+  std::optional<std::int64_t> series_ms = {};
+  std::size_t series_rows = 0;
+  bool begins_series = false;  ///< the earlier samples of its group are not from the same log
 };
 
 /// Receives samples without answers, in the order of their files. An error stops the reading.

@@ -69,6 +69,7 @@ void derive_classes(Job& job, bool given) {
 std::size_t outputs_of(const Job& job) {
   switch (job.model.loss) {
     case LossKind::SoftmaxCrossEntropy: return job.data.classes;
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: return job.data.target_columns.size();
     case LossKind::Reconstruction: break;
   }
@@ -303,7 +304,7 @@ Status check_test_data(const Job& job, bool has_test_data) {
 std::size_t columns_count(const Job& job) {
   std::size_t inputs = 1;
   for (const std::size_t extent : job.model.input) inputs *= extent;
-  return job.data.series.windows() ? inputs / job.data.series.rows : inputs;
+  return job.data.series.keeps_windows() ? inputs / job.data.series.rows : inputs;
 }
 
 std::size_t normalised_count(const Job& job) {

@@ -19,7 +19,7 @@ std::string unused_class_name(std::size_t output) {
 
 void add_data(const Normalisation& scales, ModelCard& card) {
   // A single entry is used for all inputs; entries of columns are used for each row of a window.
-  const bool own = card.data.series.windows() && scales.mean.size() > 1;
+  const bool own = card.data.series.keeps_windows() && scales.mean.size() > 1;
   const std::size_t rows = own ? card.data.series.rows : 1;
   card.normalisation = {for_windows(scales.mean, rows), for_windows(scales.deviation, rows)};
   card.target_normalisation = {scales.target_mean, scales.target_deviation};

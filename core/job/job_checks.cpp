@@ -96,17 +96,16 @@ void check_columns(const Job& job, Rules& rules) {
   const std::string& format = job.data.format;
   const auto& [label, targets, ignored] =
       std::tie(job.data.label_column, job.data.target_columns, job.data.ignored_columns);
-  const bool regression = job.model.loss == LossKind::MeanSquaredError;
+  const bool regression = is_regression(job.model.loss);
+  const std::string loss = "model.loss = \"" + std::string(loss_kind_name(job.model.loss)) + "\"";
   rules.need(!regression || !targets.empty(), {"data.targets", "model.loss"},
-             "is missing, but model.loss = \"mean_squared_error\" needs the columns to predict");
-  rules.need(
-      regression || targets.empty(), {"data.targets", "model.loss"},
-      "is given, but only model.loss = \"mean_squared_error\" predicts targets: leave it out");
-  rules.need(
-      !regression || format_named(format).supports("targets"), {"data.format", "model.loss"},
-      "is " + format +
-          ", which has labels only, but model.loss = \"mean_squared_error\" needs targets: use " +
-          formats_with("targets", ""));
+             "is missing, but " + loss + " needs the columns to predict");
+  rules.need(regression || targets.empty(), {"data.targets", "model.loss"},
+             "is given, but only model.loss = \"mean_squared_error\" or \"mean_absolute_error\" "
+             "predicts targets: leave it out");
+  rules.need(!regression || format_named(format).supports("targets"), {"data.format", "model.loss"},
+             "is " + format + ", which has labels only, but " + loss + " needs targets: use " +
+                 formats_with("targets", ""));
   for (const auto& column : ignored) {
     const bool used =
         column == label || std::find(targets.begin(), targets.end(), column) != targets.end();
@@ -164,13 +163,31 @@ void check_tables(const DataSpec& data, Rules& rules) {
              {"data.ahead", "data.interval"}, "must be a multiple of data.interval");
 }
 
+void check_derive(const Job& job, Rules& rules) {
+  const SeriesSpec& series = job.data.series;
+  const bool changes = series.derive == Derive::Changes;
+  rules.need(!series.derives() || series.windows(), {"data.derive", "data.window"},
+             "is given, but there are no rows to compute inputs from: add data.window");
+  rules.need(!series.derives() || job.model.input.size() <= 1, {"model.input", "data.derive"},
+             "must be the number of inputs with data.derive: leave it out");
+  rules.need(!series.derives() || changes == series.forecasts(), {"data.derive", "data.ahead"},
+             changes ? "is changes, which is for forecasts: add data.ahead"
+                     : "must be changes in a forecast");
+  rules.need(
+      !changes || series.step == 1, {"data.window", "data.derive"},
+      "must have the step 1 with data.derive = \"changes\": for fewer rows, set data.interval");
+  rules.need(changes || series.rows_per_day == 0, {"data.rows_per_day", "data.derive"},
+             "is given, but only data.derive = \"changes\" uses earlier days");
+}
+
 void check_series(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
+  check_derive(job, rules);
   rules.need(series.windows() || job.data.table.interval_ms > 0 ||
                  (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
              "is given, but without data.window each row is a separate sample: leave it out");
-  if (!series.windows() || job.model.input.empty()) return;
+  if (!series.keeps_windows() || job.model.input.empty()) return;
   const std::string rows = std::to_string(series.rows);
   std::size_t inputs = 1;
   for (const std::size_t size : job.model.input) inputs *= size;

@@ -84,10 +84,11 @@ void add_model(Keys& keys) {
   };
   keys.word<LossKind>(
       {"model.loss",
-       "Loss function: cross entropy of the labels, squared error of the targets, or squared error "
-       "of the reconstructed input."},
+       "Loss function: cross entropy of the labels, squared or absolute error of the targets, or "
+       "squared error of the reconstructed input. With the absolute error, a model predicts the "
+       "median instead of the mean."},
       {loss(LossKind::SoftmaxCrossEntropy), loss(LossKind::MeanSquaredError),
-       loss(LossKind::Reconstruction)},
+       loss(LossKind::MeanAbsoluteError), loss(LossKind::Reconstruction)},
       [](auto& job) -> auto& { return job.model.loss; });
   keys.custom(layers_key());
   add_external_keys(keys);

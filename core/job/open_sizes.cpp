@@ -135,6 +135,7 @@ void derive_last_units(Job& job) {
   if (layer == nullptr || open_sizes_detail::counts_classes(job)) return;
   switch (job.model.loss) {
     case LossKind::SoftmaxCrossEntropy: layer->units = job.data.classes; break;
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: layer->units = job.data.target_columns.size(); break;
     case LossKind::Reconstruction:
       if (!job.model.input.empty()) layer->units = element_count(job.model.input).value_or(0);

@@ -95,6 +95,17 @@ double absolute_error(std::span<const float> outputs, std::span<const float> tar
   return sum / static_cast<double>(outputs_count);
 }
 
+void absolute_error_gradient(std::span<const float> outputs, std::span<const float> targets,
+                             std::size_t outputs_count, float scale, std::span<float> gradient) {
+  SIGNET_CHECK(targets.size() == outputs.size(), "one target for each output");
+  SIGNET_CHECK(gradient.size() == outputs.size(), "one gradient for each output");
+  const float size = scale / static_cast<float>(outputs_count);
+  for (std::size_t i = 0; i < outputs.size(); ++i) {
+    const float error = outputs[i] - targets[i];
+    gradient[i] = error > 0 ? size : error < 0 ? -size : error;  // 0 and NaN stay
+  }
+}
+
 void largest_outputs(std::span<const float> outputs, std::span<std::int32_t> found) {
   const std::size_t classes = found.empty() ? 0 : outputs.size() / found.size();
   for (std::size_t sample = 0; sample < found.size(); ++sample) {

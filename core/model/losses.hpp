@@ -34,6 +34,9 @@ double squared_error(std::span<const float> outputs, std::span<const float> targ
 /// Sum over samples of the mean over outputs of |y - t|. Shapes and units as for squared_error().
 double absolute_error(std::span<const float> outputs, std::span<const float> targets,
                       std::size_t outputs_count, std::span<const float> units);
+/// Overwrites `gradient` with `scale` times the gradient of that sum without units.
+void absolute_error_gradient(std::span<const float> outputs, std::span<const float> targets,
+                             std::size_t outputs_count, float scale, std::span<float> gradient);
 
 /// Converts outputs [samples, classes] to probabilities, in place.
 void softmax(std::span<float> outputs, std::size_t classes);

@@ -148,7 +148,7 @@ void Network::Body::check(const BatchView& batch) const {
                    "a label is one of the model's classes");
     }
   }
-  if (loss == LossKind::MeanSquaredError) {
+  if (is_regression(loss)) {
     SIGNET_CHECK(batch.targets.size() == batch.size * outputs, "one target for each output");
   }
 }
@@ -161,6 +161,9 @@ double Network::Body::loss_of(const BatchView& part, std::span<const float> outp
       return softmax_cross_entropy(outputs, part.labels, scale, gradient, part.class_offsets);
     case LossKind::MeanSquaredError:
       return squared_error(outputs, part.targets, count, scale, gradient, part.target_deviation);
+    case LossKind::MeanAbsoluteError:
+      absolute_error_gradient(outputs, part.targets, count, scale, gradient);
+      return absolute_error(outputs, part.targets, count, part.target_deviation);
     case LossKind::Reconstruction:
       return squared_error(outputs, part.features, count, scale, gradient);
   }
@@ -180,7 +183,7 @@ void Network::Body::for_each_part(const BatchView& batch, Work work) const {
     part.features = batch.features.subspan(first * features_count, count * features_count);
     if (loss == LossKind::SoftmaxCrossEntropy && !batch.labels.empty())
       part.labels = batch.labels.subspan(first, count);
-    if (loss == LossKind::MeanSquaredError && !batch.targets.empty()) {
+    if (is_regression(loss) && !batch.targets.empty()) {
       const std::size_t outputs = pipeline.outputs_count();
       part.targets = batch.targets.subspan(first * outputs, count * outputs);
       part.target_deviation = batch.target_deviation;
@@ -341,8 +344,7 @@ ModelScore Judgement::score(LossKind kind) const {
   if (samples == 0) return score;
   if (kind == LossKind::SoftmaxCrossEntropy) score.accuracy = accuracy();
   score.loss = loss();
-  if (kind == LossKind::MeanSquaredError)
-    score.mean_error = error_sum / static_cast<double>(samples);
+  if (is_regression(kind)) score.mean_error = error_sum / static_cast<double>(samples);
   return score;
 }
 
@@ -363,7 +365,7 @@ Judgement Network::judge(std::span<const float> parameters, const BatchView& bat
       judgement.correct += count_hits(outputs, part.labels);
       if (!found.empty()) largest_outputs(outputs, found.subspan(first, part.size));
     }
-    if (body_->loss == LossKind::MeanSquaredError)
+    if (is_regression(body_->loss))
       judgement.error_sum +=
           absolute_error(outputs, part.targets, outputs_count(), part.target_deviation);
     judgement.loss_sum += body_->loss_of(part, outputs, 1.0F, pipeline.output_gradient(part.size));

@@ -12,13 +12,20 @@ enum class LossKind {
   SoftmaxCrossEntropy,  ///< labels; nats per sample
   MeanSquaredError,     ///< targets; mean over samples and outputs of (y - t)^2
   Reconstruction,       ///< mean squared error relative to the normalised input
+  MeanAbsoluteError,    ///< targets; mean over samples and outputs of |y - t|
 };
+
+/// True if the outputs are numbers that are compared with targets.
+constexpr bool is_regression(LossKind kind) {
+  return kind == LossKind::MeanSquaredError || kind == LossKind::MeanAbsoluteError;
+}
 
 /// Name in the job file.
 constexpr std::string_view loss_kind_name(LossKind kind) {
   switch (kind) {
     case LossKind::SoftmaxCrossEntropy: return "softmax_cross_entropy";
     case LossKind::MeanSquaredError: return "mean_squared_error";
+    case LossKind::MeanAbsoluteError: return "mean_absolute_error";
     case LossKind::Reconstruction: return "reconstruction";
   }
   return "unknown";

@@ -37,7 +37,7 @@ enum AttributeField {
 enum TensorField { kDimension = 1, kDataType = 2, kTensorName = 8, kRawData = 9 };
 // NOLINTEND(readability-identifier-naming)
 
-inline constexpr std::int32_t kFloat = 1;  // TensorProto.DataType
+inline constexpr std::int32_t kFloat = 1, kInt64 = 7;  // TensorProto.DataType
 inline constexpr std::int32_t kNumberType = 1, kIntegerType = 2,
                               kIntegersType = 7;  // AttributeProto.AttributeType
 
@@ -101,6 +101,16 @@ class GraphWriter {
     tensor.add_int32(kDataType, kFloat);
     tensor.add_string(kTensorName, name);
     tensor.add_bytes(kRawData, reinterpret_cast<const char*>(values.data()), values.size_bytes());
+    return name;
+  }
+  /// The same for a list of integers.
+  std::string integers(std::string name, const std::vector<std::int64_t>& values) {
+    pbf_writer tensor(graph_, kInitializer);
+    tensor.add_int64(kDimension, to_int(values.size()));
+    tensor.add_int32(kDataType, kInt64);
+    tensor.add_string(kTensorName, name);
+    tensor.add_bytes(kRawData, reinterpret_cast<const char*>(values.data()),
+                     std::span(values).size_bytes());
     return name;
   }
 

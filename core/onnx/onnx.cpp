@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "core/base/version.hpp"
+#include "core/data/changes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/model/layers/ramps.hpp"
+#include "core/onnx/derived_graph.hpp"
 #include "core/onnx/graph_writer.hpp"
 #include "core/onnx/media_graph.hpp"
 
@@ -70,9 +72,14 @@ void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
       graph.add_node("Where", {graph.current(), filler, before});
     }
   }
-  if (mean.empty()) return;
-  graph.add("Sub", {graph.constant("mean", shape, mean)});
-  graph.add("Mul", {graph.constant("scale", shape, reciprocals(card.normalisation.deviation))});
+  if (!mean.empty()) {
+    graph.add("Sub", {graph.constant("mean", shape, mean)});
+    graph.add("Mul", {graph.constant("scale", shape, reciprocals(card.normalisation.deviation))});
+  }
+  if (card.data.series.derive != Derive::Changes) return;
+  std::vector<float> seen(card.inputs_count(), 1);
+  hide_inputs(card.model.outputs, card.normalisation, seen.size(), seen);
+  graph.add("Mul", {graph.constant("seen", card.model.input, seen)});
 }
 
 void add_ramps(GraphWriter& graph, std::size_t count) {
@@ -128,12 +135,17 @@ void add_scale(GraphWriter& graph, const std::string& name, const Normalisation&
 }
 
 /// Adds the conversion of the last layer's outputs, which depends on the loss. `inputs` is the name
-/// of the normalised inputs.
-void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& inputs) {
+/// of the normalised inputs; for `last_values`, see DerivedGraph.
+void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& inputs,
+                 const std::string& last_values) {
   flatten(graph);
   if (card.model.loss == LossKind::SoftmaxCrossEntropy)
     return graph.add("Softmax", {}, {{"axis", {1}, false}}, "probabilities");
-  if (card.model.loss == LossKind::MeanSquaredError)
+  if (!last_values.empty()) {
+    add_scale(graph, "target", card.target_normalisation, "changes");
+    return graph.add("Add", {last_values}, {}, "targets");
+  }
+  if (is_regression(card.model.loss))
     return add_scale(graph, "target", card.target_normalisation, "targets");
   const std::string found = graph.current();
   add_scale(graph, "output", card.normalisation, "reconstruction");
@@ -152,16 +164,19 @@ void add_graph(pbf_writer& file, const TrainedModel& model, bool missing) {
   const std::size_t outputs = model.network.outputs_count();
   pbf_writer graph(file, kGraph);
   GraphWriter nodes(graph, "input");
-  const std::vector<std::size_t> sample = add_media_features(nodes, card);
+  const auto [sample, last_values] = card.data.series.derives()
+                                         ? add_derived_inputs(nodes, card, missing)
+                                         : DerivedGraph{add_media_features(nodes, card)};
   add_inputs(nodes, card, missing);
   const std::string inputs = nodes.current();
   add_layers(nodes, model);
-  add_outputs(nodes, card, inputs);
+  add_outputs(nodes, card, inputs, last_values);
   graph.add_string(kGraphName, card.job.empty() ? "signet" : card.job);
   add_value_info(graph, kInput, "input", sample);
   switch (card.model.loss) {
     case LossKind::SoftmaxCrossEntropy:
       return add_value_info(graph, kOutput, "probabilities", {outputs});
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: return add_value_info(graph, kOutput, "targets", {outputs});
     case LossKind::Reconstruction: break;
   }

@@ -51,7 +51,7 @@ void describe_inputs(ModelCard& card, const FeatureRows& rows) {
     if (card.normalisation.mean.size() != card.inputs_count())
       card.missing.push_back(static_cast<float>(column.sum / static_cast<double>(column.count)));
   }
-  if (!card.data.series.windows() || columns.size() == 1) return;
+  if (!card.data.series.keeps_windows() || columns.size() == 1) return;
   for (std::vector<float>* each : {&card.seen.low, &card.seen.high, &card.missing})
     *each = for_windows(*each, card.data.series.rows);
 }

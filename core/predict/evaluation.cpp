@@ -22,7 +22,7 @@ Status check_data(const ModelCard& card, const Dataset& data) {
                     " features per sample, the model " + std::to_string(card.inputs_count()));
   if (card.model.loss == LossKind::SoftmaxCrossEntropy && data.labels().empty())
     return mismatch("the data have no labels to compare with");
-  if (card.model.loss == LossKind::MeanSquaredError && data.targets_count() != card.model.outputs)
+  if (is_regression(card.model.loss) && data.targets_count() != card.model.outputs)
     return mismatch("the data have " + std::to_string(data.targets_count()) +
                     " targets per sample, the model " + std::to_string(card.model.outputs));
   return {};
@@ -42,7 +42,7 @@ class Judge {
     all_.samples = data_.size();
     if (card.model.loss == LossKind::SoftmaxCrossEntropy)
       result_.classes.resize(predictor_.outputs_count());
-    if (card.model.loss == LossKind::MeanSquaredError) {
+    if (is_regression(card.model.loss)) {
       result_.targets.resize(predictor_.outputs_count());
       sums_.resize(predictor_.outputs_count());
     }
@@ -84,7 +84,9 @@ class Judge {
   void add_targets(const Predictions& found, std::size_t first, std::size_t i) {
     const std::size_t width = sums_.size();
     for (std::size_t t = 0; t < width; ++t) {
-      const auto value = static_cast<double>(batch_.targets[i * width + t]);
+      const double value =
+          double{batch_.targets[i * width + t]} +
+          (found.last_values.empty() ? 0 : double{found.last_values[i * width + t]});
       const double away = std::abs(static_cast<double>(found.outputs[i * width + t]) - value);
       TargetErrors& target = result_.targets[t];
       if (away > target.worst) {
@@ -106,7 +108,9 @@ class Judge {
     for (std::size_t t = 0; t < result_.targets.size(); ++t) {
       const TargetSums& sums = sums_[t];
       const double spread = sums.value_squares - sums.values * sums.values / count;
-      all_.loss_sum += sums.squares / static_cast<double>(sums_.size());
+      const bool absolute = predictor_.card().model.loss == LossKind::MeanAbsoluteError;
+      all_.loss_sum +=
+          (absolute ? sums.absolute : sums.squares) / static_cast<double>(sums_.size());
       all_.error_sum += sums.absolute / static_cast<double>(sums_.size());
       result_.targets[t].mean = sums.absolute / count;
       result_.targets[t].root_mean_square = std::sqrt(sums.squares / count);
@@ -123,7 +127,7 @@ class Judge {
     quality.trivial = trivial_.score();
     if (quality.trivial.loss) quality.trivial_answer = kTrivialReconstruction;
     add_classes(result_.classes, card.class_names, quality);
-    add_trivial_regression(data_, quality);
+    add_trivial_regression(data_, card.model.loss, quality);
     add_warnings(quality);
   }
 

@@ -8,6 +8,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
+#include "core/predict/forecast_fallback.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/threshold.hpp"
 
@@ -45,7 +46,9 @@ class Run final : public SampleSink {
   Status add(const std::string& file, std::vector<float> features,
              std::span<const SamplePlace> places) override {
     const Dataset data({card().inputs_count()}, std::move(features), {}, {});
-    const Predictions& found = predictor_.predict(data, 0, data.size());
+    Predictions found = predictor_.predict(data, 0, data.size());
+    last_values_ += fallback_.apply(found, places);
+    samples_ += places.size();
     missing_ += predictor_.missing();
     outside_ += predictor_.outside();
     if (outside_told_ == 0) tell_outside();  // A pipe may never end.
@@ -99,6 +102,10 @@ class Run final : public SampleSink {
     if (missing_ > 0)
       io_.warn(std::to_string(missing_) + " missing values were filled in, as in training");
     tell_outside();
+    if (last_values_ > 0)
+      io_.warn(std::to_string(last_values_) + " of " + std::to_string(samples_) +
+               " forecasts are the last value, because the model had been clearly worse in the "
+               "days before; train it again with recent rows");
   }
 
   const PredictOptions& options_;
@@ -106,6 +113,8 @@ class Run final : public SampleSink {
   Predictor predictor_;
   DataSpec spec_;
   PredictionFormat format_;
+  ForecastFallback fallback_{spec_.series};
+  std::uint64_t samples_ = 0, last_values_ = 0;
   std::uint64_t unreadable_ = 0, missing_ = 0, outside_ = 0, outside_told_ = 0;
   bool begun_ = false, output_ended_ = false;
   ExitCode code_ = ExitCode::Done;

@@ -12,11 +12,12 @@
 namespace signet {
 namespace prediction_text_detail {
 
-/// Six digits, which is about the precision of a float32 model.
-std::string number_text(double value) {
+constexpr int kDigits = 6;  // about the precision of a float32 model
+
+std::string number_text(double value, int precision) {
   std::array<char, 32> digits;
   const auto [end, code] = std::to_chars(digits.data(), digits.data() + digits.size(), value,
-                                         std::chars_format::general, 6);
+                                         std::chars_format::general, precision);
   return std::string(digits.data(), end);
 }
 
@@ -26,8 +27,8 @@ struct Field {
   bool is_text = false;
 };
 
-std::string value_text(double value) {
-  return std::isfinite(value) ? number_text(value) : std::string();
+std::string value_text(double value, int precision = kDigits) {
+  return std::isfinite(value) ? number_text(value, precision) : std::string();
 }
 
 Field number_field(std::string name, double value) {
@@ -52,9 +53,19 @@ std::vector<Field> target_fields(const ModelCard& card, const Predictions& found
                                  std::size_t sample) {
   const std::size_t targets = found.outputs.size() / found.samples;
   std::vector<Field> fields;
-  for (std::size_t i = 0; i < targets; ++i)
-    fields.push_back(number_field(name_or_number(card.data.target_columns, i),
-                                  static_cast<double>(found.outputs[sample * targets + i])));
+  for (std::size_t i = 0; i < targets; ++i) {
+    const auto value = static_cast<double>(found.outputs[sample * targets + i]);
+    // The forecast of a meter differs from its reading only in the last digits.
+    const bool precise = card.data.series.derive == Derive::Changes && std::abs(value) >= 1000;
+    fields.push_back({name_or_number(card.data.target_columns, i),
+                      value_text(value, precise ? kDigits + 2 : kDigits)});
+  }
+  for (std::size_t i = 0; card.data.series.derive == Derive::Changes && i < targets; ++i) {
+    const std::size_t at = sample * targets + i;
+    const bool is_last = at < found.is_last_value.size() && found.is_last_value[at];
+    fields.push_back({name_or_number(card.data.target_columns, i) + "_source",
+                      is_last ? "last_value" : "model", true});
+  }
   return fields;
 }
 
@@ -67,7 +78,8 @@ std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& f
     fields.push_back({"anomaly", error <= *format.threshold ? "0" : "1", false});
   // For a window, the column in any row.
   const std::size_t input = found.most_different[sample];
-  const std::size_t column = card.data.series.windows() ? input / card.data.series.rows : input;
+  const std::size_t column =
+      card.data.series.keeps_windows() ? input / card.data.series.rows : input;
   fields.push_back(
       {"most_different", name_or_number(card.feature_names, column), !card.feature_names.empty()});
   return fields;
@@ -77,6 +89,7 @@ std::vector<Field> fields_of(const ModelCard& card, const PredictionFormat& form
                              const Predictions& found, std::size_t sample) {
   switch (card.model.loss) {
     case LossKind::SoftmaxCrossEntropy: return class_fields(card, format, found, sample);
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: return target_fields(card, found, sample);
     case LossKind::Reconstruction: break;
   }

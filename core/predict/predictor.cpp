@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/data/changes.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/media_words.hpp"
 #include "core/model/losses.hpp"
 
@@ -24,7 +26,13 @@ float entry_of(const std::vector<float>& values, std::size_t input) {
 Predictor::Predictor(TrainedModel model)
     : model_(std::move(model)),
       scale_(card().normalisation.deviation),
-      filler_(card().missing_values()) {
+      filler_(card().missing_values()),
+      checked_end_(card().inputs_count()) {
+  if (card().data.series.derives()) {
+    // One input for each column; for a target of a forecast, that is its last change.
+    checked_first_ = forecasts_changes() ? outputs_count() : 0;
+    checked_end_ = checked_first_ + source_columns(card().data, card().feature_names).size();
+  }
   // Reciprocals, because the training multiplies instead of dividing.
   for (float& value : scale_) value = 1.0F / value;
 }
@@ -43,6 +51,7 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
     std::visit([&](const auto& raw) { normalise(raw.data(), count); }, *rows);
   } else {  // Samples that cannot be read have no values.
     features_.assign(count * data.features_count(), NAN);
+    if (forecasts_changes()) predictions_.last_values.assign(count * outputs_count(), NAN);
   }
 
   predictions_.samples = count;
@@ -50,6 +59,7 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
   model_.network.predict(model_.parameters, features_, predictions_.outputs);
   switch (card().model.loss) {
     case LossKind::SoftmaxCrossEntropy: softmax(predictions_.outputs, outputs_count()); break;
+    case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError: {
       const Normalisation& scale = card().target_normalisation;
       for (std::size_t i = 0; i < predictions_.outputs.size() && !scale.mean.empty(); ++i) {
@@ -57,6 +67,9 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
         float& value = predictions_.outputs[i];
         value = value * scale.deviation[entry] + scale.mean[entry];
       }
+      for (std::size_t i = 0; i < predictions_.last_values.size(); ++i)
+        predictions_.outputs[i] += predictions_.last_values[i];
+      predictions_.is_last_value.assign(predictions_.last_values.size(), false);
       break;
     }
     case LossKind::Reconstruction: measure_errors(); break;
@@ -94,11 +107,17 @@ void Predictor::normalise(const T* raw, std::size_t count) {
     const std::size_t input = i % width;
     auto value = static_cast<float>(raw[i]);
     if constexpr (std::is_floating_point_v<T>) {  // bytes are never missing or unusual
-      if (!computed) count_odd(value, input);
+      if (!computed && input >= checked_first_ && input < checked_end_) count_odd(value, input);
       if (std::isnan(value)) value = entry_of(filler_, input);
     }
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);
   }
+  if (!forecasts_changes()) return;
+  hide_inputs(outputs_count(), card().normalisation, width, features_);
+  predictions_.last_values.clear();
+  for (std::size_t sample = 0; sample < count; ++sample)
+    predictions_.last_values.insert(predictions_.last_values.end(), raw + sample * width,
+                                    raw + sample * width + outputs_count());
 }
 
 void Predictor::count_odd(float value, std::size_t input) {
@@ -140,7 +159,7 @@ std::size_t most_likely(const Predictions& predictions, std::size_t sample) {
 DataSpec input_settings(const ModelCard& card) {
   DataSpec spec = card.data;
   spec.input = card.model.input;
-  if (!card.feature_names.empty()) spec.feature_columns = card.feature_names;
+  if (!card.feature_names.empty()) spec.feature_columns = source_columns(spec, card.feature_names);
   if (card.class_names.empty()) return spec;
   spec.class_names = card.class_names;
   spec.gathers_classes = false;

@@ -21,6 +21,10 @@ struct Predictions {
   /// training loss), and the input with the largest error.
   std::vector<double> errors;
   std::vector<std::size_t> most_different;
+  /// For a forecast of changes, [samples, targets]: the last values, and whether they have replaced
+  /// the model's outputs; see ForecastFallback.
+  std::vector<float> last_values;
+  std::vector<bool> is_last_value;
 };
 
 /// Applies a trained model to data in their original units. Use one object per thread.
@@ -55,11 +59,13 @@ class Predictor {
   void normalise(const T* raw, std::size_t count);
   void count_odd(float value, std::size_t input);
   void measure_errors();
+  bool forecasts_changes() const { return card().data.series.derive == Derive::Changes; }
 
   TrainedModel model_;
   std::vector<float> scale_, filler_;  // reciprocal deviations; replacements of missing values
   std::vector<float> features_;        // normalised
-  RowBuffer buffer_;                   // for samples from a file
+  std::size_t checked_first_ = 0, checked_end_;  // the inputs that count as missing or outside
+  RowBuffer buffer_;                             // for samples from a file
   Predictions predictions_;
   std::uint64_t missing_ = 0, outside_ = 0;
 };

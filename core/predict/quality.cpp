@@ -12,7 +12,8 @@ constexpr std::uint64_t kRareBelow = 5;  // times fewer samples than the most fr
 constexpr std::size_t kRareMax = 10;
 
 std::string column_name(const Dataset& data, std::size_t column) {
-  const std::vector<std::string>& names = data.notes().columns;
+  const DataNotes& notes = data.notes();
+  const auto& names = data.derive() == Derive::Changes ? notes.targets : notes.columns;
   return column < names.size() ? "'" + printable(names[column]) + "'"
                                : "column " + std::to_string(column + 1);
 }
@@ -31,7 +32,7 @@ std::string words_for(const TrivialRule& rule, const Dataset& data) {
 
 std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data) {
   std::vector<std::string> names;
-  if (model.loss != LossKind::MeanSquaredError || external_parameters(model) > 0) return names;
+  if (!is_regression(model.loss) || external_parameters(model) > 0) return names;
   for (const std::string& name : data.target_columns) names.push_back(printable(name));
   return names;
 }
@@ -63,10 +64,10 @@ void add_classes(std::span<const ClassCounts> classes, std::span<const std::stri
   quality.trivial.accuracy = static_cast<double>(most->samples) / samples;
 }
 
-void add_trivial_regression(const Dataset& data, Quality& quality) {
+void add_trivial_regression(const Dataset& data, LossKind loss, Quality& quality) {
   const auto best = trivial_regression(data);
   if (!best) return;
-  quality.trivial = best->score;
+  quality.trivial = best->score_for(loss == LossKind::MeanAbsoluteError);
   const TrivialRule& first = best->rules.front();
   const bool same = std::ranges::all_of(best->rules, [&](const TrivialRule& rule) {
     return rule.kind == TrivialRule::Kind::LastValue ? rule == first : rule.kind == first.kind;

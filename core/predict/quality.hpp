@@ -62,7 +62,7 @@ struct Quality {
   std::vector<std::string> warnings;       ///< sentences with a remedy
 };
 
-/// The names of the targets if the loss is their squared error; else empty.
+/// The names of the targets of a regression; else empty.
 std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data);
 
 /// Sets the trivial answer and the rare classes of a classifier. Labels without a name have their
@@ -70,7 +70,7 @@ std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& dat
 void add_classes(std::span<const ClassCounts> classes, std::span<const std::string> names,
                  Quality& quality);
 /// Sets the trivial answer for the targets of `data`, if it has any.
-void add_trivial_regression(const Dataset& data, Quality& quality);
+void add_trivial_regression(const Dataset& data, LossKind loss, Quality& quality);
 inline constexpr const char* kTrivialReconstruction = "the mean of each input";
 
 }  // namespace signet

@@ -32,7 +32,7 @@ class RowOrderStep final : public RowFilter {
 
   Status idle() override {
     // No window is complete before it has its rows.
-    const bool waits = is_reversed() || held_.size() < spec().series.rows;
+    const bool waits = is_reversed() || held_.size() < spec().series.rows_needed();
     const Status released = waits ? Status() : release();
     return released ? RowFilter::idle() : released;
   }

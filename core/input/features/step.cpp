@@ -48,6 +48,7 @@ void append_floats(const FeatureView& features, std::vector<float>& values) {
 }
 
 std::vector<std::size_t> row_shape(const DataSpec& spec) {
+  if (spec.series.derives()) return {};
   if (!spec.series.windows() || spec.input.empty()) return spec.input;
   return {std::max<std::size_t>(1, element_count(spec.input).value_or(0) / spec.series.rows)};
 }

@@ -57,7 +57,8 @@ class HeldRow {
 /// Appends the features of a row as floats.
 void append_floats(const FeatureView& features, std::vector<float>& values);
 
-/// Shape of one row: spec.input without the rows of a window. Empty if that is empty.
+/// Shape of one row: spec.input without the rows of a window. Empty if that is empty, or
+/// the number of derived inputs.
 std::vector<std::size_t> row_shape(const DataSpec& spec);
 
 }  // namespace signet

@@ -13,6 +13,7 @@
 #include "core/data/array.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/series_clock.hpp"
 
 namespace signet {
 namespace {
@@ -74,7 +75,7 @@ class WindowStep final : public RowFilter {
   Status finish() override {
     end_groups();
     if (auto finished = RowFilter::finish(); !finished || rows_ == 0) return finished;
-    const std::string length = std::to_string(series_.rows);
+    const std::string length = std::to_string(needed_);
     const std::string gap =
         gap_s_ < kNoGap ? " of more than " + value_text(double{gap_s_}) + " s" : "";
     const std::string disorder =
@@ -89,9 +90,9 @@ class WindowStep final : public RowFilter {
                                : gap.empty() ? "set fewer data.window.rows, or give more data"
                                              : "a series ends at a gap" + gap +
                                                    ": set data.gap_s, or fewer data.window.rows";
-    reading().notes.series = "samples of " + length + " rows, from " + std::to_string(count_) +
-                             " series without a gap" + gap;
-    if (longest_ < series_.rows && reading().answers)
+    reading().notes.series = "samples of " + std::to_string(series_.rows) + " rows, from " +
+                             std::to_string(count_) + " series without a gap" + gap;
+    if (longest_ < needed_ && reading().answers)
       return error_in(
           {file_}, ErrorKind::Missing, "no " + length + " consecutive rows for a sample",
           "the longest series has " + std::to_string(longest_) + "; " + remedy, Cause::NoSamples);
@@ -113,6 +114,7 @@ class WindowStep final : public RowFilter {
     std::optional<WrittenTime> last = {};
     std::vector<float> passed_s = {};  ///< before each of these rows, while the gap is estimated
     bool in_new_file = false;
+    SeriesClock clock = {};
   };
   struct Held {
     HeldRow row;
@@ -158,7 +160,7 @@ class WindowStep final : public RowFilter {
   void end_series(Group& group, std::size_t kept) {
     const std::size_t rows = std::exchange(group.rows, kept) - kept;
     count_ += rows > 0 ? 1 : 0;
-    unused_ += rows < series_.rows ? rows : 0;
+    unused_ += rows < needed_ ? rows : 0;
     longest_ = std::max(longest_, rows);
   }
 
@@ -175,9 +177,9 @@ class WindowStep final : public RowFilter {
         if (group->passed_s[group->passed_s.size() - back] > gap_s_) end_series(*group, back);
     }
     row.series = group->number;
+    row.series_ms = group->clock.advance(row.time);
     row.series_rows = group->rows;
-    row.ends_sample =
-        group->rows >= series_.rows && (group->rows - series_.rows) % series_.step == 0;
+    row.ends_sample = group->rows >= needed_ && (group->rows - needed_) % series_.step == 0;
     return RowFilter::add(row);
   }
 
@@ -191,6 +193,7 @@ class WindowStep final : public RowFilter {
   }
 
   const SeriesSpec& series_ = spec().series;
+  const std::size_t needed_ = series_.rows_needed();
   // The state of the current file; a forecast keeps it over all files of one logger:
   std::string file_, logger_;
   std::map<std::string, Group, std::less<>> groups_;

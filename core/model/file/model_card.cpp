@@ -10,6 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/data/derived_names.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
 #include "core/model/layers/layer_type.hpp"
@@ -25,7 +26,7 @@ constexpr std::size_t kLayersMax = 1000, kExtentMax = 65536, kValuesMax = std::s
 
 constexpr std::string_view kExternal = layer_kind_name(LayerKind::External);
 constexpr std::array kLossKinds = {LossKind::SoftmaxCrossEntropy, LossKind::MeanSquaredError,
-                                   LossKind::Reconstruction};
+                                   LossKind::Reconstruction, LossKind::MeanAbsoluteError};
 
 /// The stride including its default, so that other programs need not know the default.
 Json written_size(const LayerSpec& layer, const SizeKey& key) {
@@ -158,11 +159,18 @@ void read_data(CardReader& reader, ModelCard& card) {
   card.class_names = reader.names("classes");
   read_data_settings(reader, data);
   const SeriesSpec& series = data.series;
-  if (series.windows() && card.inputs_count() % series.rows != 0)
+  if (series.keeps_windows() && card.inputs_count() % series.rows != 0)
     reader.malformed("window", "does not fit the model's input");
   if (series.forecasts() &&
       (!series.windows() || data.target_columns.empty() || data.format != "csv"))
     reader.malformed("ahead", "does not fit the window, the targets or the format");
+  if (!series.derives()) return;
+  const bool changes = series.derive == Derive::Changes;
+  if (!series.windows() || changes != series.forecasts() || card.feature_names.empty() ||
+      (changes &&
+       (!is_regression(card.model.loss) || card.model.outputs != data.target_columns.size())) ||
+      input_names(data, source_columns(data, card.feature_names)) != card.feature_names)
+    reader.malformed("derive", "does not fit the window, the targets or the features");
 }
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
@@ -232,7 +240,7 @@ std::size_t ModelCard::inputs_count() const {
 }
 
 std::size_t ModelCard::columns_count() const {
-  return data.series.windows() ? inputs_count() / data.series.rows : inputs_count();
+  return data.series.keeps_windows() ? inputs_count() / data.series.rows : inputs_count();
 }
 
 std::vector<float> ModelCard::missing_values() const {
@@ -243,6 +251,7 @@ std::vector<float> ModelCard::missing_values() const {
 std::vector<std::vector<float>> ModelCard::missing_codes() const {
   const std::vector<std::string> derived = derived_features(data);
   std::vector<std::vector<float>> codes;
+  if (data.series.derives()) return codes;
   for (const float code : missing_numbers(data)) {
     std::vector<float> columns(columns_count(), code);
     for (std::size_t i = 0; i < feature_names.size(); ++i)

@@ -73,7 +73,7 @@ struct ModelCard {
   /// `missing`, or its default if it is empty.
   std::vector<float> missing_values() const;
   /// For each number in data.missing, the value that stands for "missing" in each input. It is NaN
-  /// for inputs that are derived from times.
+  /// for inputs that are derived from times. The inputs of data.derive have no codes.
   std::vector<std::vector<float>> missing_codes() const;
 };
 

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/data/spec.hpp"
+#include "core/data/summary.hpp"
+
+namespace signet {
+
+// The samples of data.derive = "changes". Their first inputs are the last values of the targets.
+// The network does not see these, and predicts the differences from them, so that it also works at
+// levels that it was not trained on.
+
+inline constexpr std::int64_t kMsPerDay = 86'400'000;
+/// A row in ten seconds. The limit bounds the memory for a week of each series.
+inline constexpr std::int64_t kRowsPerDayMax = 8640;
+inline constexpr std::int64_t kEarlierDays = 7;
+
+/// The value of a column in the last row, or an earlier value minus that one.
+struct ChangeInput {
+  std::size_t column = 0;
+  std::string what;           ///< see derived_name()
+  std::size_t rows_back = 0;  ///< at most one of these two is set
+  std::int64_t ms_back = 0;
+
+  bool is_last() const { return rows_back == 0 && ms_back == 0; }
+};
+
+inline constexpr const char* kLastValue = "last";
+/// ChangeInput::what for the value that is `days` before the time that the forecast is for.
+std::string days_before_forecast(std::int64_t days);
+
+/// The inputs for rows with these columns: the last value of each target and of each other column,
+/// the differences of earlier rows, and those of earlier days.
+std::vector<ChangeInput> change_inputs(const DataSpec& spec,
+                                       const std::vector<std::string>& columns);
+
+/// The time between two rows by data.rows_per_day; 0 without that key.
+std::int64_t row_interval_ms(const SeriesSpec& series);
+
+/// True for the inputs that the network does not see: the last values of the `targets`, and inputs
+/// that had no values in the training data, such as last week's in a short log. The normalisation
+/// gives those the mean 0 and the deviation 1.
+bool is_hidden_input(std::size_t input, std::size_t targets, const Normalisation& normalisation);
+/// Sets these inputs of normalised samples, [samples, width], to 0.
+void hide_inputs(std::size_t targets, const Normalisation& normalisation, std::size_t width,
+                 std::span<float> samples);
+
+}  // namespace signet

@@ -1,0 +1,100 @@
+// data.derive = "changes"; core/data/changes.hpp defines the inputs.
+#include "core/data/changes.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <deque>
+
+#include "core/input/derived/deriver.hpp"
+
+namespace signet {
+namespace {
+
+/// The readings of a target in the last week, in the order of their times.
+class Week {
+ public:
+  explicit Week(std::int64_t interval_ms) : interval_ms_(interval_ms) {}
+
+  void add(std::int64_t ms, float value) {
+    // A clock was set back, as at the end of summer time.
+    while (!readings_.empty() && readings_.back().ms >= ms) readings_.pop_back();
+    while (!readings_.empty() &&
+           readings_.front().ms < ms - kEarlierDays * kMsPerDay - interval_ms_)
+      readings_.pop_front();
+    // One reading in a quarter of the interval bounds the memory if rows come faster than stated.
+    const std::int64_t part_ms = interval_ms_ / 4;
+    if (!std::isnan(value) && (readings_.empty() || readings_.back().ms / part_ms != ms / part_ms))
+      readings_.push_back({ms, value});
+  }
+
+  /// The reading that is nearest to `ms`, if it is at most half an interval away; else NaN.
+  float at(std::int64_t ms) const {
+    auto nearest = std::ranges::lower_bound(readings_, ms, {}, &Reading::ms);
+    if (nearest != readings_.begin() &&
+        (nearest == readings_.end() || ms - (nearest - 1)->ms <= nearest->ms - ms))
+      --nearest;
+    const bool found = nearest != readings_.end() && 2 * std::abs(nearest->ms - ms) <= interval_ms_;
+    return found ? nearest->value : NAN;
+  }
+
+ private:
+  struct Reading {
+    std::int64_t ms;
+    float value;
+  };
+
+  std::int64_t interval_ms_;
+  std::deque<Reading> readings_;
+};
+
+class Changes final : public DerivedInputs {
+ public:
+  Changes(const DataSpec& spec, const std::vector<std::string>& columns)
+      : inputs_(change_inputs(spec, columns)),
+        targets_(std::min(spec.target_columns.size(), columns.size())),
+        length_(spec.series.rows),
+        interval_ms_(row_interval_ms(spec.series)) {
+    for (std::size_t target = 0; target < targets_ && interval_ms_ > 0; ++target)
+      weeks_.try_emplace(inputs_[target].column, interval_ms_);
+  }
+
+  bool add(const SeriesPlace& place, std::span<const float> row, std::span<float> inputs) override {
+    rows_.insert(rows_.end(), row.begin(), row.end());
+    while (rows_.size() > std::min<std::size_t>(place.rows, length_) * row.size())
+      rows_.pop_front();
+    ms_ = place.ms.value_or(ms_ + interval_ms_);
+    for (auto& [column, week] : weeks_) week.add(ms_, row[column]);
+    if (!place.ends_sample) return false;
+    for (std::size_t i = 0; i < inputs_.size(); ++i) {
+      const ChangeInput& input = inputs_[i];
+      const float last = row[input.column];
+      if (i < targets_ && std::isnan(last)) return false;
+      inputs[i] = input.is_last() ? last : earlier(input, row.size()) - last;
+      if (std::isinf(inputs[i])) inputs[i] = NAN;
+    }
+    return true;
+  }
+
+ private:
+  float earlier(const ChangeInput& input, std::size_t width) const {
+    if (input.ms_back > 0) return weeks_.at(input.column).at(ms_ - input.ms_back);
+    const std::size_t values_back = (input.rows_back + 1) * width;
+    return values_back <= rows_.size() ? rows_[rows_.size() - values_back + input.column] : NAN;
+  }
+
+  std::vector<ChangeInput> inputs_;
+  std::size_t targets_, length_;
+  std::int64_t interval_ms_, ms_ = 0;
+  std::deque<float> rows_;             // of the window, since the last gap
+  std::map<std::size_t, Week> weeks_;  // by column
+};
+
+}  // namespace
+
+std::unique_ptr<DerivedInputs> make_changes(const DataSpec& spec,
+                                            const std::vector<std::string>& columns) {
+  return std::make_unique<Changes>(spec, columns);
+}
+
+}  // namespace signet

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/data/spec.hpp"
+#include "core/input/row.hpp"
+
+namespace signet {
+
+/// The place of a row in its series; see InputRow.
+struct SeriesPlace {
+  std::uint32_t series = 0;
+  std::uint32_t rows = 0;  ///< since the last gap, with this one
+  std::optional<std::int64_t> ms = {};
+  bool ends_sample = false;
+
+  static SeriesPlace of(const InputRow& row, bool ends_sample) {
+    return {row.series, static_cast<std::uint32_t>(row.series_rows), row.series_ms, ends_sample};
+  }
+};
+
+/// Computes one kind of derived inputs for one series.
+class DerivedInputs {
+ public:
+  virtual ~DerivedInputs() = default;
+  /// Takes the next row. If it ends a sample, writes the inputs in the order of input_names() and
+  /// returns true. NaN is a missing value in both.
+  virtual bool add(const SeriesPlace& place, std::span<const float> row,
+                   std::span<float> inputs) = 0;
+};
+
+/// Each kind is defined in one file of this folder, and listed in deriver.cpp.
+using MakeDerivedInputs = std::unique_ptr<DerivedInputs>(const DataSpec& spec,
+                                                         const std::vector<std::string>& columns);
+
+/// Computes the inputs of data.derive from the rows of all series, for training and predictions.
+class Deriver {
+ public:
+  /// Fails with Mismatch, naming `file`, if the columns do not give the model's number of inputs.
+  /// `spec` must outlive the object.
+  static Result<Deriver> create(const DataSpec& spec, std::vector<std::string> columns,
+                                const std::string& file);
+
+  const std::vector<std::string>& names() const { return names_; }
+  /// The inputs of the sample that ends with this row; empty if none does. Valid until the next
+  /// call.
+  std::span<const float> add(const SeriesPlace& place, std::span<const float> row);
+  /// Frees the state of a series that gets no more rows.
+  void end_series(std::uint32_t series) { series_.erase(series); }
+
+ private:
+  Deriver(const DataSpec& spec, std::vector<std::string> columns);
+
+  const DataSpec* spec_;
+  std::vector<std::string> columns_, names_;
+  std::vector<float> inputs_;
+  std::map<std::uint32_t, std::unique_ptr<DerivedInputs>> series_;
+};
+
+}  // namespace signet

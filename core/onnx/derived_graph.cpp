@@ -1,0 +1,94 @@
+#include "core/onnx/derived_graph.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <span>
+
+#include "core/base/check.hpp"
+#include "core/data/changes.hpp"
+#include "core/data/derived_names.hpp"
+
+namespace signet::onnx_detail {
+namespace derived_graph_detail {
+
+void mark_missing(GraphWriter& graph, const DataSpec& data,
+                  const std::vector<std::string>& columns) {
+  const std::vector<std::string> computed = derived_features(data);
+  const std::string input = graph.current();
+  const float nan = NAN;
+  std::size_t count = 0;
+  for (const float code : missing_numbers(data)) {
+    std::vector<float> codes;
+    codes.reserve(columns.size());
+    for (const std::string& column : columns)
+      codes.push_back(std::ranges::count(computed, column) > 0 ? nan : code);
+    const std::string before = graph.current(), number = std::to_string(count++);
+    graph.add_node("Equal", {input, graph.constant("code" + number, {codes.size(), 1, 1}, codes)});
+    graph.add_node("Where",
+                   {graph.current(), graph.constant("nan" + number, {1}, {&nan, 1}), before});
+  }
+}
+
+/// Picks values of the current value, [samples, values]. OpenCV has no Gather before version 4.7.
+class Picker {
+ public:
+  explicit Picker(GraphWriter& graph) : graph_(graph), from_(graph.current()) {}
+
+  std::string pick(std::span<const std::size_t> places) {
+    std::vector<std::string> parts;
+    for (const std::size_t place : places) {
+      std::string& part = slices_[place];
+      if (part.empty()) {
+        const std::string name = "place" + std::to_string(place);
+        graph_.add_node("Slice", {from_, graph_.integers(name, {to_int(place)}),
+                                  graph_.integers(name + "_end", {to_int(place + 1)}), axis_});
+        part = graph_.current();
+      }
+      parts.push_back(part);
+    }
+    graph_.add_node("Concat", parts, {{"axis", {1}, false}});
+    return graph_.current();
+  }
+
+ private:
+  GraphWriter& graph_;
+  std::string from_, axis_ = graph_.integers("values_axis", {1});
+  std::map<std::size_t, std::string> slices_;
+};
+
+/// The rows are regular, so that an earlier day is a fixed number of rows back.
+DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
+                         const std::vector<std::string>& columns) {
+  const std::size_t per_day = data.series.rows_per_day;
+  const std::size_t rows = std::max(data.series.rows, std::size_t{kEarlierDays} * per_day + 1);
+  std::vector<std::size_t> last, earlier, subtracted;
+  for (const ChangeInput& input : change_inputs(data, columns)) {
+    const std::size_t end = (input.column + 1) * rows - 1;
+    const auto back = static_cast<std::size_t>(
+        (input.ms_back * static_cast<std::int64_t>(per_day) + kMsPerDay / 2) / kMsPerDay);
+    (input.is_last() ? last : subtracted).push_back(end);
+    if (!input.is_last()) earlier.push_back(end - back - input.rows_back);
+  }
+  graph.add("Flatten", {}, {{"axis", {1}, false}});
+  Picker picker(graph);
+  const std::string targets = picker.pick(std::span(last).first(data.target_columns.size()));
+  const std::string values = picker.pick(last);
+  if (!earlier.empty()) {
+    graph.add_node("Sub", {picker.pick(earlier), picker.pick(subtracted)});
+    graph.add_node("Concat", {values, graph.current()}, {{"axis", {1}, false}});
+  }
+  return {{columns.size(), 1, rows}, targets};
+}
+
+}  // namespace derived_graph_detail
+
+DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
+  using namespace derived_graph_detail;
+  const std::vector<std::string> columns = source_columns(card.data, card.feature_names);
+  if (missing) mark_missing(graph, card.data, columns);
+  if (card.data.series.derive == Derive::Changes) return add_changes(graph, card.data, columns);
+  SIGNET_CHECK(false, "a kind of derived inputs without a graph");
+}
+
+}  // namespace signet::onnx_detail

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "core/model/file/model_card.hpp"
+#include "core/onnx/graph_writer.hpp"
+
+namespace signet::onnx_detail {
+
+struct DerivedGraph {
+  std::vector<std::size_t> sample;  ///< shape of the graph's input: {columns, 1, rows}
+  std::string last_values = {};     ///< of a forecast's targets, [samples, targets]; "": none
+};
+
+/// Adds the computation of the inputs of data.derive from raw rows. They become the current value,
+/// [samples, inputs]. With `missing`, the codes of data.missing become NaN before.
+DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool missing);
+
+}  // namespace signet::onnx_detail
