@@ -40,9 +40,11 @@ double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t round
 class RateController {
  public:
   /// `dimension` is d, the default of the smoothness L; `rounds` is K, the rounds of the job.
-  /// ControllerKind::Paper requires votes on gradients.
+  /// ControllerKind::Paper requires votes on gradients. With `corrects`, Guarded shortens steps
+  /// that are too long for a model with random initial parameters (docs/learning-rate.md).
   static std::unique_ptr<RateController> create(const RateSpec& spec, std::size_t dimension,
-                                                std::uint64_t rounds, const RunFacts& facts = {});
+                                                std::uint64_t rounds, const RunFacts& facts = {},
+                                                bool corrects = true);
   virtual ~RateController() = default;
 
   /// The rate of the round that `statistics` describes: finite and at least 0. Must be called once

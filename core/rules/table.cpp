@@ -34,7 +34,8 @@ std::unique_ptr<RateController> make_rate_controller(const Job& job, const Repli
       job.rate, replica.signs_count(), job.stop.rounds,
       {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
        feedback, job.round.agents, !job.start.empty() && kCarryRule.used_by(job),
-       job.privacy.enabled()});
+       job.privacy.enabled()},
+      job.start.empty());
 }
 
 }  // namespace signet

@@ -255,6 +255,9 @@ signet_mutant(carry-unit-shrinks-early "a unit shrinks in every third round"
 signet_mutant(carry-rate-not-doubled "the rate is that of the plain majority"
   core/optim/rate_controller.cpp
 [[s.carried ? 2 : 1;]] [[1;]] formulas)
+signet_mutant(rate-not-corrected "steps that are too long for the model are taken in full"
+  core/optim/rate_controller.cpp
+[[usable(correction_ * factor]] [[usable(factor]] formulas)
 signet_mutant(carry-rate-signed "negative estimates lower the rate"
   core/rules/round_statistics.cpp
 [[std::abs(double{voter->vote.local})]] [[double{voter->vote.local}]] formulas)

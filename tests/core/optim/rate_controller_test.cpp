@@ -1,6 +1,7 @@
 #include "core/optim/rate_controller.hpp"
 
 #include <cmath>
+#include <cstring>
 #include <vector>
 
 #include "core/base/random.hpp"
@@ -12,6 +13,18 @@ namespace {
 
 RoundStatistics statistics(std::uint64_t round, double local, double cross = 0) {
   return {RoundId{round}, local, cross, 1.0, 0.5, 4};
+}
+
+/// A round whose loss is so high that no step is too long for it.
+RoundStatistics far_from_minimum(std::uint64_t round, double local) {
+  RoundStatistics s = statistics(round, local);
+  s.loss = 1e6;
+  return s;
+}
+
+RoundStatistics carried(RoundStatistics s) {
+  s.carried = true;
+  return s;
 }
 
 RateSpec spec(ControllerKind kind, double value = 0) {
@@ -37,9 +50,7 @@ TEST_CASE("with a carry, guarded doubles its rate and follows the mean of the es
   // p = 0.4 / (2 sqrt(400)) = 0.01; rounds 100 to 199 have neither warm-up nor anneal.
   auto controller = RateController::create({}, kDimension, kRounds, {0.4});
   const auto rate = [&](std::uint64_t round, double local) {
-    RoundStatistics s = statistics(round, local);
-    s.carried = true;
-    return controller->rate(s);
+    return controller->rate(carried(far_from_minimum(round, local)));
   };
   CHECK(rate(100, 0) == 0);
   CHECK(rate(101, 40) == Approx(2 * std::sqrt(0.04 * 0.01)));
@@ -51,9 +62,8 @@ TEST_CASE("with a carry, the rate of an open run stops falling at round 5,000", 
   RateSpec open;
   open.horizon = Horizon::Open;
   const auto rate = [&](std::uint64_t round) {
-    RoundStatistics s = statistics(round, 40);
-    s.carried = true;
-    return RateController::create(open, kDimension, kRounds, {0.4})->rate(s);
+    return RateController::create(open, kDimension, kRounds, {0.4})
+        ->rate(carried(far_from_minimum(round, 40)));
   };
   CHECK(rate(4000) > rate(5000));
   CHECK(rate(1'000'000) == rate(5000));
@@ -65,9 +75,77 @@ TEST_CASE("from a given start, a step of guarded removes a quarter of the loss a
     return RateController::create({}, kDimension, kRounds, {0.4, false, false, 4, given_start})
         ->rate(statistics(100, local));
   };
-  CHECK(rate(false, 1000) == Approx(0.1));
+  CHECK(rate(false, 1000) == Approx(0.2 / 16));
   CHECK(rate(true, 1000) == Approx(0.25 / 1000));
   CHECK(rate(true, 1) == rate(false, 1));
+}
+
+TEST_CASE("guarded shortens a step that is too long for both the parameters and the loss",
+          "[core][optim]") {
+  // p = 0.01, so that the rate without a correction is sqrt(S / 100,000).
+  const auto rate = [](double local, double loss) {
+    RoundStatistics s = statistics(100, local);
+    s.loss = loss;
+    return RateController::create({}, kDimension, kRounds, {0.4})->rate(s);
+  };
+  CHECK(rate(1000, 1) == Approx(0.2 / 16));
+  CHECK(rate(1000, 100) == Approx(100.0 / (2 * 1000)));
+  CHECK(rate(1000, 1000) == Approx(0.1));
+  CHECK(rate(2.5, 1e-9) == Approx(0.005));
+  CHECK(rate(1000, 0) == Approx(0.1));  // a trainer that reports no loss
+}
+
+TEST_CASE("the longest step of guarded is in proportion to small initial parameters",
+          "[core][optim]") {
+  CHECK(RateController::create({}, kDimension, kRounds, {0.08})->rate(statistics(100, 1000)) ==
+        Approx(0.08 / 16));
+}
+
+TEST_CASE("guarded can leave long steps as they are", "[core][optim]") {
+  const auto controller = RateController::create({}, kDimension, kRounds, {0.4}, false);
+  CHECK(controller->rate(statistics(100, 1000)) == Approx(0.1));
+}
+
+TEST_CASE("a corrected rate still follows the estimates", "[core][optim]") {
+  auto controller = RateController::create({}, kDimension, kRounds, {0.4});
+  CHECK(controller->rate(carried(statistics(100, 4000))) == Approx(0.0125));
+  // The geometric means of the estimates are 1000 and 2000.
+  CHECK(controller->rate(carried(statistics(101, 250))) == Approx(0.0125 / 2));
+  CHECK(controller->rate(carried(statistics(102, 8000))) == Approx(0.0125 / std::sqrt(2.0)));
+}
+
+TEST_CASE("guarded recovers from rounds with huge estimates, and keeps its limit during them",
+          "[core][optim]") {
+  // p = 0.001; without the huge estimates, the rate is 0.001 too.
+  auto controller = RateController::create({}, kDimension, 40'000, {0.4});
+  double rate = 0;
+  for (std::uint64_t k = 0; k < 3000; ++k) {
+    rate = double{controller->rate(carried(statistics(k, k / 100 == 5 ? 1e30 : 0.25)))};
+    REQUIRE(rate <= Approx(0.2 / 16));
+    if (k >= 100) REQUIRE(rate >= Approx(0.001));
+  }
+  CHECK(rate == Approx(0.001));
+}
+
+TEST_CASE("the correction of guarded is saved, and only if there is one", "[core][optim]") {
+  for (const Smoothness& smoothness : {Smoothness{ByDimension{}}, Smoothness{BySecant{}}}) {
+    const auto create = [&] {
+      return RateController::create({.smoothness = smoothness}, kDimension, kRounds, {0.4});
+    };
+    const auto first = create(), second = create();
+    const Bytes uncorrected = first->state();
+    first->rate(carried(statistics(100, 4000)));
+    Bytes corrected = first->state();
+    CHECK(corrected.size() == uncorrected.size() + sizeof(double));
+    REQUIRE(second->restore(corrected));
+    CHECK(second->rate(carried(statistics(101, 250))) == Approx(0.0125 / 2));
+    REQUIRE(second->restore(uncorrected));
+    CHECK(second->state() == uncorrected);
+    for (const double wrong : {0.0, -0.5, 2.0, std::nan("")}) {
+      std::memcpy(&corrected[uncorrected.size()], &wrong, sizeof wrong);
+      CHECK_FALSE(second->restore(corrected));
+    }
+  }
 }
 
 TEST_CASE("inverse_sqrt is value / sqrt(K) in every round", "[core][optim][paper:thm1]") {

@@ -123,7 +123,7 @@ class BothVersions {
     rule_->add(agent, 1);
   }
 
-  /// From round 50 on, it is so low that it limits the rate of a run with a starting model.
+  /// From round 50 on, it is so low that it limits the rate.
   float loss() const { return round_ < 50 ? 1 : 0.01F; }
 
   void compare_vote(std::size_t j) {

@@ -132,7 +132,7 @@ class Coordinator {
 struct Rate {
   double parameters, rounds, initial_rms;
   bool has_start;  ///< model.start
-  double mean_logarithm = 0;
+  double mean_logarithm = 0, correction = 1;
 
   /// Call it for each round in turn. `estimates` are the boards' S_k, which are positive during the
   /// search, and within ten times their median.
@@ -150,7 +150,15 @@ struct Rate {
     if (has_start) rate = std::min(rate, loss / (4 * s));
     const double warm_up = std::min(1.0, (k + 1) / std::min(rounds / 10, 100.0));
     const double anneal = std::min(1.0, 2 * (rounds - k - 0.5) / rounds);
-    return (carries ? 2 : 1) * rate * warm_up * anneal;
+    const double factor = (carries ? 2 : 1) * warm_up;
+    if (!has_start) {
+      const double step = factor * std::sqrt(mean * prior);
+      const double size = std::min(initial_rms, 0.2);
+      const double longest = std::max(size / 16, loss / (2 * s));
+      if (correction * step > longest) correction = longest / step;
+      if (correction * step < size / 64) correction = std::min(1.0, size / 64 / step);
+    }
+    return correction * factor * rate * anneal;
   }
 };
 
