@@ -5,7 +5,7 @@ add_library(signet_cli STATIC asking.cpp orders.cpp qr_code.cpp watch.cpp
 add_library(signet::cli ALIAS signet_cli)
 target_link_libraries(signet_cli
   PUBLIC signet::console signet::control signet::platform signet::predict signet::runs signet::simulation
-  PRIVATE signet::export signet::external_trainer signet::given_model signet::onnx signet::run_model_file signet::warnings nlohmann_json::nlohmann_json
+  PRIVATE signet::export signet::external_trainer signet::given_model signet::onnx signet::own_model signet::run_model_file signet::warnings nlohmann_json::nlohmann_json
           PkgConfig::QRENCODE)
 
 add_subdirectory(commands)

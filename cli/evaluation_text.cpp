@@ -149,6 +149,8 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   using evaluation_text_detail::targets_table;
   const Quality& q = e.quality;
   std::string text = table_row("samples", std::to_string(q.samples));
+  if (!card.adapted_from.empty())
+    text += table_row("model", "adapted to the samples of one board, without privacy");
   if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
   text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
                              : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
@@ -191,6 +193,7 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
                      {"loss", or_null(e.worst->score.loss)},
                      {"mean_error", or_null(e.worst->score.mean_error)}};
   json["warnings"] = q.warnings;
+  json["adapted"] = !card.adapted_from.empty();
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
   if (!e.errors.empty())
     json["errors"] = {{"median", quantile(e.errors, 0.5)},

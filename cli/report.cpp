@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/simulate_comparison.hpp"
+#include "coordinator/console/board_table.hpp"
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
@@ -91,7 +92,7 @@ std::string simulate_table(const SimulateReport& r) {
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
          table_row("peak memory", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
          table_row("digest", to_hex(t.digest)) + model_rows(r) +
-         (r.comparison ? comparison_tables(*r.comparison, t.quality) : "");
+         (r.comparison ? comparison_tables(*r.comparison, t) : board_table(t.adapted, t.quality));
 }
 
 std::string simulate_json(const SimulateReport& r, bool rows) {
@@ -119,6 +120,7 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"model_files", r.files.paths},
       {"best_model", r.files.best ? r.files.best->path : ""},
       {"quality", to_json_value(t.quality)},
+      {"boards", board_list(t.adapted)},
   };
   if (r.privacy) {
     json["privacy_spent"] = r.privacy->epsilon_after(t.rounds);

@@ -122,7 +122,11 @@ std::string comparison_table(std::span<const RunResult> runs) {
   std::string models;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     for (const BoardResult& one : runs[i].boards)
-      boards.set(one.name, i, score_text(one.score, runs[i].targets));
+      boards.set(
+          one.name, i,
+          score_text(one.score, runs[i].targets) +
+              (one.adapted.known() ? ", adapted " + score_figure(one.adapted, runs[i].targets)
+                                   : ""));
     for (const ClassAnswer& one : runs[i].classes)
       classes.set(one.name, i, score_text({one.accuracy}, {}));
     detail::add_settings(runs[i], i, settings);

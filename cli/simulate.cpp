@@ -4,6 +4,7 @@
 #include <thread>
 #include <utility>
 
+#include "agent/trainer/adaptation.hpp"
 #include "agent/trainer/private_gradient.hpp"
 #include "cli/report.hpp"
 #include "cli/simulate_data.hpp"
@@ -113,8 +114,17 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
   return model;
 }
 
-bool needs_data_afterwards(const SimulateCommand& command) {
-  return !command.trainer && (command.compare || command.export_path);
+bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
+  return !command.trainer && (command.compare || command.export_path || job.training.adapt);
+}
+
+void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
+  int count = 0;
+  for (const ReadyBoard& board : fleet.boards)
+    if (const auto possible = check_adaptation(job, *board.data);
+        !possible && ++count <= kWarningsMax)
+      log_info("{} keeps the shared model: {}", board.name, possible.error().message);
+  if (count > kWarningsMax) log_info("in all, {} boards keep the shared model", count);
 }
 
 Status add_comparison(const Job& job, const SimulateOptions& options, const ReadyFleet& fleet,
@@ -134,8 +144,9 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
 ExitCode finish_run(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
                     SimulationData data, SimulateReport report) {
   ReadyFleet fleet;
-  if (needs_data_afterwards(command))
+  if (needs_data_afterwards(command, job))
     fleet = ready_fleet(job, data.boards, report.trace.model.normalisation);
+  if (job.training.adapt) note_boards_that_cannot_adapt(job, fleet);
   Result<ExportedFiles> written = ExportedFiles();
   if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);
   if (written) report.files = *written;

@@ -5,12 +5,14 @@
 #include <span>
 #include <utility>
 
+#include "agent/model/own_model.hpp"
 #include "coordinator/results/model_file.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/export/model_files.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
 #include "core/predict/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
@@ -98,7 +100,8 @@ class Exporter {
     Status done = trace_.best && !has_best ? write_shared(*trace_.best) : Status();
     if (done) done = write_shared(final_);
     list(files_, onnx_ && complete_);
-    for (std::size_t i = 0; done && !complete_ && i < boards_.size(); ++i) done = write_board(i);
+    const bool own_files = !complete_ || job_.training.adapt;
+    for (std::size_t i = 0; done && own_files && i < boards_.size(); ++i) done = write_board(i);
     if (!done) return done.error();
     if (const auto best = files_.best(to_hex(run_.value)); best && best->path != files_.path())
       written_.best = {best->path, best->round(), best->score()};
@@ -129,8 +132,14 @@ class Exporter {
     add_data(boards_[i].normalisation, card);
     const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
     list(files, onnx_);
-    return files.write(finished_for(card, trace_.model.parameters_of(i), boards_.subspan(i, 1)),
-                       {});
+    const auto x = trace_.model.parameters_of(i);
+    const Dataset& data = *boards_[i].data;
+    const TrainedModel shared = own_model(std::move(card), {x.begin(), x.end()}, &data);
+    if (!job_.training.adapt || !check_adaptation(job_, data)) return files.write(shared, {});
+    const auto adapted = adapted_model(job_, shared, data);
+    if (!adapted)
+      log_warning("{} keeps the shared model: {}", boards_[i].name, adapted.error().message);
+    return files.write(adapted ? *adapted : shared, {});
   }
 
   const Job& job_;

@@ -24,7 +24,8 @@ Status check_export(const std::string& path, const Job& job);
 /// are those of all boards' data.
 ///
 /// With data.normalise = "board" or local layers, NAME.safetensors has only what the boards share,
-/// and each board's complete model is NAME.BOARD.safetensors.
+/// and each board's complete model is NAME.BOARD.safetensors. With training.adapt, that file is the
+/// board's adapted copy, or the shared model if the board keeps it.
 ///
 /// `fleet` has no boards if the model is external. Fails like ModelFiles::write().
 Result<ExportedFiles> export_models(const std::string& path, const Job& job,

@@ -155,9 +155,11 @@ std::string shown_samples(const AgentAnswer& a) {
 /// Results of the model on held-out samples.
 std::string shown_holdout(const AgentAnswer& a) {
   if (a.holdout_samples == 0) return "-";
-  if (a.holdout.accuracy) return shown("{:.1f} %", a.holdout.accuracy, 100);
-  return a.holdout.mean_error ? "error " + human_error(*a.holdout.mean_error)
-                              : score_text(a.holdout, {});
+  const auto figure = [](const ModelScore& score) {
+    if (score.accuracy) return shown("{:.1f} %", score.accuracy, 100);
+    return score.mean_error ? "error " + human_error(*score.mean_error) : score_text(score, {});
+  };
+  return figure(a.holdout) + (a.adapted.known() ? ", adapted " + figure(a.adapted) : "");
 }
 
 Row row_of(const AgentAnswer& a) {

@@ -64,6 +64,7 @@ class Tracer final : public FleetObserver {
     tell();
     finish(trace_);
     trace_.quality = result.quality;
+    trace_.adapted = result.adapted;
     trace_.best = result.best;
     const bool finite =
         std::ranges::all_of(result.parameters, [](float value) { return std::isfinite(value); });

@@ -89,8 +89,9 @@ struct FleetResult {
   Duration finished_at{};           ///< time of the coordinator
   std::uint64_t resyncs = 0;        ///< replicas that detected a difference
   std::vector<RoundReport> reports;
-  std::vector<Evaluated> evaluations;       ///< as they were saved
-  Quality quality;                          ///< of the final model
+  std::vector<Evaluated> evaluations;  ///< as they were saved
+  Quality quality;                     ///< of the final model
+  AdaptedResults adapted;
   std::optional<ExportedModel> best;        ///< an earlier model with a better result
   std::vector<BoardsJudged> by_boards;      ///< evaluations by agents
   std::vector<float> parameters;            ///< of the coordinator at the end of the run

@@ -82,7 +82,8 @@ void Simulation::measure(const Delivery& d) {
   Node& node = *nodes_[d.agent];
   const Measure& portion = d.portion;
   const HoldoutSums sums =
-      node.learner != nullptr
+      portion.adapted ? node.trainer->measure_adapted(*portion.parameters, {})
+      : node.learner != nullptr
           ? node.learner->measure(*portion.parameters, portion.first, workspaces_.front())
           : node.trainer->measure(*portion.parameters, portion.first);
   step_agent(d.agent, Measured{portion.parameters, liars_.reported(d.agent, sums)});

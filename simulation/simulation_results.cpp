@@ -103,6 +103,7 @@ void Simulation::finish() {
   if (machine_->begun()) result_.normalisation = machine_->normalisation();
   result_.tensors = machine_->merger().tensors();
   result_.quality = results_->current_quality();
+  result_.adapted = machine_->adapted();
   if (results_->better_model()) result_.best = best_model_;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "coordinator/results/exported_model.hpp"
+#include "coordinator/round/holdout_result.hpp"
 #include "core/data/summary.hpp"
 #include "core/model/external_tensors.hpp"
 #include "core/predict/quality.hpp"
@@ -41,7 +42,8 @@ struct FinalModel {
 /// Results of a simulation, equal for sign voting and the baselines.
 struct Trace {
   std::vector<TraceRow> rows;
-  Quality quality;  ///< of the final model, on test data or else held-out samples
+  Quality quality;         ///< of the final model, on test data or else held-out samples
+  AdaptedResults adapted;  ///< only of votes
   /// Mean training loss of the last twentieth of the rounds, but at least one.
   double train_loss = 0;
   /// A loss or parameter is not finite, or train_loss is above that of the first round.

@@ -79,6 +79,7 @@ ExitCode AgentDaemon::run() {
            config_.name.empty() ? "" : " '" + config_.name + "'", config_.coordinator,
            config_.server_key.empty() ? "not encrypted" : "encrypted");
   service_.ready();
+  model_.resume(config_.name, make_trainer_, worker_);
   allowance_ = board_.first(steady_now());
   apply_allowance();
   step(TimePassed{});
@@ -113,9 +114,10 @@ ModelKeeper::Current AgentDaemon::current_model() const {
           external && session_.rounds_not_finite() >= kRoundsOfDivergence};
 }
 
-/// A gradient in progress uses the trainer's data and local layers, which the file needs. Local
-/// layers exist nowhere else, so that only a signal limits the wait for them.
+/// A gradient in progress uses the trainer's data and local layers, which the file needs. Only a
+/// signal limits the wait for local layers, which exist nowhere else, and for an adaptation.
 void AgentDaemon::store_last_model() {
+  measures_ = false;
   const ModelKeeper::Current current = current_model();
   model_.store(current, worker_);
   const Instant until = steady_now() + kWaitForWorker;
@@ -123,7 +125,7 @@ void AgentDaemon::store_last_model() {
   model_.finish([&] {
     service_.alive(steady_now());
     return !external &&
-           (steady_now() < until || (model_.has_local_layers() && signals_.received() == 0));
+           (steady_now() < until || (model_.needs_worker() && signals_.received() == 0));
   });
 }
 
@@ -349,8 +351,13 @@ void AgentDaemon::perform_one(CollectTensors& action) {
 }
 
 void AgentDaemon::measure(Measure portion) {
+  // The board's own file matters more than the result, and the process may be killed meanwhile.
+  if (portion.adapted) model_.store(current_model(), worker_);
   worker_.post([this, trainer = trainer_, portion = std::move(portion)]() -> Worker::Completion {
-    const HoldoutSums sums = trainer->measure(*portion.parameters, portion.first);
+    const HoldoutSums sums =
+        portion.adapted
+            ? trainer->measure_adapted(*portion.parameters, [this] { return !measures_; })
+            : trainer->measure(*portion.parameters, portion.first);
     return [this, measured = Measured{portion.parameters, sums}] {
       if (!ended_) step(measured);
     };

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -105,6 +106,7 @@ class AgentDaemon {
   ServiceManager service_;
   std::function<void()> reload_ = [] {};
   std::optional<ExitCode> ended_;
+  std::atomic<bool> measures_ = true;  // false tells the worker that the session has ended
   std::string exit_reason_;
   Find find_;
   Instant next_find_ = kNever;

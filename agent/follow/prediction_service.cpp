@@ -75,8 +75,8 @@ void PredictionService::use(ServedModel model) {
   format_.threshold = model_->threshold;
   fallback_ = ForecastFallback(spec_.series);
   if (publisher_) publisher_->set_model(card(), format_);
-  log_info("using the model {}: job '{}', round {}", setup_.options.model, card().job,
-           card().round);
+  log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
+           card().round, card().adapted_from.empty() ? "" : ", adapted to a board");
 }
 
 bool PredictionService::renew_model(bool may_restart) {

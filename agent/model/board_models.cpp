@@ -1,6 +1,7 @@
 #include "agent/model/board_models.hpp"
 
 #include <filesystem>
+#include <utility>
 
 #include "core/base/name.hpp"
 #include "core/platform/files/files.hpp"
@@ -70,6 +71,15 @@ std::vector<std::string> BoardModels::list() const {
     if (name.starts_with(prefix) && name.find(".diverged.", prefix.size()) == std::string::npos)
       paths.push_back(newest.parent_path() / name);
   return paths;
+}
+
+std::vector<ModelLabels> BoardModels::in_use() const {
+  std::vector<ModelLabels> files;
+  for (const std::string& path : copies_newest_ ? std::vector{newest_.path()} : list())
+    if (auto labels = read_labels(path))
+      if (copies_newest_ || path == marked_path(newest_.path(), labels->text("job")))
+        files.push_back(*std::move(labels));
+  return files;
 }
 
 }  // namespace signet

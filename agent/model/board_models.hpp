@@ -19,6 +19,8 @@ class BoardModels {
   void write(const TrainedModel& model, const ModelFiles::About& about) const;
   /// The files of all jobs and runs, without diverged models.
   std::vector<std::string> list() const;
+  /// The newest file, or without a copy of the newest model, the current file of each job.
+  std::vector<ModelLabels> in_use() const;
 
  private:
   std::optional<ModelLabels> secure_newest() const;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "agent/model/local_layers.hpp"
+#include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
@@ -15,11 +16,51 @@ namespace {
 constexpr Duration kFirstModel = std::chrono::minutes(1);
 constexpr Duration kWaitStep = std::chrono::milliseconds(100);
 
+/// Runs on the worker.
+void complete_adaptation(const BoardModels& files, const ModelLabels& file,
+                         const std::string& agent_name, const TrainerFactory& make_trainer,
+                         WriteQueue& queue) {
+  log_info("{}: completing its adaptation, which was interrupted", file.path);
+  auto model = load_unfinished(file.path, file.text(kJobToAdaptKey), agent_name, make_trainer);
+  if (!model)
+    return log_warning("{}: keeps the shared model for now: {}", file.path, model.error().message);
+  // The parameters include the board's local layers, and the card of a file marks no layer as
+  // local.
+  WriteQueue::Order order{files, std::move(model->shared.card), std::move(model->shared.parameters),
+                          std::move(model->trainer)};
+  order.adapts = std::move(model->job);
+  if (const std::string start = file.text(kLocalStartKey); !start.empty())
+    order.about.more = {{kLocalStartKey, start}};
+  queue.add(std::move(order));
+  queue.write_next();
+}
+
 }  // namespace
+
+void ModelKeeper::resume(const std::string& agent_name, TrainerFactory make_trainer,
+                         Worker& worker) {
+  if (rules_.every == Duration::zero()) return;
+  const BoardModels files(rules_, agent_name);
+  std::vector<ModelLabels> unfinished = files.in_use();
+  std::erase_if(unfinished,
+                [](const ModelLabels& file) { return file.text(kJobToAdaptKey).empty(); });
+  if (unfinished.empty()) return;
+  const auto done = std::make_shared<std::promise<void>>();
+  resumed_ = done->get_future();
+  worker.post([files, unfinished = std::move(unfinished), agent_name,
+               make_trainer = std::move(make_trainer), queue = queue_,
+               done]() -> Worker::Completion {
+    for (const ModelLabels& file : unfinished)
+      complete_adaptation(files, file, agent_name, make_trainer, *queue);
+    done->set_value();
+    return [] {};
+  });
+}
 
 void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
   card_ = model_card(job);
   privacy_ = privacy_plan(job);
+  adapts_ = job.training.adapt ? std::optional(job) : std::nullopt;
   seed_ = job.seed;
   normalised_ = false;
   written_.reset();
@@ -29,6 +70,8 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
       log_warning(
           "the model is not saved, so the local layers of this board will be lost: set "
           "model.every_s above 0");
+    if (adapts_)
+      log_warning("the model is not saved, so it is not adapted either: set model.every_s above 0");
     return;
   }
   if (std::exchange(agent_name_, agent_name) != agent_name && files_)
@@ -38,6 +81,10 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
 
 bool ModelKeeper::has_local_layers() const {
   return card_ && signet::has_local_layers(card_->model);
+}
+
+bool ModelKeeper::needs_worker() const {
+  return has_local_layers() || adapts_ || resumed_.valid();
 }
 
 void ModelKeeper::use(RunId run, const Normalisation& normalisation) {
@@ -69,20 +116,26 @@ void ModelKeeper::look(Instant now, const Current& current, Worker& worker) {
   const bool starts = due_ == Instant();
   due_ = now + std::min(rules_.every, kFirstModel);
   if (starts) return;
-  store(current, worker);
+  enqueue(current, false, worker);
   if (written_) due_ = now + rules_.every;
 }
 
 void ModelKeeper::store(const Current& current, Worker& worker) {
+  enqueue(current, true, worker);
+}
+
+void ModelKeeper::enqueue(const Current& current, bool is_last, Worker& worker) {
   const Replica* replica = current.replica;
   if (!files_ || !card_ || !normalised_ || replica == nullptr) return;
   // Before the first round, the model is random and must not replace a trained one.
   if (replica->next_round() == RoundId{0} || written_ == replica->next_round()) return;
   written_ = replica->next_round();
   const auto x = replica->parameters();
-  WriteQueue::Order order{*files_, *card_, {x.begin(), x.end()}, current.trainer, current.diverged};
+  WriteQueue::Order order{*files_, *card_, {x.begin(), x.end()}, current.trainer};
+  order.about.diverged = current.diverged;
+  order.adapts = adapts_;
+  order.is_last = is_last;
   add_rounds(replica->next_round().value, privacy_, order.card);
-  order.card.digest = to_hex(replica->digest());
   order.card.tensors = current.tensors;
   queue_->add(std::move(order));
   worker.post([queue = queue_]() -> Worker::Completion {
@@ -92,6 +145,8 @@ void ModelKeeper::store(const Current& current, Worker& worker) {
 }
 
 void ModelKeeper::finish(const std::function<bool()>& waits) {
+  while (resumed_.valid() && waits() && resumed_.wait_for(kWaitStep) != std::future_status::ready)
+    continue;
   while (waits() && !queue_->wait_until_empty(kWaitStep)) continue;
   queue_->write_rest();
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,7 +23,7 @@ namespace signet {
 /// without the coordinator. Used by the daemon's loop; its worker writes the files, because only
 /// that may use the trainer.
 ///
-/// Memory: two more copies of the parameters while a file is written.
+/// Memory: two more copies of the parameters while a file is written, and see adapt().
 class ModelKeeper {
  public:
   /// The model as the loop knows it.
@@ -35,6 +36,9 @@ class ModelKeeper {
 
   explicit ModelKeeper(ModelRules rules) : rules_(std::move(rules)) {}
 
+  /// At the start of the process: has the worker complete the adaptations that an earlier process
+  /// has left unfinished.
+  void resume(const std::string& agent_name, TrainerFactory make_trainer, Worker& worker);
   /// Sets the job and the normalisation of the run.
   void begin(const Job& job, const std::string& agent_name);
   void use(RunId run, const Normalisation& normalisation);
@@ -44,22 +48,29 @@ class ModelKeeper {
 
   /// Time of the next look().
   Instant due() const { return due_; }
-  /// Calls store() if that is due.
+  /// Stores the model if that is due.
   void look(Instant now, const Current& current, Worker& worker);
-  /// Has the model written after the worker's other tasks, if it has changed since the last file.
+  /// Has the last model of a run or process written after the worker's other tasks, if it has
+  /// changed since the last file.
   void store(const Current& current, Worker& worker);
   /// Before the process ends: waits for the worker to write all models, as long as `waits` says so,
   /// which is called several times a second. Then writes them without the trainer.
   void finish(const std::function<bool()>& waits);
-  bool has_local_layers() const;
+  /// True if the files are only complete with the worker's help: by local layers, or adaptation.
+  bool needs_worker() const;
 
  private:
+  bool has_local_layers() const;
+  void enqueue(const Current& current, bool is_last, Worker& worker);
+
   ModelRules rules_;
   std::optional<BoardModels> files_;       // none if no model is stored
   std::vector<BoardModels> former_files_;  // under earlier names of this agent
   std::string agent_name_;
   std::optional<PrivacyPlan> privacy_;
   std::optional<ModelCard> card_;
+  std::optional<Job> adapts_;  // the job, if it has training.adapt
+  std::future<void> resumed_;  // valid if resume() has found a file
   std::uint64_t seed_ = 0;
   bool normalised_ = false;
   Instant due_ = kNever;

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <vector>
 
 #include "agent/model/board_models.hpp"
@@ -21,23 +23,28 @@ class WriteQueue {
     ModelCard card;
     std::vector<float> parameters;           ///< of the replica
     std::shared_ptr<const Trainer> trainer;  ///< may be null
-    bool diverged = false;
+    ModelFiles::About about = {};
+    std::optional<Job> adapts = {};  ///< the job, if it has training.adapt
+    /// No later file will follow, so that the shared model is written before it is adapted.
+    bool is_last = false;
   };
 
   void add(Order order);
-  /// Writes the oldest model, if there is one, with the trainer's data figures and local layers. No
-  /// other thread may use the trainer meanwhile.
+  /// Writes the oldest model, if there is one, with the trainer's data figures and local layers,
+  /// and adapted to its data if the job says so. No other thread may use the trainer meanwhile.
   void write_next();
   /// True if all models are written; waits at most `limit` for that.
   bool wait_until_empty(Duration limit);
-  /// Waits for the file that is being written, and writes all others without their trainers.
+  /// Interrupts an adaptation, waits for the file that is being written, and writes all others
+  /// without their trainers.
   void write_rest();
 
  private:
   void write_oldest(bool with_trainer);
 
-  std::mutex writing_;  // held during a write, which add() must not wait for
-  std::mutex mutex_;    // for the members below
+  std::atomic<bool> ending_ = false;  // since write_rest()
+  std::mutex writing_;                // held during a write, which add() must not wait for
+  std::mutex mutex_;                  // for the members below
   std::condition_variable written_;
   std::deque<Order> orders_;
   std::size_t unwritten_ = 0;  // orders_, and the one that is being written

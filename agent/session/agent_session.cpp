@@ -122,7 +122,7 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
     return;
   }
   const bool silent = now - last_heard_ >= job_->round.silence;
-  if (exchange_.expire(now, silent)) end_if_final(now);
+  if (exchange_.expire(now, silent) || holdout_.expire(now)) end_if_final(now);
   if (ended()) return;
   if (silent) return rejoin_after_silence(now);
   if (now >= next_heartbeat_) {

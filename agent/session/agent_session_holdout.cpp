@@ -43,7 +43,8 @@ void AgentSession::on_message(Instant now, const Tensors& merged) {
 /// True if the final parameters still have to be evaluated before the session ends. A paused board
 /// does not evaluate them.
 bool AgentSession::measures_final(Instant now) {
-  if (!holds_out() || !may_measure(now) || !holdout_.begin_final(run_, *replica_)) return false;
+  if (!holds_out() || !may_measure(now) || !holdout_.begin_final(now, *job_, run_, *replica_))
+    return false;
   measure_on(now);
   return true;
 }

@@ -76,8 +76,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   const bool renamed = !welcome.name.empty() && welcome.name != joining_.name();
   const std::optional<double> holdout =
       welcome.holdout > 0 ? std::optional(welcome.holdout) : std::nullopt;
-  const bool anew =
-      renamed || !job_ || welcome.job != job_text_ || job_->evaluate.holdout != holdout;
+  const bool anew = renamed || !job_ || welcome.job != job_text_ ||
+                    job_->evaluate.holdout != holdout || job_->training.adapt != welcome.adapt;
   if (download_.active() && anew) {
     download_.cancel();
     loading_ = Loading::Nothing;
@@ -98,6 +98,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                              "for held-out results");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
+    job->training.adapt = welcome.adapt;
     // If only stop conditions or times have changed, data, replica and momentum are kept.
     const bool same_work =
         !renamed && loading_ == Loading::Done && changed_keys(*job_, *job).empty();

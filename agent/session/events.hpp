@@ -119,6 +119,8 @@ struct Train {
 struct Measure {
   std::shared_ptr<const std::vector<float>> parameters;
   std::size_t first = 0;
+  /// The parameters are the final ones: answer with Trainer::measure_adapted() instead.
+  bool adapted = false;
 };
 /// Give the run's names and buffers to the trainer, before later work.
 struct UseTensors {

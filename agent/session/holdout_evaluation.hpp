@@ -8,7 +8,8 @@
 
 namespace signet {
 
-/// Evaluates a model on the board's held-out samples in parts, and sends the sums.
+/// Evaluates a model on the board's held-out samples in parts, and sends the sums. In a job
+/// with training.adapt, the result of an adapted copy follows that of the final model.
 class HoldoutEvaluation {
  public:
   explicit HoldoutEvaluation(SessionOutbox& out) : out_(out) {}
@@ -16,15 +17,19 @@ class HoldoutEvaluation {
   /// Replaces an open evaluation. Copies the parameters, because the replica goes on meanwhile.
   void begin(RunId run, const Replica& replica);
   /// Begins or continues the evaluation of the final replica. False if its result has been sent.
-  bool begin_final(RunId run, const Replica& replica);
+  bool begin_final(Instant now, const Job& job, RunId run, const Replica& replica);
+  /// Gives up the result of the adapted copy if it takes so long that the coordinator would stop
+  /// waiting for this board. Returns true then.
+  bool expire(Instant now);
   /// Forgets all results, also that of a part in progress.
   void cancel();
 
   bool is_open() const { return parameters_ != nullptr; }
   bool needs_part() const { return is_open() && !busy_; }
   void request_part();
-  /// Returns true if this part completes the `held_out` samples. `run_is_over`: the result is the
-  /// final one; an earlier one does not count, because a restarted coordinator no longer has it.
+  /// Returns true if this part completes the evaluation of `held_out` samples. `run_is_over`: the
+  /// result is the final one; an earlier one does not count, because a restarted coordinator no
+  /// longer has it.
   bool add(const Measured& part, std::uint64_t held_out, bool run_is_over);
 
  private:
@@ -32,6 +37,7 @@ class HoldoutEvaluation {
   std::shared_ptr<const std::vector<float>> parameters_;
   Holdout result_;                             // so far
   bool busy_ = false;                          // the trainer has a part
+  std::optional<Instant> adapts_until_;        // set if an adapted copy is to be evaluated
   std::optional<std::uint64_t> final_digest_;  // once evaluated
 };
 

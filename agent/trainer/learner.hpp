@@ -82,6 +82,8 @@ class Learner final : public Trainer {
   bool put_own_layers(std::span<float> parameters) const override;
   HoldoutSums measure(std::span<const float> parameters, std::size_t first) override;
   HoldoutSums measure(std::span<const float> parameters, std::size_t first, Workspace& lent) const;
+  HoldoutSums measure_adapted(std::span<const float> parameters,
+                              const Cancelled& cancelled) override;
 
  private:
   Learner(Job job, const std::string& agent_name, std::shared_ptr<const Dataset> data,

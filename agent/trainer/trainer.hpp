@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "agent/trainer/adaptation.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
@@ -88,6 +89,11 @@ class Trainer {
   /// Judges `parameters` on the next of the samples that are kept out of the training (see
   /// DataSummary::held_out), from number `first` on: about as many as a gradient takes.
   virtual HoldoutSums measure(std::span<const float> /*parameters*/, std::size_t /*first*/) {
+    return {};
+  }
+  /// The result of measure_adaptation() on all of these samples.
+  virtual HoldoutSums measure_adapted(std::span<const float> /*parameters*/,
+                                      const Cancelled& /*cancelled*/) {
     return {};
   }
   /// Sets the names and buffers of an external model for the following calls.

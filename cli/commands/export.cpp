@@ -6,6 +6,7 @@
 #include "core/config/command_line.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
 #include "core/predict/predict.hpp"
 
 namespace signet {
@@ -21,6 +22,8 @@ struct ExportCommand {
 ExitCode run_export(const ExportCommand& command) {
   const auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
+  if (!model->card.adapted_from.empty())
+    log_info("{} is adapted to the samples of one board, and may reveal them", command.model);
   Status written;
   if (command.to.ends_with(".onnx")) {
     if (const auto usable = check_for_onnx(model->card); !usable)

@@ -41,6 +41,9 @@ class TableDrafter {
     add_series();
     add_times();
     add_network();
+    if (draft_.loss != LossKind::Reconstruction)
+      draft_.training.push_back(
+          {"adapt", R"("yes")", "each board trains a copy of the shared model on its own rows"});
     return std::move(draft_);
   }
 

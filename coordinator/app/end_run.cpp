@@ -58,6 +58,7 @@ ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traff
   FinalReport report = figures_of(run, daemon, traffic);
   if (results.ending().how != StoredEnding::How::Open) report.summary.why = results.ending().why;
   report.quality = results.current_quality();
+  report.adapted = run.machine->adapted();
   report.best = results.better_model();
   if (results.write_error())
     log_error("the model was not written: {}", results.write_error()->message);

@@ -89,7 +89,10 @@ std::string warning_rows(const Quality& q) {
 
 std::string quality_rows(const Quality& q) {
   using quality_rows_detail::score_row;
-  std::string rows = trivial_row(q) + score_row("starting model", q.start, q, "") +
+  const std::string adapted =
+      "on held-out samples; adapted on " + counted(q.adapted_boards, "board");
+  std::string rows = score_row("boards' own models", q.adapted, q, adapted) + trivial_row(q) +
+                     score_row("starting model", q.start, q, "") +
                      score_row("worst board", q.worst, q, q.worst_board);
   for (const RareClass& rare : q.rare_classes) rows += quality_rows_detail::rare_row(rare);
   return rows + warning_rows(q);

@@ -22,7 +22,7 @@ std::string result_row(const Quality& quality, const std::string& note = "");
 /// The trivial answer.
 std::string trivial_row(const Quality& quality);
 std::string warning_rows(const Quality& quality);
-/// The trivial answer, the start, the worst board, rare classes and warnings.
+/// The adapted models, the trivial answer, the start, the worst board, rare classes and warnings.
 std::string quality_rows(const Quality& quality);
 /// An earlier model that is better than the last one; "" for none. Its round is 0 if unknown.
 std::string best_row(const std::optional<KeptModel>& best, const Quality& quality);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "coordinator/console/board_table.hpp"
 #include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
@@ -56,7 +57,7 @@ std::string report_table(const FinalReport& r) {
                    against_float32(r.bytes_down_per_agent, r.float32_bytes_per_agent())) +
          table_row("all replicas equal", replicas_equal_text(r)) +
          table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r)) +
-         best_row(r.best, r.quality);
+         best_row(r.best, r.quality) + board_table(r.adapted, r.quality);
 }
 
 std::string report_json(const FinalReport& r) {
@@ -83,6 +84,7 @@ std::string report_json(const FinalReport& r) {
       {"holdout_boards", r.quality.boards},
       {"quality", to_json_value(r.quality)},
       {"best_model", r.best ? r.best->path : ""},
+      {"boards", board_list(r.adapted)},
   };
   // File names may not be valid UTF-8.
   return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";

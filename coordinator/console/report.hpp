@@ -7,6 +7,7 @@
 
 #include "coordinator/results/exported_model.hpp"
 #include "coordinator/round/events.hpp"
+#include "coordinator/round/holdout_result.hpp"
 #include "core/predict/quality.hpp"
 
 namespace signet {
@@ -22,10 +23,11 @@ struct FinalReport {
   double seconds_since_start = 0;        ///< duration of rounds_since_start
   bool has_accuracy = true;              ///< otherwise only the loss evaluates the model
   Quality quality;                       ///< of the final model
-  std::string model_path;                ///< empty if no model was written
-  std::optional<KeptModel> best;         ///< see RunResults::better_model()
-  bool boards_evaluate = false;          ///< the job has evaluate.holdout
-  std::uint64_t memory_peak_bytes = 0;   ///< physical memory of this process
+  AdaptedResults adapted;
+  std::string model_path;               ///< empty if no model was written
+  std::optional<KeptModel> best;        ///< see RunResults::better_model()
+  bool boards_evaluate = false;         ///< the job has evaluate.holdout
+  std::uint64_t memory_peak_bytes = 0;  ///< physical memory of this process
   /// Mean time from the arrival of the last vote to the publication of the update: the
   /// coordinator's part of the duration of a round.
   std::optional<double> closing_seconds;

@@ -85,6 +85,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   // The result of an earlier model would be taken for one of the model that the others evaluated.
   if (m.judged && m.judged->round >= machine.held_out_round()) {
     answer.holdout = m.judged->score;
+    answer.adapted = m.judged->adapted;
     answer.holdout_samples = m.judged->samples;
   }
   if (m.heat_c) answer.heat_c = *m.heat_c;

@@ -111,6 +111,7 @@ struct AgentAnswer {
   /// Its last evaluation of the model, on the samples that it holds out:
   ModelScore holdout;
   std::uint64_t holdout_samples = 0;
+  ModelScore adapted;  ///< of its own copy of the final model
   // From its last heartbeat:
   std::optional<double> heat_c;  ///< temperature in degrees Celsius; none: no sensor
   std::optional<double> load;    ///< share of its processors in use
@@ -125,6 +126,7 @@ struct BoardResult {
   std::uint64_t samples = 0, holdout_samples = 0;
   ModelScore score;  ///< on the samples that it holds out
   std::string remark;
+  ModelScore adapted = {};  ///< of its own copy, on the same samples
 };
 
 /// Agents sorted by name.

@@ -9,6 +9,13 @@ namespace signet {
 // does not write.
 
 template <typename Answer, typename Visit>
+void each_adapted_field(Answer& a, Visit&& visit) {
+  visit.later("adapted_accuracy", a.adapted.accuracy);
+  visit.later("adapted_loss", a.adapted.loss);
+  visit.later("adapted_mean_error", a.adapted.mean_error);
+}
+
+template <typename Answer, typename Visit>
 void each_status_field(Answer& a, Visit&& visit) {
   visit("job", a.job);
   visit("run", a.run);
@@ -93,6 +100,8 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("targets", a.targets);
   visit.later("evaluated_samples", a.samples);
   visit.later("evaluated_boards", a.boards);
+  each_adapted_field(a, visit);
+  visit.later("adapted_boards", a.adapted_boards);
 }
 
 template <typename Answer, typename Visit>
@@ -147,6 +156,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("failed", a.failed);
   visit.later("epsilon_spent", a.epsilon_spent);
   visit.later("holdout_mean_error", a.holdout.mean_error);
+  each_adapted_field(a, visit);
 }
 
 template <typename Answer, typename Visit>
@@ -158,6 +168,7 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit("loss", a.score.loss);
   visit("remark", a.remark);
   visit.later("mean_error", a.score.mean_error);
+  each_adapted_field(a, visit);
 }
 
 }  // namespace signet

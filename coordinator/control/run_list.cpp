@@ -94,7 +94,7 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
     if (a.samples == 0 && a.remark.empty()) continue;
-    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark});
+    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted});
   }
   return boards;
 }
@@ -121,6 +121,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
       continue;
     agent.holdout_samples = board->holdout_samples;
     agent.holdout = board->score;
+    agent.adapted = board->adapted;
   }
 }
 

@@ -86,6 +86,10 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
                                  " are not used: " + card.error().message);
   } else if (*card) {
     given.terms = match_start(job, network.blocks(), **card, *start, given.reservations);
+    if (!(*card)->adapted_from.empty())
+      given.reservations.push_back(path +
+                                   " is adapted to the samples of one board, and all boards will "
+                                   "get it; the coordinator's file has the shared model");
   }
   if (given.terms.keeps_scales) given.about.push_back("inputs are normalised as in " + path);
   given.parameters = std::move(start->parameters);

@@ -16,14 +16,6 @@ std::vector<std::string> names_or_numbers(std::vector<std::string> names, std::s
   return names;
 }
 
-/// A card repeats the entries of columns for each row of a window.
-std::vector<float> per_column(const std::vector<float>& values, std::size_t columns) {
-  if (values.size() <= 1) return values;
-  std::vector<float> each(columns);
-  for (std::size_t i = 0; i < columns; ++i) each[i] = values[i * (values.size() / columns)];
-  return each;
-}
-
 bool can_keep_scales(const Job& job, const ModelCard& card) {
   return job.normalise != Normalise::None && job.normalise != Normalise::Board &&
          !card.scales_on_boards;
@@ -46,8 +38,9 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   if (!same_count && card.normalisation.mean.size() > 1) return;
   terms.keeps_order = true;
   if (same_count) terms.of_file.columns = card.feature_names;
-  terms.of_file.mean = per_column(card.normalisation.mean, columns);
-  terms.of_file.deviation = per_column(card.normalisation.deviation, columns);
+  const Normalisation scales = normalisation_of(card);
+  terms.of_file.mean = scales.mean;
+  terms.of_file.deviation = scales.deviation;
   terms.keeps_scales = can_keep_scales(job, card);
   if (card.scales_on_boards != (job.normalise == Normalise::Board))
     warnings.emplace_back(

@@ -258,10 +258,14 @@ StoredEnding RunResults::final_ending() const {
 
 // --- questions ------------------------------------------------------------------------------
 
-Quality RunResults::with_worst_board(Quality quality) const {
+Quality RunResults::with_boards(Quality quality) const {
   if (const auto& held_out = machine_.held_out(); held_out && held_out->boards > 1) {
     quality.worst_board = machine_.worst_board().name;
     quality.worst = machine_.worst_board().score;
+  }
+  if (const AdaptedResults& own = machine_.adapted(); own.adapted_boards > 0) {
+    quality.adapted = own.all.adapted;
+    quality.adapted_boards = own.adapted_boards;
   }
   return quality;
 }
@@ -269,7 +273,7 @@ Quality RunResults::with_worst_board(Quality quality) const {
 Quality RunResults::current_quality() const {
   const RoundId round = machine_.replica().next_round();
   const Quality quality = watch_.quality_after(round);
-  return machine_.held_out_round() == round ? with_worst_board(quality) : quality;
+  return machine_.held_out_round() == round ? with_boards(quality) : quality;
 }
 
 std::optional<KeptModel> RunResults::better_model() const {

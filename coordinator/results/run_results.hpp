@@ -79,8 +79,8 @@ class RunResults {
 
   /// The result of the last evaluation.
   const ModelScore& score() const { return watch_.score(); }
-  /// The last evaluation with the worst board and all warnings.
-  Quality quality() const { return with_worst_board(watch_.quality()); }
+  /// The last evaluation with the worst board, the adapted models and all warnings.
+  Quality quality() const { return with_boards(watch_.quality()); }
   /// The same, but without the evaluation of another model than the current one.
   Quality current_quality() const;
   const ClassResults& tested_classes() const { return by_class_; }
@@ -115,7 +115,7 @@ class RunResults {
   ExportedModel current_model() const;
   std::optional<ExportedModel> final_model();
   StoredEnding final_ending() const;
-  Quality with_worst_board(Quality quality) const;
+  Quality with_boards(Quality quality) const;
 
   const RoundMachine& machine_;
   Setup setup_;

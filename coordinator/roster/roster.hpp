@@ -93,6 +93,7 @@ struct Member : Voter {
     RoundId round;
     std::uint64_t samples = 0;
     ModelScore score;
+    ModelScore adapted = {};  ///< of its own copy of the final model
   };
   std::optional<Judged> judged;
 };

@@ -167,6 +167,7 @@ bool Admission::accept_data(Member& member, const Hello& hello,
   run_.roster.mark_ready(member);
   if (!begun_with) ready_data_.add(member);
   note_no_holdout(member);
+  note_no_adaptation(member, hello);
   if (member.joins == 0)
     for (Note& note : DataComparison::check_few_samples(run_.job, member))
       run_.out.note_on_agent(AgentTopic::FewSamples, note.level, std::move(note.text));
@@ -210,6 +211,17 @@ void Admission::note_no_holdout(const Member& member) {
           "too old for evaluate.holdout; upgrade it (only the first such agent is logged)");
 }
 
+void Admission::note_no_adaptation(const Member& member, const Hello& hello) {
+  constexpr std::uint16_t kAdaptsSince = 4;
+  if (!run_.job.training.adapt || hello.job_version >= kAdaptsSince ||
+      std::exchange(no_adaptation_logged_, true))
+    return;
+  run_.out.note(NoteLevel::Info, "agent " + member.name +
+                                     " will keep the shared model, because it is too old for "
+                                     "training.adapt; upgrade it (only the first such agent is "
+                                     "logged)");
+}
+
 void Admission::save_agent(Member& member) {
   member.saved_samples = member.data.samples;
   run_.out.add(SaveAgent{member.name, member.id, member.data.samples});
@@ -224,6 +236,7 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.round = run_.replica.next_round();
   welcome.update_port = member.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
+  welcome.adapt = run_.job.training.adapt;
   welcome.omit_moments = run_.job.normalise == Normalise::Board;
   welcome.omit_class_samples = !welcome.begun && (run_.job.distribution != Distribution::Auto ||
                                                   run_.job.distribution_follows);

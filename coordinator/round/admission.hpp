@@ -70,6 +70,7 @@ class Admission {
   void note_claim(Instant now, Member& holder);
   void refuse_data(Member& member, std::string why);
   void note_no_holdout(const Member& member);
+  void note_no_adaptation(const Member& member, const Hello& hello);
   void save_agent(Member& member);
 
   RunContext run_;
@@ -78,7 +79,7 @@ class Admission {
   ExpectedAgents expected_;
   ReadyData ready_data_;
   std::uint64_t too_old_ = 0;  // hellos of agents that cannot follow the job
-  bool old_agent_logged_ = false;
+  bool old_agent_logged_ = false, no_adaptation_logged_ = false;
 };
 
 }  // namespace signet

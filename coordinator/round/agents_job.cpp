@@ -15,6 +15,7 @@ std::string text_for_agents(Job job) {
   if (!has_accuracy(job.model.loss)) job.stop.patience.reset();
   if (job.training.weight_decay == 0.0) job.training.weight_decay.reset();
   job.evaluate.holdout.reset();  // see Welcome::holdout
+  job.training.adapt = false;    // see Welcome::adapt
   if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
   // Agents have no part in the coordinator's feedback, but need to know that theirs is 0.
   const double error_feedback = vote_plan(job).error_feedback;

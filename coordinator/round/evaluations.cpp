@@ -80,6 +80,10 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   const bool wanted = open_ && holdout.run == run_.id && holdout.round == open_->round &&
                       holdout.digest == open_->digest;
   if (!wanted || told == 0) return false;  // too late
+  if (holdout.adapted) {
+    add_adapted(member, {told, holdout.sums});
+    return false;
+  }
   if (!open_->boards.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second)
     return false;
   member.judged = {holdout.round, holdout.sums.samples,
@@ -95,6 +99,13 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   return false;
 }
 
+/// Such results are only shown, beside the board's result of the shared model.
+void Evaluations::add_adapted(Member& member, const BoardHoldout& result) {
+  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing && member.judged &&
+      open_->boards.contains(member.name) && open_->adapted.try_emplace(member.name, result).second)
+    member.judged->adapted = score_of(run_.job.model.loss, result.sums);
+}
+
 bool Evaluations::close() {
   if (!open_) return false;
   const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
@@ -102,6 +113,8 @@ bool Evaluations::close() {
   held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
   held_out_round_ = closed.round;
   worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
+  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing)
+    adapted_ = adapted_results(run_.job.model.loss, closed.boards, closed.adapted);
   BoardsJudged judged{closed.round, closed.snapshot, held_out_->score};
   const std::size_t usual = std::max(closed.expected, run_.job.round.agents);
   const bool enough =
@@ -138,8 +151,9 @@ void Evaluations::rename(const std::string& from, const std::string& to) {
   if (worst_board_.name == from) worst_board_.name = to;
   if (!open_) return;
   if (open_->missing.erase(from) > 0) open_->missing.insert(to);
-  if (auto board = open_->boards.extract(from))
-    open_->boards.insert_or_assign(to, std::move(board.mapped()));
+  for (BoardHoldouts* results : {&open_->boards, &open_->adapted})
+    if (auto board = results->extract(from))
+      results->insert_or_assign(to, std::move(board.mapped()));
 }
 
 }  // namespace signet

@@ -41,6 +41,7 @@ class Evaluations {
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
   RoundId held_out_round() const { return held_out_round_; }
   const WorstBoard& worst_board() const { return worst_board_; }
+  const AdaptedResults& adapted() const { return adapted_; }
 
  private:
   /// An evaluation by boards that is in progress.
@@ -51,9 +52,10 @@ class Evaluations {
     Instant opened{}, due = kNever;
     std::size_t expected = 0;       // boards
     std::set<std::string> missing;  // of them
-    BoardHoldouts boards;
+    BoardHoldouts boards, adapted;
   };
 
+  void add_adapted(Member& member, const BoardHoldout& result);
   bool compare(const BoardEvaluation& closed);
 
   RunContext run_;
@@ -64,6 +66,7 @@ class Evaluations {
   std::optional<HoldoutResult> held_out_;
   RoundId held_out_round_;
   WorstBoard worst_board_;
+  AdaptedResults adapted_;
   HoldoutBest holdout_best_;
 };
 

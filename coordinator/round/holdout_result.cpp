@@ -1,6 +1,7 @@
 #include "coordinator/round/holdout_result.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "coordinator/round/best_evaluation.hpp"
 #include "core/base/check.hpp"
@@ -128,6 +129,28 @@ HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards) {
   std::vector<const BoardHoldout*> all;
   for (const auto& [name, board] : boards) all.push_back(&board);
   return pool_holdouts(loss, all);
+}
+
+AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
+                               const BoardHoldouts& adapted) {
+  AdaptedResults results;
+  BoardHoldouts in_use = shared;
+  for (auto& [name, board] : in_use) {
+    AdaptedResults::Row row{name, board.sums.samples, score_of(loss, board.sums), {}};
+    if (const auto own = adapted.find(name); own != adapted.end()) {
+      // The trivial answer limits both results alike.
+      const ModelScore trivial = board.sums.trivial;
+      board = own->second;
+      board.sums.trivial = trivial;
+      row.adapted = score_of(loss, board.sums);
+    }
+    results.all.samples += row.samples;
+    results.boards.push_back(std::move(row));
+  }
+  results.adapted_boards = adapted.size();
+  results.all.shared = pool_holdouts(loss, shared).score;
+  if (!adapted.empty()) results.all.adapted = pool_holdouts(loss, in_use).score;
+  return results;
 }
 
 WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards) {

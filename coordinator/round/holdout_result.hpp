@@ -52,6 +52,22 @@ HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards);
 
 ModelScore score_of(LossKind loss, const HoldoutSums& sums);
 
+/// The results of the final model and of the boards' adapted copies, on the same held-out samples.
+struct AdaptedResults {
+  struct Row {
+    std::string board;
+    std::uint64_t samples = 0;
+    ModelScore shared, adapted;  ///< `adapted` is empty without such a result
+  };
+  std::vector<Row> boards;  ///< sorted by name
+  /// Combined as by pool_holdouts(). A board without an adapted result counts with the shared one.
+  Row all;
+  std::uint64_t adapted_boards = 0;
+};
+/// `shared` must not be empty, and must have all boards of `adapted`.
+AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
+                               const BoardHoldouts& adapted);
+
 struct WorstBoard {
   std::string name;
   ModelScore score;

@@ -94,6 +94,8 @@ class RoundMachine {
   const std::optional<HoldoutResult>& held_out() const { return evaluations_.held_out(); }
   /// The board with the worst result in held_out(), which must have a value.
   const WorstBoard& worst_board() const { return evaluations_.worst_board(); }
+  /// Has no boards before the end of the run, and without training.adapt.
+  const AdaptedResults& adapted() const { return evaluations_.adapted(); }
   /// The round of the model in held_out(); 0 without one.
   RoundId held_out_round() const { return evaluations_.held_out_round(); }
   /// The name of a class, or its number if it has none.

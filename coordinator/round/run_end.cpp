@@ -11,7 +11,6 @@ namespace signet {
 namespace {
 
 constexpr std::uint64_t kEmptyRoundsMax = 100;
-constexpr Duration kGoodbyeWait = std::chrono::seconds(10);  // minimum
 
 }  // namespace
 
@@ -83,7 +82,7 @@ bool RunEnd::confirm(const std::string& name, const Goodbye& goodbye) {
 // A board that computes a gradient confirms the end after it, and sends heartbeats meanwhile. It
 // gets as much time as in a round.
 bool RunEnd::waits(Instant now, bool absent) {
-  const Duration least = std::max(kGoodbyeWait, run_.job.round.heartbeat * 5 / 2);
+  const Duration least = std::max(kGoodbyeWaitMin, run_.job.round.heartbeat * 5 / 2);
   // Not before it matters, because each goodbye would visit all agents.
   const bool busy = now >= since_ + least &&
                     std::ranges::any_of(run_.roster.participants(), [](const Member* member) {

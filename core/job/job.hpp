@@ -56,6 +56,7 @@ struct TrainingSpec {
   std::optional<double> local_rate, noise, error_feedback;
   bool balance_classes = false;        ///< see balancing_offsets()
   std::optional<double> weight_decay;  ///< see core/rules/weight_decay.hpp
+  bool adapt = false;                  ///< see agent/trainer/adaptation.hpp
 
   bool operator==(const TrainingSpec&) const = default;
 };
@@ -78,6 +79,10 @@ inline constexpr std::size_t kOwnStatisticsMax = 250'000;
 
 /// Limit of agents in a run; equal to kMembersMax of coordinator/roster.
 inline constexpr std::size_t kAgentsMax = 65'535;
+
+/// At the end of a run, the coordinator waits so long for the goodbyes of agents, and up to
+/// RoundSpec::deadline_max for those that are busy.
+inline constexpr Duration kGoodbyeWaitMin = std::chrono::seconds(10);
 
 struct RoundSpec {
   std::size_t agents = 4;  ///< agents that must have joined before the first round

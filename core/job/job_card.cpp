@@ -33,6 +33,26 @@ void add_data(const Normalisation& scales, ModelCard& card) {
     card.class_names.push_back(unused_class_name(card.class_names.size()));
 }
 
+Normalisation normalisation_of(const ModelCard& card) {
+  // A card repeats the entries of columns for each row of a window.
+  const auto per_column = [columns = card.columns_count()](const std::vector<float>& values) {
+    if (values.size() <= 1) return values;
+    std::vector<float> each(columns);
+    for (std::size_t i = 0; i < columns; ++i) each[i] = values[i * (values.size() / columns)];
+    return each;
+  };
+  Normalisation scales{per_column(card.normalisation.mean),
+                       per_column(card.normalisation.deviation),
+                       card.target_normalisation.mean,
+                       card.target_normalisation.deviation,
+                       card.feature_names,
+                       card.class_names};
+  std::vector<std::string>& classes = scales.classes;
+  while (!classes.empty() && classes.back() == unused_class_name(classes.size() - 1))
+    classes.pop_back();
+  return scales;
+}
+
 void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card) {
   card.round = rounds;
   if (plan) card.privacy = {plan->epsilon_after(rounds), plan->delta};

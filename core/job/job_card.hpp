@@ -15,6 +15,9 @@ std::string unused_class_name(std::size_t output);
 /// Adds the run's normalisation of inputs and targets, and the names of columns and classes.
 void add_data(const Normalisation& scales, ModelCard& card);
 
+/// The inverse of add_data().
+Normalisation normalisation_of(const ModelCard& card);
+
 /// Sets the rounds of training, and the epsilon that they have cost if there is a plan.
 void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card);
 

@@ -223,8 +223,13 @@ void check_training(const Job& job, Rules& rules) {
              {"training.balance_classes"},
              "is yes, which needs the loss softmax_cross_entropy and a model that agents train "
              "themselves: leave it out");
-  rules.need(job.normalise != Normalise::Board || external_parameters(job.model) == 0,
-             {"data.normalise"},
+  const bool external = external_parameters(job.model) > 0;
+  rules.need(!training.adapt || (!external && job.model.loss != LossKind::Reconstruction),
+             {"training.adapt"},
+             external
+                 ? "is yes, but agents cannot train a copy of an external model: leave it out"
+                 : "is yes, which would give a reconstruction more false alarms: leave it out");
+  rules.need(job.normalise != Normalise::Board || !external, {"data.normalise"},
              "is board, which does not work with an external model, whose trainer reads the data: "
              "leave it out");
   const auto kind = job.rate.controller;

@@ -190,6 +190,14 @@ void add_training(Keys& keys) {
        .omit_default = true},
       {{"no", false}, {"yes", true}},
       [](auto& job) -> auto& { return job.training.balance_classes; });
+  keys.word<bool>(
+      {.path = "training.adapt",
+       .description = "Each board trains a copy of the shared model on its own samples, and keeps "
+                      "that copy as its model (docs/learning.md).",
+       .example = "\"yes\"",
+       .default_text = "\"no\"",
+       .omit_default = true},
+      {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.training.adapt; });
   keys.number(
       research({"training.momentum",
                 "Weight of earlier gradients in a vote; only used with local_steps = 1."}),

@@ -101,7 +101,7 @@ Bytes header_of(const Welcome& m) {
       deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
       m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
       m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
-      m.terms.samples_full, units);
+      m.terms.samples_full, units, m.adapt);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -143,7 +143,7 @@ Bytes header_of(const Holdout& m) {
   const auto body = fb::CreateHoldout(
       b, m.run.value, m.round.value, m.digest, m.sums.samples, m.sums.correct, m.sums.loss_sum,
       samples, correct, confusion, optional_of(m.sums.trivial.loss), errors,
-      optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error));
+      optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error), m.adapted);
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -364,6 +364,7 @@ Result<Message> read(const fb::Welcome& t) {
   }
   m.omit_moments = t.omit_moments();
   m.omit_class_samples = t.omit_class_samples();
+  m.adapt = t.adapt();
   return Message{std::move(m)};
 }
 
@@ -434,6 +435,7 @@ Result<Message> read(const fb::Holdout& t) {
   if (const auto loss = t.trivial_loss()) m.sums.trivial.loss = *loss;
   if (const auto error = t.trivial_error()) m.sums.trivial.mean_error = *error;
   if (const auto sum = t.error_sum()) m.sums.error_sum = *sum;
+  m.adapted = t.adapted();
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};
 }

@@ -117,6 +117,7 @@ struct Welcome {
   std::optional<ExternalTensors> tensors = {};  ///< of an external model
   /// Parts of a summary that this run does not use.
   bool omit_moments = false, omit_class_samples = false;
+  bool adapt = false;  ///< training.adapt: older agents ignore it, and keep the shared model
 };
 
 struct Refuse {
@@ -163,6 +164,8 @@ struct Holdout {
   RoundId round;
   std::uint64_t digest = 0;  ///< of x_k
   HoldoutSums sums;
+  /// A second result at the end of a run: that of a copy of x_k that the board has adapted.
+  bool adapted = false;
 };
 
 /// Names and buffers of an external model for x_k: the report of an agent, or the merged answer.

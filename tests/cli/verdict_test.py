@@ -62,12 +62,13 @@ class Verdict(Workbench):
         result = self.simulate(*options)
         best = max(row["test_accuracy"] or 0 for row in result["rows"])
         self.assertGreater(best, result["test_accuracy"])
-        self.assertEqual((result["model_files"], result["best_model"]), (["m.safetensors"], "m.best.safetensors"))
+        files = ["m.safetensors", "m.a.safetensors", "m.b.safetensors"]
+        self.assertEqual((result["model_files"], result["best_model"]), (files, "m.best.safetensors"))
         evaluated = json.loads(self.signet("evaluate", "m.best.safetensors", "test.csv", "--json").stdout)
         self.assertEqual(evaluated["accuracy"], best)
         self.assertIn("has risen since round", result["quality"]["warnings"][0])
         self.simulate(*options)
-        self.assertEqual(sorted(path.name for path in self.folder.glob("m.*")), ["m.best.safetensors", "m.safetensors"])
+        self.assertEqual({path.name for path in self.folder.glob("m.*")}, {*files, "m.best.safetensors"})
 
     def test_a_forecast_is_compared_with_yesterday_in_the_unit_of_its_target(self):
         self.write_days()

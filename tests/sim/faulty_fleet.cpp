@@ -155,6 +155,7 @@ void draw_holdout(FaultyFleet& drawn) {
   if (!draw.one_in(4)) return;
   drawn.job.evaluate.holdout = 0.2;
   drawn.job.evaluate.every = 1 + draw.below(10);
+  drawn.job.training.adapt = draw.one_in(2) && external_parameters(drawn.job.model) == 0;
 }
 
 /// In half of the fleets, all agents receive updates over their connection; in the others some or

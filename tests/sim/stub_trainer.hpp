@@ -66,6 +66,10 @@ class StubTrainer final : public Trainer {
     }
     return sums;
   }
+  HoldoutSums measure_adapted(std::span<const float> parameters,
+                              const Cancelled& /*cancelled*/) override {
+    return measure(parameters, 0);
+  }
 
  private:
   /// Coins disagree with each other, so that a run with "auto" leaves the plain majority. In large

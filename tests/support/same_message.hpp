@@ -19,9 +19,9 @@ inline auto fields_of(const Hello& m) {
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
-               terms, tensors, moments, counts] = m;
+               terms, tensors, moments, counts, adapt] = m;
   return std::tie(protocol, agent, run, job, begun, round, port, normalisation, name, digest,
-                  holdout, terms, tensors, moments, counts);
+                  holdout, terms, tensors, moments, counts, adapt);
 }
 inline auto fields_of(const Refuse& m) {
   const auto& [reason, text, round, low, high] = m;
@@ -38,8 +38,8 @@ inline auto fields_of(const Update& m) {
   return std::tie(run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge);
 }
 inline auto fields_of(const Holdout& m) {
-  const auto& [run, round, digest, sums] = m;
-  return std::tie(run, round, digest, sums);
+  const auto& [run, round, digest, sums, adapted] = m;
+  return std::tie(run, round, digest, sums, adapted);
 }
 inline auto fields_of(const Tensors& m) {
   const auto& [run, round, digest, tensors] = m;

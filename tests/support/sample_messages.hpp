@@ -119,6 +119,8 @@ inline std::vector<Message> sample_messages() {
            2.5F},
       FileRequest{"0123abcd", 3},
       FileChunk{"0123abcd", 3, 9, chunk},
+      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0.1, {}, {}, false, false, true},
+      Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}, true},
   };
 }
 

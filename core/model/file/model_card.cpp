@@ -198,6 +198,7 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.round = reader.count("round");
   card.digest = reader.text("digest");
   card.run = reader.text("run");
+  card.adapted_from = reader.text("adapted_from");
   card.shared_layers_only = reader.has_word("trained", kSharedLayers);
   card.scales_on_boards = reader.has_word("normalise", "board");
   const Parsed epsilon = reader.json("privacy_epsilon"), delta = reader.json("privacy_delta");
@@ -272,6 +273,7 @@ Metadata to_metadata(const ModelCard& card) {
                     {"round", std::to_string(card.round)},
                     {"digest", card.digest}};
   if (!card.run.empty()) metadata.emplace_back("run", card.run);
+  if (!card.adapted_from.empty()) metadata.emplace_back("adapted_from", card.adapted_from);
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
   if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
   if (card.privacy) {

@@ -66,6 +66,8 @@ struct ModelCard {
   bool scales_on_boards = false;
   SharedTensors tensors = {};  ///< names and buffers for the file of an external model; may be null
   std::optional<ModelPrivacy> privacy = {};
+  /// If a board has adapted the model to its own samples, the digest before that; else empty.
+  std::string adapted_from = {};
 
   std::size_t inputs_count() const;
   /// Number of inputs of one row if samples are windows, else of all inputs.

@@ -10,7 +10,8 @@ constexpr std::uint64_t kHeld = 30;
 /// A session whose job has it hold out samples; in round 0, with its vote sent.
 class HoldoutBench : public SessionFixture {
  public:
-  HoldoutBench() {
+  explicit HoldoutBench(bool adapts = false) {
+    adapt = adapts;
     holdout = 0.25;
     held_out = kHeld;
     join();
@@ -21,6 +22,13 @@ class HoldoutBench : public SessionFixture {
     const SignVector signs = other.signs_of(round), ties = other.ties_of(round);
     hear(Update{run, RoundId{round}, test::kAgentRate, other.at(round).digest(), 2000, 3,
                 signs.bytes(), ties.empty() ? ByteView{} : ties.bytes(), true});
+  }
+  /// Ends the run after round 0, and evaluates the final model.
+  void finish() {
+    flagged_update(0);
+    trained();
+    goodbye(GoodbyeReason::Finished, 1);
+    measured(kHeld);
   }
   void measured(std::uint64_t samples) {
     REQUIRE(portion.has_value());
@@ -157,6 +165,50 @@ TEST_CASE("a board that must pause at the end leaves without a judgement", "[age
     if (!from_before) fixture.step(pause);
     CHECK(fixture.exit);
   }
+}
+
+TEST_CASE("the result of an adapted copy follows that of the final model", "[agent][session]") {
+  HoldoutBench fixture(true);
+  fixture.finish();
+  REQUIRE(fixture.sent.size() == 1);
+  CHECK_FALSE(std::get<Holdout>(fixture.sent[0]).adapted);
+  REQUIRE(fixture.portion);
+  CHECK(fixture.portion->adapted);
+  CHECK(std::ranges::equal(*fixture.portion->parameters, fixture.other.at(1).parameters()));
+  fixture.goodbye(GoodbyeReason::Finished, 1);
+  CHECK_FALSE(fixture.exit);
+  // A board that keeps the shared model has no result.
+  const std::uint64_t samples = GENERATE(true, false) ? kHeld : 0;
+  fixture.measured(samples);
+  REQUIRE(fixture.sent.size() == (samples > 0 ? 2 : 1));
+  CHECK(std::get<Goodbye>(fixture.sent.back()).reason == GoodbyeReason::Finished);
+  if (samples == 0) return;
+  const Holdout& told = std::get<Holdout>(fixture.sent[0]);
+  CHECK(told.adapted);
+  CHECK(told.digest == fixture.other.at(1).digest());
+  CHECK(told.sums.samples == kHeld);
+}
+
+TEST_CASE("no adapted copy is evaluated before the end of the run", "[agent][session]") {
+  HoldoutBench fixture(true);
+  fixture.flagged_update(0);
+  fixture.measured(kHeld);
+  CHECK_FALSE(fixture.portion);
+}
+
+TEST_CASE("a slow adaptation does not cost the board's confirmation of the end",
+          "[agent][session]") {
+  HoldoutBench fixture(true);
+  fixture.finish();
+  int waited_s = 0;
+  for (; !fixture.exit && waited_s < 1000; ++waited_s) {
+    fixture.goodbye(GoodbyeReason::Finished, 1);
+    fixture.pass(std::chrono::seconds(1));
+  }
+  // Half of round.deadline_max_s.
+  CHECK(waited_s == Approx(60).margin(2));
+  REQUIRE(fixture.last_sent<Goodbye>() != nullptr);
+  CHECK(fixture.last_sent<Goodbye>()->reason == GoodbyeReason::Finished);
 }
 
 TEST_CASE("an agent reloads its data if the held-out share changes", "[agent][session]") {

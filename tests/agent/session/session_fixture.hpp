@@ -90,6 +90,7 @@ class SessionFixture {
   std::size_t reconnects = 0, loads = 0, subscriptions = 0;
   std::optional<RoundId> training;
   double holdout = 0;                     ///< share that the coordinator tells
+  bool adapt = false;                     ///< training.adapt, as the coordinator tells it
   std::optional<std::uint64_t> held_out;  ///< samples that the board keeps
   std::optional<Measure> portion;         ///< that is being judged
   SharedTensors tensors;                  ///< that the trainer has
@@ -137,6 +138,7 @@ class SessionFixture {
     message.job = job_text;
     message.name = told_name;
     message.holdout = holdout;
+    message.adapt = adapt;
     message.begun = begun;
     if (begun) {
       message.round = RoundId{round};

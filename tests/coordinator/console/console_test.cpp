@@ -144,6 +144,36 @@ TEST_CASE("a report names the file of a better model", "[coordinator][console]")
   CHECK(nlohmann::json::parse(report_json(report))["best_model"] == "m.best.safetensors");
 }
 
+TEST_CASE("a report compares the shared and the adapted model on each board",
+          "[coordinator][console]") {
+  FinalReport report = sample_report();
+  CHECK(report_table(report).find("adapted") == std::string::npos);
+  report.adapted = {{{"attic", 20, {0.5, 1}, {0.9, 0.25}}, {"cellar", 30, {0.7, 1}, {}}},
+                    {"", 50, {0.62, 1}, {0.78, 0.7}},
+                    1};
+  CHECK(report_table(report).ends_with(
+      "\nAccuracy on each board's held-out samples\n"
+      "  board       samples      shared     adapted\n"
+      "  attic            20     50.00 %     90.00 %\n"
+      "  cellar           30     70.00 %           -\n"
+      "  all boards       50     62.00 %     78.00 %\n"
+      "  -: no result, usually because the board keeps the shared model; see its log\n"));
+  const auto boards = [&] { return nlohmann::json::parse(report_json(report))["boards"]; };
+  CHECK(boards()[0]["name"] == "attic");
+  CHECK(boards()[0]["accuracy"] == 0.5);
+  CHECK(boards()[0]["adapted_accuracy"] == 0.9);
+  CHECK(boards()[1]["adapted_accuracy"].is_null());
+
+  report.adapted.boards.insert(report.adapted.boards.begin(), 29, {"shed", 10, {0.9, 1}, {0.8, 1}});
+  const std::string table = report_table(report);
+  CHECK(
+      table.find(
+          "the worst 30 of 31 boards\n  board       samples      shared     adapted\n  cellar ") !=
+      std::string::npos);
+  CHECK(table.find("attic") == std::string::npos);
+  CHECK(boards().size() == 31);
+}
+
 TEST_CASE("a report contains the number of its run", "[coordinator][console]") {
   CHECK(run_of_report(report_json(sample_report())) == "00000000000000aa");
   for (const char* other : {"", "my diary", "[1]", "{}", R"({"run": 7})"})

@@ -1,3 +1,4 @@
+#include "coordinator/round/agents_job.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
@@ -50,6 +51,11 @@ class HoldoutRun : public RoundFixture {
   void remember() { machine_digest_ = machine().replica().digest(); }
   void judge(const std::string& name, std::uint64_t correct) {
     tell(peer_of(name), holdout_of(correct));
+  }
+  void judge_adapted(const std::string& name, std::uint64_t correct) {
+    Holdout result = holdout_of(correct);
+    result.adapted = true;
+    tell(peer_of(name), result);
   }
   const BoardsJudged* judged() const {
     for (const auto& action : actions)
@@ -220,6 +226,65 @@ TEST_CASE("the final model is judged before the agents leave", "[coordinator][ro
   REQUIRE(run.judged() != nullptr);
   CHECK(run.judged()->next_round == RoundId{3});
   CHECK(run.judged()->score.accuracy == Approx(0.8));
+}
+
+TEST_CASE("the results of adapted copies stand beside those of the final model",
+          "[coordinator][round]") {
+  Job job = holdout_job();
+  job.stop.rounds = 3;
+  job.training.adapt = true;
+  HoldoutRun run(job);
+  run.join_three();
+  run.one_round();
+  run.one_round();
+  run.remember();
+  run.judge("ada", 10);
+  run.judge_adapted("ada", 20);  // The run is not over.
+  CHECK_FALSE(run.member("ada").judged->adapted.known());
+  run.one_round();
+  const Goodbye goodbye = *run.last<Goodbye>("*");
+  run.remember();
+  run.judge("ada", 10);
+  run.judge_adapted("ada", 18);
+  run.judge_adapted("ada", 20);  // The first word counts.
+  run.judge("bob", 14);
+  run.judge_adapted("eve", 20);  // There is nothing to compare it with.
+  for (const char* name : {"ada", "bob", "eve"}) run.tell(HoldoutRun::peer_of(name), goodbye);
+  REQUIRE(run.judged() != nullptr);
+  CHECK(run.judged()->score.accuracy == Approx(0.6));
+  const AdaptedResults& results = run.machine().adapted();
+  REQUIRE(results.boards.size() == 2);
+  CHECK(results.boards[0].board == "ada");
+  CHECK(results.boards[0].shared.accuracy == Approx(0.5));
+  CHECK(results.boards[0].adapted.accuracy == Approx(0.9));
+  CHECK_FALSE(results.boards[1].adapted.known());
+  CHECK(results.adapted_boards == 1);
+  CHECK(results.all.samples == 2 * kHeld);
+  CHECK(results.all.shared.accuracy == Approx(0.6));
+  CHECK(results.all.adapted.accuracy == Approx(0.8));
+  CHECK(run.member("ada").judged->adapted.accuracy == Approx(0.9));
+}
+
+TEST_CASE("agents that cannot adapt take part, and are named once", "[coordinator][round]") {
+  Job job = holdout_job();
+  const std::string plain = text_for_agents(job);
+  job.training.adapt = true;
+  CHECK(text_for_agents(job) == plain);
+  HoldoutRun run(job);
+  std::string notes;
+  for (const std::string name : {"ada", "bob", "eve"}) {
+    Hello hello = run.hello_of(name, true);
+    hello.job_version = name == "ada" ? kJobVersion : 3;
+    run.tell(HoldoutRun::peer_of(name), hello);
+    for (const auto& action : run.actions)
+      if (const auto* note = std::get_if<Note>(&action))
+        if (note->text.find("training.adapt") != std::string::npos) notes += note->text;
+  }
+  CHECK(notes ==
+        "agent bob will keep the shared model, because it is too old for training.adapt; upgrade "
+        "it (only the first such agent is logged)");
+  CHECK(run.last_to<Welcome>("eve")->begun);
+  CHECK(run.last_to<Welcome>("eve")->adapt);
 }
 
 TEST_CASE("with test data the boards' judgements are shown, and decide nothing",

@@ -36,6 +36,19 @@ using job_test::check_contradiction;
 using job_test::error_after_smallest;
 using job_test::error_of;
 
+TEST_CASE("reconstructions and external models are not adapted", "[core][job]") {
+  const auto message = [](const std::string& model) {
+    return error_of("name = \"x\"\ntraining.adapt = \"yes\"\n" + model).message;
+  };
+  CHECK(message(
+            R"(model = { input = [2], loss = "reconstruction", layers = [{ type = "dense" }] })") ==
+        "jobs/x.toml:2: training.adapt: is yes, which would give a reconstruction more false "
+        "alarms: leave it out");
+  CHECK(message(R"(model = { type = "external", parameters = 5 })") ==
+        "jobs/x.toml:2: training.adapt: is yes, but agents cannot train a copy of an external "
+        "model: leave it out");
+}
+
 TEST_CASE("a minimal job has all defaults", "[core][job]") {
   const auto job = parse_job(test::smallest_job(), "x.toml");
   REQUIRE(job);

@@ -111,6 +111,8 @@ function drawStrip(strip) {
 }
 function facts(agent, targets) {
     const data = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
+    if (agent.adapted_loss !== null)
+        data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets)]);
     if (agent.holdout_samples > 0)
         data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets)} on ${count(agent.holdout_samples, "held-out sample")}`]);
     if (["idle", "absent"].includes(agent.state))

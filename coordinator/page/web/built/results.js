@@ -20,6 +20,7 @@ function showQuality(run, boards) {
         if (score.accuracy !== null || score.loss !== null)
             facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
     };
+    add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
     add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
     add("Starting model", scoreOf(q, "start_"));
     if (q.worst_board !== "")

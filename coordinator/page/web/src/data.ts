@@ -9,7 +9,8 @@ export function scoreOf<Prefix extends string>(figures: Score<NoInfer<Prefix>>, 
 
 export type Verdict = "" | "better" | "finds_rare_classes" | "hardly_better" | "no_better";
 
-export interface Quality extends Score, Score<"trivial_">, Score<"worst_">, Score<"start_"> {
+export interface Quality extends Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
+  adapted_boards: number;
   evaluated_round: number;
   evaluated_boards: number;
   targets: string[];
@@ -104,7 +105,7 @@ export interface Run {
   evaluations: { round: number[]; accuracy: Column; loss: Column };
 }
 
-export interface Agent extends Score<"holdout_"> {
+export interface Agent extends Score<"holdout_">, Score<"adapted_"> {
   name: string;
   key: string;
   state: string;

@@ -23,6 +23,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   const add = (name: string, score: Score, about = "") => {
     if (score.accuracy !== null || score.loss !== null) facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
   };
+  add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
   add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
   add("Starting model", scoreOf(q, "start_"));
   if (q.worst_board !== "") facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);

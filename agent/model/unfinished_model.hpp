@@ -1,0 +1,30 @@
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "agent/trainer/trainer.hpp"
+#include "core/base/result.hpp"
+#include "core/model/file/trained_model.hpp"
+
+namespace signet {
+
+/// A board writes the last shared model of a run before it adapts that. This key of the file has
+/// the text of the job, so that the next process can complete an interrupted adaptation without a
+/// coordinator.
+inline constexpr const char* kJobToAdaptKey = "job_to_adapt";
+
+/// A file with that key, and all that its adaptation needs.
+struct UnfinishedModel {
+  Job job;
+  TrainedModel shared;
+  std::shared_ptr<const Trainer> trainer;  ///< its data have the model's order
+};
+
+/// Reads the file, and loads the board's data for `job_text`. Fails if one of them cannot be read,
+/// and with Mismatch if they do not fit each other.
+Result<UnfinishedModel> load_unfinished(const std::string& path, const std::string& job_text,
+                                        const std::string& agent_name,
+                                        const TrainerFactory& make_trainer);
+
+}  // namespace signet

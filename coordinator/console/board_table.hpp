@@ -1,0 +1,22 @@
+#pragma once
+
+#include <string>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "coordinator/round/holdout_result.hpp"
+#include "core/predict/quality.hpp"
+
+namespace signet {
+
+/// The heading of a table of figures like `score`, after an empty line: "Accuracy on SAMPLES".
+std::string figures_title(const ModelScore& score, const Quality& quality,
+                          const std::string& samples);
+
+/// The results of the shared and the adapted model on each board; "" without boards. Of a large
+/// fleet, it has the boards with the worst results.
+std::string board_table(const AdaptedResults& results, const Quality& quality);
+/// The same for all boards; docs/json.md lists the keys.
+nlohmann::ordered_json board_list(const AdaptedResults& results);
+
+}  // namespace signet

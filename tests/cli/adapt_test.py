@@ -1,0 +1,199 @@
+"""A model for each board (training.adapt): in a simulation, with real processes, and after a kill."""
+
+import json
+import random
+import re
+import struct
+import subprocess
+import sys
+import time
+from pathlib import Path
+from typing import Any
+
+from workbench import ROOT, Workbench, main
+
+sys.path.insert(0, str(ROOT / "tests/support"))
+from ports import free_ports  # noqa: E402
+
+OFFSETS = {"attic": -3.0, "cellar": 3.0}
+OF_THE_RUN = {"run": "", "local_start": ""}  # the keys that a simulation need not reproduce
+PRIVATE_JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
+
+
+class Adapt(Workbench):
+    def setUp(self) -> None:
+        """Two sensors with different offsets, which their readings do not show."""
+        super().setUp()
+        self.address = f"tcp://127.0.0.1:{free_ports()}"
+        rng = random.Random(1)
+        for board, offset in OFFSETS.items():
+            for folder in ("boards", "later"):
+                rows = [(round(rng.uniform(0, 30), 2), round(rng.uniform(20, 90), 1), rng.choice(["dry", "wet"]))
+                        for _ in range(1000)]
+                self.write_table(f"{folder}/{board}.csv", ["raw", "humidity", "air", "dust"],
+                                 [(raw, "" if i % 17 == 0 else humidity, air, round(raw + offset + (air == "wet"), 2))
+                                  for i, (raw, humidity, air) in enumerate(rows)])
+        self.init("--target", "dust")
+
+    def init(self, *options: str) -> str:
+        job = self.signet("init", "boards/attic.csv", "--agents", "2", *options).stdout
+        self.write("job.toml", re.sub(r"stop\.rounds = \d+", "stop.rounds = 150", job))
+        return job
+
+    def edit_job(self, old: str, new: str) -> None:
+        job = (self.folder / "job.toml").read_text()
+        self.assertIn(old, job)
+        self.write("job.toml", job.replace(old, new, 1))
+
+    def start(self, program: str, log: str, *arguments: str) -> "subprocess.Popen[bytes]":
+        path = Path(sys.argv[1]).resolve().parent / program / f"signet-{program}"
+        with open(self.folder / f"{log}.log", "ab") as file:
+            process = subprocess.Popen([path, "run", *arguments], cwd=self.folder, stdout=file, stderr=file)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def agent(self, board: str) -> "subprocess.Popen[bytes]":
+        return self.start("agent", board, "--name", board, "--data", f"boards/{board}.csv",
+                          "--coordinator", self.address)
+
+    def coordinator(self) -> "subprocess.Popen[bytes]":
+        return self.start("coordinator", "coordinator", "job.toml", "--listen", self.address, "--json", "report.json")
+
+    def train(self) -> Any:
+        processes = [self.coordinator(), *map(self.agent, OFFSETS)]
+        self.assertEqual([process.wait(120) for process in processes], [0, 0, 0],
+                         self.log("coordinator") + self.log("attic"))
+        return json.loads((self.folder / "report.json").read_text())
+
+    def log(self, name: str) -> str:
+        return (self.folder / f"{name}.log").read_text()
+
+    def wait_for(self, name: str, pattern: str) -> None:
+        deadline = time.monotonic() + 60
+        while not re.search(pattern, self.log(name), re.S):
+            self.assertLess(time.monotonic(), deadline, self.log(name))
+            time.sleep(0.001)
+
+    def metadata(self, name: str) -> Any:
+        content = (self.folder / name).read_bytes()
+        return json.loads(content[8:8 + struct.unpack("<Q", content[:8])[0]])["__metadata__"]
+
+    def evaluate(self, model: str, board: str) -> Any:
+        return json.loads(self.signet("evaluate", model, f"later/{board}.csv", "--json").stdout)
+
+    def export(self, *arguments: str) -> dict[str, Any]:
+        return self.simulate("--boards", "boards", "--export", "m.safetensors", *arguments)
+
+    def test_each_board_gets_a_model_that_knows_its_offset(self) -> None:
+        result = self.export()
+        self.assertEqual(result["model_files"], ["m.safetensors", "m.attic.safetensors", "m.cellar.safetensors"])
+        self.assertEqual([board["name"] for board in result["boards"]], list(OFFSETS))
+        for board in result["boards"]:
+            name = board["name"]
+            shared, own = self.evaluate("m.safetensors", name), self.evaluate(f"m.{name}.safetensors", name)
+            self.assertEqual((shared["adapted"], own["adapted"]), (False, True))
+            self.assertLess(own["mean_error"], 0.5)
+            self.assertLess(board["adapted_mean_error"], 0.5)
+            self.assertGreater(min(shared["mean_error"], board["mean_error"]), 2)
+            self.assertEqual(self.metadata(f"m.{name}.safetensors")["adapted_from"], result["digest"])
+        self.assertEqual(result["quality"]["adapted_boards"], 2)
+        self.assertRegex(result["out"], r"board +samples +shared +adapted\n +attic +\d+ +[23]\.\d+ +0\.\d+\n")
+        self.assertIn("adapted to the samples of one board",
+                      self.signet("evaluate", "m.attic.safetensors", "later/attic.csv").stdout)
+        self.assertIn("may reveal them", self.signet("export", "m.attic.safetensors", "--to", "attic.onnx").stderr)
+        self.assertIn(b"adapted_from", (self.folder / "attic.onnx").read_bytes())
+        self.assertRegex(self.export("--compare")["out"], r"pooled Adam +adapted\n +attic( +[\d.]+){5} +0\.\d+\n")
+        self.edit_job("[model]\n", '[model]\nstart = "m.attic.safetensors"\n')
+        self.assertIn("is adapted to the samples of one board",
+                      self.simulate("--boards", "boards", "--rounds", "2")["log"])
+
+    def test_the_key_changes_neither_the_shared_model_nor_other_jobs(self) -> None:
+        adapted = self.simulate("--boards", "boards")
+        self.edit_job('adapt = "yes"', "")
+        plain = self.export()
+        self.assertEqual((plain["digest"], plain["model_files"], plain["boards"]),
+                         (adapted["digest"], ["m.safetensors"], []))
+        self.assertNotIn("adapted", plain["out"])
+        self.assertNotIn("adapt", self.init("--anomalies"))
+
+    def check_real_run(self, job: str) -> Any:
+        simulated, report = self.export(), self.train()
+        self.assertEqual((report["boards"], report["replicas_equal"]), (simulated["boards"], True))
+        for board in OFFSETS:
+            real, exported = self.metadata(f"{board}.{job}.safetensors"), self.metadata(f"m.{board}.safetensors")
+            self.assertEqual({**real, **OF_THE_RUN}, {**exported, **OF_THE_RUN})
+        return report
+
+    def test_a_real_run_gives_the_models_and_results_of_the_simulation(self) -> None:
+        report = self.check_real_run("dust")
+        self.assertRegex(self.log("coordinator"), r"shared +adapted\n +attic")
+        # A kill during the adaptation would have left the shared model.
+        self.assertRegex(self.log("attic"),
+                         r"the model is in .*\n.*is adapted to the 1000 samples.*\n.*the model is in ")
+        status = json.loads(self.signet("status", "--json", code=9).stdout)
+        self.assertEqual(status["quality"]["adapted_mean_error"], report["quality"]["adapted_mean_error"])
+        self.assertLess(status["quality"]["adapted_mean_error"], 0.5)
+        agents = json.loads(self.signet("agents", "--json", code=9).stdout)["agents"]
+        self.assertEqual([agent["adapted_mean_error"] for agent in agents],
+                         [board["adapted_mean_error"] for board in report["boards"]])
+        self.assertIn(", adapted error 0.", self.signet("agents", code=9).stdout)
+
+    def test_so_does_one_with_windows_own_scales_and_local_layers(self) -> None:
+        self.init("--target", "dust", "--window", "3")
+        self.edit_job("[data]\n", '[data]\nnormalise = "board"\n')
+        self.edit_job('{ type = "dense" }', '{ type = "dense", trainable = "local" }')
+        self.check_real_run("dust")
+        self.assertIn("adapted_from", self.metadata("attic.dust.safetensors"))
+
+    def test_so_does_a_forecast(self) -> None:
+        self.init("--forecast", "dust", "--ahead", "2")
+        self.check_real_run("dust-forecast")
+        self.assertIn("adapted_from", self.metadata("attic.dust-forecast.safetensors"))
+
+    def test_a_board_that_lacks_a_class_keeps_the_shared_model_and_says_why(self) -> None:
+        cellar = self.folder / "boards/cellar.csv"
+        cellar.write_text(cellar.read_text().replace("dry", "wet"))
+        self.init("--label", "air")
+        report = self.check_real_run("air")
+        self.assertEqual([board["adapted_accuracy"] is None for board in report["boards"]], [False, True])
+        self.assertEqual(self.metadata("cellar.air.safetensors")["digest"], report["digest"])
+        self.assertNotIn("adapted_from", self.metadata("cellar.air.safetensors"))
+        reason = "keeps the shared model: it has 0 samples of the class 'dry', and needs 10 of every class"
+        self.assertIn(f"this board {reason}", self.log("cellar"))
+        self.assertIn(f"cellar {reason}", self.simulate("--boards", "boards")["log"])
+
+    def test_a_board_that_is_killed_at_the_end_adapts_without_the_coordinator(self) -> None:
+        self.edit_job("units = 64", "units = 1024")
+        self.export()
+        coordinator, attic, _ = self.coordinator(), self.agent("attic"), self.agent("cellar")
+        self.wait_for("attic", "the model is in ")
+        attic.kill()
+        coordinator.kill()
+        attic.wait()
+        self.assertEqual(len(self.predict("attic.dust.safetensors", "later/attic.csv")), 1000)
+        attic = self.agent("attic")
+        self.wait_for("attic", "looks for its coordinator.*looks for its coordinator")
+        attic.terminate()  # it completes its model first
+        self.assertEqual(attic.wait(60), 0)
+        self.assertEqual({**self.metadata("attic.dust.safetensors"), **OF_THE_RUN},
+                         {**self.metadata("m.attic.safetensors"), **OF_THE_RUN})
+
+    def test_the_copy_of_a_private_model_claims_no_epsilon_and_is_not_reported(self) -> None:
+        rng = random.Random(2)
+        for board in OFFSETS:
+            rows = [(round(rng.uniform(15, 30), 1), rng.randrange(400, 1600)) for _ in range(2000)]
+            self.write_table(f"boards/{board}.csv", ["celsius", "co2", "state"],
+                             [(*row, "occupied" if row[1] > 1000 else "empty") for row in rows])
+        self.write("job.toml", 'training.adapt = "yes"\n' + re.sub(r"agents = \d+", "agents = 2", PRIVATE_JOB))
+        self.export()
+        report = self.train()
+        self.assertEqual((report["boards"], report["quality"]["adapted_boards"]), ([], 0))
+        for shared, own in (("m.safetensors", "m.attic.safetensors"), (report["model"], "attic.rooms.safetensors")):
+            self.assertIn("privacy_epsilon", self.metadata(shared))
+            self.assertEqual(self.metadata(own)["adapted_from"], self.metadata(shared)["digest"])
+            self.assertEqual([key for key in self.metadata(own) if key.startswith("privacy")], [])
+
+
+if __name__ == "__main__":
+    main()
