@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/short_number.hpp"
+#include "core/model/network.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -254,6 +255,9 @@ void AgentSession::train_or_vote(Instant now) {
     return;
   }
   vote_ = {};
+  // The last update seems to open another round. Its gradient would change the local layers or not,
+  // depending on when the end of the run arrives.
+  if (round.value >= job_->stop.rounds && has_local_layers(job_->model)) return;
   if (rests(now)) return abstain_for_now(now, round);
   training_ = learner_used_ = true;
   training_since_ = now;
