@@ -86,6 +86,24 @@ double loss_of_guessing(const ModelSpec& model) {
              : 0;
 }
 
+/// Warns of the first two gathered classes that differ only in letter case.
+void compare_spellings(const std::vector<Member*>& members, std::vector<Note>& notes) {
+  std::map<std::string, std::pair<std::string, std::string>> first;  // spelling and agent
+  for (const Member* member : members)
+    for (const std::string& name : member->data.classes) {
+      const auto& [other, agent] =
+          first.try_emplace(lower_case(name), name, member->name).first->second;
+      // A board that has both spellings reports them itself.
+      if (other == name || std::ranges::count(member->data.classes, other) > 0) continue;
+      notes.push_back({NoteLevel::Warning,
+                       "the class " + names_text({other}) + " of agent " + agent + " and " +
+                           names_text({name}) + " of agent " + member->name +
+                           " differ only in letter case, and are two classes; to make them one, "
+                           "list the classes in data.classes, and begin a new run"});
+      return;
+    }
+}
+
 }  // namespace
 
 DataComparison::DataComparison(const Job& job)
@@ -121,6 +139,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
                          "its data are right, set data.normalise = \"board\""});
   }
+  compare_spellings(members, notes);
   return parts;
 }
 
