@@ -137,6 +137,8 @@ class Finder {
     const bool allowed = part != Part::Test && !(named && part == Part::Evaluation);
     if (allowed && (named || add_unnamed(folder, part))) return {};
     found_.files.resize(before);
+    if (!named && format_.has_columns() && !subfolder(folder, {"train/", "training/"}).empty())
+      return add_tree(folder, part);
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
     if (!allowed || !format_.has_columns()) return error;
@@ -190,6 +192,7 @@ class Finder {
     std::string test = train.empty() && part == Part::Train
                            ? subfolder(folder, {"test/"})
                            : subfolder(folder, {"test/", "val/", "valid/", "validation/"});
+    if (test.empty() && !train.empty()) test = subfolder(folder, {"testing/"});
     if (train.empty() && !test.empty() && subfolders_count(test) == 0 &&
         subfolders_count(folder) > 1)
       test.clear();

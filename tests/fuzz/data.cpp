@@ -144,6 +144,14 @@ std::vector<Bytes> csv_seeds() {
                    "00+00:00\nx,unknown,1746093600\n"),
           bytes_of("#a\n,_time,_value,_field,g\n,1700000000,1,y,a\n\n,_field,_time,_value,g,h\n,y,"
                    "1700000180,2,a,b\n"),
+          bytes_of(R"({"tst":"2025-05-01T10:00:00.5Z+0100","topic":"y","payload":"1 kW"})"
+                   "\r"
+                   R"({"tst":1746093700,"topic":"x","payload":"{\"a\":[1,2]}"})"
+                   "\r\n"
+                   R"({"tst":1746093760,"topic":"y","payload":"2 W"})"),
+          bytes_of("Online\na/b {\"Time\":\"2025-05-01T10:00:00\",\"y\":{\"z\":1}}\n"),
+          bytes_of("Entity Id,State,Last Changed,temperature\nc,heat,04/03/2025 10:00,21\ny,"
+                   "\"1\r\n\",Tue Mar 04 2025 10:01:00 GMT+0100 (CET)\n"),
           bytes_of("a\tclass\ty\n1\t0\tinf\n"),
           bytes_of("May;;;\n;x;class;\n1;1.234,5;on;\n2;#N/A;off;\n3;-200;\"on\";\n")};
 }

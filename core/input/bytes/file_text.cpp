@@ -180,7 +180,8 @@ void TextDecoder::append(ByteView piece, std::string& text) {
 
 std::string_view trimmed(std::string_view text) {
   for (std::size_t before = 0; std::exchange(before, text.size()) != text.size();)
-    for (const std::string_view space : {" ", "\t", "\xC2\xA0", "\xE2\x80\x8B", "\xEF\xBB\xBF"}) {
+    for (const std::string_view space :
+         {" ", "\t", "\r", "\n", "\xC2\xA0", "\xE2\x80\x8B", "\xEF\xBB\xBF"}) {
       if (text.starts_with(space)) text.remove_prefix(space.size());
       if (text.ends_with(space)) text.remove_suffix(space.size());
     }

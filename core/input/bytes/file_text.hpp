@@ -23,7 +23,8 @@ class TextDecoder {
   std::string rest_;                     // an incomplete character
 };
 
-/// `text` without spaces at its ends, including invisible ones and byte order marks.
+/// `text` without spaces and line breaks at its ends, including invisible ones and byte order
+/// marks.
 std::string_view trimmed(std::string_view text);
 
 /// An 8-bit encoding of programs without Unicode.

@@ -139,7 +139,7 @@ class LabelStep final : public RowFilter {
   std::optional<std::int32_t> number_of(std::string_view text) {
     const bool is_cell = column_ > 0;
     const std::string name = is_cell ? plain_word(name_of_label(text)) : name_of_label(text);
-    if (missing_.has(text)) return -1;
+    if (missing_.has(text) && std::ranges::count(spec().class_names, name) == 0) return -1;
     if (const auto found = numbers_.find(name); found != numbers_.end()) return found->second;
     const auto number = whole_number(name);
     const bool numbered = classes().empty() && !spec().gathers_classes;

@@ -192,23 +192,24 @@ class ColumnFinder {
     return std::ranges::count(spec_.target_columns, names_[column]) > 0;
   }
 
-  /// A column must have one unit in all files.
+  /// A column must have one unit in all files, except for its prefix.
   Status take_units() {
-    for (const TableColumn& column : columns_.all) {
+    for (TableColumn& column : columns_.all) {
       if (column.unit.value_or("").empty() ||
           (column.role != ColumnRole::Feature && column.role != ColumnRole::Target))
         continue;
       const std::string written = column.unit.value_or("");
       const std::string unit = to_utf8(written, find_code_page({written}, {}));
       const std::string& first = reading_.units.try_emplace(column.name, unit).first->second;
-      if (first != unit)
+      if (!unit_factor(unit, first))
         return error_in(start_.place(), ErrorKind::Mismatch,
                         "column " + quoted_text(column.name) + " has the unit " +
                             quoted_text(unit) + ", but " + quoted_text(first) +
                             " in the files before",
                         "convert them to one unit");
+      if (first != unit) column.unit = first;
       reading_.remark("column " + quoted_text(column.name) + " is read as numbers of " +
-                      quoted_text(unit) + "; units are not converted");
+                      quoted_text(first));
     }
     return {};
   }
@@ -281,6 +282,8 @@ class ColumnFinder {
   Status choose_times() {
     columns_.needs_times = !columns_.times.empty() || is_series() || reading_.selection.any() ||
                            spec_.table.interval_ms > 0;
+    // A sensor may report times, too, but the start of the interval comes first.
+    if (columns_.times.empty() && spec_.table.interval_ms > 0) columns_.times = {0};
     if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times)) return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <cstdint>
 #include <cstdlib>
+#include <utility>
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
@@ -123,6 +124,34 @@ DigitGroups groups_of(std::string_view text) {
   return groups;
 }
 
+std::string without_controls(std::string_view text) {
+  std::string plain;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text.substr(at).starts_with("\x1B[")) {
+      at = std::min(text.find_first_not_of("0123456789;", at + 2), text.size());
+    } else if (!is_control(text[at])) {
+      plain += text[at];
+    } else if (!plain.ends_with(' ')) {
+      plain += ' ';
+    }
+  }
+  return std::string(trimmed(plain));
+}
+
+/// The unit without its prefix, and the power of ten for which that stands.
+std::pair<std::string_view, int> split_prefix(std::string_view unit) {
+  constexpr auto bases = std::to_array<std::string_view>(
+      {"W",   "Wh", "VA", "VAr", "var", "V", "A",  "Ah", "J", "Hz",  "Pa",
+       "bar", "g",  "m",  "s",   "L",   "l", "lx", "B",  "Ω", "Sv/h"});
+  constexpr std::pair<std::string_view, int> prefixes[] = {
+      {"n", -9}, {"u", -6}, {"\xC2\xB5", -6}, {"\xCE\xBC", -6}, {"m", -3},
+      {"c", -2}, {"h", 2},  {"k", 3},         {"M", 6},         {"G", 9}};
+  for (const auto& [prefix, power] : prefixes)
+    if (unit.starts_with(prefix) && std::ranges::count(bases, unit.substr(prefix.size())) > 0)
+      return {unit.substr(prefix.size()), power};
+  return {unit, 0};
+}
+
 }  // namespace
 
 std::optional<double> parse_number(std::string_view text) {
@@ -137,6 +166,7 @@ std::optional<std::int64_t> whole_number(std::string_view text) {
 }
 
 std::string plain_word(const std::string& text) {
+  if (std::ranges::any_of(text, is_control)) return plain_word(without_controls(text));
   const auto number = whole_number(text);
   return number ? std::to_string(*number) : text;
 }
@@ -161,6 +191,20 @@ std::optional<Quantity> split_unit(std::string_view text) {
   return quantity;
 }
 
+std::string_view base_unit(std::string_view unit) {
+  return split_prefix(unit).first;
+}
+
+std::optional<double> unit_factor(std::string_view from, std::string_view to) {
+  if (from == to) return 1;
+  const auto [own, power] = split_prefix(from);
+  const auto [other, other_power] = split_prefix(to);
+  if (own != other) return std::nullopt;
+  double factor = 1;
+  for (int i = 0; i < std::abs(power - other_power); ++i) factor *= 10;
+  return power > other_power ? factor : 1 / factor;
+}
+
 bool is_missing(std::string_view text) {
   constexpr std::array words = {"na",      "nan",     "null",    "none",    "n/a",     "#n/a",
                                 "#na",     "?",       "-",       "--",      "<na>",    "nat",
@@ -182,7 +226,8 @@ MissingCodes::MissingCodes(const std::vector<std::string>& codes) {
 }
 
 bool MissingCodes::has(std::string_view text) const {
-  return std::ranges::count(texts_, text) > 0;
+  return !texts_.empty() &&
+         (std::ranges::count(texts_, text) > 0 || std::ranges::count(texts_, trimmed(text)) > 0);
 }
 
 bool MissingCodes::has(double value) const {

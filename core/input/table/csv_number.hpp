@@ -20,7 +20,8 @@ std::optional<double> parse_number(std::string_view text);
 /// The value of "1", "1.0", "1,0" or "+1"; none for other numbers and texts.
 std::optional<std::int64_t> whole_number(std::string_view text);
 
-/// A label or word with whole numbers in their shortest form.
+/// A label or word with whole numbers in their shortest form, without a terminal's colour codes,
+/// and with a space for other control characters inside it.
 std::string plain_word(const std::string& text);
 
 /// A number and its unit, as views of a cell.
@@ -30,6 +31,13 @@ struct Quantity {
 
 /// Splits a text such as "21.5 °C", "45%" or "3,2 m/s2"; none for other texts.
 std::optional<Quantity> split_unit(std::string_view text);
+
+/// The unit without its SI prefix, if it is a usual one: "W" for "kW". Else `unit` itself.
+std::string_view base_unit(std::string_view unit);
+
+/// What numbers in the unit `from` are multiplied by to give `to`: 1000 for kW and W. None unless
+/// the units are equal, or differ only in their prefixes.
+std::optional<double> unit_factor(std::string_view from, std::string_view to);
 
 /// True for texts that mean a missing value: empty, NA, NaN, null, None, n/a, #N/A, ?, - and others
 /// that pandas, R, databases and spreadsheets write, in any case.

@@ -124,7 +124,8 @@ Result<bool> CsvTable::try_spaces(bool enough) {
 
 Result<bool> CsvTable::split_first_lines() {
   if (is_json_) {
-    JsonLines json(bytes_.name(), {});
+    JsonLines json(bytes_.name(), {}, takes_messages(reading_.spec));
+    separator_ = ',';
     auto enough = split_first_lines(json);
     json_columns_ = json.columns();
     return enough;
@@ -194,8 +195,9 @@ Status CsvTable::read_first_lines() {
     if (!ended_ && !grown && !(idle && text_.find_first_of("\r\n", tried) != std::string::npos))
       continue;
     tried = text_.size();
-    is_json_ = begins_json_line(text_);
-    if (const auto kind = other_kind_of_file(text_); kind && !is_json_)
+    const auto kind = other_kind_of_file(text_);
+    is_json_ = begins_json_line(text_) || (!kind && has_json_lines(text_));
+    if (kind && !is_json_)
       return error_in({bytes_.name()}, ErrorKind::Malformed, "is " + std::string(kind->name),
                       kind->remedy);
     const auto enough = split_first_lines();
@@ -276,6 +278,10 @@ Status CsvTable::take_given_header(TableStart& start) {
 
 Status CsvTable::take_json_header(TableStart& start) {
   if (lines_.empty()) return *first_problem_;
+  if (first_problem_ && first_problem_->place.line < lines_[0].number && !begins_json_line(text_)) {
+    header_line_ = lines_[0].number - 1;
+    reading_.remark("the lines above the first JSON object are ignored");
+  }
   start.header = json_columns_;
   rename_columns(reading_.files, start.header);
   // Keys of the job may come later, as in a log with the lines of several devices.
@@ -307,7 +313,11 @@ Result<TableStart> CsvTable::read_start() {
     if (!taken) return taken.error();
     return start;
   }
+  if (lines_.empty() && first_problem_ && text_.find("{\"") != std::string::npos)
+    return with_remedy(without_remedy(*first_problem_),
+                       "for JSON lines, write nothing but a topic before each object");
   if (lines_.empty() && reading_.several) return start;
+  if (lines_.empty() && first_problem_) return *first_problem_;
   if (lines_.empty())
     return error_in(
         {start.file}, ErrorKind::Malformed, "empty",
@@ -340,7 +350,8 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   if (csv_ || json_) {
     if (auto read = read_piece(); !read) return read.error();
   } else if (is_json_) {
-    json_ = std::make_unique<JsonLines>(bytes_.name(), json_columns_);
+    json_ =
+        std::make_unique<JsonLines>(bytes_.name(), json_columns_, takes_messages(reading_.spec));
   } else {
     csv_ = std::make_unique<CsvReader>(separator_, bytes_.name(), joins_times_);
   }

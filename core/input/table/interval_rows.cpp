@@ -35,16 +35,17 @@ std::string start_text(std::int64_t ms, const SensorReading& reading) {
   return iso_text(time_after(epoch, ms + reading.offset_ms));
 }
 
-/// The longest time without any reading that is filled with rows.
-std::int64_t silence_ms_of(const DataSpec& spec) {
-  constexpr std::int64_t hour_ms = 3'600'000;
-  if (spec.series.gap_s > 0) return std::llround(spec.series.gap_s * 1000);
-  return std::clamp(hour_ms, 3 * spec.table.interval_ms, 3600 * spec.table.interval_ms);
-}
-
 }  // namespace
 
-IntervalRows::IntervalRows(const DataSpec& spec) : spec_(spec), silence_ms_(silence_ms_of(spec)) {}
+std::int64_t usual_silence_ms(std::int64_t interval_ms) {
+  constexpr std::int64_t hour_ms = 3'600'000;
+  return std::clamp(hour_ms, 3 * interval_ms, 3600 * interval_ms);
+}
+
+IntervalRows::IntervalRows(const DataSpec& spec)
+    : spec_(spec),
+      silence_ms_(spec.series.gap_s > 0 ? std::llround(spec.series.gap_s * 1000)
+                                        : usual_silence_ms(spec.table.interval_ms)) {}
 
 std::int64_t IntervalRows::interval_of(const SensorReading& reading) const {
   const std::int64_t length = spec_.table.interval_ms;

@@ -17,6 +17,7 @@ struct SensorColumn {
   bool is_used = false;                  ///< by the job; others have no readings
   bool is_word = false;                  ///< a label or category: its numbers have no mean
   std::optional<std::string> unit = {};  ///< of its first number
+  std::size_t text_bytes = 0;            ///< of the different texts among its readings
 };
 
 /// A reading, or several of one sensor within one interval.
@@ -41,6 +42,9 @@ struct IntervalState {
   std::string series;  ///< see series_of_name()
   std::map<std::string, IntervalEnd> groups = {};
 };
+
+/// The longest time without any reading that is filled with rows, unless data.gap_s is set.
+std::int64_t usual_silence_ms(std::int64_t interval_ms);
 
 /// Combines the readings of one group to rows.
 class IntervalRows {

@@ -1,9 +1,8 @@
 #include "core/input/table/interval_table.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstdlib>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -15,6 +14,7 @@
 #include "core/input/table/csv_table.hpp"
 #include "core/input/table/interval_rows.hpp"
 #include "core/input/table/reading_columns.hpp"
+#include "core/input/table/reading_times.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
@@ -23,6 +23,29 @@ namespace {
 constexpr std::size_t kSensorsMax = 4096;
 /// A pipe does not wait for a sensor beyond this number of the others' values.
 constexpr std::size_t kWaitingMax = 200'000;
+/// Of the sensors that data.features does not list, this number become columns, for messages.
+constexpr std::size_t kOtherSensorsMax = 256;
+/// Limit of the different texts that are kept of a sensor of numbers.
+constexpr std::size_t kSensorTextBytesMax = std::size_t{1} << 16;
+
+/// Finds a name as it is written, or else in any letter case.
+class NameIndex {
+ public:
+  explicit NameIndex(const Cells& names) : exact_(names.begin(), names.end()) {
+    for (const std::string& name : names) similar_.emplace(lower_case(name), name);
+  }
+
+  /// Null if there is no such name.
+  const std::string* find(const std::string& name) const {
+    if (const auto at = exact_.find(name); at != exact_.end()) return &*at;
+    const auto at = similar_.find(lower_case(name));
+    return at != similar_.end() ? &at->second : nullptr;
+  }
+
+ private:
+  std::set<std::string> exact_;
+  std::map<std::string, std::string> similar_;
+};
 
 class IntervalTable final : public Table {
  public:
@@ -45,6 +68,7 @@ class IntervalTable final : public Table {
     do {
       if (auto read = read_more(); !read) return read.error();
     } while (!select() && !ended_);
+    if (auto added = add_absent_sensors(); !added) return added.error();
     return combined_start(start->header_line);
   }
 
@@ -94,24 +118,35 @@ class IntervalTable final : public Table {
   }
 
   Result<Place> place_of(const std::string& written) {
-    Cells names{written};
-    spell_as(named_, names);
-    const std::string& name = names[0];
+    const std::string* named = named_index_.find(written);
+    const std::string& name = named != nullptr ? *named : written;
     if (name.empty() || name.starts_with("Unnamed: ")) return Place();
-    auto at = std::ranges::find(sensors_, name, &SensorColumn::name);
-    if (at == sensors_.end()) {
-      if (is_begun_) return Place();
-      if (sensors_.size() == kSensorsMax) return too_many_sensors();
-      Cells ignored{name};
-      spell_as(spec_.ignored_columns, ignored);
-      const bool is_used = spec_.feature_columns.empty()
-                               ? std::ranges::count(spec_.ignored_columns, ignored[0]) == 0
-                               : std::ranges::count(named_, name) > 0;
-      const bool is_word = name == spec_.label_column ||
-                           std::ranges::count(spec_.table.categories, name, &Category::column) > 0;
-      at = sensors_.insert(at, {name, is_used, is_word});
-    }
-    return at->is_used ? Place(static_cast<std::uint32_t>(at - sensors_.begin())) : Place();
+    if (const auto at = places_.find(name); at != places_.end())
+      return sensors_[at->second].is_used ? Place(at->second) : Place();
+    const bool is_listed = !spec_.feature_columns.empty();
+    const bool is_used = is_listed ? named != nullptr : ignored_index_.find(name) == nullptr;
+    if (is_begun_ || (is_listed && !is_used && ++others_ > kOtherSensorsMax)) return Place();
+    if (!is_listed && sensors_.size() == kSensorsMax) return too_many_sensors();
+    const bool is_word = name == spec_.label_column ||
+                         std::ranges::count(spec_.table.categories, name, &Category::column) > 0;
+    const auto place = static_cast<std::uint32_t>(sensors_.size());
+    places_.emplace(name, place);
+    sensors_.push_back({name, is_used, is_word});
+    return is_used ? Place(place) : Place();
+  }
+
+  /// A sensor that seldom reports may be absent from the first of several files.
+  Status add_absent_sensors() {
+    if (!reading_.several || !columns_.is_long() || spec_.feature_columns.empty()) return {};
+    Cells absent;
+    for (const std::string& name : wanted_)
+      if (named_index_.find(name) != nullptr && !places_.contains(name)) absent.push_back(name);
+    for (const std::string& name : absent)
+      if (auto place = place_of(name); !place) return place.error();
+    if (!absent.empty())
+      reading_.remark("the sensors " + names_text(absent) + " are not in " + bytes_.name() +
+                      ", and are missing values until they appear; check their names");
+    return {};
   }
 
   Error too_many_sensors() const {
@@ -120,13 +155,15 @@ class IntervalTable final : public Table {
                     "export fewer, or correct data.sensor_column");
   }
 
-  Result<Place> sensor_of(const CsvRecord& record) {
-    const std::string written = columns_.sensor_of(record.fields);
+  Result<Place> sensor_of(const std::string& written) {
     if (const auto known = spellings_.find(written); known != spellings_.end())
       return known->second;
     Cells names{written};
     rename_columns(reading_.files, names);
-    auto place = place_of(column_names(names, named_)[0]);
+    // column_names() takes time for each name of the job, so it only gets them to find a code page.
+    if (named_index_.find(names[0]) == nullptr)
+      names = is_utf8(names[0]) ? column_names(names, {}) : column_names(names, named_);
+    auto place = place_of(names[0]);
     if (place && spellings_.size() < 2 * kSensorsMax) spellings_.emplace(written, *place);
     return place;
   }
@@ -180,7 +217,9 @@ class IntervalTable final : public Table {
   Status add(const CsvRecord& record) {
     if (record.problem) return ++records_, leave_out(record, *record.problem);
     const std::size_t width = columns_.names.size();
-    if (record.fields.size() < width ||
+    // The value of a line that was cut off may be incomplete.
+    const bool ends_in_value = record.unfinished && record.fields.size() == columns_.value + 1;
+    if (record.fields.size() < (ends_in_value ? width : columns_.width_min) ||
         (record.fields.size() > width && !record.fields.back().empty()))
       return add_timeless(
           record, make_error(ErrorKind::Malformed,
@@ -217,11 +256,17 @@ class IntervalTable final : public Table {
     for (const auto& [column, sensor] : wide_)
       if (!record.fields[column].empty()) add_cell(column, sensor);
     if (columns_.is_long()) {
-      const auto sensor = sensor_of(record);
+      const std::string written = columns_.sensor_of(record.fields);
+      const auto sensor = sensor_of(written);
       if (!sensor) return sensor.error();
-      if (!*sensor) return {};
-      add_cell(columns_.value, **sensor);
-      compare_tags(record, **sensor, group);
+      if (*sensor) add_cell(columns_.value, **sensor);
+      if (*sensor) compare_tags(record, **sensor, group);
+      for (const std::size_t column : columns_.attributes) {
+        if (column >= record.fields.size() || record.fields[column].empty()) continue;
+        const auto attribute = sensor_of(written + "." + columns_.names[column]);
+        if (!attribute) return attribute.error();
+        if (*attribute) add_cell(column, **attribute);
+      }
     }
     return problem ? leave_out(record, *problem) : Status();
   }
@@ -235,19 +280,29 @@ class IntervalTable final : public Table {
     const bool missing = number ? std::isnan(*number) || missing_.has(*number)
                                 : cell == "unavailable" || cell == "unknown";
     if (!number || missing) {
-      reading.word = &*words_.emplace(missing ? "" : cell).first;
+      reading.word = kept_text(missing ? "" : cell, sensor);
       return {};
     }
     const std::string_view unit = quantity ? quantity->unit : "";
     if (!sensor.unit) sensor.unit = unit;
-    if (quantity && sensor.unit != unit)
+    const auto factor = quantity ? unit_factor(unit, *sensor.unit) : std::optional(1.0);
+    if (!factor)
       return make_error(ErrorKind::Malformed,
                         quoted_text(cell) + " has another unit than the first number of " +
                             quoted_text(sensor.name),
                         "convert its readings to one unit");
-    reading.sum = reading.last = *number;
+    reading.sum = reading.last = *number * *factor;
     reading.numbers = 1;
     return {};
+  }
+
+  const std::string* kept_text(std::string_view text, SensorColumn& sensor) {
+    if (const auto known = words_.find(text); known != words_.end()) return &*known;
+    sensor.text_bytes += std::min(text.size(), kSensorTextBytesMax);
+    const bool matters = sensor.is_word || is_missing(text) || missing_.has(text);
+    if (matters || sensor.text_bytes < kSensorTextBytesMax) return &*words_.emplace(text).first;
+    sensor.text_bytes = kSensorTextBytesMax;
+    return &*words_.emplace("(some text)").first;
   }
 
   void compare_tags(const CsvRecord& record, std::uint32_t sensor, Group& group) {
@@ -274,10 +329,9 @@ class IntervalTable final : public Table {
   bool has_all_sensors(const IntervalRows& rows) const {
     return !spec_.feature_columns.empty() &&
            std::ranges::all_of(wanted_, [&](const std::string& name) {
-             const auto at = std::ranges::find(sensors_, name, &SensorColumn::name);
-             return std::ranges::count(named_, name) == 0 ||
-                    (at != sensors_.end() &&
-                     rows.has(static_cast<std::uint32_t>(at - sensors_.begin())));
+             const auto at = places_.find(name);
+             return named_index_.find(name) == nullptr ||
+                    (at != places_.end() && rows.has(at->second));
            });
   }
 
@@ -305,30 +359,22 @@ class IntervalTable final : public Table {
   ByteStream& bytes_;
   CsvTable lines_;
   Cells named_ = sensors_named(spec_), wanted_ = wanted_columns(reading_), time_names_;
+  NameIndex named_index_{named_}, ignored_index_{spec_.ignored_columns};
   MissingCodes missing_{spec_.missing_codes};
   NumberForms forms_{','};
   ReadingColumns columns_;
   std::vector<SensorColumn> sensors_;
+  std::map<std::string, std::uint32_t> places_;              // in sensors_
   std::vector<std::pair<std::size_t, std::uint32_t>> wide_;  // columns and their sensors
   std::map<std::string, Place> spellings_;
-  std::set<std::string> words_;  // to which readings point
+  std::set<std::string, std::less<>> words_;  // to which readings point
   std::map<std::string, Group> groups_;
   std::shared_ptr<IntervalState> state_;
   Error first_problem_;
   std::string first_remark_;  // its message, with the place that remarks give
-  std::uint64_t records_ = 0, unreadable_ = 0;
+  std::uint64_t records_ = 0, unreadable_ = 0, others_ = 0;
   bool ended_ = false, is_begun_ = false;
 };
-
-/// The smallest usual interval that is not much shorter than `ms`.
-std::int64_t round_interval(std::int64_t ms) {
-  constexpr auto seconds = std::to_array<std::int64_t>(
-      {1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 10'800, 21'600, 43'200, 86'400});
-  if (ms < 500) return ms;
-  const auto fitting = std::ranges::lower_bound(seconds.begin(), seconds.end() - 1, ms * 9 / 10, {},
-                                                [](std::int64_t each) { return each * 1000; });
-  return *fitting * 1000;
-}
 
 }  // namespace
 
@@ -337,35 +383,9 @@ std::unique_ptr<Table> open_interval_table(Reading& reading, ByteStream& bytes) 
 }
 
 Result<std::int64_t> interval_of_long_table(const Source& source, const DataFiles& files) {
-  constexpr std::int64_t minute_ms = 60'000;
-  constexpr std::size_t intervals_max = 1'000'000;
-  auto bytes = ByteStream::open(source.path, files);
-  if (!bytes) return bytes.error();
-  const DataSpec spec;
-  Reading reading{.spec = spec, .files = files, .several = true};
-  CsvTable table(reading, *bytes);
-  const auto start = table.read_start();
-  if (!start) return start.error();
-  const auto columns = find_reading_columns(*start, spec, {});
-  if (!columns || !columns->is_long()) return std::int64_t{0};
-  std::map<std::string, std::int64_t> last_ms;
-  std::vector<std::int64_t> intervals;
-  const auto add = [&](const CsvRecord& record) {
-    if (record.fields.size() < columns->names.size() || intervals.size() == intervals_max)
-      return Status();
-    const auto time = time_in(record.fields, columns->times, DateOrder::Unknown);
-    if (!time) return Status();
-    const std::int64_t ms = time->latest_utc_ms(0);
-    std::int64_t& last = last_ms.try_emplace(columns->sensor_of(record.fields), ms).first->second;
-    if (ms != last) intervals.push_back(std::abs(ms - last));
-    last = ms;
-    return Status();
-  };
-  if (auto read = table.read_records(add, [] { return Status(); }); !read) return read.error();
-  if (intervals.empty()) return minute_ms;
-  const auto median = intervals.begin() + static_cast<std::ptrdiff_t>(intervals.size() / 2);
-  std::ranges::nth_element(intervals, median);
-  return round_interval(*median);
+  const auto times = scan_readings({&source, 1}, DataSpec(), files, ScannedTables::Long);
+  if (!times) return times.error();
+  return times->is_long ? times->usual_ms() : 0;
 }
 
 }  // namespace signet

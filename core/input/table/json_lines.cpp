@@ -6,11 +6,14 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
+#include "core/input/table/csv_number.hpp"
+#include "core/input/table/time_columns.hpp"
 
 namespace signet {
 namespace {
 
-constexpr std::string_view kJsonSpaces = " \t\r\n";
+constexpr std::string_view kJsonSpaces = " \t\r\n", kPayload = "payload";
 
 /// Python writes NaN and Infinity, which JSON does not have. They become null.
 std::string without_python_numbers(std::string_view line) {
@@ -32,12 +35,24 @@ std::string without_python_numbers(std::string_view line) {
   return plain;
 }
 
-}  // namespace
+Error past_json_limit(const std::string& what) {
+  return make_error(ErrorKind::Malformed, what + ", which is the limit",
+                    "write only the values that are needed, as with jq -c");
+}
+
+Error too_many_keys() {
+  return past_json_limit("there are more than " + std::to_string(kJsonColumnsMax) +
+                         " different keys");
+}
+
+/// Returns false if there is no room for the value.
+using StoreJsonValue = std::function<bool(const std::string& key, std::string_view value)>;
 
 /// Receives the events of nlohmann's parser, which stops when one returns false.
-class JsonLines::Flattener {
+class Flattener {
  public:
-  explicit Flattener(JsonLines& lines) : lines_(lines) {}
+  Flattener(std::string_view root, const StoreJsonValue& store)
+      : store_(store), name_(root), is_named_(!root.empty()) {}
 
   std::optional<Error> problem;  ///< none if the syntax is wrong
 
@@ -49,12 +64,12 @@ class JsonLines::Flattener {
   bool string(const std::string& text) { return value(text); }
   static bool binary(const nlohmann::json::binary_t& /*bytes*/) { return false; }
   bool start_object(std::size_t /*size*/) { return open(false); }
-  bool start_array(std::size_t /*size*/) { return !levels_.empty() && open(true); }
+  bool start_array(std::size_t /*size*/) { return is_inside() && open(true); }
   bool end_object() { return close(); }
   bool end_array() { return close(); }
   bool key(const std::string& text) {
     name_.resize(levels_.back().name_size);
-    name_ += (levels_.size() > 1 ? "." : "") + text;
+    name_ += (levels_.size() > 1 || is_named_ ? "." : "") + text;
     return name_.size() <= kJsonNameBytesMax ||
            refuse("a nested key's full name has more than " + std::to_string(kJsonNameBytesMax) +
                   " bytes");
@@ -72,18 +87,18 @@ class JsonLines::Flattener {
   };
 
   bool refuse(const std::string& what) {
-    problem = make_error(ErrorKind::Malformed, what + ", which is the limit",
-                         "write only the values that are needed, as with jq -c");
+    problem = past_json_limit(what);
     return false;
   }
+  bool is_inside() const { return is_named_ || !levels_.empty(); }
   bool name_item() {
     return levels_.empty() || !levels_.back().is_array ||
            key(std::to_string(levels_.back().items++));
   }
   bool value(std::string_view text) {
-    if (levels_.empty() || !name_item()) return false;
-    return lines_.store(name_, text) ||
-           refuse("there are more than " + std::to_string(kJsonColumnsMax) + " different keys");
+    if (!is_inside() || !name_item()) return false;
+    if (!store_(name_, text)) problem = too_many_keys();
+    return !problem;
   }
   bool open(bool is_array) {
     if (levels_.size() == kJsonDepthMax)
@@ -98,10 +113,41 @@ class JsonLines::Flattener {
     return true;
   }
 
-  JsonLines& lines_;
+  const StoreJsonValue& store_;
   std::string name_;
+  bool is_named_;
   std::vector<Level> levels_;
 };
+
+/// Stores the values of `json`, with `root` before their keys. Without a root, it must be an
+/// object.
+std::optional<Error> flatten_json(std::string_view json, std::string_view root,
+                                  const StoreJsonValue& store) {
+  Flattener flattener(root, store);
+  if (nlohmann::json::sax_parse(json, &flattener)) return std::nullopt;
+  return flattener.problem.value_or(make_error(
+      ErrorKind::Malformed, "the line is not one JSON object", "correct it, or remove it"));
+}
+
+/// The topic of a line as mosquitto_sub -v writes it; "" for other lines.
+std::string_view topic_before_object(std::string_view line) {
+  const std::size_t brace = line.find('{');
+  if (brace == std::string_view::npos || brace < 2 || line[brace - 1] != ' ') return "";
+  const std::string_view topic = line.substr(0, brace - 1);
+  const bool plain = topic.find_first_of("\",;#") == std::string_view::npos &&
+                     std::ranges::none_of(topic, is_control) && topic[0] != ' ' &&
+                     !looks_like_time(topic) && !parse_number(topic.substr(0, topic.find(' ')));
+  return plain && begins_json_line(line.substr(brace)) ? topic : "";
+}
+
+bool is_time_of_message(const std::string& key, std::string_view value) {
+  if (const auto number = parse_number(value))
+    return unix_time(*number) && (names_time(key) || key == "tst" || key == "last_seen");
+  const auto time = parse_time(value);
+  return time && time->has_date && time->has_clock;
+}
+
+}  // namespace
 
 bool begins_json_line(std::string_view text) {
   const std::size_t brace = text.find_first_not_of(kJsonSpaces);
@@ -110,8 +156,27 @@ bool begins_json_line(std::string_view text) {
   return quote != std::string_view::npos && text[quote] == '"';
 }
 
-JsonLines::JsonLines(std::string file, const std::vector<std::string>& columns)
-    : file_(std::move(file)), columns_(columns), cells_(columns.size()), learns_(columns.empty()) {
+bool has_json_lines(std::string_view text) {
+  constexpr std::size_t lines_max = 32;
+  std::size_t lines = 0, objects = 0;
+  while (lines < lines_max) {
+    text.remove_prefix(std::min(text.find_first_not_of(kJsonSpaces), text.size()));
+    if (text.empty()) break;
+    const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
+    ++lines;
+    objects += begins_json_line(line) || !topic_before_object(line).empty() ? 1 : 0;
+    text.remove_prefix(line.size());
+  }
+  return objects > 0 && 2 * objects >= lines;
+}
+
+JsonLines::JsonLines(std::string file, const std::vector<std::string>& columns,
+                     bool splits_messages)
+    : file_(std::move(file)),
+      columns_(columns),
+      cells_(columns.size()),
+      learns_(columns.empty()),
+      splits_messages_(splits_messages) {
   for (std::size_t i = 0; i < columns.size(); ++i) places_.emplace(columns[i], i);
 }
 
@@ -136,27 +201,104 @@ bool JsonLines::store(const std::string& column, std::string_view value) {
   return true;
 }
 
-std::optional<Error> JsonLines::split(std::string_view line) {
+bool JsonLines::add(const std::string& key, std::string_view value) {
+  if (!splits_messages_) return store(key, value);
+  if (key == kPayload || key.starts_with("payload.")) {
+    if (message_.values.size() <= kJsonColumnsMax) message_.values.emplace_back(key, value);
+    return true;
+  }
+  if (key == "topic") message_.topic = value;
+  message_.has_time = message_.has_time || is_time_of_message(key, value);
+  return store(key, value);
+}
+
+/// Replaces a string that holds JSON by its values.
+void JsonLines::open_payload() {
+  auto& values = message_.values;
+  if (values.size() != 1 || values[0].first != kPayload ||
+      values[0].second.find_first_of("{[\"") != 0)
+    return;
+  const auto text = std::exchange(values, {});
+  const auto keep = [this](const std::string& key, std::string_view value) {
+    return add(key, value);
+  };
+  if (flatten_json(without_python_numbers(text[0].second), kPayload, keep)) values = text;
+}
+
+std::optional<Error> JsonLines::take_message() {
+  auto& values = message_.values;
+  bool stored = true;
+  if (!message_.topic.empty()) open_payload();
+  for (const auto& [key, value] : values) {
+    if (message_.has_time || message_.topic.empty()) break;
+    const std::string name = key.substr(std::min(key.size(), kPayload.size() + 1));
+    if (name.find('.') != std::string::npos || !is_time_of_message(name, value)) continue;
+    message_.has_time = true;
+    stored = store("time", value);
+  }
+  // A payload may be an empty object.
+  is_message_ = message_.has_time && !message_.topic.empty() && (!values.empty() || has_messages_);
+  if (is_message_) {
+    has_messages_ = true;
+    stored = stored && store(std::string(kPayload), "");
+    // Devices describe themselves to Home Assistant in such topics.
+    if (values.size() > kMessageValuesMax || message_.topic.ends_with("/config")) values.clear();
+  } else {
+    for (const auto& [key, value] : values) stored = stored && store(key, value);
+  }
+  return stored ? std::nullopt : std::optional(too_many_keys());
+}
+
+std::optional<Error> JsonLines::split(std::string_view topic, std::string_view object) {
   const std::size_t known = columns_.size();
   const std::string other_key = other_key_;
-  const auto attempt = [&](std::string_view text) -> std::optional<Error> {
-    for (std::string& cell : cells_) cell.clear();
-    Flattener flattener(*this);
-    if (nlohmann::json::sax_parse(text, &flattener)) return std::nullopt;
-    // A damaged line must not add columns.
-    for (std::size_t i = known; i < columns_.size(); ++i) places_.erase(columns_[i]);
-    columns_.resize(known);
-    cells_.resize(known);
-    other_key_ = other_key;
-    return flattener.problem.value_or(make_error(
-        ErrorKind::Malformed, "the line is not one JSON object", "correct it, or remove it"));
+  for (std::string& cell : cells_) cell.clear();
+  message_ = {};
+  is_message_ = false;
+  const auto keep = [this](const std::string& key, std::string_view value) {
+    return add(key, value);
   };
-  return attempt(line) ? attempt(without_python_numbers(line)) : std::nullopt;
+  auto problem = topic.empty() || add("topic", topic)
+                     ? flatten_json(object, topic.empty() ? "" : kPayload, keep)
+                     : too_many_keys();
+  if (!problem && splits_messages_) problem = take_message();
+  if (!problem) return std::nullopt;
+  // A damaged line must not add columns.
+  for (std::size_t i = known; i < columns_.size(); ++i) places_.erase(columns_[i]);
+  columns_.resize(known);
+  cells_.resize(known);
+  other_key_ = other_key;
+  is_message_ = false;
+  return problem;
+}
+
+std::optional<Error> JsonLines::split(std::string_view line) {
+  const std::string_view topic = has_plain_ ? "" : topic_before_object(line);
+  line.remove_prefix(topic.size());
+  auto problem = split(topic, line) ? split(topic, without_python_numbers(line)) : std::nullopt;
+  has_plain_ = has_plain_ || (!problem && topic.empty());
+  return problem;
+}
+
+bool JsonLines::next_reading(CsvRecord& record) {
+  if (!is_message_ || message_.next == message_.values.size()) return false;
+  const auto& [key, value] = message_.values[message_.next++];
+  store("topic", message_.topic + key.substr(kPayload.size()));
+  store(std::string(kPayload), value);
+  record = {.line = line_, .fields = {cells_.begin(), cells_.end()}, .problem = {}};
+  return true;
 }
 
 Result<bool> JsonLines::next(CsvRecord& record) {
-  while (at_ < text_.size()) {
-    searched_ = std::min(text_.find('\n', searched_), text_.size());
+  const auto is_break = [](char c) { return c == '\n' || c == '\r'; };
+  while (!next_reading(record)) {
+    if (at_ == text_.size()) return false;
+    if (std::exchange(after_return_, false) && text_[at_] == '\n') {
+      searched_ = ++at_;
+      continue;
+    }
+    const std::string_view rest = std::string_view(text_).substr(searched_);
+    searched_ += static_cast<std::size_t>(std::ranges::find_if(rest, is_break) - rest.begin());
     const std::string_view line = std::string_view(text_).substr(at_, searched_ - at_);
     if (line.size() > kRecordBytesMax)
       return error_in({file_, line_ + 1}, ErrorKind::Malformed,
@@ -164,14 +306,16 @@ Result<bool> JsonLines::next(CsvRecord& record) {
                       "write one JSON object per line");
     record.unfinished = searched_ == text_.size();
     if (record.unfinished && !finished_) return false;
+    after_return_ = !record.unfinished && text_[searched_] == '\r';
     at_ = searched_ += record.unfinished ? 0 : 1;
     record.line = ++line_;
     if (line.find_first_not_of(kJsonSpaces) == std::string_view::npos) continue;
     record.problem = split(line);
+    if (is_message_) continue;
     record.fields.assign(cells_.begin(), record.problem ? cells_.begin() : cells_.end());
     return true;
   }
-  return false;
+  return true;
 }
 
 }  // namespace signet

@@ -13,19 +13,30 @@ namespace {
 
 using UsualNames = std::initializer_list<std::string_view>;
 
-/// The place of the first of `usual` that is among the names, in any letter case.
+/// The place of the first of `usual` that is among the names, in any letter case, and also with
+/// spaces for underscores.
 std::optional<std::size_t> place_of_any(const Cells& names, UsualNames usual) {
+  Cells plain;
+  for (const std::string& name : names)
+    std::ranges::replace(plain.emplace_back(lower_case(name)), ' ', '_');
   for (const std::string_view wanted : usual)
-    for (std::size_t i = 0; i < names.size(); ++i)
-      if (lower_case(names[i]) == wanted) return i;
+    if (const auto at = std::ranges::find(plain, wanted); at != plain.end())
+      return static_cast<std::size_t>(at - plain.begin());
   return std::nullopt;
 }
 
+bool names_messages(const Cells& names) {
+  return place_of_any(names, {"topic"}) && place_of_any(names, {"payload"});
+}
+
 std::optional<std::size_t> usual_value_column(const Cells& names) {
+  if (names_messages(names)) return place_of_any(names, {"payload"});
   return place_of_any(names, {"_value", "value", "state", "reading"});
 }
 
 std::vector<std::size_t> usual_sensor_columns(const Cells& names) {
+  if (const auto topic = place_of_any(names, {"topic"}); topic && names_messages(names))
+    return {*topic};
   std::vector<std::size_t> parts;
   if (const auto device = place_of_any(names, {"entity_id", "_measurement"}))
     parts.push_back(*device);
@@ -38,7 +49,7 @@ std::vector<std::size_t> usual_sensor_columns(const Cells& names) {
 
 std::vector<std::size_t> times_by_contents(const Cells& names, const TableStart& start,
                                            DateOrder dates) {
-  if (const auto usual = place_of_any(names, {"_time", "last_changed", "last_updated"}))
+  if (const auto usual = place_of_any(names, {"_time", "last_changed", "last_updated", "tst"}))
     return {*usual};
   std::vector<TimeCandidate> candidates;
   for (std::size_t i = 0; i < names.size(); ++i) {
@@ -56,6 +67,23 @@ void find_tags(ReadingColumns& columns) {
     if (i != columns.value && std::ranges::count(columns.times, i) == 0 &&
         !place_of_any({columns.names[i]}, {"", "result", "table", "_start", "_stop"}))
       columns.tags.push_back(i);
+}
+
+void find_attributes(ReadingColumns& columns) {
+  if (!place_of_any(columns.names, {"last_changed"})) return;
+  for (const std::string_view name :
+       {"current_temperature", "hvac_action", "target_temp_high", "target_temp_low", "temperature",
+        "action", "current_humidity", "humidity", "mode", "operation_mode"})
+    if (const auto place = place_of_any(columns.names, {name}); place && place != columns.value)
+      columns.attributes.push_back(*place);
+}
+
+std::size_t width_needed(const ReadingColumns& columns) {
+  if (!columns.is_long()) return columns.names.size();
+  std::size_t last = std::max(columns.value, columns.group.value_or(0));
+  for (const auto* places : {&columns.times, &columns.sensor, &columns.tags})
+    for (const std::size_t place : *places) last = std::max(last, place);
+  return last + 1;
 }
 
 }  // namespace
@@ -85,13 +113,22 @@ Cells sensors_named(const DataSpec& spec) {
   return named;
 }
 
+bool takes_messages(const DataSpec& spec) {
+  const auto is_raw = [](const std::string& name) {
+    const std::string lower = lower_case(name);
+    return lower == "topic" || lower == "payload" || lower.starts_with("payload.");
+  };
+  return spec.table.interval_ms > 0 && std::ranges::none_of(reading_columns_wanted(spec), is_raw) &&
+         std::ranges::none_of(sensors_named(spec), is_raw);
+}
+
 bool names_long_table(const Cells& names, const DataSpec& spec) {
   const auto value = usual_value_column(names);
   const std::vector<std::size_t> sensor = usual_sensor_columns(names);
   if (!value || sensor.empty() || names[sensor[0]] == spec.series.group_column) return false;
   for (const std::string& name : sensors_named(spec))
     if (std::ranges::count(names, name) > 0) return false;
-  if (place_of_any(names, {"entity_id", "_field"})) return true;
+  if (place_of_any(names, {"entity_id", "_field"}) || names_messages(names)) return true;
   const Cells wanted = reading_columns_wanted(spec);
   for (std::size_t i = 0; i < names.size(); ++i)
     if (i != *value && i != sensor[0] && std::ranges::count(wanted, names[i]) == 0 &&
@@ -136,7 +173,9 @@ Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataS
     if (!value) lack("no column has the values", "name it in data.value_column");
     columns.value = value.value_or(0);
     find_tags(columns);
+    find_attributes(columns);
   }
+  columns.width_min = width_needed(columns);
   if (!found) return found.error();
   return columns;
 }

@@ -19,6 +19,9 @@ struct ReadingColumns {
   std::vector<std::size_t> sensor = {};  ///< the parts of a sensor's name; empty if it is not long
   std::size_t value = 0;
   std::vector<std::size_t> tags = {};  ///< InfluxDB: other columns that tell series apart
+  /// Home Assistant: attributes of a thermostat, which are sensors named ENTITY.ATTRIBUTE.
+  std::vector<std::size_t> attributes = {};
+  std::size_t width_min = 0;  ///< a line of a long table may end after the columns that it needs
 
   bool is_long() const { return !sensor.empty(); }
   /// The parts with points between them. InfluxDB's default field "value" is left out.
@@ -31,8 +34,12 @@ Cells reading_columns_wanted(const DataSpec& spec);
 /// The names that the job has for sensors: label, targets, features and categories.
 Cells sensors_named(const DataSpec& spec);
 
-/// True if these names are those of a long table of Home Assistant, of InfluxDB, or of just times,
-/// sensors and values.
+/// True if the values in the payloads of MQTT messages are sensors for this job: it has
+/// data.interval, and does not name the columns "topic", "payload" or "payload.KEY".
+bool takes_messages(const DataSpec& spec);
+
+/// True if these names are those of a long table of Home Assistant, of InfluxDB, of MQTT messages,
+/// or of just times, sensors and values.
 bool names_long_table(const Cells& names, const DataSpec& spec);
 
 /// `times` are the names of the columns of times; if it is empty, they are found by start.below.

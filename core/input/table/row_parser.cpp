@@ -130,7 +130,12 @@ bool RowParser::parse_quantity(std::string_view text, std::size_t line, TableCol
                                float& value) {
   const auto quantity = split_unit(text);
   if (quantity && !column.unit) column.unit = quantity->unit;
-  return quantity && column.unit == quantity->unit && parse_value(quantity->number, line, value);
+  const auto factor = quantity ? unit_factor(quantity->unit, *column.unit) : std::nullopt;
+  if (!factor || !parse_value(quantity->number, line, value)) return false;
+  const double converted = double{value} * *factor;
+  if (std::abs(converted) > double{std::numeric_limits<float>::max()}) return false;
+  value = static_cast<float>(converted);
+  return true;
 }
 
 bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {

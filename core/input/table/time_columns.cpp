@@ -19,17 +19,23 @@ std::optional<WrittenTime> read_field_time(std::string_view text, DateOrder date
   return number ? unix_time(*number) : std::nullopt;
 }
 
-/// The unit that more than half of the values have; "" if there is none.
+/// The most frequent form of the unit that more than half of the values have, with any prefix; ""
+/// if there is none.
 std::string usual_unit(const std::vector<std::string_view>& cells) {
-  std::map<std::string_view, std::size_t> counts;
-  std::size_t values = 0;
+  std::map<std::string_view, std::size_t> counts, with_any_prefix;
+  std::size_t values = 0, most = 0;
   for (const std::string_view cell : cells) {
     values += is_missing(cell) ? 0 : 1;
     if (const auto quantity = split_unit(cell)) ++counts[quantity->unit];
   }
-  for (const auto& [unit, count] : counts)
-    if (2 * count > values) return std::string(unit);
-  return "";
+  for (const auto& [unit, count] : counts) with_any_prefix[base_unit(unit)] += count;
+  std::string usual;
+  for (const auto& [unit, count] : counts) {
+    if (2 * with_any_prefix[base_unit(unit)] <= values || count <= most) continue;
+    usual = unit;
+    most = count;
+  }
+  return usual;
 }
 
 /// The best candidate with these parts; null if there is none.

@@ -29,6 +29,11 @@ TimeTokenList::TimeTokenList(std::string_view text) {
   using time_tokens_detail::Kind;
   using time_tokens_detail::kind_of;
   while (!text.empty() && valid_) {
+    // JavaScript writes a narrow space before AM and PM.
+    if (text.starts_with("\xE2\x80\xAF")) {
+      text.remove_prefix(3);
+      continue;
+    }
     const Kind kind = kind_of(text[0]);
     std::size_t size = 1;
     while (kind != Kind::Other && size < text.size() && kind_of(text[size]) == kind) ++size;

@@ -159,9 +159,11 @@ bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
   rest = tokens.subspan(next);
   if (!read_offset(rest, time)) return false;
   if (rest.empty() || !rest[0].is_word()) return true;
+  // JavaScript writes local times with GMT+0100, and mosquitto_sub 2.0 with Z+0100.
+  const bool offset_may_follow = !time.has_offset && is_utc(rest[0]);
   time.has_offset = time.has_offset || is_utc(rest[0]);
   rest = rest.subspan(1);  // ignores the name of a time zone
-  return true;
+  return !offset_may_follow || read_offset(rest, time);
 }
 
 /// 20240531T120000Z
@@ -219,6 +221,9 @@ std::string hours_and_minutes(std::int32_t ms) {
 
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
   constexpr std::size_t length_max = 48;
+  // JavaScript appends the name of the time zone, in the user's language.
+  if (text.ends_with(')') && text.find("GMT") < text.find(" ("))
+    text = text.substr(0, text.find(" ("));
   if (text.size() < 4 || text.size() > length_max) return std::nullopt;
   const TimeTokenList tokens(text);
   WrittenTime time;

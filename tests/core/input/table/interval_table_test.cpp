@@ -178,7 +178,7 @@ TEST_CASE("errors of long tables name the remedy", "[input][interval]") {
               {"t:2", "not a date and time"});
   check_fails(try_read(each_minute(), "time,a\n05/06/2024,1\n"), ErrorKind::Malformed,
               {"data.dates"});
-  check_fails(try_read(each_minute(), "time,a\n@00:00,1 W\n@00:01,1 kW\n"), ErrorKind::Malformed,
+  check_fails(try_read(each_minute(), "time,a\n@00:00,1 W\n@00:01,1 V\n"), ErrorKind::Malformed,
               {"t:3", "another unit"});
   DataSpec named = each_minute();
   named.table.sensor_columns = {"who"};

@@ -122,13 +122,13 @@ TEST_CASE("cells may have the unit of their column", "[input]") {
   const std::string text = "t;rh;a\n21,5 °C;40%;1,5e1 m/s2\n-3°C;41;NA\n4 °C;42 %;2 m/s2\n";
   CHECK(same_values(values(table(), text), {21.5, 40, 15, -3, 41, NAN, 4, 42, 2}));
   CHECK(same_values(piped(table({"p", "q"}), "p,q\n1 W,\n2 W,3 V\n"), {1, NAN, 2, 3}));
-  check_fails(try_read(table(), "p\n900 W\n950 W\n1.2 kW\n"), ErrorKind::Malformed,
-              {"t:4", "'1.2 kW'", "the same unit"});
+  check_fails(try_read(table(), "p\n900 W\n950 W\n1.2 kV\n"), ErrorKind::Malformed,
+              {"t:4", "'1.2 kV'", "the same unit"});
   check_fails(try_read(table(), "p\n900\n950\n12m\n"), ErrorKind::Malformed,
               {"t:4", "the same unit"});
   check_fails(load_dataset(table(), "d", Part::Train,
-                           text_files({{"d/a.csv", "p\n9 W\n"}, {"d/b.csv", "p\n9 kW\n"}})),
-              ErrorKind::Mismatch, {"d/b.csv", "'kW', but 'W'"});
+                           text_files({{"d/a.csv", "p\n9 W\n"}, {"d/b.csv", "p\n9 kWh\n"}})),
+              ErrorKind::Mismatch, {"d/b.csv", "'kWh', but 'W'"});
 }
 
 TEST_CASE("a column with units is left out if the model has no input for it", "[input]") {

@@ -1,0 +1,168 @@
+#include "core/input/table/reading_times.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <numeric>
+#include <optional>
+#include <utility>
+
+#include "core/data/names.hpp"
+#include "core/input/table/csv_table.hpp"
+#include "core/input/table/interval_rows.hpp"
+#include "core/input/table/reading_columns.hpp"
+#include "core/input/table/time_columns.hpp"
+
+namespace signet {
+namespace reading_times_detail {
+
+constexpr std::size_t kTimesMax = 1'000'000, kSeriesMax = 65'536;
+
+/// The index of the smallest round interval that is not much shorter than `ms`.
+std::size_t round_index(std::int64_t ms) {
+  const auto& all = kRoundIntervalsMs;
+  return static_cast<std::size_t>(std::lower_bound(all.begin(), all.end() - 1, ms * 9 / 10) -
+                                  all.begin());
+}
+
+class Scanner {
+ public:
+  Scanner(DataSpec spec, const DataFiles& files, ScannedTables wanted)
+      : spec_(std::move(spec)), files_(files), wanted_(wanted) {
+    spec_.table.interval_ms = 1;  // Messages are split only for a job with an interval.
+    // A group must not change the kind of the table.
+    group_ = lower_case(std::exchange(spec_.series.group_column, ""));
+  }
+
+  Result<ReadingTimes> scan(std::span<const Source> sources) {
+    for (const Source& source : sources)
+      if (auto added = is_other_kind_ ? Status() : add_file(source); !added) return added.error();
+    thin_out();
+    return std::move(found_);
+  }
+
+  bool has_ambiguous_dates = false;
+  std::uint64_t against_order = 0;  ///< the number of dates that contradict the given order
+
+ private:
+  Status add_file(const Source& source) {
+    auto bytes = ByteStream::open(source.path, files_);
+    if (!bytes) return bytes.error();
+    Reading reading{.spec = spec_, .files = files_, .several = true};
+    CsvTable table(reading, *bytes, reading_columns_wanted(spec_));
+    const auto start = table.read_start();
+    if (!start || start->header.empty()) return start ? Status() : start.error();
+    const auto columns = find_reading_columns(*start, spec_, spec_.series.time_columns);
+    if (!columns || (wanted_ == ScannedTables::Long && !columns->is_long())) {
+      is_other_kind_ = found_.times_ms.empty() && !start->below.empty();
+      return {};
+    }
+    found_.is_long = found_.is_long || columns->is_long();
+    const auto group = static_cast<std::size_t>(
+        std::ranges::find(columns->names, group_, lower_case) - columns->names.begin());
+    const auto add = [&](const CsvRecord& record) {
+      if (record.fields.size() >= columns->width_min)
+        add_line(*columns, record.fields,
+                 !group_.empty() && group < record.fields.size() ? record.fields[group] : "");
+      return Status();
+    };
+    return table.read_records(add, [] { return Status(); });
+  }
+
+  void add_line(const ReadingColumns& columns, const std::vector<std::string_view>& fields,
+                std::string_view group) {
+    const auto time = time_in(fields, columns.times, spec_.series.dates);
+    if (!time || !time->has_date) return;
+    has_ambiguous_dates = has_ambiguous_dates || time->is_ambiguous();
+    against_order += time->against_order ? 1 : 0;
+    const std::int64_t ms = time->latest_utc_ms(0);
+    if (found_.times_ms.empty() || found_.times_ms.back() != ms) found_.times_ms.push_back(ms);
+    if (found_.times_ms.size() == 2 * kTimesMax) thin_out();
+    if (columns.is_long()) add_step(columns.sensor_of(fields), group, ms);
+    for (std::size_t i = 0; !columns.is_long() && i < columns.names.size(); ++i)
+      if (!fields[i].empty() && std::ranges::count(columns.times, i) == 0)
+        add_step(columns.names[i], group, ms);
+  }
+
+  void add_step(const std::string& sensor, std::string_view group, std::int64_t ms) {
+    std::pair series(sensor, std::string(group));
+    if (last_ms_.size() == kSeriesMax && !last_ms_.contains(series)) return;
+    std::int64_t& last = last_ms_.try_emplace(std::move(series), ms).first->second;
+    auto& steps = found_.steps[sensor];
+    if (ms != last) ++steps[round_index(std::abs(ms - last))];
+    last = ms;
+  }
+
+  void thin_out() {
+    std::vector<std::int64_t>& times = found_.times_ms;
+    std::ranges::sort(times);
+    for (const std::int64_t resolution : kRoundIntervalsMs) {
+      if (resolution < found_.resolution_ms) continue;
+      found_.resolution_ms = resolution;
+      const auto rest = std::ranges::unique(times, {}, [&](auto ms) { return ms / resolution; });
+      times.erase(rest.begin(), rest.end());
+      if (times.size() <= kTimesMax) return;
+    }
+  }
+
+  DataSpec spec_;
+  const DataFiles& files_;
+  ScannedTables wanted_;
+  std::string group_;
+  std::map<std::pair<std::string, std::string>, std::int64_t> last_ms_;  // by sensor and group
+  ReadingTimes found_;
+  bool is_other_kind_ = false;
+};
+
+}  // namespace reading_times_detail
+
+std::int64_t ReadingTimes::usual_ms(const std::string& sensor) const {
+  constexpr std::int64_t minute_ms = 60'000;
+  std::array<std::uint64_t, kRoundIntervalsMs.size()> counts{};
+  for (const auto& [name, own] : steps)
+    for (std::size_t i = 0; i < own.size() && (sensor.empty() || name == sensor); ++i)
+      counts[i] += own[i];
+  std::partial_sum(counts.begin(), counts.end(), counts.begin());
+  if (counts.back() == 0) return sensor.empty() ? minute_ms : usual_ms();
+  return kRoundIntervalsMs[static_cast<std::size_t>(
+      std::ranges::upper_bound(counts, counts.back() / 2) - counts.begin())];
+}
+
+IntervalFill ReadingTimes::fill(std::int64_t interval_ms) const {
+  IntervalFill all;
+  std::optional<std::int64_t> last;
+  for (const std::int64_t ms : times_ms) {
+    const std::int64_t row = ms / interval_ms, passed = row - last.value_or(row - 1);
+    last = row;
+    if (passed == 0) continue;
+    ++all.fresh;
+    const bool is_filled = passed * interval_ms <= usual_silence_ms(interval_ms);
+    all.rows += is_filled ? static_cast<std::uint64_t>(passed) : 1;
+  }
+  return all;
+}
+
+Result<ReadingTimes> scan_readings(std::span<const Source> sources, DataSpec spec,
+                                   const DataFiles& files, ScannedTables wanted) {
+  using reading_times_detail::Scanner;
+  Scanner plain(spec, files, wanted);
+  auto best = plain.scan(sources);
+  if (best) best->dates = spec.series.dates;
+  if (!best || !plain.has_ambiguous_dates) return best;
+  // The order that fewer dates contradict wins, and then the one that gives the shorter log.
+  std::optional<std::pair<std::uint64_t, std::int64_t>> least;
+  for (const DateOrder order : {DateOrder::DayFirst, DateOrder::MonthFirst}) {
+    spec.series.dates = order;
+    Scanner ordered(spec, files, wanted);
+    auto times = ordered.scan(sources);
+    if (!times) return times;
+    times->dates = order;
+    const auto& all = times->times_ms;
+    const std::pair rank(ordered.against_order, all.empty() ? 0 : all.back() - all.front());
+    if (!least || rank < *least) best = std::move(times);
+    best->dates_are_guessed = least && least->first == rank.first;
+    least = rank;
+  }
+  return best;
+}
+
+}  // namespace signet
