@@ -1,5 +1,6 @@
 #include "agent/follow/prediction_sensors.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <nlohmann/json.hpp>
@@ -15,12 +16,23 @@ std::string topic_level(const std::string& text) {
   return is_name(text) ? text : topic_part(text);
 }
 
+/// "GROUP_-" of the topic "…/GROUP_-KEY/config", or "". topic_part() never writes "_-" as an
+/// escape.
+std::string group_in_topic(const std::string& topic) {
+  const std::string path = topic.substr(0, topic.rfind('/'));
+  const std::string object = path.substr(path.rfind('/') + 1);
+  for (auto at = object.find('_'); at != std::string::npos; at = object.find('_', at + 2))
+    if (object[at + 1] == '-') return object.substr(0, at + 2);
+  return "";
+}
+
 }  // namespace
 
 PredictionSensors::PredictionSensors(std::string board, std::string job)
     : board_(std::move(board)),
       job_(std::move(job)),
-      prefix_("signet/" + topic_level(board_) + "/" + topic_level(job_)) {}
+      prefix_("signet/" + topic_level(board_) + "/" + topic_level(job_)),
+      device_("signet_predict_" + topic_part(board_) + "_-" + topic_part(job_)) {}
 
 void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat& format) {
   std::vector<Sensor> sensors;
@@ -40,9 +52,11 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
       if (format.threshold) sensors.push_back({"anomaly", Kind::Problem});
       break;
   }
-  changed_ = changed_ || sensors != sensors_;
+  const bool has_groups = !card.data.series.group_column.empty();
+  changed_ = changed_ || sensors != sensors_ || has_groups != has_groups_;
+  if (std::exchange(has_groups_, has_groups) != has_groups) groups_.clear();
   sensors_ = std::move(sensors);
-  if (card.data.series.group_column.empty()) groups_.insert("");
+  if (!has_groups) groups_.insert("");
 }
 
 std::string PredictionSensors::topic_of(const std::string& group) const {
@@ -56,20 +70,25 @@ MqttMessage PredictionSensors::prediction(const std::string& group, std::string 
   return {topic_of(name), std::move(json), groups_.contains(name)};
 }
 
+std::string PredictionSensors::configuration_topic(const Sensor& sensor,
+                                                   const std::string& object) const {
+  const std::string component = sensor.kind == Kind::Problem ? "binary_sensor" : "sensor";
+  return "homeassistant/" + component + "/" + device_ + "/" + object + "/config";
+}
+
 // See home-assistant.io/integrations/mqtt, MQTT discovery.
 MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::string& group) const {
   using Json = nlohmann::ordered_json;
-  const std::string device = "signet_predict_" + topic_part(board_) + "_-" + topic_part(job_);
   const std::string object =
       (group.empty() ? "" : topic_part(group) + "_-") + topic_part(sensor.key);
   Json config = {{"name", group.empty() ? sensor.key : group + " " + sensor.key},
-                 {"unique_id", device + "_-" + object},
+                 {"unique_id", device_ + "_-" + object},
                  {"state_topic", topic_of(group)},
                  {"value_template", "{{ value_json[" + json_text(sensor.key) + "] }}"},
                  {"json_attributes_topic", topic_of(group)},
                  {"availability_topic", availability_topic()},
                  {"device",
-                  {{"identifiers", Json::array({device})},
+                  {{"identifiers", Json::array({device_})},
                    {"name", "Signet " + job_ + " on " + board_},
                    {"manufacturer", "Signet"},
                    {"model", "predictions"},
@@ -78,14 +97,28 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
   if (sensor.kind == Kind::Number) config["state_class"] = "measurement";
   if (sensor.kind == Kind::Problem)
     config.update({{"device_class", "problem"}, {"payload_on", "1"}, {"payload_off", "0"}});
-  const std::string component = sensor.kind == Kind::Problem ? "binary_sensor" : "sensor";
-  return {"homeassistant/" + component + "/" + device + "/" + object + "/config",
+  return {configuration_topic(sensor, object),
           config.dump(-1, ' ', false, Json::error_handler_t::replace)};
+}
+
+/// A group that has had no prediction since the start keeps its sensors, and with them the settings
+/// that users have made in Home Assistant.
+bool PredictionSensors::is_of_model(const std::string& topic) const {
+  const std::string group = group_in_topic(topic);
+  if (group.empty() ? !groups_.contains("") : !has_groups_) return false;
+  return std::ranges::any_of(sensors_, [&](const Sensor& sensor) {
+    return topic == configuration_topic(sensor, group + topic_part(sensor.key));
+  });
+}
+
+void PredictionSensors::note_retained(const std::string& topic) {
+  retained_.insert(topic);
+  changed_ = changed_ || !is_of_model(topic);
 }
 
 std::vector<MqttMessage> PredictionSensors::configurations(bool all) {
   std::vector<MqttMessage> messages;
-  if (!std::exchange(changed_, false) && !all) return messages;
+  if (sensors_.empty() || (!std::exchange(changed_, false) && !all)) return messages;
   std::set<std::string> before = std::exchange(announced_, {});
   for (const std::string& group : groups_)
     for (const Sensor& sensor : sensors_) {
@@ -93,7 +126,12 @@ std::vector<MqttMessage> PredictionSensors::configurations(bool all) {
       announced_.insert(message.topic);
       if (before.erase(message.topic) == 0 || all) messages.push_back(std::move(message));
     }
-  for (const std::string& topic : before) messages.push_back({topic, ""});  // removes the sensor
+  retained_.merge(before);
+  std::erase_if(retained_, [&](const std::string& topic) {
+    if (is_of_model(topic)) return false;
+    messages.push_back({topic, ""});
+    return true;
+  });
   return messages;
 }
 

@@ -23,11 +23,16 @@ class PredictionSensors {
   /// The topic of predictions that have no group.
   std::string topic() const { return prefix_ + "/prediction"; }
   std::string availability_topic() const { return prefix_ + "/availability"; }
+  /// Matches the topics of the configurations of this device, for all models.
+  std::string configurations_filter() const { return "homeassistant/+/" + device_ + "/+/config"; }
 
   void set_model(const ModelCard& card, const PredictionFormat& format);
   /// The message of a prediction, which is a JSON object.
   MqttMessage prediction(const std::string& group, std::string json);
-  /// The configurations of sensors that have changed since the last call, or `all`.
+  /// Takes the topic of a configuration that the broker has, perhaps from an earlier process.
+  void note_retained(const std::string& topic);
+  /// The configurations of sensors that have changed since the last call, or `all`, and empty
+  /// messages that remove the sensors which the model does not have.
   std::vector<MqttMessage> configurations(bool all);
 
  private:
@@ -40,13 +45,16 @@ class PredictionSensors {
   };
 
   std::string topic_of(const std::string& group) const;
+  std::string configuration_topic(const Sensor& sensor, const std::string& object) const;
   MqttMessage configuration(const Sensor& sensor, const std::string& group) const;
+  bool is_of_model(const std::string& topic) const;
 
-  std::string board_, job_, prefix_;
+  std::string board_, job_, prefix_, device_;
   std::vector<Sensor> sensors_;
   std::set<std::string> groups_;
   std::set<std::string> announced_;  // topics of configurations
-  bool changed_ = false;
+  std::set<std::string> retained_;   // the same, also of earlier processes
+  bool has_groups_ = false, changed_ = false;
 };
 
 }  // namespace signet

@@ -9,8 +9,12 @@ namespace signet {
 
 Publisher::Publisher(const BrokerAddress& broker, PredictionSensors sensors)
     : sensors_(std::move(sensors)),
-      link_({broker, sensors_.availability_topic(), [this](bool all) { return take_messages(all); },
-             "predictions (topic " + sensors_.topic() + ")"}) {}
+      link_({broker,
+             sensors_.availability_topic(),
+             [this](bool all) { return take_messages(all); },
+             "reporting predictions (topic " + sensors_.topic() + ") to Home Assistant",
+             {sensors_.configurations_filter()},
+             [this](const MqttMessage& message) { receive(message); }}) {}
 
 void Publisher::set_model(const ModelCard& card, const PredictionFormat& format) {
   const std::lock_guard lock(mutex_);
@@ -24,6 +28,13 @@ void Publisher::publish(const std::string& group, std::string json) {
     stalled_ = !taken_.wait_for(lock, std::chrono::seconds(2),
                                 [this] { return !backlog_.is_half_full(); });
   backlog_.add(sensors_.prediction(group, std::move(json)));
+  link_.wake();
+}
+
+void Publisher::receive(const MqttMessage& message) {
+  if (!message.retained) return;
+  const std::lock_guard lock(mutex_);
+  sensors_.note_retained(message.topic);
   link_.wake();
 }
 

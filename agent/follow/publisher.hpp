@@ -19,9 +19,13 @@ class Publisher {
   void set_model(const ModelCard& card, const PredictionFormat& format);
   /// In a burst it waits for the broker, but only once for one that takes no messages.
   void publish(const std::string& group, std::string json);
+  /// Makes the sensors available or unavailable, also after a reconnection; at first they are
+  /// available. Call it after publish(), so that no outdated value is shown in between.
+  void set_available(bool available) { link_.set_available(available); }
 
  private:
   std::vector<MqttMessage> take_messages(bool all);
+  void receive(const MqttMessage& message);
 
   std::mutex mutex_;
   std::condition_variable taken_;

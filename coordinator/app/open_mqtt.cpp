@@ -52,8 +52,12 @@ std::unique_ptr<MqttLink> open_mqtt(const CoordinatorOptions& options,
     return snapshot == nullptr ? std::vector<MqttMessage>()
                                : assistant->new_messages(steady_now(), unix_time(), *snapshot);
   };
-  return std::make_unique<MqttLink>(
-      MqttLink::Setup{*broker, assistant->availability_topic(), messages});
+  MqttLink::Setup setup{*broker, assistant->availability_topic(), messages};
+  setup.filters = {assistant->configurations_filter()};
+  setup.receive = [assistant](const MqttMessage& message) {
+    if (message.retained) assistant->note_retained(message.topic);
+  };
+  return std::make_unique<MqttLink>(std::move(setup));
 }
 
 }  // namespace signet

@@ -146,9 +146,12 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                        {"sw_version", kVersion}};
   std::vector<Entity> entities{kState, kRound, kLoss, kBoards, kLastVote};
   if (setup_.is_evaluated) entities.push_back(setup_.has_accuracy ? kAccuracy : kTestLoss);
-  for (const Entity& entity : entities)
+  for (const Entity& entity : entities) {
     send_config(now, discovery_topic(entity, id),
                 discovery(entity, device, state_topic, availability_topic(), false));
+    retained_.erase(discovery_topic(entity, id));
+  }
+  for (const std::string& topic : std::exchange(retained_, {})) send_config(now, topic, "");
   const std::string& voted = last_vote("", snapshot.rounds_since_start);
   send_state(now,
              {state_topic, text_of({{"state", s.state},

@@ -37,6 +37,12 @@ class HomeAssistant {
 
   /// Topic for "online" or "offline".
   std::string availability_topic() const { return topic_of("availability"); }
+  /// Matches the topics of the configurations of the run's entities.
+  std::string configurations_filter() const {
+    return "homeassistant/sensor/signet_" + setup_.id + "/+/config";
+  }
+  /// Takes such a topic that the broker has. It is removed if it belongs to an earlier job.
+  void note_retained(const std::string& topic) { retained_.insert(topic); }
 
   /// The new messages. `clock`: seconds since 1970.
   std::vector<MqttMessage> new_messages(Instant now, std::int64_t clock,
@@ -68,6 +74,7 @@ class HomeAssistant {
   Setup setup_;
   std::map<std::string, SentPayload> sent_;   // by topic
   std::set<std::string> announced_;           // names of boards
+  std::set<std::string> retained_;            // topics that add_run() has not checked yet
   std::string last_board_;                    // name of the board; the next call continues after it
   std::map<std::string, Activity> activity_;  // by board; "": the run
   std::string minute_;                        // the current time

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 #include <mosquitto.h>
 #include <poll.h>
@@ -16,21 +17,26 @@ namespace {
 
 constexpr int kKeepAlive = 30;  // seconds
 constexpr int kTurnMost = 200;  // ms
+constexpr int kSubscriptionRefused = 0x80;
 
 }  // namespace
 
-MqttClient::MqttClient(const BrokerAddress& broker, const MqttMessage& will) : broker_(broker) {
+MqttClient::MqttClient(const BrokerAddress& broker, const std::string& id,
+                       const std::optional<MqttMessage>& will)
+    : broker_(broker) {
   static const int ready = mosquitto_lib_init();
   SIGNET_CHECK(ready == MOSQ_ERR_SUCCESS, "libmosquitto starts");
-  handle_ = mosquitto_new(nullptr, true, this);  // generates a client id
+  handle_ = mosquitto_new(id.empty() ? nullptr : id.c_str(), true, this);
   SIGNET_CHECK(handle_ != nullptr, "there is memory for a client");
   if (!broker.user.empty())
     mosquitto_username_pw_set(handle_, broker.user.c_str(),
                               broker.password.empty() ? nullptr : broker.password.c_str());
   mosquitto_int_option(handle_, MOSQ_OPT_TCP_NODELAY, 1);
   if (broker.encrypted) mosquitto_int_option(handle_, MOSQ_OPT_TLS_USE_OS_CERTS, 1);
-  mosquitto_will_set(handle_, will.topic.c_str(), static_cast<int>(will.payload.size()),
-                     will.payload.data(), 1, true);
+  if (will)
+    mosquitto_will_set(handle_, will->topic.c_str(), static_cast<int>(will->payload.size()),
+                       will->payload.data(), 1, true);
+  set_subscription_callbacks();
   mosquitto_connect_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int code) {
     auto& client = *static_cast<MqttClient*>(self);
     client.refused_ = code;
@@ -45,6 +51,23 @@ MqttClient::MqttClient(const BrokerAddress& broker, const MqttMessage& will) : b
         if (level == MOSQ_LOG_ERR &&
             std::string_view(text).find("host name verification failed") != std::string_view::npos)
           static_cast<MqttClient*>(self)->wrong_host_ = true;
+      });
+}
+
+void MqttClient::set_subscription_callbacks() {
+  mosquitto_subscribe_callback_set(
+      handle_, [](mosquitto* /*handle*/, void* self, int request, int count, const int* granted) {
+        auto& client = *static_cast<MqttClient*>(self);
+        const auto filter = client.filters_.extract(request);
+        if (filter && count > 0 && granted[0] >= kSubscriptionRefused)
+          client.refused_filters_.push_back(filter.mapped());
+      });
+  mosquitto_message_callback_set(
+      handle_, [](mosquitto* /*handle*/, void* self, const mosquitto_message* message) {
+        const std::string_view payload(static_cast<const char*>(message->payload),
+                                       static_cast<std::size_t>(message->payloadlen));
+        static_cast<MqttClient*>(self)->received_.push_back(
+            {message->topic, std::string(payload), message->retain});
       });
 }
 
@@ -103,8 +126,27 @@ void MqttClient::publish(const MqttMessage& message) {
                     message.retained);
 }
 
+void MqttClient::subscribe(const std::string& filter) {
+  int request = 0;
+  if (mosquitto_subscribe(handle_, &request, filter.c_str(), 0) == MOSQ_ERR_SUCCESS)
+    filters_[request] = filter;  // Otherwise the connection has failed, which process() reports.
+}
+
+std::vector<MqttMessage> MqttClient::take_received() {
+  return std::exchange(received_, {});
+}
+
+std::vector<std::string> MqttClient::take_refused_filters() {
+  return std::exchange(refused_filters_, {});
+}
+
 void MqttClient::disconnect() {
   mosquitto_disconnect(handle_);
+}
+
+bool is_topic_filter(const std::string& text) {
+  return !text.empty() && mosquitto_sub_topic_check(text.c_str()) == MOSQ_ERR_SUCCESS &&
+         mosquitto_validate_utf8(text.c_str(), static_cast<int>(text.size())) == MOSQ_ERR_SUCCESS;
 }
 
 }  // namespace signet

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <map>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "core/mqtt/broker_address.hpp"
 #include "core/mqtt/mqtt_message.hpp"
@@ -13,8 +16,10 @@ namespace signet {
 /// object, because libmosquitto 2.0.11 cannot set up TLS twice.
 class MqttClient {
  public:
-  /// `will`: published by the broker if the connection breaks.
-  MqttClient(const BrokerAddress& broker, const MqttMessage& will);
+  /// The broker closes an earlier connection with the same `id`; "" gives a random one. It
+  /// publishes `will` if the connection breaks.
+  MqttClient(const BrokerAddress& broker, const std::string& id,
+             const std::optional<MqttMessage>& will);
   ~MqttClient();
   MqttClient(const MqttClient&) = delete;
   MqttClient& operator=(const MqttClient&) = delete;
@@ -33,17 +38,30 @@ class MqttClient {
   /// Error of the last connect() or process() that returned false.
   std::string error_text() const;
   void publish(const MqttMessage& message);
+  void subscribe(const std::string& filter);
+  /// The messages that have arrived since the last call. Those that the broker had stored before
+  /// the subscription are `retained`.
+  std::vector<MqttMessage> take_received();
+  /// The filters that the broker has refused since the last call.
+  std::vector<std::string> take_refused_filters();
   void disconnect();
 
  private:
   /// Records the result of a call of libmosquitto. Returns true for a success.
   bool note(int outcome);
+  void set_subscription_callbacks();
 
   BrokerAddress broker_;
   mosquitto* handle_ = nullptr;
   bool connected_ = false, wrong_host_ = false;
   int errno_ = 0;
-  int outcome_ = 0, refused_ = 0;  // of libmosquitto; of the broker
+  int outcome_ = 0, refused_ = 0;       // of libmosquitto; of the broker
+  std::map<int, std::string> filters_;  // by the id of their request
+  std::vector<std::string> refused_filters_;
+  std::vector<MqttMessage> received_;
 };
+
+/// True if `text` is a topic, possibly with the wildcards + and #.
+bool is_topic_filter(const std::string& text);
 
 }  // namespace signet

@@ -4,11 +4,16 @@
 #include <atomic>
 #include <condition_variable>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
+#include "core/base/text.hpp"
 #include "core/mqtt/mqtt_client.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/threads/waker.hpp"
 
@@ -19,19 +24,36 @@ namespace {
 constexpr Duration kMessagesEvery = std::chrono::seconds(5), kCloseMax = std::chrono::seconds(3);
 constexpr Duration kRetryFirst = std::chrono::seconds(1), kRetryMost = std::chrono::minutes(1);
 constexpr Duration kHandshakePause = std::chrono::milliseconds(20);
+// For brokers that do not let the link read its availability.
+constexpr Duration kAvailabilityEvery = std::chrono::minutes(1);
+constexpr unsigned kShortConnectionsMax = 3;
+
+const char* availability_text(bool online) {
+  return online ? "online" : "offline";
+}
+
+/// The same after a reboot, so that the broker replaces the dead connection instead of sending its
+/// will later. Boards that share a name do not replace each other; containers have no machine id.
+/// Each broker must accept 23 letters and digits.
+std::string client_id(const std::string& availability_topic) {
+  const auto machine = read_file("/etc/machine-id");
+  return "signet" +
+         to_hex(mix(hash_text(availability_topic), hash_text(machine ? to_text(*machine) : "")));
+}
 
 }  // namespace
 
 struct MqttLink::Shared {
   explicit Shared(Setup given) : setup(std::move(given)) {}
 
-  Setup setup;  // messages: under messages_mutex
+  Setup setup;  // messages and receive: under messages_mutex
   std::mutex messages_mutex, mutex;
   std::condition_variable changed;
   bool closing = false, stay_online = false, closed = false;  // under the mutex
   Waker waker;
-  std::atomic<bool> requested = false;
+  std::atomic<bool> requested = false, available = true;
 
+  bool has_availability() const { return !setup.availability_topic.empty(); }
   bool is_closing() {
     const std::lock_guard lock(mutex);
     return closing;
@@ -50,28 +72,69 @@ struct MqttLink::Shared {
   void run();
   void run_connection();
   void on_connected(MqttClient& client);
+  void on_failure(const std::string& why, bool was_connected);
+  void announce(MqttClient& client, bool online);
+  void receive(MqttClient& client);
+  void send(MqttClient& client, bool all);
   void send_last_messages(MqttClient& client);
   void log_failure(const std::string& why, bool was_connected);
 
   std::string logged;  // last error in the log
   Duration retry_wait = kRetryFirst;
+  Instant connected_at{}, announcement_due{};
+  bool announced = false;          // the availability that was sent last
+  unsigned short_connections = 0;  // in succession
 };
 
 void MqttLink::Shared::on_connected(MqttClient& client) {
-  log_info("reporting {} to Home Assistant through {}", setup.subject, setup.broker.text());
-  logged = "";
-  retry_wait = kRetryFirst;
-  client.publish({setup.availability_topic, "online"});
+  connected_at = steady_now();
+  if (short_connections < kShortConnectionsMax) {
+    log_info("{} through {}", setup.activity, setup.broker.text());
+    logged = "";
+  }
+  announce(client, available);
+  if (has_availability()) client.subscribe(setup.availability_topic);
+  for (const std::string& filter : setup.filters) client.subscribe(filter);
 }
 
-/// Connects, and sends messages until the connection fails or close() is called.
+void MqttLink::Shared::announce(MqttClient& client, bool online) {
+  announced = online;
+  announcement_due = steady_now() + kAvailabilityEvery;
+  if (has_availability()) client.publish({setup.availability_topic, availability_text(online)});
+}
+
+void MqttLink::Shared::receive(MqttClient& client) {
+  for (const std::string& filter : client.take_refused_filters())
+    log_warning("{}: the broker refuses the subscription to {}; allow this user to read it",
+                setup.broker.text(), quoted_text(filter));
+  for (const MqttMessage& message : client.take_received()) {
+    const std::lock_guard lock(messages_mutex);
+    if (message.topic != setup.availability_topic) {
+      if (setup.receive) setup.receive(message);
+    } else if (message.payload != availability_text(announced)) {
+      announcement_due = {};  // The will of an earlier connection has come late.
+    }
+  }
+}
+
+void MqttLink::Shared::send(MqttClient& client, bool all) {
+  requested = false;
+  const bool online = available;
+  for (const MqttMessage& message : messages(all)) client.publish(message);
+  if (online != announced || steady_now() >= announcement_due) announce(client, online);
+}
+
+/// Connects, and exchanges messages until the connection fails or close() is called.
 void MqttLink::Shared::run_connection() {
-  MqttClient client(setup.broker, {setup.availability_topic, "offline"});
+  const MqttMessage will{setup.availability_topic, availability_text(false)};
+  MqttClient client(setup.broker, has_availability() ? client_id(will.topic) : "",
+                    has_availability() ? std::optional(will) : std::nullopt);
   bool was_connected = false, works = client.connect();
   Instant next{};
   while (works && !is_closing()) {
     works = client.connected() ? client.process_until(waker.descriptor()) : client.process();
     waker.drain();
+    receive(client);
     if (!client.connected()) {
       // process() returns at once, without an error, if the peer has reset a TLS handshake.
       pause(kHandshakePause);
@@ -81,12 +144,26 @@ void MqttLink::Shared::run_connection() {
     if (all) on_connected(client);
     // Waits until a slow broker has received the previous messages.
     if (!all && ((steady_now() < next && !requested) || client.is_sending())) continue;
-    requested = false;
-    for (const MqttMessage& message : messages(all)) client.publish(message);
+    send(client, all);
     next = steady_now() + kMessagesEvery;
   }
-  if (!works) return log_failure(client.error_text(), was_connected);
-  send_last_messages(client);
+  works ? send_last_messages(client) : on_failure(client.error_text(), was_connected);
+}
+
+/// Two links with one client id replace each other's connections. They then do so less and less
+/// often, and say it once.
+void MqttLink::Shared::on_failure(const std::string& why, bool was_connected) {
+  const bool was_short = was_connected && steady_now() - connected_at < 2 * kRetryMost;
+  short_connections = was_short ? short_connections + 1 : 0;
+  if (short_connections < kShortConnectionsMax) {
+    if (was_connected) retry_wait = kRetryFirst;
+    return log_failure(why, was_connected);
+  }
+  log_failure("the broker closes each connection after a short time" +
+                  (has_availability() ? ", as it does if a second program uses the topic " +
+                                            setup.availability_topic
+                                      : ""),
+              true);
 }
 
 void MqttLink::Shared::log_failure(const std::string& why, bool was_connected) {
@@ -100,7 +177,7 @@ void MqttLink::Shared::log_failure(const std::string& why, bool was_connected) {
 void MqttLink::Shared::send_last_messages(MqttClient& client) {
   if (!client.connected()) return;
   for (const MqttMessage& message : messages(true)) client.publish(message);
-  if (!stay_online) client.publish({setup.availability_topic, "offline"});
+  if (!stay_online) announce(client, false);
   const Instant end = steady_now() + kCloseMax / 2;
   while (client.is_sending() && steady_now() < end && client.process()) continue;
   client.disconnect();
@@ -127,6 +204,10 @@ void MqttLink::wake() {
   shared_->waker.wake();
 }
 
+void MqttLink::set_available(bool available) {
+  if (shared_->available.exchange(available) != available) wake();
+}
+
 void MqttLink::close(bool stay_online) {
   {
     std::unique_lock lock(shared_->mutex);
@@ -137,6 +218,7 @@ void MqttLink::close(bool stay_online) {
   }
   const std::lock_guard lock(shared_->messages_mutex);
   shared_->setup.messages = nullptr;
+  shared_->setup.receive = nullptr;
 }
 
 }  // namespace signet

@@ -10,18 +10,23 @@
 
 namespace signet {
 
-/// Sends messages to an MQTT broker from a thread of its own, so that its user never waits for the
-/// broker. Reconnects after failures.
+/// Exchanges messages with an MQTT broker on a thread of its own, so that its user never waits for
+/// the broker. Reconnects after failures.
 class MqttLink {
  public:
   struct Setup {
     BrokerAddress broker;
-    std::string availability_topic;  ///< for "online", and "offline" as the last will
+    /// For "online", and "offline" as the last will; "": none. A new link with this topic replaces
+    /// the connection of an earlier one on this machine.
+    std::string availability_topic;
     /// Returns the messages to send; `all`: also those that were sent before. Called on the thread
     /// of the link, every five seconds and after wake(), but only while the broker takes messages,
     /// and not after close().
     std::function<std::vector<MqttMessage>(bool all)> messages;
-    std::string subject = "this run";  ///< for the log
+    std::string activity = "reporting this run to Home Assistant";  ///< for the log
+    std::vector<std::string> filters = {};  ///< subscribed to in each connection
+    /// Takes a message of a subscription. Called on the thread of the link, and not after close().
+    std::function<void(const MqttMessage& message)> receive = {};
   };
   explicit MqttLink(Setup setup);
   ~MqttLink() { close(false); }
@@ -30,6 +35,9 @@ class MqttLink {
 
   /// Requests the messages at once.
   void wake();
+  /// Sets the availability for this and later connections. It is sent after the messages that are
+  /// waiting.
+  void set_available(bool available);
 
   /// Sends the last messages and disconnects, within three seconds. `stay_online`: leaves the
   /// availability at "online", so that the result of a run remains visible. Only the first call has

@@ -57,6 +57,45 @@ TEST_CASE("a new model changes only its own sensors, and names stay text", "[age
         MqttMessage{"homeassistant/sensor/signet_predict_attic_-room/p__high/config", ""});
 }
 
+/// The messages by which `next` removes sensors of `earlier`, which another process has announced.
+std::vector<std::string> removed(PredictionSensors& earlier, PredictionSensors& next) {
+  next.configurations(true);
+  for (const MqttMessage& message : earlier.configurations(true)) next.note_retained(message.topic);
+  std::vector<std::string> objects;
+  for (const MqttMessage& message : next.configurations(false)) {
+    CHECK(message == MqttMessage{message.topic, ""});
+    objects.push_back(message.topic.substr(message.topic.find("room/") + 5));
+  }
+  CHECK(next.configurations(false).empty());
+  return objects;
+}
+
+TEST_CASE("the sensors of an earlier process are removed unless the model has them",
+          "[agent][follow]") {
+  using Objects = std::vector<std::string>;
+  const auto sensors = [](const std::string& target, const std::string& group) {
+    ModelCard card = test::regression_model().card;
+    card.model.outputs = 1;
+    card.data.target_columns = {target};
+    card.data.series.group_column = group.empty() ? "" : "place";
+    PredictionSensors made("attic", "room");
+    made.set_model(card, {});
+    made.prediction(group, "{}");
+    return made;
+  };
+  const auto check = [](PredictionSensors earlier, PredictionSensors next, const Objects& gone) {
+    CHECK(removed(earlier, next) == gone);
+  };
+  check(sensors("y", ""), sensors("y", ""), {});
+  check(sensors("y", ""), sensors("z", ""), {"y/config"});
+  check(sensors("y", "hall"), sensors("y", "cellar"), {});
+  check(sensors("y", "a_-b_"), sensors("y", "cellar"), {});
+  check(sensors("y", "hall"), sensors("z", "hall"), {"hall_-y/config"});
+  check(sensors("y", "hall"), sensors("y", ""), {"hall_-y/config"});
+  check(sensors("y", ""), sensors("y", "hall"), {"y/config"});
+  check(sensors("a_-y", ""), sensors("y", "hall"), {"a__-y/config"});
+}
+
 TEST_CASE("each group has its own topic and sensors, up to a limit", "[agent][follow]") {
   ModelCard card = test::regression_model().card;
   card.data.series.group_column = "room";

@@ -140,6 +140,18 @@ TEST_CASE("the old name of a renamed board is removed, also after a lost connect
   CHECK(home.new_messages(scene.fixture.now, kClock, snapshot).empty());
 }
 
+TEST_CASE("the entity of an earlier job is removed", "[coordinator][mqtt]") {
+  test::PageScene scene;
+  HomeAssistant home = assistant();
+  home.new_messages(scene.fixture.now, kClock, *scene.snapshot());
+  const std::string device = "homeassistant/sensor/signet_5ca1ab1e/";
+  CHECK(home.configurations_filter() == device + "+/config");
+  for (const char* key : {"round", "test_accuracy", "test_loss"})
+    home.note_retained(device + key + "/config");
+  CHECK(home.new_messages(scene.fixture.now, kClock, *scene.snapshot()) ==
+        std::vector<MqttMessage>{{device + "test_loss/config", ""}});
+}
+
 TEST_CASE("only states that expire are not retained", "[coordinator][mqtt]") {
   test::PageScene scene;
   for (const MqttMessage& m :
