@@ -16,6 +16,7 @@
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
+#include "agent/join/enrolled_name.hpp"
 #include "agent/join/join.hpp"
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
@@ -27,6 +28,7 @@
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/local_socket.hpp"
+#include "core/platform/process/environment.hpp"
 #include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
@@ -128,6 +130,18 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
   };
 }
 
+/// Adds to `make` that the name which the coordinator gives to a board with a key is saved.
+TrainerFactory saving_name(TrainerFactory make, const AgentConfig& config, std::string public_key) {
+  if (public_key.empty()) return make;
+  return [make = std::move(make), file = EnrolledName(config.key_file, service_state_folder()),
+          key = std::move(public_key)](const Job& job, const std::string& name) {
+    if (auto saved = file.save(name, key); !saved)
+      log_warning("predictions will not be published under the name {}: {}", name,
+                  saved.error().message);
+    return make(job, name);
+  };
+}
+
 /// None if the configuration has no keys, or disables encryption.
 Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& config) {
   using Encryption = std::optional<AgentTransport::Encryption>;
@@ -162,6 +176,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   if (!config.key_file.empty()) no_core_dumps.emplace();
   auto keys = keys_of(config);
   if (!keys) return fail(ExitCode::Configuration, keys.error());
+  const std::string public_key = *keys ? (*keys)->keys.public_key : "";
   auto privacy = BoardPrivacy::open(config.privacy);
   if (!privacy) return fail(ExitCode::Configuration, privacy.error());
   auto transport =
@@ -170,9 +185,10 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   const auto data =
       std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
                                   parse_memory(config.data_memory).value_or(0), config.renamed);
-  AgentDaemon daemon(
-      config, **transport, waker, signals,
-      trainer_factory(config, options.trainer_command, data, *std::move(privacy), waker));
+  AgentDaemon daemon(config, **transport, waker, signals,
+                     saving_name(trainer_factory(config, options.trainer_command, data,
+                                                 *std::move(privacy), waker),
+                                 config, public_key));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
   daemon.prepare_by({keep_backbone, [data](const Job& job) { return data->measure(job.data); }});

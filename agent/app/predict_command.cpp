@@ -7,6 +7,7 @@
 
 #include "agent/config/config_paths.hpp"
 #include "agent/follow/follow.hpp"
+#include "agent/join/enrolled_name.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/pipe.hpp"
@@ -15,6 +16,8 @@
 
 namespace signet {
 namespace {
+
+constexpr const char* kServiceState = "/var/lib/signet-agent";
 
 PredictIo machine_io() {
   return {machine_files(), write_to_reader,
@@ -40,15 +43,30 @@ Result<std::optional<BrokerAddress>> broker_of(const FollowOptions& options) {
   return Error{ErrorKind::Malformed, "SIGNET_MQTT: " + std::string(kBrokerAddressRule)};
 }
 
+/// The name in MQTT topics.
+std::string board_of(const FollowOptions& options, const AgentConfig& config) {
+  if (options.name || !config.name.empty()) return options.name.value_or(config.name);
+  std::string host = name_from_host(host_name());
+  if (config.key_file.empty()) return host;
+  const bool of_service = options.config_file == JoinOptions{}.config_file;
+  const std::string state = of_service ? kServiceState : folder_of(options.predict.model);
+  if (auto name = EnrolledName(config.key_file, state).read()) return *std::move(name);
+  log_warning(
+      "the topics have the host name {}, because the agent saves its enrolled name only in its "
+      "next run; restart this service after that run, or give --name",
+      host);
+  return host;
+}
+
 Result<FollowSetup> setup_of(const FollowOptions& options) {
   const auto config = config_of(options);
   if (!config) return config.error();
   const auto broker = broker_of(options);
   if (!broker) return broker.error();
   if (auto set = set_log_level(config->log_level); !set) return set.error();
-  FollowSetup setup{options.predict, machine_io(), *broker, options.name.value_or(config->name)};
+  FollowSetup setup{options.predict, machine_io(), *broker, ""};
   setup.io.files.renamed = config->renamed;
-  if (setup.board.empty()) setup.board = name_from_host(host_name());
+  if (setup.broker && !options.once) setup.board = board_of(options, *config);
   if (!options.once) setup.options.data = options.path.value_or(config->data_path);
   if (setup.options.data.empty())
     return Error{ErrorKind::Missing,

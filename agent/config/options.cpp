@@ -146,8 +146,9 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
                   "mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
       ->type_name("URL");
   predict
-      .add_option("--name", options.name,
-                  "Name of this board in MQTT topics; default: the host name")
+      .add_option(
+          "--name", options.name,
+          "Name of this board in MQTT topics; default: its name with --config, else the host name")
       ->type_name("NAME");
 }
 

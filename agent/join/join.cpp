@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "agent/join/enrol.hpp"
+#include "agent/join/enrolled_name.hpp"
 #include "agent/join/joined_config.hpp"
 #include "agent/join/token_file.hpp"
 #include "core/base/error.hpp"
@@ -129,6 +130,8 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
     return join_failed(
         answer->verdict == EnrolVerdict::TryLater ? refused_for_now(options) : ExitCode::Refused,
         {ErrorKind::Denied, "the coordinator answers: " + answer->text});
+  if (auto saved = EnrolledName(key_file, "").save(answer->name, keys->public_key); !saved)
+    return join_failed(ExitCode::Configuration, saved.error());
   const std::string here = std::filesystem::current_path().string();
   if (options.data_path) {
     warn_if_missing(*options.data_path, options.config_file);

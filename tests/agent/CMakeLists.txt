@@ -17,7 +17,7 @@ signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/held_out_te
 signet_add_tests(external_trainer
   SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp
   LINK signet::external_trainer signet::agent_session)
-signet_add_tests(agent_join SOURCES join/joined_config_test.cpp LINK signet::agent_join)
+signet_add_tests(agent_join SOURCES join/enrolled_name_test.cpp join/joined_config_test.cpp LINK signet::agent_join signet::platform)
 signet_add_tests(agent_doctor SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp LINK signet::agent_doctor)
 signet_add_tests(agent_bench SOURCES bench/bench_test.cpp LINK signet::agent_bench signet::data signet::job)
 signet_add_tests(agent_finder SOURCES finder/announcements_test.cpp LINK signet::agent_finder)

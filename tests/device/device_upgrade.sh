@@ -121,7 +121,7 @@ step_upgrade() {
   expect_soon "the agent was not restarted" 20 restarted_since signet-agent "$agent"
   expect "the stopped coordinator was started" state_is signet-coordinator inactive
   expect "the agent's configuration was changed" cmp "$device_work/agent.toml" "$device_disk/etc/signet/agent.toml"
-  expect "something lies beside it" [ "$(ls "$device_disk/etc/signet")" = $'agent.key\nagent.toml\ncoordinator.toml\njob.toml' ]
+  expect "something lies beside it" [ "$(ls "$device_disk/etc/signet")" = $'agent.key\nagent.name\nagent.toml\ncoordinator.toml\njob.toml' ]
   inside systemctl start signet-coordinator
   expect_votes "after the upgrade"
   end_step

@@ -19,14 +19,15 @@ listing() { (cd "$DPKG_ROOT" && find . -mindepth 1 | sort); }
 
 users_files() {
   files data/train.csv logs/today.csv train.csv data-2026.csv notes.json mine.onnx .hidden '-rf' 'two words' \
-    old.signet/run.signet run.signet.backup signet.fleet.backup data.cache.backup runs/12/notes.txt runs/7/job.toml
+    old.signet/run.signet run.signet.backup signet.fleet.backup data.cache.backup runs/12/notes.txt runs/7/job.toml \
+    records/room/2025-03-01.jsonl
   models windows.backup model.backup pretrained
   foreign_models start model.windows.mine "windows.$date-3" "model.$date-3"
   ln -s start.safetensors linked.signet
 }
 agent_files() {
   files 0123456789abcdef.{backbone,features}
-  files data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
+  files agent.name data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
   models model model.windows "model.$date" "model.windows.$date-2" model.windows.diverged "model.windows.diverged.$date"
 }
 coordinator_files() {
@@ -49,6 +50,7 @@ check() { # COMPONENT PLACE USERS_FILES: the place of the state is a folder or a
   before=$(listing)
   (mkdir -p "$state/" && cd "$state" && "${component}_files")
   touch "$DPKG_ROOT/etc/signet/$component".{toml,key}
+  if [[ $component == agent ]]; then touch "$DPKG_ROOT/etc/signet/agent.name"; fi
   installed=$(listing)
 
   sh "$scripts/$component/postrm" remove
