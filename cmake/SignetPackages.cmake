@@ -68,7 +68,8 @@ signet_service_package(coordinator signet-coordinator coordinator signet-serve.s
 install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service DESTINATION lib/systemd/system
         COMPONENT coordinator)
 signet_package(cli signet cli)
-install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service DESTINATION lib/systemd/system COMPONENT agent)
+install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service ${PROJECT_SOURCE_DIR}/agent/deploy/signet-record@.service
+        DESTINATION lib/systemd/system COMPONENT agent)
 # Always enabled, because a freshly flashed card has nobody to enable it.
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-join.service DESTINATION lib/systemd/system COMPONENT agent)
 file(CREATE_LINK ../signet-join.service ${signet_packages_dir}/agent/signet-join.service SYMBOLIC)

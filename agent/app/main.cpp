@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "agent/app/predict_command.hpp"
+#include "agent/app/record_command.hpp"
 #include "agent/bench/bench.hpp"
 #include "agent/config/config_keys.hpp"
 #include "agent/config/config_paths.hpp"
@@ -281,6 +282,10 @@ int main(int argc, char** argv) {
   if (const auto* follow = std::get_if<signet::FollowOptions>(&parsed)) {
     if (follow->mqtt) signet::hide_arguments({argv + 1, argv + argc}, *follow->mqtt);
     return static_cast<int>(signet::run_follow(*follow));
+  }
+  if (const auto* record = std::get_if<signet::RecordOptions>(&parsed)) {
+    if (record->mqtt) signet::hide_arguments({argv + 1, argv + argc}, *record->mqtt);
+    return static_cast<int>(signet::run_record(*record));
   }
   return static_cast<int>(signet::run_agent(std::get<signet::AgentOptions>(parsed)));
 }

@@ -1,10 +1,10 @@
 #include "agent/app/predict_command.hpp"
 
-#include <cstdlib>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include "agent/app/broker_option.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/join/enrolled_name.hpp"
@@ -34,15 +34,6 @@ Result<AgentConfig> config_of(const FollowOptions& options) {
   return with_paths_of(std::move(*parsed), *options.config_file, exists);
 }
 
-Result<std::optional<BrokerAddress>> broker_of(const FollowOptions& options) {
-  const char* variable = std::getenv("SIGNET_MQTT");
-  const std::string text = options.mqtt.value_or(variable == nullptr ? "" : variable);
-  auto broker = parse_broker_address(text);
-  if (broker || text.empty()) return broker;
-  // The text may contain a password.
-  return Error{ErrorKind::Malformed, "SIGNET_MQTT: " + std::string(kBrokerAddressRule)};
-}
-
 /// The name in MQTT topics.
 std::string board_of(const FollowOptions& options, const AgentConfig& config) {
   if (options.name || !config.name.empty()) return options.name.value_or(config.name);
@@ -61,7 +52,7 @@ std::string board_of(const FollowOptions& options, const AgentConfig& config) {
 Result<FollowSetup> setup_of(const FollowOptions& options) {
   const auto config = config_of(options);
   if (!config) return config.error();
-  const auto broker = broker_of(options);
+  const auto broker = broker_of(options.mqtt);
   if (!broker) return broker.error();
   if (auto set = set_log_level(config->log_level); !set) return set.error();
   FollowSetup setup{options.predict, machine_io(), *broker, ""};

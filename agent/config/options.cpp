@@ -176,6 +176,33 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   return follow;
 }
 
+CLI::App* add_record(CLI::App& app, RecordOptions& options) {
+  auto* record = app.add_subcommand(
+      "record", "Write the messages of MQTT topics into daily files, as data for a job.");
+  record->add_option("folder", options.folder, "Folder of the files; it is created if necessary")
+      ->type_name("FOLDER")
+      ->required();
+  record
+      ->add_option("topics", options.topics, "Topics; + stands for one level, # for all last ones")
+      ->type_name("TOPIC");
+  record
+      ->add_option("--mqtt", options.mqtt,
+                   "The MQTT broker: mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
+      ->type_name("URL");
+  record->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+  return record;
+}
+
+AgentCommand record_command(RecordOptions options) {
+  if (options.topics.empty())
+    return usage_error("signet-agent",
+                       "TOPIC is required; the service signet-record@NAME takes TOPICS from "
+                       "/etc/signet/record.NAME.env");
+  if (options.mqtt && !parse_broker_address(*options.mqtt))
+    return usage_error("signet-agent", "--mqtt: " + std::string(kBrokerAddressRule));
+  return options;
+}
+
 /// All invalid values, one per line.
 std::string objections(const JoinOptions& options) {
   if (options.token.empty() && options.boot_folders.empty())
@@ -201,7 +228,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   app.set_version_flag("--version", std::string("signet-agent ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
-          "signet-agent", {"run", "join", "doctor", "bench", "predict", "sample-config"},
+          "signet-agent", {"run", "join", "doctor", "bench", "predict", "record", "sample-config"},
           arguments))
     return std::move(*refused);
   agent_options_detail::add_run(app, options);
@@ -212,6 +239,8 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   FollowOptions follow_options;
   auto* predict = add_predict(app, predict_arguments);
   agent_options_detail::add_follow(*predict, follow_options);
+  RecordOptions record_options;
+  const auto* record = agent_options_detail::add_record(app, record_options);
   const auto* sample =
       app.add_subcommand("sample-config", "Print a configuration file with every key.");
   add_examples(
@@ -225,6 +254,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
           "signet-agent bench --seconds 60",
           "signet-agent predict model.safetensors readings.csv",
           "signet-agent predict model.safetensors --follow log.csv --mqtt mqtt://broker.local",
+          "signet-agent record readings tele/+/SENSOR room/state --mqtt mqtt://broker.local",
           "signet-agent sample-config > agent.toml",
       });
   try {
@@ -239,6 +269,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   if (bench->parsed()) return bench_options;
   if (predict->parsed())
     return agent_options_detail::predict_command(predict_arguments, std::move(follow_options));
+  if (record->parsed()) return agent_options_detail::record_command(std::move(record_options));
   if (join->parsed()) {
     join_options.start = !do_not_start;
     const auto wrong = agent_options_detail::objections(join_options);

@@ -62,6 +62,13 @@ struct FollowOptions {
       false;  ///< predict.data are predicted with the configuration, and nothing is followed
 };
 
+/// Command line of `signet-agent record`.
+struct RecordOptions {
+  std::string folder;
+  std::vector<std::string> topics = {};
+  std::optional<std::string> mqtt = {};
+};
+
 /// The error of a broker's address, which does not repeat a password.
 inline constexpr std::string_view kBrokerAddressRule =
     "is not the address of a broker; write mqtt://HOST, mqtt://USER:PASSWORD@HOST:PORT, or "
@@ -70,7 +77,7 @@ inline constexpr std::string_view kBrokerAddressRule =
 
 /// The parsed command line of an agent.
 using AgentCommand = std::variant<AgentOptions, JoinOptions, DoctorOptions, BenchOptions,
-                                  PredictOptions, FollowOptions, ExitNow>;
+                                  PredictOptions, FollowOptions, RecordOptions, ExitNow>;
 
 /// Parses the arguments, without the program's name. Help, version and sample-config end with code
 /// Done. Unknown words, missing values and invalid values end with Usage.

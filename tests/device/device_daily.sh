@@ -84,6 +84,15 @@ step_second_job() {
   end_step
 }
 
+step_record() {
+  begin_step "a message at the broker is recorded for the agent"
+  run_guide record "$root" docs/recording.md
+  run_guide label "$root" docs/recording.md
+  expect_soon "the agent's user does not find the label" 30 inside setpriv --reuid=signet-agent --regid=signet-agent --init-groups \
+    sh -c 'grep -q occupied /var/lib/signet-agent/records/room/*.jsonl'
+  end_step
+}
+
 step_daily_reboot() {
   begin_step "reboot: the runs are kept, and the first model answers"
   stop_serving
@@ -100,7 +109,7 @@ step_daily_reboot() {
 step_daily_purge() {
   begin_step "purge ends the predictions"
   run_guide purge
-  expect "a service for predictions still runs" [ -z "$(inside pgrep -x signet-agent || true)" ]
+  expect "a service for predictions or recording still runs" [ -z "$(inside pgrep -x signet-agent || true)" ]
   expect "purge left a service enabled" [ -z "$(find "$device_disk/etc/systemd/system" -name 'signet*.service')" ]
   expect "the sensors are still available" broker_has signet/board/room/availability offline
   end_step
@@ -113,6 +122,7 @@ test_daily_use() {
   step_serve
   step_first_job
   step_second_job
+  step_record
   step_daily_reboot
   step_daily_purge
   step_first_boot

@@ -16,6 +16,7 @@ end_step() { say "   $(seconds_since "$device_step_started")"; }
 device_fail() { # TEXT
   warn "$*"
   inside journalctl -u signet-agent -u signet-coordinator -u board-2 -u signet-trainer -u signet-serve -u signet-join -u 'signet-predict@*' \
+    -u 'signet-record@*' \
     -n 40 --no-pager -o short-monotonic >&2 || true
   inside systemctl show signet-agent signet-coordinator -p Id -p ActiveState -p StatusText >&2 || true
   fail "device test of $device_arch: $*"

@@ -75,5 +75,7 @@ void fuzz_control(ByteView input);
 std::vector<Bytes> control_seeds();
 void fuzz_enrolment(ByteView input);
 std::vector<Bytes> enrolment_seeds();
+void fuzz_mqtt(ByteView input);
+std::vector<Bytes> mqtt_seeds();
 
 }  // namespace signet::test

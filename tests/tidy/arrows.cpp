@@ -137,6 +137,7 @@ const std::set<std::string>& users_of_platform() {
                                              "agent/join",
                                              "agent/model",
                                              "agent/privacy",
+                                             "agent/record",
                                              "cli",
                                              "coordinator/app",
                                              "coordinator/console",

@@ -125,7 +125,7 @@ check_contents() { # NAME UNPACKED
   esac
   if [[ $1 == signet-coordinator ]]; then wanted+=(usr/lib/systemd/system/signet-serve.service); fi
   if [[ $1 == signet-agent ]]; then
-    wanted+=(usr/lib/systemd/system/signet-{trainer,predict@}.service usr/lib/python3/dist-packages/signet.py)
+    wanted+=(usr/lib/systemd/system/signet-{trainer,predict@,record@}.service usr/lib/python3/dist-packages/signet.py)
   fi
   for file in "${wanted[@]}"; do
     [[ -e $2/$file ]] || fail "the package $1 has no $file"
@@ -171,7 +171,9 @@ check_packages() { # ARCH
   for name in signet-agent signet-coordinator; do
     check_unit "$folder/$name/usr/lib/systemd/system/$name.service" "$folder"
   done
-  check_unit "$folder/signet-agent/usr/lib/systemd/system/signet-predict@.service" "$folder"
+  for name in signet-predict@ signet-record@; do
+    check_unit "$folder/signet-agent/usr/lib/systemd/system/$name.service" "$folder"
+  done
   quietly "lintian on $1" "$root/build/$1.lintian.log" \
     lintian --fail-on error --allow-root "$root/build/packages/$1"/*.deb
   say "packages are in build/packages/$1/"

@@ -34,6 +34,7 @@ build libqrencode-dev          its link for a phone
 build libmosquitto-dev         reports runs and predictions to Home Assistant
 test  catch2                   tests
 test  mosquitto                MQTT broker for tests
+test  mosquitto-clients        publishes and reads its messages
 test  openssl                  makes its certificates
 test  python3                  runs the tests of the studies
 test  python3-numpy            runs the example of a trainer

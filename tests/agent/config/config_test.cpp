@@ -243,11 +243,13 @@ TEST_CASE("a wrong command line of the agent exits with code 2 and names the err
   };
   refuses({},
           "signet-agent: a command is needed, one of: run, join, doctor, bench, predict, "
-          "sample-config");
+          "record, sample-config");
   refuses({"walk"},
-          "unknown command 'walk'; allowed: run, join, doctor, bench, predict, sample-config\n");
+          "unknown command 'walk'; allowed: run, join, doctor, bench, predict, record, "
+          "sample-config\n");
   refuses({"rnu"},
-          "unknown command 'rnu'; allowed: run, join, doctor, bench, predict, sample-config; did "
+          "unknown command 'rnu'; allowed: run, join, doctor, bench, predict, record, "
+          "sample-config; did "
           "you mean run?");
   refuses({"run", "--shrd", "0/2"}, "--shrd");
   refuses({"run", "--name"}, "--name");

@@ -1,0 +1,127 @@
+#include "agent/record/record.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <csignal>
+#include <filesystem>
+#include <set>
+#include <system_error>
+
+#include <poll.h>
+
+#include "agent/record/daily_files.hpp"
+#include "agent/record/record_line.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
+#include "core/mqtt/mqtt_client.hpp"
+#include "core/mqtt/mqtt_link.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/plain_file.hpp"
+#include "core/platform/log.hpp"
+#include "core/platform/process/service.hpp"
+#include "core/platform/process/signals.hpp"
+#include "core/platform/system_error.hpp"
+
+namespace signet {
+namespace {
+
+/// Decides which messages are written, and reports those that are not.
+class Recorder {
+ public:
+  Recorder(const std::vector<std::string>& topics, const std::string& folder)
+      : files_(folder), wants_signet_(std::ranges::any_of(topics, is_of_signet)) {}
+
+  void receive(const MqttMessage& message) {
+    // A model must not learn from its own predictions because of a wildcard.
+    if (is_discovery(message.topic) || (!wants_signet_ && is_prediction(message.topic))) return;
+    is_reading(message) ? write(message) : skip(message.topic);
+  }
+
+  /// For any thread.
+  std::string status() const {
+    return counted(recorded_, "message") + " recorded" +
+           (lost_ > 0 ? "; writing fails, see the log" : "");
+  }
+
+ private:
+  static constexpr std::size_t kSkippedTopicsMax = 20;
+
+  static bool is_of_signet(const std::string& topic) { return topic.starts_with("signet/"); }
+  static bool is_prediction(const std::string& topic) {
+    return is_of_signet(topic) && topic.find("/prediction") != std::string::npos;
+  }
+  static bool is_discovery(const std::string& topic) {
+    return topic.starts_with("homeassistant/") && topic.ends_with("/config");
+  }
+
+  void write(const MqttMessage& message) {
+    if (const Status written = files_.add(wall_clock(), message); !written) {
+      if (lost_++ == 0)
+        log_error("{}; messages are lost until the file can be written", written.error().message);
+      return;
+    }
+    ++recorded_;
+    if (const std::size_t lost = lost_.exchange(0); lost > 0)
+      log_warning("recording again, after losing {}", counted(lost, "message"));
+  }
+
+  void skip(const std::string& topic) {
+    if (skipped_.size() < kSkippedTopicsMax && skipped_.insert(topic).second)
+      log_warning("{}: binary messages and those of more than {} bytes are not recorded",
+                  printable(topic), kReadingBytesMax);
+  }
+
+  DailyFiles files_;
+  bool wants_signet_;
+  std::set<std::string> skipped_;
+  std::atomic<std::size_t> recorded_ = 0, lost_ = 0;
+};
+
+/// Creates the folder. Two recorders would overwrite each other's lines.
+Result<PlainFile> lock_folder(const std::string& folder) {
+  std::error_code failed;
+  std::filesystem::create_directories(folder, failed);
+  if (failed) return system_error(failed.value(), folder, "cannot be created");
+  auto file = PlainFile::open(folder + "/.lock");
+  if (!file) return file;
+  if (const Status locked = file->lock(); !locked)
+    return with_remedy(locked.error(), "give each recorder its own folder");
+  return file;
+}
+
+}  // namespace
+
+ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& topics,
+                const std::string& folder) {
+  if (const auto wrong = std::ranges::find_if_not(topics, is_topic_filter); wrong != topics.end()) {
+    log_error("{} is not an MQTT topic; + stands for a whole level, and # for all last levels",
+              quoted_text(*wrong));
+    return ExitCode::Usage;
+  }
+  const auto lock = lock_folder(folder);
+  if (!lock) {
+    log_error_lines(lock.error().message);
+    return ExitCode::State;
+  }
+  std::signal(SIGXFSZ, SIG_IGN);  // A limit of the file size is an error like a full disk.
+  Waker waker;
+  const StopSignals signals(waker);
+  ServiceManager manager;
+  Recorder recorder(topics, folder);
+  MqttLink link(
+      {broker, "", {}, "recording messages in " + folder, topics, [&](const MqttMessage& message) {
+         recorder.receive(message);
+       }});
+  manager.ready();
+  while (signals.received() == 0) {
+    manager.say(steady_now(), recorder.status());
+    manager.alive(steady_now());
+    pollfd source{waker.descriptor(), POLLIN, 0};
+    ::poll(&source, 1, 2000);
+    waker.drain();
+  }
+  manager.stopping();
+  return ExitCode::Done;
+}
+
+}  // namespace signet

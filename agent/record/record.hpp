@@ -1,0 +1,16 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/config/exit_code.hpp"
+#include "core/mqtt/broker_address.hpp"
+
+namespace signet {
+
+/// Writes the messages of `topics`, which may have wildcards, into daily files of `folder` until a
+/// signal stops it. It outlasts an absent broker and a full disk. docs/recording.md has the rules.
+ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& topics,
+                const std::string& folder);
+
+}  // namespace signet

@@ -1,0 +1,127 @@
+"""What the prediction service and the coordinator leave at a broker after reboots, new models and new names."""
+
+import random
+import re
+import signal
+
+from broker_scene import BrokerScene, Program, main
+
+AVAILABILITY = "signet/pi/room/availability"
+CLASSES = 'data.label = "state"\ndata.classes = ["high", "low"]\n'
+NUMBERS = 'data.features = ["u"]\ndata.targets = ["v"]\nmodel.loss = "mean_squared_error"\n'
+
+
+class Predictions(BrokerScene):
+    def setUp(self) -> None:
+        super().setUp()
+        rng = random.Random(1)
+        pairs = [(rng.random(), rng.random()) for _ in range(200)]
+        (self.folder / "boards").mkdir()
+        (self.folder / "boards/a.csv").write_text(
+            "u,v,state\n" + "".join(f"{u:.4f},{v:.4f},{'high' if u > v else 'low'}\n" for u, v in pairs))
+
+    def write_job(self, keys: str) -> None:
+        (self.folder / "job.toml").write_text(
+            f'name = "room"\ndata.format = "csv"\nmodel.layers = [{{ type = "dense" }}]\nstop.rounds = 20\n{keys}')
+
+    def train(self, keys: str) -> None:
+        self.write_job(keys)
+        self.run_command("signet", "simulate", "job.toml", "--boards", "boards", "--export", "m.safetensors")
+
+    def serve(self, model: str = "m.safetensors", options: str = "--follow boards/a.csv --name pi") -> Program:
+        service = self.start("signet-agent", "predict", model, *options.split(), SIGNET_MQTT=self.url)
+        self.wait_for_words(service, "reporting predictions")
+        return service
+
+    def wait_for_availability(self, text: str) -> None:
+        self.wait_for(lambda: self.retained(AVAILABILITY) == {AVAILABILITY: text})
+
+    def wait_for_sensors(self, keys: set[str]) -> None:
+        self.wait_for(lambda: {topic.split("/")[3] for topic in self.retained("homeassistant/#")} == keys)
+
+    def test_a_rebooted_board_replaces_its_dead_connection(self) -> None:
+        self.train(CLASSES)
+        first = self.serve()
+        self.wait_for_availability("online")
+        first.process.send_signal(signal.SIGSTOP)  # As after a power cut, the broker notices nothing.
+        second = self.serve()
+        self.wait_for_words(self.broker, "already connected, closing old connection")
+        self.wait_for_availability("online")
+        first.kill()
+        self.assertEqual(self.retained(AVAILABILITY), {AVAILABILITY: "online"})
+        self.assertEqual(second.stop(), 0)
+        self.wait_for_availability("offline")
+
+    def test_a_late_will_is_corrected(self) -> None:
+        self.train(CLASSES)
+        self.serve()
+        self.wait_for_availability("online")
+        self.publish(AVAILABILITY, "offline", "-r")
+        self.wait_for_availability("online")
+
+    def test_two_services_with_one_name_are_reported(self) -> None:
+        self.train(CLASSES)
+        first = self.serve()
+        self.serve()
+        self.wait_for_words(first, "if a second program uses the topic " + AVAILABILITY)
+
+    def test_the_sensors_of_an_earlier_model_are_removed(self) -> None:
+        self.publish("homeassistant/sensor/signet_predict_pi-2_-room/other/config", "{}", "-r")
+        self.train(CLASSES)
+        service = self.serve()
+        self.wait_for_sensors({"other", "class", "probability"})
+        service.stop()
+        self.train(NUMBERS)
+        self.serve()
+        self.wait_for_sensors({"other", "v"})
+
+    def test_the_coordinator_replaces_its_connection_and_the_entities_of_an_earlier_job(self) -> None:
+        (self.folder / "c.toml").write_text(f'mqtt = "{self.url}"\n')
+        entities = {"state", "round", "train_loss", "boards", "last_vote"}
+        for keys, entity in [(CLASSES + "model.input = [2]\n", "test_accuracy"),
+                             (NUMBERS + "model.input = [1]\n", "test_loss")]:
+            self.write_job(keys + "evaluate.holdout = 0.2\n")
+            coordinator = self.start("signet-coordinator", "run", "job.toml", "--config", "c.toml", "--page", "",
+                                     "--listen", "tcp://127.0.0.1:0", "--state", "run.signet")
+            self.wait_for_sensors(entities | {entity})
+            coordinator.kill()
+            for file in self.folder.glob("run.signet*"):
+                file.unlink()
+        ids = re.findall(r" as (signet\w+) ", self.broker.output())
+        self.assertEqual((len(ids), len(set(ids))), (2, 1))
+
+    def run_job(self, boards: list[str]) -> None:
+        agents = [self.start("signet-agent", "run", "--config", f"{board}/agent.toml",
+                             STATE_DIRECTORY=str(self.folder / board / "state")) for board in boards]
+        self.run_command("signet", "start", "job.toml", "--agents", str(len(boards)))
+        self.assertEqual([agent.process.wait(60) for agent in agents], [0] * len(boards), self.story())
+
+    def name_in_topics(self, board: str, options: str = "") -> str:
+        service = self.serve(f"{board}/state/model.room.safetensors", f"--config {board}/agent.toml {options}")
+        service.stop()
+        return re.findall(r"topic signet/(.*)/room/prediction", service.output())[0]
+
+    def test_boards_with_one_host_name_publish_under_their_enrolled_names(self) -> None:
+        self.write_job(CLASSES)
+        self.start_coordinator()
+        for board in "attic", "cellar":
+            (self.folder / board / "state").mkdir(parents=True)
+            token = self.run_command("signet", "token", "--name", board)
+            self.run_command("signet-agent", "join", "-", "--config", f"{board}/agent.toml", "--data", "boards/a.csv",
+                             data=token.encode())
+        (self.folder / "cellar/agent.name").unlink()  # as if an earlier version had joined
+        self.run_job(["attic", "cellar"])
+        self.assertEqual([self.name_in_topics(board) for board in ("attic", "cellar")], ["attic", "cellar"])
+        self.assertEqual(self.name_in_topics("attic", "--name mine"), "mine")
+
+        self.run_command("signet", "rename", "attic", "loft")
+        self.run_job(["attic"])
+        self.assertEqual(self.name_in_topics("attic"), "loft")
+
+        (self.folder / "cellar/state/agent.name").unlink()
+        host = self.name_in_topics("cellar")
+        self.assertIn(f"the topics have the host name {host},", self.programs[-1].output())
+
+
+if __name__ == "__main__":
+    main()
