@@ -1,13 +1,16 @@
-"""`signet-agent record` with a real broker."""
+"""`signet-agent record` with a real broker, and the commands of docs/recording.md."""
 
 import json
+import random
+import re
 import resource
+import shlex
 import time
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any
 
-from broker_scene import BrokerScene, Program, main
+from broker_scene import ROOT, BrokerScene, Program, main
 
 
 def tasmota(watts: float) -> str:
@@ -94,6 +97,90 @@ class Recorder(BrokerScene):
             log = self.run_command("signet-agent", "record", *words, code=code)
             self.assertIn(text, log)
             self.assertNotIn("password", log)
+
+
+class Guide(BrokerScene):
+    """The test's folder stands for /etc/signet and /var/lib, and start_unit() for systemd."""
+
+    def local(self, text: str) -> str:
+        for old, new in [("sudo ", ""), ("/usr/bin/", ""), ("join -", "join --config agent.toml -"),
+                         ("/etc/signet", str(self.folder)), ("/var/lib", str(self.folder)),
+                         ("@homeassistant.local", f"@127.0.0.1:{self.port}"),
+                         ("-h homeassistant.local", f"-h 127.0.0.1 -p {self.port}")]:
+            text = text.replace(old, new)
+        return text
+
+    def commands(self, page: str, name: str) -> str:
+        text = (ROOT / "docs" / page).read_text()
+        return self.local(re.findall(rf"-test: {name} -->\n```sh\n(.*?)```", text, re.S)[0])
+
+    def run_commands(self, commands: str) -> None:
+        script, _, unit = commands.partition("systemctl enable --now ")
+        self.run_command("bash", "-euo", "pipefail", "-c", script)
+        if unit:
+            self.start_unit(unit.strip())
+
+    def start_unit(self, name: str) -> Program:
+        template, at, instance = name.partition("@")
+        unit = self.local((ROOT / f"agent/deploy/{template}{at}.service").read_text()).replace("%i", instance)
+        lines = [word for line in re.findall("^Environment=(.*)", unit, re.M) for word in line.split()]
+        for file in map(Path, re.findall("^EnvironmentFile=-(.*)", unit, re.M)):
+            lines += file.read_text().splitlines() if file.exists() else []
+        variables = dict(line.split("=", 1) for line in lines)
+        for state in re.findall("^StateDirectory=(.*)", unit, re.M):
+            (self.folder / state).mkdir(parents=True, exist_ok=True)
+            variables["STATE_DIRECTORY"] = str(self.folder / state)
+        command = re.sub(r"\$\{?(\w+)\}?", lambda found: variables[found[1]],
+                         re.findall("^ExecStart=(.*)", unit, re.M)[0])
+        return self.start(*shlex.split(command), **variables)
+
+    def send_readings(self, rng: random.Random, occupied: bool) -> None:
+        self.publish("tele/plug/SENSOR", tasmota(rng.gauss(120 if occupied else 20, 8)))
+        self.publish("zigbee2mqtt/wall", zigbee(rng.gauss(22 if occupied else 19, 0.5)))
+
+    def make_history(self, folder: Path) -> None:
+        """Gives the recorded messages the times of a reading a second, over and over, in two earlier files."""
+        lines = recorded(folder)
+        for file in folder.glob("*.jsonl"):
+            file.unlink()
+        rounds = 10
+        seconds = rounds * sum(line["topic"] == "tele/plug/SENSOR" for line in lines)
+        now = datetime.now().astimezone().replace(microsecond=0) - timedelta(seconds=seconds + 1)
+        for day in 1, 2:
+            with (folder / f"2025-03-0{day}.jsonl").open("w") as history:
+                for line in lines * (rounds // 2):
+                    stamp = now + timedelta(milliseconds=500)
+                    print(json.dumps(line | {"time": stamp.isoformat(timespec="milliseconds")}), file=history)
+                    now += timedelta(seconds=line["topic"] == "zigbee2mqtt/wall")
+
+    def test_messages_at_a_broker_become_predictions_at_that_broker(self) -> None:
+        rng = random.Random(1)
+        folder = self.folder / "signet-agent/records/room"
+        label = self.commands("recording.md", "label")
+        self.run_commands(label)
+        self.run_commands(self.commands("recording.md", "record"))
+        self.wait_for(lambda: recorded(folder))
+        for turn in range(4):
+            self.run_commands(label.replace("occupied", "empty") if turn % 2 else label)
+            for _ in range(25):
+                self.send_readings(rng, turn % 2 == 0)
+        self.wait_for(lambda: len(recorded(folder)) >= 1 + 4 * 51)
+        self.make_history(folder)
+
+        self.start_coordinator()
+        self.run_commands(self.commands("recording.md", "train"))
+        self.assertEqual(self.start_unit("signet-agent").process.wait(200), 0, self.story())
+        self.run_commands(self.commands("predictions.md", "predict"))
+        self.wait_for_words(self.programs[-1], "waiting for new samples")
+
+        def predicts(state: str) -> bool:
+            self.send_readings(rng, state == "occupied")
+            return [json.loads(text)["class"] for text in self.retained("signet/+/room/prediction").values()] == [state]
+
+        # The label at the broker stays "empty".
+        self.wait_for(lambda: predicts("occupied"))
+        self.wait_for(lambda: predicts("empty"))
+        self.wait_for(lambda: predicts("occupied"))
 
 
 if __name__ == "__main__":
