@@ -42,10 +42,19 @@ void read_label_from(const std::string& text, InitCommand& command, std::string&
     append_line(errors, "--label-from: is " + quoted_text(text) + "; allowed: file, folder");
 }
 
+void read_interval(const std::string& text, InitCommand& command, std::string& errors) {
+  command.interval_ms = parse_time_span(text).value_or(0);
+  if (command.interval_ms == 0) {
+    append_line(errors, "--interval: is " + quoted_text(text) + "; allowed: a time such as 5min");
+  } else if (command.ahead_ms % command.interval_ms != 0) {
+    append_line(errors, "--ahead must be a multiple of --interval");
+  }
+}
+
 struct InitOptions {
   InitCommand command;
   std::vector<std::string> forecast;
-  std::optional<std::string> ahead, label_from, window, agents;
+  std::optional<std::string> ahead, label_from, window, agents, interval;
 
   InitCommand checked(std::string& errors) {
     const bool forecasts = !forecast.empty();
@@ -61,6 +70,7 @@ struct InitOptions {
                   "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
     if (forecasts) command.targets = forecast;
     if (ahead) read_ahead(*ahead, command, errors);
+    if (interval) read_interval(*interval, command, errors);
     if (label_from) read_label_from(*label_from, command, errors);
     command.window = count_of("--window", window, kRowsMax, errors);
     command.agents = count_of("--agents", agents, kAgentsMax, errors);
@@ -73,9 +83,10 @@ struct InitOptions {
 void add_init_command(CommandLine& line) {
   const auto options = std::make_shared<InitOptions>();
   InitCommand& into = options->command;
-  Command command(line, "init", "Generate a job file from one board's tables, sounds or photos.");
-  command.required("data", into.data, "DATA",
-                   "A table, a pattern, or a folder of tables, sounds or photos");
+  Command command(line, "init", "Generate a job file from tables, sounds or photos.");
+  command.required(
+      "data", into.data, "DATA",
+      "A table, a pattern, a folder of tables, sounds or photos, or the folder of all boards");
   command.option("--label", into.label, "COLUMN",
                  "Train a classifier on the labels in this column");
   command.option("--label-from", options->label_from, "WHERE",
@@ -93,6 +104,9 @@ void add_init_command(CommandLine& line) {
                  "Split the rows into one time series per value of this column");
   command.option("--window", options->window, "ROWS",
                  "Number of consecutive rows per sample, such as for vibration data");
+  command.option("--interval", options->interval, "TIME",
+                 "Combine the readings in each interval of this length into one row");
+  command.flag("--boards", into.boards, "DATA has a file or folder for each board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
   command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
   command.examples({"signet init cellar.csv --label state > job.toml",

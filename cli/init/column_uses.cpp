@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/init/counters.hpp"
 #include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
@@ -20,26 +21,14 @@ namespace column_uses_detail {
 
 constexpr std::size_t kWordsMax = 32;      // of a category that nobody has asked for
 constexpr std::size_t kRowsPerWord = 10;   // with fewer, a network learns chance
-constexpr std::size_t kNumbersMax = 100;   // of a label
 constexpr std::size_t kDescribedMax = 60;  // columns
 
 Error mismatch(const char* option, const std::string& what) {
   return {ErrorKind::Mismatch, std::string(option) + ": " + what};
 }
 
-std::optional<std::size_t> place_named(const TableSurvey& survey, const std::string& name) {
-  const auto& columns = survey.columns;
-  auto at = std::ranges::find(columns, name, &SurveyedColumn::name);
-  if (at == columns.end())
-    at = std::ranges::find(columns, lower_case(name),
-                           [](const SurveyedColumn& column) { return lower_case(column.name); });
-  if (at == columns.end()) return std::nullopt;
-  return static_cast<std::size_t>(at - columns.begin());
-}
-
 Error no_column(const char* option, const TableSurvey& survey, const std::string& name) {
-  std::vector<std::string> names;
-  for (const SurveyedColumn& column : survey.columns) names.push_back(column.name);
+  const std::vector<std::string> names = survey.names();
   const auto meant = config::nearest_word(name, names);
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
                               names_text(names) +
@@ -50,12 +39,13 @@ Error no_column(const char* option, const TableSurvey& survey, const std::string
 Result<std::vector<std::size_t>> places_named(const char* option, const TableSurvey& survey,
                                               const std::vector<std::string>& texts) {
   std::vector<std::size_t> places;
+  const std::vector<std::string> names = survey.names();
   for (const std::string& text : texts) {
-    const bool whole = place_named(survey, text).has_value();
+    const bool whole = find_name(names, text).has_value();
     for (std::size_t from = 0; from <= text.size();) {
       const std::size_t to = whole ? text.size() : std::min(text.find(',', from), text.size());
       const std::string name = text.substr(from, to - from);
-      const auto place = place_named(survey, name);
+      const auto place = find_name(names, name);
       if (!place) return no_column(option, survey, name);
       places.push_back(*place);
       from = to + 1;
@@ -79,11 +69,28 @@ bool is_identifier(const SurveyedColumn& column) {
   return named && are_whole(column.sorted_values());
 }
 
+bool names_clock(const SurveyedColumn& column) {
+  return column.content.named_time ||
+         is_among(column.name, {"s", "sec", "secs", "seconds", "ms", "millis", "micros", "elapsed",
+                                "tick", "ticks"});
+}
+
+bool names_total(const SurveyedColumn& column) {
+  constexpr std::array parts{"total", "count", "energy", "kwh", "meter"};
+  const std::string lower = lower_case(column.name);
+  return std::ranges::any_of(
+      parts, [&](const char* part) { return lower.find(part) != std::string::npos; });
+}
+
+/// InfluxDB adds these columns to each result.
+bool is_of_flux(const SurveyedColumn& column, const TableSurvey& survey) {
+  return (column.name == "table" || column.name == "result") &&
+         std::ranges::count(survey.columns, "_time", &SurveyedColumn::name) > 0;
+}
+
 /// True if nearly each row adds 1, or if it rises and is named like a time.
 bool is_counter(const SurveyedColumn& column) {
-  const bool clock = column.content.named_time ||
-                     is_among(column.name, {"s", "sec", "secs", "seconds", "ms", "millis", "micros",
-                                            "elapsed", "tick", "ticks"});
+  const bool clock = names_clock(column);
   std::size_t steps = 0;
   for (std::size_t row = 1; row < column.values.size(); ++row) {
     const double step = column.values[row] - column.values[row - 1];
@@ -120,6 +127,9 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   if (column.content.kind == CellKind::Words) {
     const std::size_t words = column.words.size();
     if (command.anomalies) return "text is not used for anomaly detection";
+    const auto is_long = [](const auto& word) { return word.first.size() > kCategoryWordBytesMax; };
+    if (std::ranges::any_of(column.words, is_long)) return "its texts are too long for a category";
+    if (words == 0) return "it has no values";
     if (words > kWordsMax) return "too many different values for a category";
     if (words > 2 && kRowsPerWord * words > rows)
       return "too many different values for the number of rows";
@@ -127,7 +137,6 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   }
   if (!column.has_numbers()) return "it holds times";
   if (is_identifier(column)) return "it is named like an identifier";
-  if (is_counter(column)) return "it is a row number or a counter";
   const std::vector<double> values = column.sorted_values();
   if (values.empty()) return "it has no values";
   // A constant 0 is a sensor at rest, which other boards may see change.
@@ -145,14 +154,15 @@ class Chooser {
     const auto one = [](const std::optional<std::string>& name) {
       return name ? std::vector{*name} : std::vector<std::string>();
     };
+    const std::string& group = survey_.series.group_column;
     for (const auto& [option, names, use] :
          {std::tuple("--label", one(command_.label), ColumnUse::Label),
           std::tuple(target_option(), command_.targets, ColumnUse::Target),
-          std::tuple("--group", one(command_.group), ColumnUse::Group),
+          std::tuple("--group", one(group.empty() ? command_.group : group), ColumnUse::Group),
           std::tuple("--ignore", command_.ignored, ColumnUse::LeftOut)})
       if (auto taken = take(option, names, use); !taken) return taken.error();
     std::vector<bool> ignored;
-    for (const auto& use : given_) ignored.push_back(use == ColumnUse::LeftOut);
+    for (const auto& use : given_) ignored.push_back(use.has_value());
     const bool series = command_.forecasts() || command_.window > 0 || command_.anomalies;
     const auto label = first(ColumnUse::Label);
     uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
@@ -196,9 +206,33 @@ class Chooser {
     if (use == ColumnUse::Target)
       return column.has_numbers() ? "" : "holds no numbers; for classes, use --label";
     const std::size_t values = column.different_values();
-    if (column.has_numbers() && values > kNumbersMax)
+    if (column.has_numbers() && values > kLabelNumbersMax)
       return fmt::format("has {} different numbers; to predict a number, use --target", values);
     return "";
+  }
+
+  /// "" unless later rows will lie outside the range of this column.
+  std::string objection_to_course(const SurveyedColumn& column) {
+    const bool counts = is_counter(column);
+    if (!counts && !only_rises(survey_, uses_.times, column)) return "";
+    const bool single_rows = !command_.anomalies && !command_.forecasts() && command_.window == 0;
+    const auto label = first(ColumnUse::Label);
+    if (single_rows && !names_clock(column) &&
+        restarts_in_groups(survey_, column, label ? &survey_.columns[*label] : nullptr))
+      return "";
+    if (counts) return "it is a row number or a counter";
+    if (!single_rows || !uses_.times.columns.empty() || names_total(column)) return "it only rises";
+    uses_.warnings.push_back("the column " + quoted_text(column.name) +
+                             " only rises. Unless the rows are sorted by it, later values will be "
+                             "unknown to the model; then leave it out with --ignore");
+    return "";
+  }
+
+  std::string objection(const SurveyedColumn& column, std::size_t rows) {
+    if (is_of_flux(column, survey_)) return "InfluxDB numbers its results with it";
+    if (column.boards < survey_.board_starts.size()) return "some boards lack it";
+    const std::string reason = objection_to(column, command_, rows);
+    return reason.empty() && column.has_numbers() ? objection_to_course(column) : reason;
   }
 
   void add_use(std::size_t i, std::size_t rows) {
@@ -212,7 +246,7 @@ class Chooser {
     } else {
       use = given_[i].value_or(use);
       if (use == ColumnUse::LeftOut) reason = "--ignore";
-      if (!given_[i]) reason = objection_to(column, command_, rows);
+      if (!given_[i]) reason = objection(column, rows);
     }
     uses_.uses.push_back(reason.empty() ? use : ColumnUse::LeftOut);
     uses_.reasons.push_back(std::move(reason));
@@ -240,10 +274,19 @@ std::string contents_of(const SurveyedColumn& column) {
   return missing == 0 ? text : fmt::format("{}; {} missing", text, missing);
 }
 
+/// "5min" for 300110 ms.
+std::string rough_span_text(std::int64_t ms) {
+  for (const std::int64_t unit : {3'600'000, 60'000, 1000}) {
+    const std::int64_t round = (ms + unit / 2) / unit * unit;
+    if (50 * std::abs(round - ms) <= ms) return time_span_text(round);
+  }
+  return time_span_text(ms);
+}
+
 std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::size_t i) {
   const std::int64_t interval = uses.times.interval_ms;
   if (uses.uses[i] == ColumnUse::Time)
-    return interval > 0 ? "usually " + time_span_text(interval) + " between rows" : "";
+    return interval > 0 ? "usually " + rough_span_text(interval) + " between rows" : "";
   std::string contents = contents_of(survey.columns[i]);
   if (uses.reasons[i].empty()) return contents;
   return uses.reasons[i] + (contents.empty() ? "" : " (" + contents + ")");

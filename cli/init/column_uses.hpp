@@ -17,6 +17,7 @@ enum class ColumnUse { Label, Target, Feature, Category, Time, Group, LeftOut };
 struct ColumnUses {
   std::vector<ColumnUse> uses;       ///< for each column
   std::vector<std::string> reasons;  ///< why a column is left out; "" for others
+  std::vector<std::string> warnings;
   TableTimes times;
 
   /// The indices of the columns with this use.

@@ -20,8 +20,10 @@ struct InitCommand {
   std::size_t ahead_rows = 0;
   std::int64_t ahead_ms = 0;
   bool anomalies = false;
-  std::size_t window = 0;  ///< rows of a sample; 0: as the task needs
-  std::size_t agents = 0;  ///< 0: the default of jobs
+  std::size_t window = 0;        ///< rows of a sample; 0: as the task needs
+  std::size_t agents = 0;        ///< 0: the number of boards in the data, or the default of jobs
+  std::int64_t interval_ms = 0;  ///< 0: as the data need
+  bool boards = false;           ///< `data` has a file or folder for each board
 
   bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
   bool classifies() const { return label || label_from != LabelSource::Column; }

@@ -4,11 +4,14 @@
 #include <cstdio>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "cli/init/board_paths.hpp"
+#include "cli/init/class_list.hpp"
 #include "cli/init/media_job.hpp"
 #include "cli/init/table_job.hpp"
 #include "core/base/text.hpp"
@@ -55,7 +58,8 @@ Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& fi
   if (best.format != nullptr) return best;
   return Error{ErrorKind::Missing,
                command.data +
-                   ": contains no tables, sounds or photos; give the data of one board. For tables "
+                   ": contains no tables, sounds or photos; give the data of one board, or the "
+                   "folder of all boards. For tables "
                    "with an unusual extension, give a file or a pattern such as 'logs/*.txt'"};
 }
 
@@ -81,22 +85,62 @@ Result<FoundData> find_data(const InitCommand& command, const DataFiles& files) 
   return FoundData{format, *std::move(sources)};
 }
 
+/// The data of one board, or of all.
+struct FoundBoards {
+  const Format* format = nullptr;
+  std::vector<std::string> paths = {};
+  std::vector<Sources> sources = {};
+};
+
+Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& files,
+                                Findings& findings) {
+  const auto whole = find_data(command, files);
+  if (!whole && whole.error().kind != ErrorKind::Missing) return whole.error();
+  FoundBoards boards{.paths =
+                         find_board_paths(command, whole ? whole->format : nullptr,
+                                          whole ? whole->sources : Sources(), files, findings)};
+  if (boards.paths.empty() && command.boards)
+    return Error{ErrorKind::Missing, "--boards: " + command.data +
+                                         " is no folder with a file or folder for each board"};
+  if (boards.paths.empty() && !whole) return whole.error();
+  if (boards.paths.empty()) return FoundBoards{whole->format, {command.data}, {whole->sources}};
+  InitCommand one = command;
+  for (const std::string& path : boards.paths) {
+    one.data = path;
+    auto found = find_data(one, files);
+    if (!found) return found.error();
+    if (boards.format != nullptr && boards.format != found->format)
+      return Error{ErrorKind::Mismatch, path + ": has another kind of data than " +
+                                            boards.paths[0] +
+                                            "; all boards of a job need the same kind"};
+    boards.format = found->format;
+    boards.sources.push_back(std::move(found->sources));
+  }
+  return boards;
+}
+
 /// "" if the options suit the format.
 std::string misuse_of(const InitCommand& command, const Format& format) {
   const std::string has = command.data + " has " + std::string(format.items);
   if (command.backbone && format.name != "images") return "--backbone is for photos, but " + has;
-  if (format.file_is_sample && (command.classifies() || !command.targets.empty() || command.group ||
-                                !command.ignored.empty() || command.window > 0))
+  if (format.file_is_sample &&
+      (command.classifies() || !command.targets.empty() || command.group ||
+       !command.ignored.empty() || command.window > 0 || command.interval_ms > 0))
     return has + ", whose classes are their folders; leave out the options for tables";
   return "";
 }
 
-Result<JobDraft> draft_job(const InitCommand& command, const FoundData& found,
+Result<JobDraft> draft_job(const InitCommand& command, const FoundBoards& found,
                            const DataFiles& files, Findings& findings) {
   const Format& format = *found.format;
   if (format.has_columns()) return draft_table_job(command, found.sources, files, findings);
-  if (format.name == kAudioFormat) return draft_sound_job(command, found.sources, files, findings);
-  if (format.name == "images") return draft_photo_job(command, found.sources, files, findings);
+  Sources all;
+  for (const Sources& board : found.sources) {
+    all.files.insert(all.files.end(), board.files.begin(), board.files.end());
+    all.remarks.insert(all.remarks.end(), board.remarks.begin(), board.remarks.end());
+  }
+  if (format.name == kAudioFormat) return draft_sound_job(command, all, files, findings);
+  if (format.name == "images") return draft_photo_job(command, all, files, findings);
   return Error{ErrorKind::Mismatch, command.data + ": has arrays (" + std::string(format.name) +
                                         "), but init is for tables, sounds and photos; start from "
                                         "the output of `signet-coordinator sample-job`"};
@@ -117,9 +161,9 @@ void note_rare_class(const Dataset& data, Findings& findings) {
                   counted(rare->second, "sample")));
 }
 
-Status check_table(const InitCommand& command, const Job& job, const DataFiles& files,
+Status check_table(const std::string& path, const Job& job, const DataFiles& files,
                    Findings& findings) {
-  const auto data = load_dataset(job.data, command.data, Part::Train, files);
+  const auto data = load_dataset(job.data, path, Part::Train, files);
   if (!data) return data.error();
   const std::size_t held = split_holdout(*data, job.evaluate.holdout.value_or(0)).held.size();
   findings.lines.push_back(
@@ -136,25 +180,46 @@ Status check_table(const InitCommand& command, const Job& job, const DataFiles& 
   return {};
 }
 
-/// Reads the data as an agent will, and completes the job as a coordinator will.
-Status try_job(const InitCommand& command, const std::string& text, const DataFiles& files,
-               Findings& findings) {
-  auto job = parse_job(text, "the job for these data");
+Status check_tables(const std::vector<std::string>& paths, const Job& job, const DataFiles& files,
+                    Findings& findings) {
+  for (const std::string& path : paths) {
+    Findings own;
+    if (auto checked = check_table(path, job, files, own); !checked) return checked;
+    const std::string board = paths.size() > 1 ? printable(path) + ": " : "";
+    for (const std::string& line : own.lines) findings.lines.push_back(board + line);
+    for (const std::string& line : own.warnings) findings.warnings.push_back(board + line);
+  }
+  return {};
+}
+
+/// Reads the data as agents will, and completes the job as a coordinator will. May list the classes
+/// in the draft.
+Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size_t agents,
+               const DataFiles& files, Findings& findings) {
+  auto job = parse_job(job_text(draft, agents), "the job for these data");
   if (!job) return job.error();
   if (auto loaded = load_backbone(*job, "job.toml", files.read); !loaded) return loaded;
-  const auto sizes = measure_data(job->data, command.data, files);
-  if (!sizes) return sizes.error();
-  DataSizes others;
-  if (job->data.gathers_classes && sizes->classes.size() == 1) {
-    findings.warnings.push_back("this board has only the class " + quoted_text(sizes->classes[0]) +
-                                "; other boards must provide the other classes");
-    others.classes = {sizes->classes[0] + " and another"};
+  std::vector<DataSizes> sizes;
+  std::set<std::string> classes;
+  for (const std::string& path : paths) {
+    auto own = measure_data(job->data, path, files);
+    if (!own) return own.error();
+    classes.insert(own->classes.begin(), own->classes.end());
+    sizes.push_back(*std::move(own));
   }
-  const auto sized = with_sizes(*job, {&*sizes, 1}, others);
+  if (job->data.gathers_classes && list_classes(sizes, draft, findings))
+    return try_job(paths, draft, agents, files, findings);
+  DataSizes others;
+  if (job->data.gathers_classes && classes.size() == 1 && paths.size() == 1) {
+    findings.warnings.push_back("this board has only the class " + quoted_text(*classes.begin()) +
+                                "; other boards must provide the other classes");
+    others.classes = {*classes.begin() + " and another"};
+  }
+  const auto sized = with_sizes(*job, sizes, others);
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return network.error();
   if (format_named(job->data.format).has_columns())
-    if (auto checked = check_table(command, *sized, files, findings); !checked) return checked;
+    if (auto checked = check_tables(paths, *sized, files, findings); !checked) return checked;
   findings.lines.push_back("with these data, the network has " +
                            counted(network->dimension(), "parameter"));
   return {};
@@ -174,20 +239,33 @@ ExitCode tell(const Findings& findings, ExitCode code, const std::string& error 
 ExitCode run_init(const InitCommand& command) {
   using namespace init_detail;
   const DataFiles& files = machine_files();
-  Findings findings;
-  const auto found = find_data(command, files);
+  Findings findings, of_boards;
+  const auto found = find_boards(command, files, of_boards);
   if (!found) return tell(findings, ExitCode::Data, found.error().message);
   if (const std::string misuse = misuse_of(command, *found->format); !misuse.empty())
     return tell(findings, ExitCode::Usage, misuse);
-  const auto draft = draft_job(command, *found, files, findings);
+  auto draft = draft_job(command, *found, files, findings);
+  findings.warnings.insert(findings.warnings.end(), of_boards.warnings.begin(),
+                           of_boards.warnings.end());
   if (found->format->has_columns() && !command.has_task() && !findings.lines.empty())
     return tell(findings, ExitCode::Usage,
                 "say what the model should learn: --label COLUMN for classes, --target COLUMN for "
                 "a number, --forecast COLUMN --ahead 24h, or --anomalies");
   if (!draft) return tell(findings, ExitCode::Data, draft.error().message);
-  const std::string text = job_text(*draft, command.agents);
-  if (auto tried = try_job(command, text, files, findings); !tried)
-    return tell(findings, ExitCode::Data, tried.error().message);
+  const std::size_t boards = found->paths.size();
+  const std::size_t agents = command.agents == 0 && boards > 1 ? boards : command.agents;
+  draft->samples /= boards;
+  if (boards > 1)
+    findings.lines.insert(findings.lines.begin(),
+                          printable(command.data) + " has the data of " + counted(boards, "board"));
+  const Status tried = try_job(found->paths, *draft, agents, files, findings);
+  const std::string text = job_text(*draft, agents);
+  if (!tried) {
+    const bool printed =
+        print_out("# A draft that cannot read the data yet; `signet init` has said why.\n" + text);
+    findings.lines.emplace_back("the job is printed as a draft, to be corrected");
+    return tell(findings, printed ? ExitCode::Data : ExitCode::Other, tried.error().message);
+  }
   tell(findings, ExitCode::Done);
   return print_out(text) ? ExitCode::Done : ExitCode::Other;
 }

@@ -5,8 +5,8 @@
 
 namespace signet {
 
-/// Prints a job for the data, and on the standard error what it has understood. A job is only
-/// printed if it can read these data.
+/// Prints a job for the data, and on the standard error what it has understood. If the job
+/// cannot read these data, it is printed as a draft, and the exit code is that of an error.
 ExitCode run_init(const InitCommand& command);
 
 }  // namespace signet

@@ -27,6 +27,8 @@ struct JobDraft {
   LayerLines layers = {};
   std::uint64_t rounds = 1000;
   std::size_t samples = 0;  ///< independent ones of this board, about; they decide the holdout
+  /// Labels that data.missing has, too, so that only a list of the classes keeps them.
+  std::vector<std::string> kept_classes = {};
 };
 
 /// The report of `signet init`, as printable lines.

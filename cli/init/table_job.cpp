@@ -6,6 +6,7 @@
 #include "cli/init/column_uses.hpp"
 #include "cli/init/giveaways.hpp"
 #include "cli/init/networks.hpp"
+#include "cli/init/table_layout.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/changes.hpp"
@@ -66,17 +67,15 @@ class TableDrafter {
     if (command_.anomalies && features() == 1) return kAnomalyRows;
     if (!command_.forecasts()) return 0;
     const std::size_t wanted = std::clamp(ahead_rows(), kPastMin, kPastMax);
-    return std::min(wanted, std::max<std::size_t>(3, survey_.rows / kRowsPerWindow));
+    return std::min(wanted, std::max<std::size_t>(3, survey_.rows_per_board() / kRowsPerWindow));
   }
 
   void add_layout() {
-    if (!survey_.table.header.empty())
-      add("header", toml_list(survey_.table.header), "the files have no header");
-    if (survey_.table.interval_ms > 0)
-      add("interval", config::toml_text(time_span_text(survey_.table.interval_ms)),
-          "the readings in each interval are combined into one row");
-    if (!survey_.missing_codes.empty())
-      add("missing", toml_list(survey_.missing_codes), "values that mean missing");
+    for (DraftKey& key : layout_keys(survey_)) draft_.data.push_back(std::move(key));
+    draft_.kept_classes = survey_.kept_classes;
+    if (const auto group = names(ColumnUse::Group);
+        !group.empty() && survey_.table.interval_ms > 0 && window() == 0)
+      add("group", config::toml_text(group.front()), "one row per interval and value");
   }
 
   void add_task() {
@@ -106,7 +105,8 @@ class TableDrafter {
       const auto targets = names(ColumnUse::Target);
       listed.insert(listed.begin(), targets.begin(), targets.end());
     }
-    if (!listed.empty() && listed.size() <= kListedMax) {
+    // Sensors come and go, so they are always listed.
+    if (!listed.empty() && (listed.size() <= kListedMax || survey_.table.interval_ms > 0)) {
       add("features", toml_list(listed));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);
@@ -180,9 +180,11 @@ class TableDrafter {
   JobDraft draft_;
 };
 
-std::string summary_of(const TableSurvey& survey, const Sources& sources) {
+std::string summary_of(const TableSurvey& survey, std::span<const Sources> boards) {
+  std::size_t files = 0;
+  for (const Sources& board : boards) files += board.files.size();
   std::string text = (survey.is_whole ? "" : "the first ") + counted(survey.rows, "row") + " of " +
-                     counted(sources.files.size(), "file");
+                     counted(files, "file");
   if (!survey.table.header.empty()) text += " without a header, whose columns are numbered";
   if (survey.table.interval_ms > 0)
     text += ", converted from one line per reading to one row per " +
@@ -204,18 +206,21 @@ Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
 
 }  // namespace table_job_detail
 
-Result<JobDraft> draft_table_job(const InitCommand& command, const Sources& sources,
+Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sources> boards,
                                  const DataFiles& files, Findings& findings) {
   using namespace table_job_detail;
-  const auto survey = survey_tables(sources, command.group.value_or(""), files);
+  const auto survey = survey_in_layout(command, boards, files);
   if (!survey) return survey.error();
   const auto uses = choose_uses(command, *survey);
   if (!uses) return uses.error();
   findings.lines = describe_uses(*survey, *uses);
-  findings.lines.insert(findings.lines.begin(), summary_of(*survey, sources));
+  findings.lines.insert(findings.lines.begin(), summary_of(*survey, boards));
+  findings.lines.insert(findings.lines.end(), survey->notes.begin(), survey->notes.end());
   if (auto usable = check_inputs(command, *uses); !usable) return usable.error();
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
+  for (const auto* more : {&survey->warnings, &uses->warnings})
+    findings.warnings.insert(findings.warnings.end(), more->begin(), more->end());
   return std::move(drafter).draft();
 }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <span>
+
 #include "cli/init/command.hpp"
 #include "cli/init/job_draft.hpp"
 #include "core/base/data_files.hpp"
@@ -7,9 +9,9 @@
 
 namespace signet {
 
-/// A job for tables. Fails like survey_tables() and choose_uses(), and with Mismatch if no column
-/// is left to learn from. `findings` describe the columns even then.
-Result<JobDraft> draft_table_job(const InitCommand& command, const Sources& sources,
+/// A job for tables. Fails like survey_in_layout() and choose_uses(), and with Mismatch if no
+/// column is left to learn from. `findings` describe the columns even then.
+Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sources> boards,
                                  const DataFiles& files, Findings& findings);
 
 }  // namespace signet

@@ -8,15 +8,19 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
-#include "core/input/table/interval_table.hpp"
+#include "core/input/table/table.hpp"
 
 namespace signet {
 namespace table_survey_detail {
 
 constexpr std::size_t kCellsMax = 1'000'000, kRowsMin = 200;
+constexpr std::size_t kBytesMax = std::size_t{64} << 20, kRowsLeast = 4;
+constexpr std::size_t kCellBytesMax = kCategoryWordBytesMax + 8;  // still too long for a word
 constexpr std::size_t kJudgedCells = 1000;  // that decide the kind of a column
 
 Status idle() {
@@ -42,21 +46,24 @@ std::size_t width_with(char separator, std::string_view text) {
   return usual_width(lines);
 }
 
-/// Numbers the columns of a file that is readable only with given names.
-Status find_header(const Source& source, const DataFiles& files, DataSpec& spec) {
-  Status plain = check_start(source, spec, files);
-  const auto bytes = ByteStream::open(source.path, files);
-  if (plain || !bytes) return plain;
-  std::size_t width = width_with(find_separator(bytes->start()), bytes->start());
-  if (width == 1) width = width_with(' ', bytes->start());
-  for (std::size_t i = 1; i <= width; ++i)
-    spec.table.header.push_back("column" + std::to_string(i));
-  return check_start(source, spec, files) ? Status() : plain;
-}
-
 class Collector {
  public:
-  explicit Collector(TableSurvey& survey) : survey_(survey) {}
+  Collector(TableSurvey& survey, std::size_t boards) : survey_(survey), boards_(boards) {}
+
+  Status add_board(Reading& reading, const Sources& sources) {
+    survey_.board_starts.push_back(survey_.rows);
+    reading.intervals.reset();
+    own_.clear();
+    is_full_ = false;
+    for (const Source& source : sources.files)
+      if (auto added = is_full_ ? Status() : add_file(reading, source); !added) return added;
+    for (const std::size_t place : own_) ++survey_.columns[place].boards;
+    survey_.is_whole = survey_.is_whole && !is_full_;
+    return {};
+  }
+
+ private:
+  static constexpr std::size_t kNone = ~std::size_t{0};
 
   Status add_file(Reading& reading, const Source& source) {
     auto bytes = ByteStream::open(source.path, reading.files);
@@ -66,65 +73,114 @@ class Collector {
     if (start && start->header.empty()) return {};
     const auto found = start ? find_columns(reading, *start) : start.error();
     if (!found) return found.error();
+    survey_.file_starts.push_back(survey_.rows);
     use_columns(*found);
     const Status read = table->read_records([&](const CsvRecord& r) { return add(r); }, idle);
-    return survey_.is_whole ? read : Status();
+    return is_full_ ? Status() : read;
   }
 
- private:
-  static constexpr std::size_t kNone = ~std::size_t{0};
-
-  /// Repeated names get numbers, as for features.
+  /// Repeated names get numbers, and files may differ in letter case, as for features.
   void use_columns(const TableColumns& found) {
     page_ = found.page;
     places_.clear();
     names_.clear();
-    std::map<std::string, std::size_t> repetitions;
+    std::map<std::string, std::size_t> repetitions, spellings;
     for (const TableColumn& column : found.all) {
       names_.push_back(column.name);
       const std::size_t again = repetitions[column.name]++;
       const std::string name = column.name + (again > 0 ? "." + std::to_string(again) : "");
       const bool named = !column.name.empty() && !column.name.starts_with("Unnamed: ");
-      places_.push_back(named ? place_of(name) : kNone);
+      places_.push_back(named ? place_of(name, spellings[lower_case(name)]++) : kNone);
     }
     while (!places_.empty() && places_.back() == kNone) places_.pop_back();
   }
 
-  std::size_t place_of(const std::string& name) {
-    const auto [at, is_new] = known_.try_emplace(name, survey_.columns.size());
+  std::size_t place_of(const std::string& name, std::size_t spelling) {
+    const auto [at, is_new] =
+        known_.try_emplace({lower_case(name), spelling}, survey_.columns.size());
     if (is_new) survey_.columns.push_back({name, std::vector<std::string>(survey_.rows)});
+    own_.insert(at->second);
     return at->second;
+  }
+
+  /// Each board gets an equal share of the limits.
+  bool has_enough() const {
+    const std::size_t rows = survey_.rows - survey_.board_starts.back();
+    const std::size_t bytes =
+        text_bytes_ + survey_.rows * survey_.columns.size() * sizeof(std::string);
+    return (rows >= kRowsMin && rows * survey_.columns.size() >= kCellsMax / boards_) ||
+           (rows >= kRowsLeast && bytes >= kBytesMax / boards_ * survey_.board_starts.size());
+  }
+
+  /// False for the lines that training skips: comments, headers, and those of another width.
+  bool is_row(const std::vector<std::string_view>& fields) const {
+    if (places_.empty() || fields.size() < places_.size() ||
+        (fields.size() > names_.size() && !fields.back().empty()))
+      return false;
+    const std::size_t last = places_.size() - 1;
+    return (!fields[0].starts_with('#') && fields[last] != names_[last]) ||
+           (std::ranges::any_of(fields, is_value) && !std::ranges::equal(fields, names_));
   }
 
   /// An error ends the reading when there are enough rows.
   Status add(const CsvRecord& record) {
-    if (survey_.rows >= kRowsMin && survey_.rows * survey_.columns.size() >= kCellsMax) {
-      survey_.is_whole = false;
-      return Error{ErrorKind::Full, ""};
-    }
-    const std::vector<std::string_view>& fields = record.fields;
-    if (places_.empty() || fields.size() < places_.size() || fields[0].starts_with('#') ||
-        fields[places_.size() - 1] == names_[places_.size() - 1])
-      return {};
+    is_full_ = has_enough();
+    if (is_full_) return Error{ErrorKind::Full, ""};
+    if (!is_row(record.fields)) return {};
     ++survey_.rows;
     for (SurveyedColumn& column : survey_.columns) column.cells.emplace_back();
-    for (std::size_t i = 0; i < places_.size(); ++i)
-      if (places_[i] != kNone && !is_missing(fields[i]))
-        survey_.columns[places_[i]].cells.back() = to_utf8(fields[i], page_);
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+      const std::string_view text = trimmed(record.fields[i]);
+      // As in training, "none" is a word, and "None" a missing value.
+      if (places_[i] == kNone || (is_missing(text) && text != "none")) continue;
+      std::string& cell = survey_.columns[places_[i]].cells.back();
+      cell = to_utf8(first_characters(text, kCellBytesMax), page_);
+      text_bytes_ += cell.size();
+    }
     return {};
   }
 
   TableSurvey& survey_;
-  std::map<std::string, std::size_t> known_;
+  std::size_t boards_, text_bytes_ = 0;
+  std::map<std::pair<std::string, std::size_t>, std::size_t> known_;
+  std::set<std::size_t> own_;        // the columns of this board
   std::vector<std::size_t> places_;  // in the survey, of this file's columns
   Cells names_;
   const CodePage* page_ = nullptr;
+  bool is_full_ = false;
 };
 
 std::optional<double> number_in(const std::string& cell, const std::string& unit) {
   if (const auto number = parse_number(cell)) return number;
   const auto quantity = split_unit(cell);
-  return quantity && quantity->unit == unit ? parse_number(quantity->number) : std::nullopt;
+  const auto factor = quantity ? unit_factor(quantity->unit, unit) : std::nullopt;
+  if (!factor) return std::nullopt;
+  return parse_number(quantity->number).value_or(NAN) * *factor;
+}
+
+void parse_words(SurveyedColumn& column) {
+  column.content = {.kind = CellKind::Words, .named_time = column.content.named_time};
+  column.words.clear();
+  std::map<std::string, double> numbers;
+  for (std::size_t row = 0; row < column.cells.size(); ++row) {
+    const std::string word = plain_word(column.cells[row]);
+    if (word.empty()) continue;
+    ++column.words[word];
+    column.values[row] =
+        numbers.try_emplace(word, static_cast<double>(numbers.size())).first->second;
+  }
+}
+
+/// True for a few codes such as 1A, 2A and 3, whose letter is no unit.
+bool are_codes(const std::vector<std::string_view>& cells, const ColumnContent& content) {
+  constexpr std::size_t kCodesMax = 32;
+  const std::set<std::string_view> different(cells.begin(), cells.end());
+  const auto has_unit = [](std::string_view cell) { return split_unit(cell).has_value(); };
+  const auto is_bare = [](std::string_view cell) { return parse_number(cell).value_or(0) != 0; };
+  const auto share = static_cast<std::ptrdiff_t>(cells.size() / 20);
+  return content.kind == CellKind::Numbers && different.size() <= kCodesMax &&
+         std::ranges::count_if(cells, has_unit) > share &&
+         std::ranges::count_if(cells, is_bare) > share;
 }
 
 void parse_cells(SurveyedColumn& column) {
@@ -135,18 +191,24 @@ void parse_cells(SurveyedColumn& column) {
     judged.push_back(filled[i]);
   column.content = column_content(column.name, judged, DateOrder::Unknown);
   column.values.assign(column.cells.size(), NAN);
-  if (!column.has_numbers() && column.content.kind != CellKind::Words) return;
-  std::map<std::string_view, double> numbers;
-  for (std::size_t row = 0; row < column.cells.size(); ++row) {
+  if (column.content.kind == CellKind::Words || are_codes(judged, column.content))
+    return parse_words(column);
+  for (std::size_t row = 0; column.has_numbers() && row < column.cells.size(); ++row) {
     const std::string& cell = column.cells[row];
-    if (cell.empty()) continue;
-    const auto number = column.has_numbers() ? number_in(cell, column.content.unit) : std::nullopt;
+    if (is_missing(cell)) continue;
+    const auto number = number_in(cell, column.content.unit);
     if (number && std::isfinite(*number)) column.values[row] = *number;
     if (!number) ++column.words[cell];
-    if (!column.has_numbers())
-      column.values[row] =
-          numbers.try_emplace(cell, static_cast<double>(numbers.size())).first->second;
   }
+}
+
+/// Labels such as 0, 1, 2A and "fault" are all words. Too many numbers remain numbers, to be
+/// refused as such.
+void parse_labels(SurveyedColumn& column) {
+  const auto is_text = [](const std::string& cell) { return !cell.empty() && !parse_number(cell); };
+  if (std::ranges::any_of(column.cells, is_text) &&
+      !(column.has_numbers() && column.different_values() > kLabelNumbersMax))
+    parse_words(column);
 }
 
 /// True if `code` is far below the other values of each column that has it, and one has it.
@@ -162,31 +224,52 @@ bool is_missing_code(double code, const std::vector<std::vector<double>>& sorted
   return found;
 }
 
-void find_missing_numbers(TableSurvey& survey) {
+/// A code among the labels stays a class.
+void find_missing_numbers(TableSurvey& survey, const SurveyedColumn* label) {
   std::vector<std::vector<double>> sorted;
   for (const SurveyedColumn& column : survey.columns)
-    if (column.has_numbers()) sorted.push_back(column.sorted_values());
+    if (column.has_numbers() && &column != label) sorted.push_back(column.sorted_values());
   for (const int code : {-9999, -999, -200, -127}) {
     if (!is_missing_code(code, sorted)) continue;
     survey.missing_codes.push_back(std::to_string(code));
     for (SurveyedColumn& column : survey.columns)
-      std::ranges::replace(column.values, static_cast<double>(code), static_cast<double>(NAN));
+      if (&column != label)
+        std::ranges::replace(column.values, static_cast<double>(code), static_cast<double>(NAN));
     for (std::vector<double>& values : sorted) std::erase(values, static_cast<double>(code));
   }
 }
 
-/// Words such as "ERR" that recur among numbers, and in no column of words.
-void find_missing_words(TableSurvey& survey) {
+/// Words such as "ERR" that recur among numbers. One that a category has, too, is a code only if
+/// the job could not skip its lines.
+void find_missing_words(TableSurvey& survey, const SurveyedColumn* label) {
   constexpr std::size_t kRecurs = 3, kCodesMax = 8;
-  std::set<std::string> codes;
+  std::map<std::string, std::size_t> codes;
   for (const SurveyedColumn& column : survey.columns)
     for (const auto& [word, rows] : column.words)
-      if (column.has_numbers() && rows >= kRecurs && !split_unit(word)) codes.insert(word);
+      if (column.has_numbers() && rows >= kRecurs && !split_unit(word) &&
+          word.size() <= kCategoryWordBytesMax && std::ranges::none_of(word, is_control))
+        codes[word] += rows;
   for (const SurveyedColumn& column : survey.columns)
-    if (!column.has_numbers())
-      std::erase_if(codes, [&](const std::string& word) { return column.words.contains(word); });
-  if (codes.size() <= kCodesMax)
-    survey.missing_codes.insert(survey.missing_codes.end(), codes.begin(), codes.end());
+    std::erase_if(codes, [&](const auto& code) {
+      return !column.has_numbers() && &column != label && column.words.contains(code.first) &&
+             static_cast<double>(code.second) < kUnreadableMax * static_cast<double>(survey.rows);
+    });
+  if (codes.size() > kCodesMax) return;
+  for (const auto& [code, rows] : codes) {
+    survey.missing_codes.push_back(code);
+    for (SurveyedColumn& column : survey.columns)
+      if (&column != label) column.words.erase(code);
+  }
+}
+
+void keep_classes(TableSurvey& survey, const SurveyedColumn& label) {
+  for (const std::string& code : survey.missing_codes) {
+    if (std::ranges::count(label.cells, code, plain_word) == 0) continue;
+    survey.kept_classes.push_back(code);
+    survey.warnings.push_back(quoted_text(code) +
+                              " is a class in the column of the labels, and a missing value in the "
+                              "others; if it is no class, remove it from data.classes");
+  }
 }
 
 }  // namespace table_survey_detail
@@ -203,31 +286,62 @@ std::size_t SurveyedColumn::different_values() const {
   return static_cast<std::size_t>(std::unique(sorted.begin(), sorted.end()) - sorted.begin());
 }
 
-Result<TableSurvey> survey_tables(const Sources& sources, const std::string& group,
-                                  const DataFiles& files) {
+std::vector<std::string> TableSurvey::names() const {
+  std::vector<std::string> all;
+  all.reserve(columns.size());
+  for (const SurveyedColumn& column : columns) all.push_back(column.name);
+  return all;
+}
+
+std::optional<std::size_t> find_name(const std::vector<std::string>& names,
+                                     const std::string& text) {
+  const std::string lower = lower_case(text);
+  const auto ends_so = [&](const std::string& name) {
+    return lower_case(name).ends_with("." + lower) || lower_case(name).ends_with("/" + lower);
+  };
+  auto at = std::ranges::find(names, text);
+  if (at == names.end()) at = std::ranges::find(names, lower, lower_case);
+  if (at == names.end() && !text.empty() && std::ranges::count_if(names, ends_so) == 1)
+    at = std::ranges::find_if(names, ends_so);
+  if (at == names.end()) return std::nullopt;
+  return static_cast<std::size_t>(at - names.begin());
+}
+
+Status find_header(const Source& source, const DataFiles& files, DataSpec& spec) {
   using namespace table_survey_detail;
-  const Source& first = sources.files.at(0);
-  DataSpec spec;
-  if (auto found = find_header(first, files, spec); !found) return found.error();
-  if (spec.table.header.empty()) {
-    const auto interval = interval_of_long_table(first, files);
-    if (!interval) return interval.error();
-    spec.table.interval_ms = *interval;
-    if (*interval > 0) spec.series.group_column = group;
-  }
+  Status plain = check_start(source, spec, files);
+  const auto bytes = ByteStream::open(source.path, files);
+  if (plain || !bytes) return plain;
+  std::size_t width = width_with(find_separator(bytes->start()), bytes->start());
+  if (width == 1) width = width_with(' ', bytes->start());
+  for (std::size_t i = 1; i <= width; ++i)
+    spec.table.header.push_back("column" + std::to_string(i));
+  return check_start(source, spec, files) ? Status() : plain;
+}
+
+Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpec& spec,
+                                  const std::string& label, const DataFiles& files) {
+  using namespace table_survey_detail;
   TableSurvey survey;
   survey.table = spec.table;
-  Reading reading{.spec = spec, .files = files, .several = sources.files.size() > 1};
-  Collector collector(survey);
-  for (const Source& source : sources.files)
-    if (auto added = survey.is_whole ? collector.add_file(reading, source) : Status(); !added)
-      return added.error();
-  if (survey.rows == 0)
-    return Error{ErrorKind::Mismatch,
-                 first.path + ": there are no rows below the header; give a table with data"};
+  survey.series = spec.series;
+  Reading reading{.spec = spec, .files = files};
+  Collector collector(survey, boards.size());
+  for (const Sources& board : boards) {
+    reading.several = board.files.size() > 1;
+    if (auto added = collector.add_board(reading, board); !added) return added.error();
+    if (survey.rows == survey.board_starts.back())
+      return Error{
+          ErrorKind::Mismatch,
+          board.files.at(0).path + ": there are no rows below the header; give a table with data"};
+  }
   for (SurveyedColumn& column : survey.columns) parse_cells(column);
-  find_missing_numbers(survey);
-  find_missing_words(survey);
+  const auto place = find_name(survey.names(), label);
+  SurveyedColumn* labels = place ? &survey.columns[*place] : nullptr;
+  if (labels != nullptr) parse_labels(*labels);
+  find_missing_numbers(survey, labels);
+  find_missing_words(survey, labels);
+  if (labels != nullptr) keep_classes(survey, *labels);
   return survey;
 }
 

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,14 +14,19 @@
 
 namespace signet {
 
+/// A column with more different numbers is no label.
+inline constexpr std::size_t kLabelNumbersMax = 100;
+
 struct SurveyedColumn {
   std::string name;
-  std::vector<std::string> cells = {};  ///< one for each row; "" if it is missing
+  /// One for each row; "" if it is missing. Those that are too long for a word are shortened.
+  std::vector<std::string> cells = {};
   ColumnContent content = {};
   /// For each row its number or, in a column of words, that of its word; NaN if it is missing.
   std::vector<double> values = {};
   /// The rows with each word. In a column of numbers, these are the cells that are no numbers.
   std::map<std::string, std::size_t> words = {};
+  std::size_t boards = 0;  ///< that have this column
 
   bool has_numbers() const { return content.kind == CellKind::Numbers; }
   /// The values that are not missing, in ascending order.
@@ -27,19 +34,35 @@ struct SurveyedColumn {
   std::size_t different_values() const;
 };
 
-/// The first rows of tables, up to about a million cells.
+/// The first rows of each board's tables: together about a million cells, and at most 64 MB.
 struct TableSurvey {
   std::vector<SurveyedColumn> columns;  ///< those with a name, in the order of the first file
   std::size_t rows = 0;
-  bool is_whole = true;  ///< there are no more rows
-  /// The `header` of files without one, and the `interval_ms` of a long table.
+  std::vector<std::size_t> board_starts, file_starts;  ///< their first rows
+  bool is_whole = true;                                ///< there are no more rows
+  /// The `header` of files without one, and the `interval_ms` of single readings.
   TableSpec table;
+  SeriesSpec series;  ///< with an interval: the group, times and order of dates of the readings
   /// Numbers and texts that stand for missing values in columns of numbers, where they are NaN.
   std::vector<std::string> missing_codes;
+  std::vector<std::string> kept_classes;  ///< those of these codes that are labels, too
+  std::vector<std::string> notes, warnings;
+
+  std::vector<std::string> names() const;
+  std::size_t rows_per_board() const { return rows / board_starts.size(); }
 };
 
-/// `group` is the job's data.group, or "". Fails like Table, and with Mismatch without rows.
-Result<TableSurvey> survey_tables(const Sources& sources, const std::string& group,
-                                  const DataFiles& files);
+/// The place of the name that is `text`, in any letter case, or else of the only one that ends with
+/// `text` after a dot or a slash.
+std::optional<std::size_t> find_name(const std::vector<std::string>& names,
+                                     const std::string& text);
+
+/// Numbers the columns in `spec` if the file is readable only with given names. Fails like Table.
+Status find_header(const Source& source, const DataFiles& files, DataSpec& spec);
+
+/// Reads the tables with `spec`. All cells of the column `label` are classes. Fails like Table, and
+/// with Mismatch without rows.
+Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpec& spec,
+                                  const std::string& label, const DataFiles& files);
 
 }  // namespace signet

@@ -73,7 +73,8 @@ std::optional<std::size_t> find_group(const TableSurvey& survey, const RowTimes&
   std::size_t fewest = std::min(kCategoryWordsMax, survey.rows / 10);
   for (std::size_t i = 0; i < survey.columns.size(); ++i) {
     const std::size_t values = survey.columns[i].different_values();
-    if (i == answer || values < 2 || values >= fewest) continue;
+    const auto absent = static_cast<std::size_t>(std::ranges::count(survey.columns[i].cells, ""));
+    if (i == answer || values < 2 || values >= fewest || absent > survey.rows / 10) continue;
     if (share_of_zeros(steps_of(times, &survey.columns[i])) > kRare) continue;
     best = i;
     fewest = values;
@@ -101,6 +102,23 @@ void count_ticks(const RowTimes& times, TableTimes& found) {
     first = first.value_or(ms);
     tick = std::llround(static_cast<double>(ms - *first) / static_cast<double>(found.interval_ms));
   }
+  found.order.resize(times.size());
+  std::iota(found.order.begin(), found.order.end(), std::size_t{0});
+  std::ranges::stable_sort(found.order, {}, [&](std::size_t row) { return found.ticks[row]; });
+}
+
+bool has_rising_unix_times(const SurveyedColumn& column) {
+  constexpr std::size_t kRisesMin = 10;
+  std::size_t rises = 0, falls = 0;
+  double last = NAN;
+  for (const double value : column.values) {
+    if (std::isnan(value)) continue;
+    if (!unix_time(value)) return false;
+    rises += value > last ? 1 : 0;
+    falls += value < last ? 1 : 0;
+    last = value;
+  }
+  return column.content.unit.empty() && rises >= kRisesMin && rises >= 10 * falls;
 }
 
 }  // namespace table_times_detail
@@ -115,19 +133,28 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
       candidates.push_back({i, survey.columns[i].content, ignored[i]});
   const TimeChoice choice = choose_time_columns(candidates);
   TableTimes found;
-  found.group = group;
+  found.group = found.series = group;
   found.columns = choice.columns;
+  found.is_guess = choice.other.has_value() || found.columns.empty();
+  for (const TimeCandidate& each : candidates)
+    if (found.columns.empty() && !each.ignored &&
+        has_rising_unix_times(survey.columns[each.column]))
+      found.columns = {each.column};
+  // A sensor may report times, too, but the start of the interval comes first.
+  if (survey.table.interval_ms > 0) found.columns = {0};
+  found.is_guess = found.is_guess && !found.columns.empty();
   if (found.columns.empty()) return found;
-  found.is_guess = choice.other.has_value();
 
   RowTimes times = read_times(survey, found.columns, DateOrder::Unknown);
   const bool ambiguous = any_time(times, [](const auto& time) { return time.is_ambiguous(); });
-  if (ambiguous) found.dates = find_order(survey, found.columns);
+  // Dates such as 13/06 are clear, but those of the next month will not be.
+  found.dates = find_order(survey, found.columns);
   if (found.dates != DateOrder::Unknown) times = read_times(survey, found.columns, found.dates);
   found.has_clock = any_time(times, [](const auto& time) { return time.has_clock; });
   found.has_days = any_time(times, [](const auto& time) { return time.has_date; }) &&
                    (!ambiguous || found.dates != DateOrder::Unknown);
-  if (!group && needs_series) found.group = find_group(survey, times, answer);
+  if (!group && survey.table.interval_ms == 0) found.series = find_group(survey, times, answer);
+  if (needs_series) found.group = found.series;
   measure_interval(times, found.group ? &survey.columns[*found.group] : nullptr, found);
   if (found.has_days && found.interval_ms > 0) count_ticks(times, found);
   return found;

@@ -12,18 +12,21 @@ namespace signet {
 /// The times of a table's rows. Indices are those of the survey's columns.
 struct TableTimes {
   std::vector<std::size_t> columns;  ///< empty if the rows have no times
-  bool is_guess = false;             ///< another column has times, too
+  bool is_guess = false;             ///< the job must name the columns
   bool has_clock = false;
   bool has_days = false;                 ///< there are dates, and their meaning is known
-  DateOrder dates = DateOrder::Unknown;  ///< if some dates need it, and others show it
+  DateOrder dates = DateOrder::Unknown;  ///< if the dates show it, and their form needs it
   std::optional<std::size_t> group;      ///< the column that tells series apart
+  std::optional<std::size_t> series;     ///< the same, even if the task needs no series
   std::int64_t interval_ms = 0;          ///< the median within a series; 0: unknown
   std::int64_t span_ms = 0;              ///< the number of different times, times the interval
   /// For each row, its time as a number of intervals; empty without dates or an interval.
   std::vector<std::optional<std::int64_t>> ticks;
+  std::vector<std::size_t> order;  ///< the rows by their ticks; empty without these
 };
 
-/// `ignored` has an entry for each column. Without a given `group`, and if `needs_series`, it is a
+/// `ignored` has an entry for each column. If no column has times, rising Unix times are taken with
+/// any name. Without a given `group`, and if `needs_series`, it is a
 /// column of few values whose rows take turns with the same times; `answer` is never chosen.
 TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignored,
                       std::optional<std::size_t> group, bool needs_series,

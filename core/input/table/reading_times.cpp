@@ -40,7 +40,7 @@ class Scanner {
     return std::move(found_);
   }
 
-  bool has_ambiguous_dates = false;
+  bool needs_order = false;         ///< the dates have a form such as 05/06/2024 or 13/06/2024
   std::uint64_t against_order = 0;  ///< the number of dates that contradict the given order
 
  private:
@@ -72,7 +72,11 @@ class Scanner {
                 std::string_view group) {
     const auto time = time_in(fields, columns.times, spec_.series.dates);
     if (!time || !time->has_date) return;
-    has_ambiguous_dates = has_ambiguous_dates || time->is_ambiguous();
+    needs_order = needs_order || time->is_ambiguous();
+    if (std::exchange(day_, time->day) != time->day)
+      for (const DateOrder order : {DateOrder::DayFirst, DateOrder::MonthFirst})
+        needs_order =
+            needs_order || time_in(fields, columns.times, order).value_or(*time).against_order;
     against_order += time->against_order ? 1 : 0;
     const std::int64_t ms = time->latest_utc_ms(0);
     if (found_.times_ms.empty() || found_.times_ms.back() != ms) found_.times_ms.push_back(ms);
@@ -110,6 +114,7 @@ class Scanner {
   std::string group_;
   std::map<std::pair<std::string, std::string>, std::int64_t> last_ms_;  // by sensor and group
   ReadingTimes found_;
+  std::int32_t day_ = 0;  // of the last line
   bool is_other_kind_ = false;
 };
 
@@ -147,7 +152,7 @@ Result<ReadingTimes> scan_readings(std::span<const Source> sources, DataSpec spe
   Scanner plain(spec, files, wanted);
   auto best = plain.scan(sources);
   if (best) best->dates = spec.series.dates;
-  if (!best || !plain.has_ambiguous_dates) return best;
+  if (!best || !plain.needs_order) return best;
   // The order that fewer dates contradict wins, and then the one that gives the shorter log.
   std::optional<std::pair<std::uint64_t, std::int64_t>> least;
   for (const DateOrder order : {DateOrder::DayFirst, DateOrder::MonthFirst}) {

@@ -13,9 +13,10 @@ namespace signet {
 
 /// The usual values of data.interval, in ascending order.
 inline constexpr auto kRoundIntervalsMs = std::to_array<std::int64_t>(
-    {1,       2,       5,         10,        20,         50,         100,        200,       500,
-     1000,    2000,    5000,      10'000,    15'000,     30'000,     60'000,     120'000,   300'000,
-     600'000, 900'000, 1'800'000, 3'600'000, 10'800'000, 21'600'000, 43'200'000, 86'400'000});
+    {1,         2,         5,         10,         20,         50,         100,
+     200,       500,       1000,      2000,       5000,       10'000,     15'000,
+     20'000,    30'000,    60'000,    120'000,    300'000,    600'000,    900'000,
+     1'200'000, 1'800'000, 3'600'000, 10'800'000, 21'600'000, 43'200'000, 86'400'000});
 
 struct IntervalFill {
   std::uint64_t rows = 0;
@@ -25,7 +26,7 @@ struct IntervalFill {
 /// When the sensors of tables were read. Its size does not grow with the number of readings.
 struct ReadingTimes {
   bool is_long = false;
-  DateOrder dates = DateOrder::Unknown;  ///< if some dates need it
+  DateOrder dates = DateOrder::Unknown;  ///< if the form of the dates needs it
   bool dates_are_guessed = false;        ///< both orders are valid; this one gives the shorter log
   /// For each sensor, how many of the steps between its readings round to each interval.
   std::map<std::string, std::array<std::uint32_t, kRoundIntervalsMs.size()>> steps = {};

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/init/command.hpp"
+#include "cli/init/job_draft.hpp"
+#include "core/input/formats/format.hpp"
+
+namespace signet {
+
+/// The data of each board if command.data is the folder of all boards; else empty. docs/init.md has
+/// the rules. `format` and `sources` are what the folder has as one board; `format` is null if it
+/// has nothing. Adds a warning if it cannot be told.
+std::vector<std::string> find_board_paths(const InitCommand& command, const Format* format,
+                                          const Sources& sources, const DataFiles& files,
+                                          Findings& findings);
+
+}  // namespace signet

@@ -1,0 +1,40 @@
+#include "cli/init/class_list.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+
+bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& findings) {
+  std::vector<std::string> labels = draft.kept_classes, merged, classes;
+  for (const DataSizes& board : boards)
+    labels.insert(labels.end(), board.classes.begin(), board.classes.end());
+  sort_classes(labels);
+  // Small letters are sorted last, so they give the class its name.
+  std::map<std::string, std::string> spellings;
+  for (const std::string& label : labels) {
+    const std::string other =
+        std::exchange(spellings[text_width(label) > 1 ? lower_case(label) : label], label);
+    if (!other.empty())
+      merged.push_back("the labels " + names_text({other, label}) +
+                       " differ only in letter case, and are one class");
+  }
+  classes.reserve(spellings.size());
+  for (const auto& [lower, label] : spellings) classes.push_back(label);
+  sort_classes(classes);
+  const auto key = std::ranges::find(draft.data, "classes", &DraftKey::key);
+  if (key == draft.data.end() || classes.size() < 2 ||
+      (merged.empty() && draft.kept_classes.empty()))
+    return false;
+  *key = {"classes", toml_list(classes), "in any letter case; add those of other boards"};
+  findings.warnings.insert(findings.warnings.end(), merged.begin(), merged.end());
+  return true;
+}
+
+}  // namespace signet

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <span>
+
+#include "cli/init/job_draft.hpp"
+#include "core/input/sizes.hpp"
+
+namespace signet {
+
+/// Lists the classes in the draft if gathering them would split or lose one: if labels of several
+/// letters differ only in case, or data.missing has a label. Returns true if it does.
+bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& findings);
+
+}  // namespace signet

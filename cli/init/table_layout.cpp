@@ -1,0 +1,200 @@
+#include "cli/init/table_layout.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "cli/init/table_times.hpp"
+#include "core/base/text.hpp"
+#include "core/config/text.hpp"
+#include "core/input/table/reading_times.hpp"
+
+namespace signet {
+namespace table_layout_detail {
+
+constexpr std::uint64_t kRowsWanted = 200, kRepeatedRowsMax = 5'000'000;
+
+bool mostly_fresh(const IntervalFill& fill) {
+  return 3 * fill.fresh >= 2 * fill.rows;
+}
+
+std::uint64_t percent_repeated(const IntervalFill& fill) {
+  return 100 * (fill.rows - fill.fresh) / std::max<std::uint64_t>(1, fill.rows);
+}
+
+/// The sensor that the user means; `text` itself if there is none.
+std::string sensor_named(const ReadingTimes& times, const std::string& text) {
+  std::vector<std::string> names;
+  names.reserve(times.steps.size());
+  for (const auto& [name, steps] : times.steps) names.push_back(name);
+  const auto place = find_name(names, text);
+  return place ? names[*place] : text;
+}
+
+/// The shortest round interval that is not shorter than the usual one of the target, and at which
+/// most rows have a new reading. A short log keeps enough rows.
+std::int64_t fitting_interval(const InitCommand& command, const ReadingTimes& times) {
+  const std::int64_t wanted =
+      times.usual_ms(command.targets.empty() ? "" : sensor_named(times, command.targets[0]));
+  std::int64_t chosen = std::max(times.resolution_ms, std::min(wanted, times.usual_ms()));
+  for (const std::int64_t longer : kRoundIntervalsMs) {
+    if (longer <= chosen) continue;
+    const IntervalFill fill = times.fill(chosen);
+    if (chosen >= wanted && mostly_fresh(fill)) break;
+    if (times.fill(longer).rows < std::min(kRowsWanted, fill.rows)) break;
+    chosen = longer;
+  }
+  return chosen;
+}
+
+/// The interval nearest to `ms` of which the distance of a forecast is a multiple.
+std::int64_t dividing(std::int64_t ahead_ms, std::int64_t ms) {
+  const auto distance = [&](std::int64_t other) {
+    return std::abs(std::log(static_cast<double>(other) / static_cast<double>(ms)));
+  };
+  if (ahead_ms % ms == 0) return ms;
+  std::int64_t best = ahead_ms;
+  for (const std::int64_t other : kRoundIntervalsMs)
+    if (ahead_ms % other == 0 && distance(other) < distance(best)) best = other;
+  return best;
+}
+
+/// True if two columns of numbers take turns: one has its values in rows where the other has none.
+bool sensors_take_turns(const TableSurvey& survey) {
+  constexpr std::size_t kTurnsMin = 10, kComparedMax = 32;
+  const auto is_absent = [](double value) { return std::isnan(value); };
+  std::vector<const SurveyedColumn*> sparse;
+  for (const SurveyedColumn& column : survey.columns)
+    if (column.has_numbers() && sparse.size() < kComparedMax &&
+        static_cast<std::size_t>(std::ranges::count_if(column.values, is_absent)) >= kTurnsMin)
+      sparse.push_back(&column);
+  for (std::size_t i = 0; i < sparse.size(); ++i)
+    for (std::size_t j = 0; j < i; ++j) {
+      std::size_t together = 0, turns = 0;
+      bool was_first = false;
+      for (std::size_t row = 0; row < survey.rows; ++row) {
+        const bool first = !is_absent(sparse[i]->values[row]),
+                   second = !is_absent(sparse[j]->values[row]);
+        together += first && second ? 1 : 0;
+        if (first != second) turns += std::exchange(was_first, first) != first ? 1 : 0;
+      }
+      // Columns that are missing by chance meet in some rows.
+      if (turns >= 2 * kTurnsMin && 100 * together <= turns) return true;
+    }
+  return false;
+}
+
+class LayoutFinder {
+ public:
+  LayoutFinder(const InitCommand& command, std::span<const Sources> boards, const DataFiles& files)
+      : command_(command), boards_(boards), files_(files) {}
+
+  Result<TableSurvey> survey() && {
+    if (auto found = find_header(boards_[0].files.at(0), files_, spec_); !found)
+      return found.error();
+    spec_.series.group_column = command_.group.value_or("");
+    if (spec_.table.header.empty()) {
+      const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+      if (!times) return times.error();
+      if (times->is_long) return in_intervals(*times);
+    }
+    spec_.series = {};
+    auto plain = survey_tables(boards_, spec_, command_.label.value_or(""), files_);
+    if (!plain || (command_.interval_ms == 0 && !sensors_take_turns(*plain))) return plain;
+    take_times(*plain);
+    const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Any);
+    if (!times) return times.error();
+    if (times->times_ms.empty() && command_.interval_ms == 0) return plain;
+    if (times->times_ms.empty())
+      return Error{ErrorKind::Mismatch, "--interval needs dates and times, but no column has them"};
+    *plain = {};
+    return in_intervals(*times);
+  }
+
+ private:
+  /// Passes the columns of times and the group of a plain table on to its readings.
+  void take_times(const TableSurvey& plain) {
+    const auto place = [&](const std::optional<std::string>& name) {
+      return name ? find_name(plain.names(), *name) : std::nullopt;
+    };
+    const auto answer = command_.targets.empty() ? command_.label : command_.targets[0];
+    const TableTimes times = find_times(plain, std::vector<bool>(plain.columns.size()),
+                                        place(command_.group), true, place(answer));
+    if (times.group) spec_.series.group_column = plain.columns[*times.group].name;
+    for (const std::size_t column : times.columns)
+      if (times.is_guess) spec_.series.time_columns.push_back(plain.columns[column].name);
+  }
+
+  /// The longest of the intervals that fit the boards.
+  Result<std::int64_t> choose_interval(const ReadingTimes& first) const {
+    if (command_.interval_ms > 0) return command_.interval_ms;
+    std::int64_t longest = fitting_interval(command_, first);
+    for (const Sources& board : boards_.subspan(1)) {
+      const auto times = scan_readings(board.files, spec_, files_, ScannedTables::Any);
+      if (!times) return times.error();
+      if (!times->times_ms.empty()) longest = std::max(longest, fitting_interval(command_, *times));
+    }
+    return dividing(command_.ahead_ms, longest);
+  }
+
+  Result<TableSurvey> in_intervals(const ReadingTimes& times) {
+    spec_.series.dates = times.dates;
+    const auto interval = choose_interval(times);
+    if (!interval) return interval.error();
+    spec_.table.interval_ms = *interval;
+    const IntervalFill fill = times.fill(*interval);
+    const std::string repeated = fmt::format(
+        "at an interval of {}, {} % of the {} rows have no new reading, and repeat earlier values; "
+        "set a longer one with --interval",
+        time_span_text(*interval), percent_repeated(fill), fill.rows);
+    if (fill.rows - fill.fresh > kRepeatedRowsMax && *interval >= times.resolution_ms)
+      return Error{ErrorKind::Mismatch, repeated};
+    if (command_.label) spec_.label_column = sensor_named(times, *command_.label);
+    auto survey = survey_tables(boards_, spec_, spec_.label_column, files_);
+    if (!survey) return survey;
+    if (!mostly_fresh(fill)) survey->warnings.push_back(repeated);
+    if (times.dates_are_guessed)
+      survey->warnings.emplace_back(
+          "the dates do not show whether the day or the month comes first; check data.dates");
+    const std::int64_t usual = times.usual_ms();
+    if (command_.interval_ms == 0 && usual < *interval && !mostly_fresh(times.fill(usual)))
+      survey->notes.push_back(fmt::format(
+          "most readings are {} apart, but at that interval {} % of the rows would only repeat "
+          "earlier values; --interval sets another one",
+          time_span_text(usual), percent_repeated(times.fill(usual))));
+    return survey;
+  }
+
+  const InitCommand& command_;
+  std::span<const Sources> boards_;
+  const DataFiles& files_;
+  DataSpec spec_;
+};
+
+}  // namespace table_layout_detail
+
+Result<TableSurvey> survey_in_layout(const InitCommand& command, std::span<const Sources> boards,
+                                     const DataFiles& files) {
+  return table_layout_detail::LayoutFinder(command, boards, files).survey();
+}
+
+std::vector<DraftKey> layout_keys(const TableSurvey& survey) {
+  std::vector<DraftKey> keys;
+  if (!survey.table.header.empty())
+    keys.push_back({"header", toml_list(survey.table.header), "the files have no header"});
+  if (survey.table.interval_ms > 0)
+    keys.push_back({"interval", config::toml_text(time_span_text(survey.table.interval_ms)),
+                    "the readings in each interval are combined into one row"});
+  if (!survey.series.time_columns.empty())
+    keys.push_back({"time_column", toml_list(survey.series.time_columns)});
+  if (const DateOrder order = survey.series.dates; order != DateOrder::Unknown)
+    keys.push_back({"dates", order == DateOrder::DayFirst ? R"("day_first")" : R"("month_first")"});
+  if (!survey.missing_codes.empty())
+    keys.push_back({"missing", toml_list(survey.missing_codes), "values that mean missing"});
+  return keys;
+}
+
+}  // namespace signet
