@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
+#include "core/job/privacy_plan.hpp"
 
 namespace signet {
 
@@ -88,8 +89,13 @@ DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job) {
   return *std::move(pooled);
 }
 
-void add_known_classes(const Job& job, Normalisation& normalisation) {
-  if (job.data.gathers_classes) add_classes(job.data.class_names, normalisation.classes);
+Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job) {
+  Normalisation run =
+      job.privacy.enabled() ? private_normalisation(job) : normalisation_from(pooled);
+  // The rate and the weight decay of an adaptation are made for targets with a deviation of 1.
+  if (job.training.adapt && !pooled.mean.empty()) run = own_normalisation(pooled, run);
+  if (job.data.gathers_classes) add_classes(job.data.class_names, run.classes);
+  return run;
 }
 
 }  // namespace signet

@@ -37,7 +37,8 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms);
 /// The pooled summary of all agents that a run begins with, in the common order of fit_to_run().
 DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job);
 
-/// Adds classes that only occur in the coordinator's test data.
-void add_known_classes(const Job& job, Normalisation& normalisation);
+/// The normalisation of a run that begins with this pooled summary. It includes classes that only
+/// occur in the coordinator's test data.
+Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job);
 
 }  // namespace signet

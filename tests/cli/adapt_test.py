@@ -108,7 +108,7 @@ class Adapt(Workbench):
         self.assertIn("is adapted to the samples of one board",
                       self.simulate("--boards", "boards", "--rounds", "2")["log"])
 
-    def test_the_key_changes_neither_the_shared_model_nor_other_jobs(self) -> None:
+    def test_adaptation_changes_neither_the_shared_model_nor_other_jobs(self) -> None:
         adapted = self.simulate("--boards", "boards")
         self.edit_job('adapt = "yes"', "")
         plain = self.export()
@@ -116,6 +116,17 @@ class Adapt(Workbench):
                          (adapted["digest"], ["m.safetensors"], []))
         self.assertNotIn("adapted", plain["out"])
         self.assertNotIn("adapt", self.init("--anomalies"))
+
+    def test_targets_of_a_usual_size_are_normalised_only_for_an_adaptation(self) -> None:
+        for board in OFFSETS:
+            self.write_table(f"boards/{board}.csv", ["raw", "dust"], [(i * 37 % 101, 8 * (i % 2)) for i in range(400)])
+        self.init("--target", "dust")
+        self.export("--rounds", "2")
+        metadata = self.metadata("m.safetensors")
+        self.assertEqual((metadata["target_mean"], metadata["target_deviation"]), ("[4]", "[4]"))
+        self.edit_job('adapt = "yes"', "")
+        self.export("--rounds", "2")
+        self.assertNotIn("target_mean", self.metadata("m.safetensors"))
 
     def check_real_run(self, job: str) -> Any:
         simulated, report = self.export(), self.train()
