@@ -69,7 +69,7 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
   error_counts_ = result->error_counts;
   if (setup_.has_test_data) return;  // they decide, because they are the same for all models
   add_evaluation(judged.next_round,
-                 held_out_quality(machine_.job(), *result, machine_.normalisation()),
+                 with_boards(held_out_quality(machine_.job(), *result, machine_.normalisation())),
                  judged.enough);
   if (judged.enough && judged.snapshot != nullptr)
     exports_.add_evaluated(

@@ -36,7 +36,16 @@ Verdict of_error(double error, double trivial) {
   return error < trivial ? Verdict::HardlyBetter : Verdict::NoBetter;
 }
 
+/// The trivial answer must be that of the same samples, and not of test data.
+bool adapted_are_better(Quality q) {
+  q.score = q.adapted;
+  q.rare_classes.clear();  // these are figures of the shared model
+  return q.boards > 0 && verdict_of(q) == Verdict::Better;
+}
+
 std::string advice(const Quality& q, const LossCurve& curve) {
+  if (adapted_are_better(q))
+    return "The boards' adapted models are better: use those, and not the shared model.";
   const LossCurve::Trend trend = curve.trend();
   if (trend == LossCurve::Trend::Falling)
     return "Its loss is still falling: train for more rounds.";

@@ -128,6 +128,16 @@ class Adapt(Workbench):
         self.export("--rounds", "2")
         self.assertNotIn("target_mean", self.metadata("m.safetensors"))
 
+    def test_a_warning_about_the_shared_model_points_to_the_adapted_ones(self) -> None:
+        rng = random.Random(4)
+        for board, offset in OFFSETS.items():
+            self.write_table(f"boards/{board}.csv", ["raw", "dust"],
+                             [(raw, raw + offset) for raw in (rng.uniform(0, 4) for _ in range(1000))])
+        self.init("--target", "dust")
+        quality = self.simulate("--boards", "boards")["quality"]
+        self.assertEqual(quality["verdict"], "no_better")
+        self.assertIn("adapted models are better: use those", quality["warnings"][0])
+
     def check_real_run(self, job: str) -> Any:
         simulated, report = self.export(), self.train()
         self.assertEqual((report["boards"], report["replicas_equal"]), (simulated["boards"], True))
