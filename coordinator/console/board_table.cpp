@@ -22,7 +22,12 @@ double badness(const Row& row) {
   return score.accuracy ? -*score.accuracy : score.mean_error.value_or(score.loss.value_or(0));
 }
 
-std::vector<Row> shown_boards(std::vector<Row> boards) {
+std::vector<Row> shown_boards(const AdaptedResults& results) {
+  std::vector<Row> boards = results.boards;
+  // Older agents send no mean error, and all rows must show the same figure.
+  for (Row& row : boards)
+    if (!results.all.shared.mean_error)
+      row.shared.mean_error = row.adapted.mean_error = std::nullopt;
   if (boards.size() <= kBoardsShown) return boards;
   std::ranges::stable_sort(boards, std::ranges::greater(), badness);
   boards.resize(kBoardsShown);
@@ -34,17 +39,17 @@ std::vector<Row> shown_boards(std::vector<Row> boards) {
 std::string figures_title(const ModelScore& score, const Quality& quality,
                           const std::string& samples) {
   if (score.accuracy) return "\nAccuracy on " + samples + "\n";
-  const std::string what = !score.mean_error ? "Reconstruction loss"
-                           : quality.targets.size() == 1
-                               ? "Mean error of " + quality.targets.front()
-                               : "Mean error";
+  const std::string what =
+      !score.mean_error             ? (quality.targets.empty() ? "Reconstruction loss" : "Error")
+      : quality.targets.size() == 1 ? "Mean error of " + quality.targets.front()
+                                    : "Mean error";
   return fmt::format("\n{} on {} (lower is better)\n", what, samples);
 }
 
 std::string board_table(const AdaptedResults& results, const Quality& quality) {
   using board_table_detail::Row;
   if (results.boards.empty()) return "";
-  std::vector<Row> rows = board_table_detail::shown_boards(results.boards);
+  std::vector<Row> rows = board_table_detail::shown_boards(results);
   const std::string samples = rows.size() == results.boards.size()
                                   ? "each board's held-out samples"
                                   : fmt::format("the held-out samples of the worst {} of {} boards",

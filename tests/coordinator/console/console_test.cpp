@@ -174,6 +174,20 @@ TEST_CASE("a report compares the shared and the adapted model on each board",
   CHECK(boards().size() == 31);
 }
 
+TEST_CASE("all boards show the RMS error if one sends no mean error", "[coordinator][console]") {
+  FinalReport report = sample_report();
+  report.quality.targets = {"co2"};
+  report.adapted = {{{"attic", 10, {{}, 9, 2}, {{}, 1, 0.5}}, {"cellar", 10, {{}, 9}, {{}, 1}}},
+                    {"", 20, {{}, 9}, {{}, 1}},
+                    2};
+  CHECK(
+      report_table(report).ends_with("\nError on each board's held-out samples (lower is better)\n"
+                                     "  board       samples      shared     adapted\n"
+                                     "  attic            10       RMS 3       RMS 1\n"
+                                     "  cellar           10       RMS 3       RMS 1\n"
+                                     "  all boards       20       RMS 3       RMS 1\n"));
+}
+
 TEST_CASE("a report contains the number of its run", "[coordinator][console]") {
   CHECK(run_of_report(report_json(sample_report())) == "00000000000000aa");
   for (const char* other : {"", "my diary", "[1]", "{}", R"({"run": 7})"})
