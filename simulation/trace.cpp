@@ -4,6 +4,22 @@
 #include <cmath>
 
 namespace signet {
+namespace trace_detail {
+
+/// How far the loss of one round can be from that of another by chance, because their batches
+/// differ: four times the median change between rounds, but at most the first loss.
+double loss_noise(const std::vector<TraceRow>& rows) {
+  std::vector<double> changes;
+  for (std::size_t i = 1; i < rows.size(); ++i)
+    if (const double change = std::abs(rows[i].train_loss - rows[i - 1].train_loss);
+        std::isfinite(change))
+      changes.push_back(change);
+  if (changes.empty()) return 0;
+  std::ranges::sort(changes);
+  return std::min(4 * changes[changes.size() / 2], std::abs(rows.front().train_loss));
+}
+
+}  // namespace trace_detail
 
 void finish(Trace& trace) {
   trace.rounds = trace.rows.size();
@@ -13,8 +29,8 @@ void finish(Trace& trace) {
   for (std::size_t i = trace.rows.size() - tail; i < trace.rows.size(); ++i)
     sum += trace.rows[i].train_loss;
   trace.train_loss = sum / static_cast<double>(tail);
-  if (!(trace.train_loss <= trace.rows.front().train_loss) || !std::isfinite(trace.train_loss))
-    trace.diverged = true;
+  const double highest = trace.rows.front().train_loss + trace_detail::loss_noise(trace.rows);
+  if (!(trace.train_loss <= highest) || !std::isfinite(trace.train_loss)) trace.diverged = true;
 }
 
 }  // namespace signet

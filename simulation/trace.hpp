@@ -46,7 +46,7 @@ struct Trace {
   AdaptedResults adapted;  ///< only of votes
   /// Mean training loss of the last twentieth of the rounds, but at least one.
   double train_loss = 0;
-  /// A loss or parameter is not finite, or train_loss is above that of the first round.
+  /// A loss or parameter is not finite, or train_loss is clearly above that of the first round.
   bool diverged = false;
   std::uint64_t digest = 0;  ///< of the final parameters
   std::uint64_t rounds = 0;

@@ -157,6 +157,18 @@ TEST_CASE("a training that ends worse than it began has diverged", "[fleet][base
   CHECK(trace.diverged);
 }
 
+TEST_CASE("the noise of the batches' losses is no divergence", "[fleet][baselines]") {
+  const auto diverged = [](const std::vector<double>& losses) {
+    Trace trace;
+    for (const double loss : losses) trace.rows.emplace_back().train_loss = loss;
+    finish(trace);
+    return trace.diverged;
+  };
+  CHECK_FALSE(diverged({1.0, 1.1, 1.0, 0.9, 1.0, 1.3}));
+  CHECK(diverged({1.0, 1.1, 1.0, 0.9, 1.0, 1.5}));
+  CHECK(diverged({1, 50, 900, 70, 3}));
+}
+
 TEST_CASE("rates follow their schedule", "[fleet][baselines]") {
   BaselineSpec spec;
   spec.rate = 0.8;
