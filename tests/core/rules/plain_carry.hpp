@@ -153,10 +153,10 @@ struct Rate {
     const double factor = (carries ? 2 : 1) * warm_up;
     if (!has_start) {
       const double step = factor * std::sqrt(mean * prior);
-      const double size = std::min(initial_rms, 0.2);
-      const double longest = std::max(size / 16, loss / (2 * s));
+      const double size = std::min(initial_rms, 0.125);
+      const double longest = std::max(size / 10, loss / (2 * s));
       if (correction * step > longest) correction = longest / step;
-      if (correction * step < size / 64) correction = std::min(1.0, size / 64 / step);
+      if (correction * step < size / 40) correction = std::min(1.0, size / 40 / step);
     }
     return correction * factor * rate * anneal;
   }
