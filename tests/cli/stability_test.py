@@ -53,6 +53,10 @@ class Stability(Workbench):
         self.write_boards([0, 3, -2], 3)
         self.check_anomalies()
 
+    def test_anomalies_of_one_column(self) -> None:
+        self.write_boards([0, 3], 1)
+        self.check_anomalies()
+
     def test_a_target_of_unequal_boards(self) -> None:
         self.write_boards([0, 3], 1)
         self.check_numbers("--target", "y")
