@@ -58,10 +58,14 @@ void MqttClient::set_subscription_callbacks() {
   mosquitto_subscribe_callback_set(
       handle_, [](mosquitto* /*handle*/, void* self, int request, int count, const int* granted) {
         auto& client = *static_cast<MqttClient*>(self);
-        const auto filter = client.filters_.extract(request);
-        if (filter && count > 0 && granted[0] >= kSubscriptionRefused)
-          client.refused_filters_.push_back(filter.mapped());
+        const auto filter = client.filters_.find(request);
+        if (filter != client.filters_.end() && count > 0 && granted[0] >= kSubscriptionRefused)
+          client.refused_filters_.push_back(filter->second);
       });
+  mosquitto_unsubscribe_callback_set(handle_,
+                                     [](mosquitto* /*handle*/, void* self, int /*request*/) {
+                                       --static_cast<MqttClient*>(self)->unconfirmed_;
+                                     });
   mosquitto_message_callback_set(
       handle_, [](mosquitto* /*handle*/, void* self, const mosquitto_message* message) {
         const std::string_view payload(static_cast<const char*>(message->payload),
@@ -98,7 +102,7 @@ bool MqttClient::process_until(int wake) {
 }
 
 bool MqttClient::is_sending() const {
-  return mosquitto_want_write(handle_);
+  return mosquitto_want_write(handle_) || unconfirmed_ > 0;
 }
 
 std::string MqttClient::error_text() const {
@@ -130,6 +134,11 @@ void MqttClient::subscribe(const std::string& filter) {
   int request = 0;
   if (mosquitto_subscribe(handle_, &request, filter.c_str(), 0) == MOSQ_ERR_SUCCESS)
     filters_[request] = filter;  // Otherwise the connection has failed, which process() reports.
+}
+
+void MqttClient::unsubscribe() {
+  for (const auto& [request, filter] : std::exchange(filters_, {}))
+    if (mosquitto_unsubscribe(handle_, nullptr, filter.c_str()) == MOSQ_ERR_SUCCESS) ++unconfirmed_;
 }
 
 std::vector<MqttMessage> MqttClient::take_received() {

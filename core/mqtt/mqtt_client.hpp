@@ -39,6 +39,8 @@ class MqttClient {
   std::string error_text() const;
   void publish(const MqttMessage& message);
   void subscribe(const std::string& filter);
+  /// Ends all subscriptions. is_sending() is true until the broker has confirmed that.
+  void unsubscribe();
   /// The messages that have arrived since the last call. Those that the broker had stored before
   /// the subscription are `retained`.
   std::vector<MqttMessage> take_received();
@@ -58,6 +60,7 @@ class MqttClient {
   int outcome_ = 0, refused_ = 0;       // of libmosquitto; of the broker
   std::map<int, std::string> filters_;  // by the id of their request
   std::vector<std::string> refused_filters_;
+  int unconfirmed_ = 0;  // requests to unsubscribe
   std::vector<MqttMessage> received_;
 };
 

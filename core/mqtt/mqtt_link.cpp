@@ -178,6 +178,9 @@ void MqttLink::Shared::send_last_messages(MqttClient& client) {
   if (!client.connected()) return;
   for (const MqttMessage& message : messages(true)) client.publish(message);
   if (!stay_online) announce(client, false);
+  // A message for a closed socket resets the connection. The broker would then drop what it has not
+  // read yet, and send the will.
+  client.unsubscribe();
   const Instant end = steady_now() + kCloseMax / 2;
   while (client.is_sending() && steady_now() < end && client.process()) continue;
   client.disconnect();

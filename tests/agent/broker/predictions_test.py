@@ -51,6 +51,7 @@ class Predictions(BrokerScene):
         self.assertEqual(self.retained(AVAILABILITY), {AVAILABILITY: "online"})
         self.assertEqual(second.stop(), 0)
         self.wait_for_availability("offline")
+        self.wait_for(lambda: re.search(r"Client signet\w+ disconnected\.", self.broker.output()))  # not by a reset
 
     def test_a_late_will_is_corrected(self) -> None:
         self.train(CLASSES)
