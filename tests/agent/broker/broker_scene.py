@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "tests" / "support"))
 from ports import free_ports  # noqa: E402
 
-PATH = os.pathsep.join([*map(os.path.abspath, sys.argv[1:4]), os.environ["PATH"], "/usr/sbin"])
+PATH = os.pathsep.join([*(os.path.abspath(folder) for folder in sys.argv[1:4]), os.environ["PATH"], "/usr/sbin"])
 
 
 class Program:

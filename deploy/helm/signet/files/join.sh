@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Joins the fleet unless this node has, and writes agent.toml. Runs in the node's state folder, and changes no other file
-# there than agent.toml and a new agent.key.
+# there than agent.toml, and a new agent.key with its agent.name.
 set -eu
 
 server_key() { busybox grep -s '^server_key = "[^"]' agent.toml; }
