@@ -39,9 +39,10 @@ else()
   target_link_libraries(signet_png INTERFACE ${PNG_SHARED_LIBRARY} ZLIB::ZLIB)
 endif()
 
-# signet::sndfile and signet::soxr.
-foreach(name sndfile soxr)
-  find_path(${name}_INCLUDE ${name}.h REQUIRED)
+# signet::sndfile, signet::soxr and signet::webp.
+foreach(header sndfile.h soxr.h webp/decode.h)
+  string(REGEX MATCH "^[a-z]+" name ${header})
+  find_path(${name}_INCLUDE ${header} REQUIRED)
   find_library(${name}_LIBRARY ${name} REQUIRED)
   add_library(signet_${name} INTERFACE)
   add_library(signet::${name} ALIAS signet_${name})

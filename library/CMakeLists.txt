@@ -27,10 +27,10 @@ signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xx
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp
   MODULES data model_file model base LINK xxhash)
-# Only this target needs zlib, libjpeg, libpng, libsndfile, libsoxr and protozero.
+# Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
   SOURCES input.cpp ../core/platform/files/data_files.cpp ../core/platform/files/files.cpp ../core/platform/system_error.cpp
-  MODULES input backbone pictures sound LINK signet_library_model jpeg png sndfile soxr z)
+  MODULES input backbone pictures sound LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ../core/platform/system_error.cpp

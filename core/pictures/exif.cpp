@@ -8,6 +8,8 @@
 namespace signet {
 namespace {
 
+constexpr std::string_view kExifName("Exif\0\0", 6);
+
 /// Reads numbers, with a check of their positions.
 class Numbers {
  public:
@@ -54,9 +56,7 @@ Orientation exif_orientation(ByteView exif) {
 }
 
 ByteView jpeg_exif(ByteView file) {
-  using std::string_view_literals::operator""sv;
   constexpr std::uint32_t app1 = 0xFFE1, start_of_scan = 0xFFDA;
-  constexpr std::string_view name = "Exif\0\0"sv;
   const Numbers numbers(file, true);
   for (std::size_t at = 2; true;) {
     const auto marker = numbers.at(at, 2), length = numbers.at(at + 2, 2);
@@ -66,9 +66,9 @@ ByteView jpeg_exif(ByteView file) {
       ++at;
       continue;
     }
-    if (*marker == app1 && has_at(file, at + 4, name)) {
-      const ByteView rest = file.subspan(at + 4 + name.size());
-      const std::size_t size = *length - 2 - std::min<std::size_t>(*length - 2, name.size());
+    if (*marker == app1 && has_at(file, at + 4, kExifName)) {
+      const ByteView rest = file.subspan(at + 4 + kExifName.size());
+      const std::size_t size = *length - 2 - std::min<std::size_t>(*length - 2, kExifName.size());
       return rest.first(std::min(rest.size(), size));
     }
     at += 2 + *length;
@@ -85,6 +85,19 @@ ByteView png_exif(ByteView file) {
       return rest.first(std::min<std::size_t>(rest.size(), *length));
     }
     at += 12 + std::size_t{*length};  // its length, type and checksum
+  }
+}
+
+ByteView webp_exif(ByteView file) {
+  const Numbers numbers(file, false);
+  for (std::size_t at = 12; true;) {
+    const auto length = numbers.at(at + 4, 4);
+    if (!length || *length > file.size() - at - 8) return {};
+    const ByteView chunk = file.subspan(at + 8, *length);
+    // Some programs keep the name that the data have in a JPEG file.
+    if (has_at(file, at, "EXIF"))
+      return chunk.subspan(has_at(chunk, 0, kExifName) ? kExifName.size() : 0);
+    at += 8 + chunk.size() + chunk.size() % 2;
   }
 }
 

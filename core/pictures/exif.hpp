@@ -16,8 +16,10 @@ struct Orientation {
 /// or invalid.
 Orientation exif_orientation(ByteView exif);
 
-/// The EXIF data of a JPEG file (segment APP1) or a PNG file (chunk eXIf); empty if there are none.
+/// The EXIF data of a JPEG file (segment APP1), a PNG file (chunk eXIf) or a WebP file (chunk
+/// EXIF); empty if there are none.
 ByteView jpeg_exif(ByteView file);
 ByteView png_exif(ByteView file);
+ByteView webp_exif(ByteView file);
 
 }  // namespace signet

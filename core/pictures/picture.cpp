@@ -5,6 +5,7 @@
 #include "core/pictures/fit.hpp"
 #include "core/pictures/jpeg.hpp"
 #include "core/pictures/png.hpp"
+#include "core/pictures/webp.hpp"
 
 namespace signet {
 namespace {
@@ -17,7 +18,6 @@ bool starts_as(ByteView bytes, std::string_view start, std::size_t at = 0) {
 std::string_view other_kind(ByteView bytes) {
   if (starts_as(bytes, "ftypavif", 4)) return "AVIF";
   if (starts_as(bytes, "ftyp", 4)) return "HEIC";
-  if (starts_as(bytes, "WEBP", 8)) return "WebP";
   if (starts_as(bytes, "GIF8")) return "GIF";
   if (starts_as(bytes, "BM")) return "BMP";
   if (starts_as(bytes, "II*") || starts_as(bytes, "MM")) return "TIFF";
@@ -27,7 +27,7 @@ std::string_view other_kind(ByteView bytes) {
 }  // namespace
 
 bool is_picture(ByteView bytes) {
-  return is_jpeg(bytes) || is_png(bytes);
+  return is_jpeg(bytes) || is_png(bytes) || is_webp(bytes);
 }
 
 Result<std::vector<std::uint8_t>> read_picture(ByteView bytes, const std::string& file,
@@ -43,10 +43,15 @@ Result<std::vector<std::uint8_t>> read_picture(ByteView bytes, const std::string
     if (!pixels) return pixels.error();
     return fit(*pixels, exif_orientation(png_exif(bytes)), form);
   }
+  if (is_webp(bytes)) {
+    const auto pixels = decode_webp(bytes, file);
+    if (!pixels) return pixels.error();
+    return fit(*pixels, exif_orientation(webp_exif(bytes)), form);
+  }
   const std::string_view kind = other_kind(bytes);
   if (bytes.empty()) return error_in({file}, ErrorKind::Malformed, "is empty", "copy it again");
   if (kind.empty())
-    return error_in({file}, ErrorKind::Malformed, "is neither JPEG nor PNG",
+    return error_in({file}, ErrorKind::Malformed, "is not a JPEG, PNG or WebP file",
                     "copy it again, or remove it");
   return error_in({file}, ErrorKind::Malformed, "is " + std::string(kind),
                   "save it as JPEG or PNG");

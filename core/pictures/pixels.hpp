@@ -24,7 +24,7 @@ struct PictureForm {
 /// Limit of the pixels, checked before memory is allocated: twice the resolution of current
 /// telephones.
 inline constexpr std::size_t kPixelsMax = std::size_t{1} << 29;
-/// Memory limit for pictures that cannot be decoded row by row (PNG, progressive JPEG).
+/// Memory limit for pictures that cannot be decoded row by row (PNG, WebP, progressive JPEG).
 inline constexpr std::size_t kWholeBytesMax = std::size_t{128} << 20;
 
 }  // namespace signet

@@ -9,6 +9,7 @@
 #include <png.h>
 
 #include "core/base/error.hpp"
+#include "core/pictures/whole_picture.hpp"
 
 namespace signet {
 namespace {
@@ -63,7 +64,7 @@ class PngDecoder {
   Pixels take_pixels() {
     const std::size_t channels = png_get_channels(png_, info_);
     Pixels pixels{width(), height(), channels < 3 ? std::size_t{1} : std::size_t{3}, {}};
-    if (channels != pixels.channels) blend_with_white(channels);
+    if (channels != pixels.channels) blend_with_white(values_, channels);
     pixels.values = std::move(values_);
     return pixels;
   }
@@ -85,18 +86,6 @@ class PngDecoder {
     if (truncated_) fail("the file is truncated");
     std::memcpy(into, rest_.data(), count);
     rest_ = rest_.subspan(count);
-  }
-
-  /// Removes the alpha channel, the last value of each pixel, by blending with white.
-  void blend_with_white(std::size_t channels) {
-    const std::size_t colours = channels - 1, pixels = values_.size() / channels;
-    for (std::size_t i = 0; i < pixels; ++i) {
-      const unsigned cover = values_[i * channels + colours];
-      for (std::size_t c = 0; c < colours; ++c)
-        values_[i * colours + c] = static_cast<std::uint8_t>(
-            (values_[i * channels + c] * cover + 255 * (255 - cover) + 127) / 255);
-    }
-    values_.resize(pixels * colours);
   }
 
   ByteView rest_;
@@ -124,11 +113,9 @@ bool is_png(ByteView bytes) {
 Result<Pixels> decode_png(ByteView bytes, const std::string& file) {
   PngDecoder decoder(bytes);
   if (!decoder.read_header()) return damaged_png(file, decoder);
-  if (decoder.row_bytes() > kWholeBytesMax / decoder.height())
-    return error_in({file}, ErrorKind::Mismatch,
-                    std::to_string(decoder.width()) + "x" + std::to_string(decoder.height()) +
-                        " pixels need more than " + std::to_string(kWholeBytesMax >> 20) + " MB",
-                    "save it with fewer pixels, or as JPEG");
+  if (auto fits = check_whole_size(file, decoder.width(), decoder.height(), decoder.row_bytes());
+      !fits)
+    return fits.error();
   if (!decoder.read_pixels()) return damaged_png(file, decoder);
   return decoder.take_pixels();
 }

@@ -53,8 +53,12 @@ std::vector<Bytes> picture_seeds() {
   JpegOptions jpeg, progressive;
   jpeg.orientation = 6;
   progressive.progressive = true;
-  return {jpeg_of(pixels, jpeg), jpeg_of(pixels, progressive),
-          png_of(pixels, {PngKind::Alpha, true, 3}), png_of(pixels, {PngKind::Palette}),
+  return {jpeg_of(pixels, jpeg),
+          jpeg_of(pixels, progressive),
+          png_of(pixels, {PngKind::Alpha, true, 3}),
+          png_of(pixels, {PngKind::Palette}),
+          webp_of(pixels, {.lossy = true, .orientation = 6}),
+          webp_of(pixels, {.clear = {3}}),
           bytes_of(exif_of(6))};
 }
 

@@ -22,6 +22,7 @@ libsoxr0     0.1.3
 libsqlite3-0 3.40.1
 libstdc++6   12.2.0
 libsystemd0  252
+libwebp7     1.2.4
 libxxhash0   0.8.1
 libzmq5      4.3.4
 zlib1g       1:1.2.13

@@ -23,6 +23,7 @@ build libsqlite3-dev           the state of a run
 build zlib1g-dev               compressed data sets
 build libjpeg-dev              pictures: JPEG
 build libpng-dev               pictures: PNG
+build libwebp-dev              pictures: WebP
 build libsndfile1-dev          sound files
 build libsoxr-dev              their sample rates
 build libxxhash-dev            digests of replicas

@@ -1,4 +1,4 @@
-// JPEG and PNG files, in a folder for each class.
+// JPEG, PNG and WebP files, in a folder for each class.
 #include <span>
 
 #include "core/base/error.hpp"

@@ -32,7 +32,7 @@ TEST_CASE("a picture without a valid orientation is upright", "[pictures]") {
   CHECK(number_in(far) == 1);
 }
 
-TEST_CASE("EXIF data are found in JPEG and PNG files", "[pictures]") {
+TEST_CASE("EXIF data are found in JPEG, PNG and WebP files", "[pictures]") {
   const Pixels pixels = plain_picture(3, 2, {80});
   JpegOptions jpeg;
   jpeg.orientation = 6;
@@ -41,6 +41,9 @@ TEST_CASE("EXIF data are found in JPEG and PNG files", "[pictures]") {
   PngOptions png;
   png.orientation = 3;
   CHECK(exif_orientation(png_exif(png_of(pixels, png))).number == 3);
+  const std::string named = std::string("RIFF....WEBPEXIF\x0a\0\0\0Exif\0\0", 26) + "II*!";
+  CHECK(to_text(webp_exif(view_bytes(named))) == "II*!");
+  CHECK(webp_exif(view_bytes(named).first(29)).empty());
   CHECK(png_exif(png_of(pixels)).empty());
 }
 

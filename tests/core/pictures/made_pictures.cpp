@@ -7,6 +7,7 @@
 #include <map>
 
 #include <jpeglib.h>
+#include <webp/encode.h>
 #include <zlib.h>
 
 namespace signet::test {
@@ -189,6 +190,31 @@ Bytes jpeg_of(const Pixels& pixels, const JpegOptions& options) {
   Bytes bytes(start, start + size);
   std::free(file);
   return bytes;
+}
+
+Bytes webp_of(const Pixels& pixels, const WebpOptions& options) {
+  const auto little = [](std::size_t value, std::size_t width) {
+    return made_pictures::number(static_cast<std::uint32_t>(value), width, false);
+  };
+  const auto riff = [&](const std::string& type, const std::string& content) {
+    return type + little(content.size(), 4) + content + std::string(content.size() % 2, '\0');
+  };
+  std::vector<std::uint8_t> values(pixels.width * pixels.height * 4, 255);
+  for (std::size_t i = 0; i < pixels.values.size(); ++i)
+    values[i / 3 * 4 + i % 3] = pixels.values[i];
+  for (const std::size_t pixel : options.clear) values[pixel * 4 + 3] = 0;
+  const auto width = static_cast<int>(pixels.width), height = static_cast<int>(pixels.height);
+  std::uint8_t* file = nullptr;
+  const std::size_t size =
+      options.lossy ? WebPEncodeRGBA(values.data(), width, height, width * 4, 95, &file)
+                    : WebPEncodeLosslessRGBA(values.data(), width, height, width * 4, &file);
+  std::string chunks(file + 12, file + size);
+  WebPFree(file);
+  if (options.orientation > 0 || options.animated)
+    chunks = riff("VP8X", little(options.animated ? 2 : 8, 4) + little(pixels.width - 1, 3) +
+                              little(pixels.height - 1, 3)) +
+             riff("ODD ", "x") + chunks + riff("EXIF", exif_of(options.orientation));
+  return to_bytes(view_bytes(riff("RIFF", "WEBP" + chunks)));
 }
 
 Pixels plain_picture(std::size_t width, std::size_t height, std::vector<std::uint8_t> colour) {

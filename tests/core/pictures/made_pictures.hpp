@@ -32,6 +32,15 @@ struct JpegOptions {
 /// programs write it.
 Bytes jpeg_of(const Pixels& pixels, const JpegOptions& options = {});
 
+struct WebpOptions {
+  bool lossy = false;
+  int orientation = 0;
+  std::vector<std::size_t> clear = {};  ///< transparent pixels; only if it is not lossy
+  bool animated = false;                ///< only in the header
+};
+/// `pixels` must have colours.
+Bytes webp_of(const Pixels& pixels, const WebpOptions& options = {});
+
 /// EXIF data with the name of a camera and the orientation.
 std::string exif_of(int orientation, bool big_endian = false);
 

@@ -84,6 +84,17 @@ TEST_CASE("all formats of JPEG are decoded", "[pictures]") {
   CHECK(distance(read_picture(jpeg_of(grey), "shot", {3, 1, 1}), {99, 99, 99}) <= 1);
 }
 
+TEST_CASE("lossless, lossy and transparent WebP are decoded", "[pictures]") {
+  CHECK(is_picture(webp_of(quarters(10))));
+  CHECK(distance(read_picture(webp_of(quarters(10)), "shot", {3, 2, 2}), kQuarters) == 0);
+  CHECK(distance(read_picture(webp_of(quarters(64), {.lossy = true}), "shot", {3, 2, 2}),
+                 kQuarters) <= 4);
+  const Pixels three{3, 1, 3, {1, 2, 3, 4, 5, 6, 7, 8, 9}};
+  CHECK(distance(read_picture(webp_of(three, {.clear = {1}}), "shot", {3, 1, 3}),
+                 {1, 255, 7, 2, 255, 8, 3, 255, 9}) == 0);
+  CHECK(mentions(problem_with(webp_of(three, {.animated = true})), "shot: is an animated WebP"));
+}
+
 TEST_CASE("a photo is turned upright by the orientation of its camera", "[pictures]") {
   JpegOptions jpeg;
   jpeg.orientation = 6;  // the file's left column is the top
@@ -92,13 +103,16 @@ TEST_CASE("a photo is turned upright by the orientation of its camera", "[pictur
   PngOptions png;
   png.orientation = 6;
   CHECK(distance(read_picture(png_of(quarters(64), png), "shot", {3, 2, 2}), turned) == 0);
+  CHECK(distance(read_picture(webp_of(quarters(64), {.orientation = 6}), "shot", {3, 2, 2}),
+                 turned) == 0);
 }
 
 TEST_CASE("truncated and damaged pictures are refused", "[pictures]") {
   JpegOptions progressive;
   progressive.progressive = true;
   for (const Bytes& whole :
-       {jpeg_of(quarters(64)), jpeg_of(quarters(64), progressive), png_of(quarters(64))}) {
+       {jpeg_of(quarters(64)), jpeg_of(quarters(64), progressive), png_of(quarters(64)),
+        webp_of(quarters(64)), webp_of(quarters(64), {.lossy = true})}) {
     CHECK(problem_with(whole).empty());
     for (const std::size_t part : {1U, 3U, 5U, 7U, 9U})
       CHECK(
@@ -136,14 +150,18 @@ TEST_CASE("a JPEG without an end marker is accepted", "[pictures]") {
 
 TEST_CASE("the error names other file formats", "[pictures]") {
   CHECK(mentions(problem_with({}), "shot: is empty"));
-  CHECK(mentions(problem_with(view_bytes("hello there")), "neither JPEG nor PNG"));
+  CHECK(mentions(problem_with(view_bytes("hello there")), "is not a JPEG, PNG or WebP file"));
   CHECK(mentions(problem_with(view_bytes("....ftypheic....")), "is HEIC; save it as JPEG"));
-  CHECK(mentions(problem_with(view_bytes("RIFF....WEBPVP8 ")), "is WebP"));
+  CHECK(mentions(problem_with(view_bytes("RIFF....WEBPVP8 ")), "damaged WebP"));
 }
 
 TEST_CASE("a small file with a huge picture in its header is refused at once", "[pictures]") {
   CHECK(
       mentions(problem_with(png_that_claims(50'000)), "50000x50000 pixels need more than 128 MB"));
+  Bytes webp = webp_of(quarters(8));
+  std::fill_n(webp.begin() + 21, 3, std::byte{0xFF});  // two sides of 14 bits
+  webp[24] = std::byte{0x0F};
+  CHECK(mentions(problem_with(webp), "16384x16384 pixels need more than 128 MB"));
   Bytes jpeg = jpeg_of(plain_picture(8, 8, {1}));
   const std::array frame{std::byte{0xFF}, std::byte{0xC0}};
   const auto at = std::search(jpeg.begin(), jpeg.end(), frame.begin(), frame.end()) + 5;
