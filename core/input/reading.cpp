@@ -14,6 +14,15 @@
 namespace signet {
 namespace {
 
+/// True if the first bytes have control characters that tables do not have. Tables in UTF-16 have
+/// them, but begin with a byte order mark.
+bool is_binary(std::string_view start) {
+  constexpr std::size_t examined = 256;
+  if (start.starts_with("\xff\xfe") || start.starts_with("\xfe\xff")) return false;
+  return std::ranges::any_of(start.substr(0, examined),
+                             [](unsigned char c) { return c < '\t' || c == 0x7f; });
+}
+
 Status read_source(Reading& reading, const Format& of_job, const Source& source, RowSink& sink) {
   auto bytes = ByteStream::open(source.path, reading.files);
   if (!bytes) {
@@ -23,6 +32,7 @@ Status read_source(Reading& reading, const Format& of_job, const Source& source,
     return sink.add(row);
   }
   const Format* found = format_of(source.path, bytes->start());
+  if (found == nullptr && of_job.file_is_sample && is_binary(bytes->start())) found = &of_job;
   if (!reading.answers && (found != nullptr || !of_job.file_is_sample || !reading.several))
     return (found != nullptr ? *found : text_format()).read(reading, source, *bytes, sink);
   if (found != nullptr && found != &of_job && !of_job.file_is_sample &&

@@ -1,4 +1,4 @@
-add_library(signet_sound STATIC clips.cpp log_mel.cpp resampler.cpp sound_reader.cpp wav_header.cpp)
+add_library(signet_sound STATIC clips.cpp log_mel.cpp resampler.cpp sound_header.cpp sound_reader.cpp)
 add_library(signet::sound ALIAS signet_sound)
 target_link_libraries(signet_sound PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 target_compile_options(signet_sound PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O2>)

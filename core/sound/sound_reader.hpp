@@ -12,7 +12,7 @@
 
 namespace signet {
 
-/// True if the bytes begin like a WAV, FLAC, Ogg, MP3 or AIFF file.
+/// True if the bytes begin like a WAV, RF64, AU, FLAC, Ogg, MP3 or AIFF file.
 bool is_sound(ByteView start);
 
 /// A sound file or a pipe.
@@ -21,8 +21,9 @@ struct SoundBytes {
   std::uint64_t size = 0;               ///< of all; 0: unknown
 };
 
-/// Decodes a recording to one channel (libsndfile). Uncompressed WAV is decoded while it arrives;
-/// other files are held in memory. Errors do not name the file, except for those of its bytes.
+/// Decodes a recording to one channel (libsndfile). Uncompressed WAV, RF64 and AU are decoded while
+/// they arrive; other files are held in memory. Errors do not name the file, except for those of
+/// its bytes.
 class SoundReader {
  public:
   /// Fails with Malformed (empty, damaged, an unknown format), Mismatch (too large, an impossible
@@ -36,6 +37,8 @@ class SoundReader {
   /// The next samples, the mean of the channels with full scale at 1; none at the end. Fails with
   /// Malformed, or like the bytes.
   Result<std::vector<float>> next();
+  /// The number of samples that next() has returned.
+  std::uint64_t delivered() const { return delivered_; }
   /// After the end: the number of samples that the header states and the file lacks.
   std::uint64_t lacking() const { return stated_ > delivered_ ? stated_ - delivered_ : 0; }
 

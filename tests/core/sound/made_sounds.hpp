@@ -53,4 +53,10 @@ inline Bytes wav_of(const std::vector<float>& values, const WavOptions& options 
   return to_bytes(view_bytes("RIFF" + number(head.size() + stated, 4) + head + data));
 }
 
+/// The header of `arecord -t au` for one channel at 8000 Hz. Encoding 2 has 8 bits, and 3 has 16.
+inline std::string au_header_of_arecord(char encoding) {
+  return std::string(".snd\0\0\0\x18\xff\xff\xff\xfe\0\0\0", 15) + encoding +
+         std::string("\0\0\x1f\x40\0\0\0\1", 8);
+}
+
 }  // namespace signet::test

@@ -96,6 +96,61 @@ TEST_CASE("a header without the true length is read to the end", "[core][sound]"
   CHECK((stored.length == samples.size() && !streamed.length && stored.lacking == 0));
 }
 
+TEST_CASE("uncompressed AU and RF64 are decoded while they arrive", "[core][sound]") {
+  const int format = GENERATE(SF_FORMAT_AU | SF_FORMAT_PCM_S8, SF_FORMAT_AU | SF_FORMAT_PCM_16,
+                              SF_FORMAT_AU | SF_FORMAT_PCM_24, SF_FORMAT_AU | SF_FORMAT_PCM_32,
+                              SF_FORMAT_AU | SF_FORMAT_FLOAT, SF_FORMAT_AU | SF_FORMAT_DOUBLE,
+                              SF_FORMAT_AU | SF_FORMAT_ULAW, SF_FORMAT_AU | SF_FORMAT_ALAW,
+                              SF_FORMAT_RF64 | SF_FORMAT_PCM_16, SF_FORMAT_RF64 | SF_FORMAT_FLOAT);
+  CAPTURE(format);
+  const auto samples = tone(440, 0.05, 8000);
+  const Bytes file = to_bytes(view_bytes(to_text(encoded(samples, format)) + "LIST...."));
+  CHECK(is_sound(file));
+  const Decoded found(file, GENERATE(false, true));
+  CHECK(found.is_near(samples, 0.02F));
+  CHECK((found.rate == 8000 && found.length == samples.size() && found.lacking == 0));
+  CHECK(SoundReader::open({[&] { return Result(file); }, std::uint64_t{5} << 30}));
+}
+
+TEST_CASE("RF64 may have more than 4 GiB", "[core][sound]") {
+  Bytes file = encoded({0}, SF_FORMAT_RF64 | SF_FORMAT_PCM_16);
+  file[32] = std::byte{2};  // adds 8 GiB to the length in the chunk ds64
+  CHECK(Decoded(file).lacking == std::uint64_t{1} << 32);
+}
+
+TEST_CASE("the streams of arecord have their values and no length", "[core][sound]") {
+  std::string low_bits = to_text(wav_of({}, {.bits = 32, .stated_bytes = 0x80000000U}));
+  low_bits[34] = 24;  // S24_LE
+  const std::string stream = GENERATE_COPY(au_header_of_arecord(2) + "\xc0\x60",
+                                           au_header_of_arecord(3) + std::string("\x40\0\xe0\0", 4),
+                                           low_bits + std::string("\0\0\x40\0\0\0\xe0\xff", 8));
+  const Decoded found(to_bytes(view_bytes(stream)), true);
+  CHECK(found.samples == std::vector{0.5F, -0.25F});
+  CHECK_FALSE(found.length);
+}
+
+TEST_CASE("the header of a recorder that starts again is skipped", "[core][sound]") {
+  const WavOptions options{.bits = 24, .stated_bytes = 0x7ffffffeU};
+  const std::string part = to_text(wav_of({0.5F, -0.25F}, options));
+  const bool pipe = GENERATE(false, true);
+  // The second part ends inside a sample, and the last samples look like the start of a header.
+  const Decoded found(to_bytes(view_bytes(part + part + "." + part + "RIF")), pipe);
+  CHECK(found.samples ==
+        std::vector{0.5F, -0.25F, 0.5F, -0.25F, 0.5F, -0.25F, 0x464952 / 8388608.0F});
+}
+
+TEST_CASE("raw samples in a pipe are refused before it ends", "[core][sound]") {
+  std::size_t pieces = 0;
+  const auto raw = SoundReader::open({[&] {
+    ++pieces;
+    return Result(Bytes(4000));
+  }});
+  CHECK(raw.error().message.ends_with("send WAV or AU, as with `arecord -t au -f S16_BE`"));
+  CHECK(pieces == 5);
+  const auto samples = tone(440, 5, 8000);
+  CHECK(Decoded(encoded(samples, SF_FORMAT_CAF | SF_FORMAT_PCM_16), true).is_near(samples, 1e-4F));
+}
+
 TEST_CASE("chunks after the samples are no samples", "[core][sound]") {
   const std::string file = to_text(wav_of({0.5F})) + std::string("LIST\4\0\0\0INFO", 12);
   CHECK(Decoded(to_bytes(view_bytes(file))).samples == std::vector{0.5F});
@@ -126,13 +181,14 @@ TEST_CASE("unusable sound files are refused with a remedy", "[core][sound]") {
   CHECK(Decoded(wav_of({0}, {.channels = 0})).error.starts_with("has 0 channels"));
   CHECK(
       Decoded(wav_of({INFINITY}, {.bits = 32, .floats = true})).error.starts_with("is damaged: "));
-  CHECK(Decoded(wav_of({0}, {.bits = 12, .stated_bytes = 0}), true).error.ends_with("-f S16_LE`"));
+  CHECK(Decoded(wav_of({0}, {.bits = 12, .stated_bytes = 0}), true).error.ends_with("-f S16_BE`"));
   const auto huge = SoundReader::open({[] { return Result(Bytes(16)); }, 1 << 29});
   CHECK(huge.error().message.starts_with("has more than 256 MiB"));
 }
 
 TEST_CASE("the header of a table is no sound", "[core][sound]") {
-  for (const char* line : {"ID3,celsius,pascal", "OggS,celsius,pascal", "fLaC,celsius,pascal"})
+  for (const char* line :
+       {"ID3,celsius,pascal", "OggS,celsius,pascal", "fLaC,celsius,pascal", ".snd,celsius,pascal"})
     CHECK_FALSE(is_sound(view_bytes(line)));
 }
 
