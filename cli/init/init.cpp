@@ -52,8 +52,11 @@ Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& fi
     auto sources = sources_of(command, format, files);
     if (!sources && sources.error().kind == ErrorKind::Denied) return sources.error();
     if (sources && tables && format.has_columns()) return FoundData{&format, *std::move(sources)};
-    if (sources && sources->files.size() > best.sources.files.size())
-      best = {&format, *std::move(sources)};
+    if (!sources) continue;
+    const std::size_t rivals = format.name == kAudioFormat && !command.backbone
+                                   ? count_unrelated(best.sources, *sources)
+                                   : best.sources.files.size();
+    if (sources->files.size() > rivals) best = {&format, *std::move(sources)};
   }
   if (best.format != nullptr) return best;
   return Error{ErrorKind::Missing,

@@ -2,15 +2,18 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 
 #include <fmt/format.h>
+#include <fnmatch.h>
 
 #include "cli/init/networks.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/media_words.hpp"
+#include "core/input/formats/format.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"
 #include "core/input/media/survey_sounds.hpp"
@@ -54,6 +57,23 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
       findings.lines.push_back(
           fmt::format("  class {}: {}", quoted_text(label), counted(count, "file")));
   if (shown > kShown) findings.lines.push_back(fmt::format("  and {} more", shown - kShown));
+  const auto is_date = [](const auto& entry) {
+    return ::fnmatch("[12][0-9][0-9][0-9]-[01][0-9]-[0-3][0-9]", entry.first.c_str(), 0) == 0;
+  };
+  if (std::ranges::all_of(counts, is_date))
+    findings.warnings.emplace_back(
+        "the classes are dates; to use the folders inside them as classes, give a pattern such as "
+        "'DATA/*/*/*.wav' here and on the boards. For anomalies, add --anomalies");
+}
+
+void note_sounds(const InitCommand& command, const DataFiles& files, Findings& findings) {
+  const Format& audio = format_named(kAudioFormat);
+  const auto sounds =
+      find_sources(std::string(audio.name), {command.data}, Part::Train, files.list);
+  // Files and patterns are found for any format.
+  if (!sounds || !audio.has_ending(sounds->files.front().path)) return;
+  findings.warnings.push_back("the job ignores " + counted(sounds->files.size(), "sound") +
+                              "; for a job on sounds, give a pattern such as 'DATA/*/*.wav'");
 }
 
 std::string describe_sounds(const SoundSurvey& survey) {
@@ -76,14 +96,28 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
                  {"backbone_pixels", config::toml_text(pixels),
                   R"(as in its training: "imagenet", "-1 to 1", "0 to 1" or "0 to 255")"}};
   draft.layers = draft.loss == LossKind::Reconstruction ? autoencoder(*features) : backbone_head();
-  findings.lines.push_back(
-      fmt::format("the backbone gives {}; check that model.backbone_pixels = \"{}\" matches the "
-                  "pixel range it was trained with",
-                  counted(*features, "feature"), pixels));
+  const bool scales =
+      media.backbone_pixels == PixelScale::Raw || media.backbone_pixels == PixelScale::Unit;
+  findings.lines.push_back(fmt::format(
+      "the backbone gives {}{}; check that model.backbone_pixels = \"{}\" matches the "
+      "pixel range it was trained with",
+      counted(*features, "feature"), scales ? ", and scales its pixels itself" : "", pixels));
   return {};
 }
 
 }  // namespace media_job_detail
+
+std::size_t count_unrelated(const Sources& others, const Sources& sounds) {
+  std::set<std::string_view> stems;
+  for (const Source& sound : sounds.files)
+    stems.insert(std::string_view(sound.path).substr(0, sound.path.rfind('.')));
+  const auto is_unrelated = [&](std::string_view path) {
+    for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.', dot + 1))
+      if (stems.contains(path.substr(0, dot))) return false;
+    return true;
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(others.files, is_unrelated, &Source::path));
+}
 
 Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
                                  const DataFiles& files, Findings& findings) {
@@ -121,6 +155,7 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
       return added.error();
     return draft;
   }
+  note_sounds(command, files, findings);
   if (!classes)
     return Error{ErrorKind::Mismatch,
                  "anomaly detection in photos needs --backbone FILE.onnx; for classification, use "

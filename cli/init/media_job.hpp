@@ -9,6 +9,10 @@
 
 namespace signet {
 
+/// The number of `others` that are not named after one of `sounds` in their folder, as a
+/// recording's spectrogram or its table of results is.
+std::size_t count_unrelated(const Sources& others, const Sources& sounds);
+
 /// Fails like survey_sounds().
 Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
                                  const DataFiles& files, Findings& findings);

@@ -1,6 +1,6 @@
 add_library(signet_backbone STATIC
-  backbone.cpp convolution.cpp external_weights.cpp graph.cpp loops_baseline.cpp needed_nodes.cpp onnx_file.cpp plan.cpp
-  trimmed_file.cpp)
+  backbone.cpp convolution.cpp external_weights.cpp graph.cpp loops_baseline.cpp needed_nodes.cpp onnx_file.cpp
+  pixel_guess.cpp plan.cpp trimmed_file.cpp)
 add_library(signet::backbone ALIAS signet_backbone)
 target_link_libraries(signet_backbone PUBLIC signet::base PRIVATE signet::core_model signet::warnings)
 target_compile_options(signet_backbone PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O2>)

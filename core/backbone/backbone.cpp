@@ -52,6 +52,8 @@ void apply_step(const BackboneStep& step, float* memory) {
   const float* const from = memory + step.inputs[0].offset;
   const PixelRows to{memory + step.result.offset, pixels_of(step.result), node.channels,
                      node.channels};
+  const ChannelWindow window{from,      to.data,     step.inputs[0].shape, step.result.shape,
+                             node.rows, node.columns};
   switch (node.op) {
     case BackboneOp::Activation:
       std::copy_n(from, to.rows * to.columns, to.data);
@@ -64,9 +66,8 @@ void apply_step(const BackboneStep& step, float* memory) {
       return loops.combine(from, memory + step.inputs[1].offset,
                            pixels_of(step.inputs[1]) == 1 ? 0 : node.channels,
                            node.op == BackboneOp::Mul, to);
-    case BackboneOp::MaxPool:
-      return loops.max_pool(
-          {from, to.data, step.inputs[0].shape, step.result.shape, node.rows, node.columns});
+    case BackboneOp::MaxPool: return loops.max_pool(window);
+    case BackboneOp::AveragePool: return loops.average_pool(window, node.counts_padding);
     case BackboneOp::Mean: return take_mean(from, pixels_of(step.inputs[0]), to);
     case BackboneOp::Concat: return join_channels(step, memory, to);
     case BackboneOp::Conv: break;

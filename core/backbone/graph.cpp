@@ -12,6 +12,7 @@
 
 #include "core/backbone/needed_nodes.hpp"
 #include "core/backbone/onnx_file.hpp"
+#include "core/backbone/pixel_guess.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
@@ -57,7 +58,7 @@ class GraphReader {
     if (result == values_.end() || graph_.nodes.empty()) return onnx_file::damaged();
     if (result->second != graph_.nodes.size() || graph_.nodes.back().op != BackboneOp::Mean)
       graph_.nodes.push_back({BackboneOp::Mean, {result->second}, channels_of(result->second)});
-    guess_pixels();
+    graph_.likely_pixels = guess_pixels(graph_, !channels_last_.empty());
     return std::move(graph_);
   }
 
@@ -68,6 +69,7 @@ class GraphReader {
     using Self = GraphReader;
     static constexpr std::pair<std::string_view, Convert> kOperators[] = {
         {"Add", &Self::arithmetic},
+        {"AveragePool", &Self::pool},
         {"BatchNormalization", &Self::batch_norm},
         {"Clip", &Self::clip},
         {"Concat", &Self::concat},
@@ -79,12 +81,13 @@ class GraphReader {
         {"HardSigmoid", &Self::activation},
         {"HardSwish", &Self::activation},
         {"Identity", &Self::identity},
-        {"MaxPool", &Self::max_pool},
+        {"MaxPool", &Self::pool},
         {"Mul", &Self::arithmetic},
         {"ReduceMean", &Self::mean},
         {"Relu", &Self::activation},
         {"Sigmoid", &Self::activation},
         {"Sub", &Self::arithmetic},
+        {"Sum", &Self::arithmetic},
         {"Transpose", &Self::transpose}};
     if (!node.domain.empty() && node.domain != "ai.onnx") return nullptr;
     for (const auto& [name, convert] : kOperators)
@@ -110,18 +113,19 @@ class GraphReader {
             std::string("does not take one input [pictures, 1 or 3, height, width]") + kRemedy};
   }
 
-  /// Networks of TensorFlow take the channels last, and begin with a Transpose.
+  /// Networks of TensorFlow take the channels last, and have a Transpose before their first
+  /// convolution.
   bool begin(const onnx_file::Port& input, const std::vector<const Node*>& nodes) {
     Integers shape = input.shape;
     if (shape.size() != 4) return false;
-    const bool last = std::ranges::any_of(nodes, [&](const Node* node) {
+    const bool transposes = std::ranges::any_of(nodes, [](const Node* node) {
       const auto order = node->attributes.find("perm");
-      return node->op == "Transpose" && node->inputs == std::vector{input.name} &&
-             order != node->attributes.end() && order->second.integers == Integers{0, 3, 1, 2};
+      return node->op == "Transpose" && order != node->attributes.end() &&
+             order->second.integers == Integers{0, 3, 1, 2};
     });
-    if (last) {
+    if (transposes && (shape[3] == 1 || shape[3] == 3)) {
       shape = {shape[0], shape[3], shape[1], shape[2]};
-      channels_last_ = input.name;
+      channels_last_[input.name] = 0;
     } else {
       values_[input.name] = 0;
     }
@@ -134,14 +138,6 @@ class GraphReader {
     graph_.height = static_cast<std::size_t>(shape[2]);
     graph_.width = static_cast<std::size_t>(shape[3]);
     return true;
-  }
-
-  /// TensorFlow pads unevenly, and its networks mostly take -1 to 1.
-  void guess_pixels() {
-    const bool uneven = std::ranges::any_of(graph_.nodes, [](const BackboneNode& node) {
-      return node.op == BackboneOp::Conv && node.rows.before != node.rows.after;
-    });
-    if (uneven || channels_last_) graph_.likely_pixels = PixelScale::Symmetric;
   }
 
   /// Returns `holds`.
@@ -229,15 +225,22 @@ class GraphReader {
     return given;
   }
 
+  SamePadding same_padding() {
+    const auto found = node_->attributes.find("auto_pad");
+    const std::string_view word = found == node_->attributes.end() ? "" : found->second.text;
+    if (word == "SAME_UPPER") return SamePadding::After;
+    if (word == "SAME_LOWER") return SamePadding::Before;
+    check(word.empty() || word == "NOTSET" || word == "VALID", "has an unknown auto_pad");
+    return SamePadding::None;
+  }
+
   void read_window(const Integers& kernel, BackboneNode& into) {
     const Integers strides = integers("strides", {1, 1}), pads = integers("pads", {0, 0, 0, 0});
     const auto within = [](const Integers& list, std::size_t count, std::int64_t low) {
       return list.size() == count && std::ranges::min(list) >= low &&
              std::ranges::max(list) <= kWindowMax;
     };
-    const auto automatic = node_->attributes.find("auto_pad");
-    need(automatic == node_->attributes.end() || !automatic->second.text.starts_with("SAME"),
-         "uses auto_pad instead of pads");
+    into.same = same_padding();
     need(integers("dilations", {1, 1}) == Integers{1, 1}, "has dilations");
     if (!need(within(kernel, 2, 1) && within(strides, 2, 1) && within(pads, 4, 0),
               "needs a kernel, strides and pads of two dimensions, each at most 64"))
@@ -258,17 +261,19 @@ class GraphReader {
     return {op, {from}, channels_of(from)};
   }
 
-  void add(BackboneNode node) {
+  void add(BackboneNode node, bool channels_last = false) {
     need(node.channels <= kChannelsMax && (channels_ += node.channels) <= kAllChannelsMax,
          "exceeds the limit on channels");
     if (error_) return;
     graph_.nodes.push_back(std::move(node));
-    values_[node_->outputs[0]] = graph_.nodes.size();
+    (channels_last ? channels_last_ : values_)[node_->outputs[0]] = graph_.nodes.size();
   }
 
   void identity() {
     if (const auto found = constants_.find(input(0)); found != constants_.end()) {
       constants_[node_->outputs[0]] = found->second;
+    } else if (channels_last_.contains(input(0))) {
+      channels_last_[node_->outputs[0]] = channels_last_.at(input(0));
     } else {
       values_[node_->outputs[0]] = value(0);
     }
@@ -283,9 +288,9 @@ class GraphReader {
   }
 
   void transpose() {
-    if (need(input(0) == channels_last_ && integers("perm", {}) == Integers{0, 3, 1, 2},
+    if (need(channels_last_.contains(input(0)) && integers("perm", {}) == Integers{0, 3, 1, 2},
              "is not a transpose of the picture to channels-first"))
-      values_[node_->outputs[0]] = 0;
+      values_[node_->outputs[0]] = channels_last_.at(input(0));
   }
 
   void conv() {
@@ -306,12 +311,14 @@ class GraphReader {
     add(std::move(node));
   }
 
-  void max_pool() {
-    BackboneNode node = unary(BackboneOp::MaxPool);
+  void pool() {
+    BackboneNode node =
+        unary(node_->op == "MaxPool" ? BackboneOp::MaxPool : BackboneOp::AveragePool);
     read_window(integers("kernel_shape", {}), node);
     for (const WindowAxis& axis : {node.rows, node.columns})
       check(std::max(axis.before, axis.after) < axis.kernel, "has pads as large as its kernel");
     node.rounds_up = integer("ceil_mode", 0) != 0;
+    node.counts_padding = integer("count_include_pad", 0) != 0;
     add(std::move(node));
   }
 
@@ -349,7 +356,9 @@ class GraphReader {
   }
 
   void arithmetic() {
-    const bool adds = node_->op == "Add", commutes = adds || node_->op == "Mul";
+    const bool adds = node_->op == "Add" || node_->op == "Sum";
+    const bool commutes = adds || node_->op == "Mul";
+    need(node_->inputs.size() == 2, "does not have two inputs");
     if (constants_.contains(input(1))) return with_constant(1);
     if (commutes && constants_.contains(input(0))) return with_constant(0);
     need(commutes, "has no constant as its second input");
@@ -360,18 +369,21 @@ class GraphReader {
   }
 
   void with_constant(std::size_t i) {
-    BackboneNode node = unary(BackboneOp::Scale, 1 - i);
+    const bool last = channels_last_.contains(input(1 - i));
+    const std::size_t from = last ? channels_last_.at(input(1 - i)) : value(1 - i);
+    BackboneNode node{BackboneOp::Scale, {from}, channels_of(from)};
     const std::vector<float> values = floats(i, node.channels);
-    // The last two sizes are those of the rows and columns.
+    // The sizes of the rows and columns follow that of the channels, unless these are last.
     const Integers& shape = constants_.at(input(i))->shape;
     for (std::size_t k = 0; k < shape.size(); ++k)
-      need(shape[k] == 1 || k + 3 == shape.size(), "has constants that differ between pixels");
+      need(shape[k] == 1 || k + (last ? 1 : 3) == shape.size(),
+           "has constants that differ between pixels");
     const std::string_view op = node_->op;
     for (const float each : values) {
       node.scale.push_back(op == "Mul" ? each : op == "Div" ? 1 / each : 1);
-      node.bias.push_back(op == "Add" ? each : op == "Sub" ? -each : 0);
+      node.bias.push_back(op == "Add" || op == "Sum" ? each : op == "Sub" ? -each : 0);
     }
-    add(std::move(node));
+    add(std::move(node), last);
   }
 
   void concat() {
@@ -409,7 +421,7 @@ class GraphReader {
   BackboneGraph graph_;
   std::map<std::string_view, const Tensor*> constants_;
   std::map<std::string_view, std::size_t> values_;
-  std::optional<std::string_view> channels_last_;  // name of such an input
+  std::map<std::string_view, std::size_t> channels_last_;  // values before the Transpose
   const Node* node_ = nullptr;
   bool is_last_ = false;
   std::uint64_t weights_ = 0, channels_ = 0;

@@ -30,6 +30,7 @@ struct BackboneLoops {
   void (*depthwise)(const ChannelWindow& window, const float* weights, const float* bias,
                     const BackboneActivation& function);
   void (*max_pool)(const ChannelWindow& window);
+  void (*average_pool)(const ChannelWindow& window, bool counts_padding);
   /// to = a + b, or a * b. The rows of `a` are contiguous, and those of `b` are `b_step` apart.
   void (*combine)(const float* a, const float* b, std::size_t b_step, bool multiplies,
                   const PixelRows& to);

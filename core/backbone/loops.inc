@@ -190,6 +190,35 @@ void max_pool(const ChannelWindow& given) {
   }
 }
 
+/// The pixels of a window with its padding. The last window may reach beyond the padding.
+std::size_t padded_count(const WindowAxis& axis, std::size_t position, std::size_t size) {
+  const std::size_t rest = axis.before + size + axis.after - position * axis.stride;
+  return rest < axis.kernel ? rest : axis.kernel;
+}
+
+void average_pool(const ChannelWindow& given, bool counts_padding) {
+  const ChannelWindow window = given;
+  const std::size_t channels = window.in.channels, row_step = window.in.width * channels;
+  float* to = window.to;
+  for (std::size_t y = 0; y < window.out.height; ++y) {
+    const Overlap rows = overlap(window.rows, y, window.in.height);
+    for (std::size_t x = 0; x < window.out.width; ++x, to += channels) {
+      const Overlap columns = overlap(window.columns, x, window.in.width);
+      const auto count =
+          static_cast<float>(counts_padding ? padded_count(window.rows, y, window.in.height) *
+                                                  padded_count(window.columns, x, window.in.width)
+                                            : rows.count * columns.count);
+      const float* from = window.from + rows.first * row_step + columns.first * channels;
+      for_values(channels, [&]<typename T>(T sum, std::size_t i) {
+        for (std::size_t dy = 0; dy < rows.count; ++dy)
+          for (std::size_t dx = 0; dx < columns.count; ++dx)
+            sum += load<T>(from + dy * row_step + dx * channels + i);
+        store(sum / count, to + i);
+      });
+    }
+  }
+}
+
 void combine(const float* a, const float* b, std::size_t b_step, bool multiplies,
              const PixelRows& given) {
   const PixelRows to = given;

@@ -3,6 +3,6 @@
 namespace signet {
 
 extern const BackboneLoops kLoopsAvx2;
-const BackboneLoops kLoopsAvx2 = {activate, depthwise, max_pool, combine};
+const BackboneLoops kLoopsAvx2 = {activate, depthwise, max_pool, average_pool, combine};
 
 }  // namespace signet

@@ -3,6 +3,6 @@
 namespace signet {
 
 extern const BackboneLoops kLoopsBaseline;
-const BackboneLoops kLoopsBaseline = {activate, depthwise, max_pool, combine};
+const BackboneLoops kLoopsBaseline = {activate, depthwise, max_pool, average_pool, combine};
 
 }  // namespace signet

@@ -26,6 +26,26 @@ Ancestry ancestry_of(const onnx_file::Model& model, std::string_view value, cons
   return found;
 }
 
+/// True if the graph's output depends on `input` only through `node`.
+bool separates(const onnx_file::Model& model, const onnx_file::Node* node, std::string_view input) {
+  // A classifier may ask the input for the number of pictures.
+  const auto stops = [&](const onnx_file::Node& each) {
+    return &each == node || each.op == "Shape";
+  };
+  return !ancestry_of(model, model.outputs[0].name, stops).values.contains(input);
+}
+
+/// The AveragePool that follows all convolutions and is flattened; else null.
+const onnx_file::Node* flattened_pool(const Ancestry& all) {
+  bool flattens = false;
+  for (const onnx_file::Node* node : all.nodes) {
+    if (node->op == "Conv") break;
+    if (node->op == "AveragePool") return flattens && !node->inputs.empty() ? node : nullptr;
+    flattens = flattens || node->op == "Flatten" || node->op == "Reshape" || node->op == "Squeeze";
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 const onnx_file::Port* only_input(const onnx_file::Model& model) {
@@ -42,14 +62,13 @@ NeededNodes needed_nodes(const onnx_file::Model& model, std::string_view input) 
   const auto mean = std::ranges::find_if(all.nodes, [](const Node* node) {
     return node->op == "GlobalAveragePool" || node->op == "ReduceMean";
   });
-  if (mean != all.nodes.end()) {
-    // A classifier may ask the input for the number of pictures.
-    const auto stops = [&](const Node& node) { return &node == *mean || node.op == "Shape"; };
-    if (!ancestry_of(model, result, stops).values.contains(input)) {
-      result = (*mean)->outputs[0];
-      all = ancestry_of(model, result, never);
-    }
+  if (mean != all.nodes.end() && separates(model, *mean, input)) {
+    result = (*mean)->outputs[0];
+  } else if (const Node* pool = flattened_pool(all);
+             pool != nullptr && separates(model, pool, input)) {
+    result = pool->inputs[0];
   }
+  all = ancestry_of(model, result, never);
   std::ranges::reverse(all.nodes);
   return {std::move(all.nodes), result};
 }

@@ -18,7 +18,7 @@ struct BackboneActivation {
   float a = 0, b = 0;
 };
 
-/// How the window of a convolution or a maximum moves along one direction.
+/// How the window of a convolution or a pooling moves along one direction.
 struct WindowAxis {
   std::size_t kernel = 1, stride = 1;
   std::size_t before = 0, after = 0;  ///< padding

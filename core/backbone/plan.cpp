@@ -26,10 +26,17 @@ std::size_t positions(std::size_t size, const WindowAxis& axis, bool rounds_up) 
   return whole + (rounds_up && rest && whole * axis.stride < size + axis.before ? 1 : 0);
 }
 
+void pad_same(WindowAxis& axis, std::size_t size, SamePadding same) {
+  const std::size_t last_start = (std::max<std::size_t>(size, 1) - 1) / axis.stride * axis.stride;
+  const std::size_t padding = std::max(last_start + axis.kernel, size) - size;
+  axis.before = (padding + (same == SamePadding::Before ? 1 : 0)) / 2;
+  axis.after = padding - axis.before;
+}
+
 class Planner {
  public:
-  Planner(const BackboneGraph& graph, const MapShape& picture)
-      : nodes_(graph.nodes), values_(nodes_.size() + 1), uses_(values_.size()) {
+  Planner(std::vector<BackboneNode> nodes, const MapShape& picture)
+      : nodes_(std::move(nodes)), values_(nodes_.size() + 1), uses_(values_.size()) {
     values_[0].shape = picture;
     for (const BackboneNode& node : nodes_)
       for (const std::size_t input : node.inputs) ++uses_[input];
@@ -180,9 +187,32 @@ class Planner {
 
 }  // namespace plan_detail
 
+std::vector<MapShape> fix_padding(BackboneGraph& graph, std::size_t height, std::size_t width) {
+  namespace detail = plan_detail;
+  std::vector<MapShape> shapes{{height, width}};
+  for (BackboneNode& node : graph.nodes) {
+    MapShape in{0, 0};
+    for (const std::size_t input : node.inputs)  // Add and Mul repeat a single pixel
+      in = {std::max(in.height, shapes[input].height), std::max(in.width, shapes[input].width)};
+    if (node.same != SamePadding::None) {
+      detail::pad_same(node.rows, in.height, node.same);
+      detail::pad_same(node.columns, in.width, node.same);
+      node.same = SamePadding::None;
+      node.rounds_up = false;
+    }
+    shapes.push_back(node.op == BackboneOp::Mean
+                         ? MapShape{1, 1}
+                         : MapShape{detail::positions(in.height, node.rows, node.rounds_up),
+                                    detail::positions(in.width, node.columns, node.rounds_up)});
+  }
+  return shapes;
+}
+
 Result<BackbonePlan> plan_backbone(const BackboneGraph& graph, std::size_t height,
                                    std::size_t width) {
-  return plan_detail::Planner(graph, {height, width, graph.channels}).plan();
+  BackboneGraph fixed = graph;
+  fix_padding(fixed, height, width);
+  return plan_detail::Planner(std::move(fixed.nodes), {height, width, graph.channels}).plan();
 }
 
 }  // namespace signet

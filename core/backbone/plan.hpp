@@ -30,6 +30,10 @@ struct BackbonePlan {
   std::uint64_t operations = 0;          ///< multiplications and comparisons for a picture
 };
 
+/// Replaces each SamePadding by the numbers of pixels for pictures of one size. Returns the height
+/// and width of each value.
+std::vector<MapShape> fix_padding(BackboneGraph& graph, std::size_t height, std::size_t width);
+
 /// Fails with Mismatch if the pictures are too small for the network, or need too much memory or
 /// time, or if the sizes of two inputs of a node differ.
 Result<BackbonePlan> plan_backbone(const BackboneGraph& graph, std::size_t height,

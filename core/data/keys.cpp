@@ -209,8 +209,9 @@ std::vector<DataKey> make_keys() {
        .type = Table{},
        .formats = {"audio"},
        .since = 2,
-       .help = "Clip length (seconds), time between clip starts (step_s), sample rate (rate) and "
-               "number of mel bands (bands); see docs/sound.md.",
+       .help = "Clip length (seconds), time between clip starts (step_s), sample rate (rate), "
+               "number of mel bands (bands), and whether a microphone's gain (loudness) and "
+               "constant offset (offset) count; see docs/sound.md.",
        .example = "{ seconds = 2, rate = 8000 }",
        .written = WithItsFormats},
       {.path = "data.sound.seconds",
@@ -229,6 +230,11 @@ std::vector<DataKey> make_keys() {
        .type = Word{&SoundSpec::keeps_loudness,
                     {{kLoudnessWords[0], false}, {kLoudnessWords[1], true}}},
        .written = Always},
+      {.path = "data.sound.offset",
+       .type = Word{&SoundSpec::removes_offset, {{"keep", false}, {"remove", true}}},
+       .formats = {"audio"},
+       .since = 4,
+       .changes_inputs = true},
 
       {.path = "model.backbone",
        .type = Text{&MediaSpec::backbone_path,
@@ -261,7 +267,7 @@ std::vector<DataKey> make_keys() {
        .since = 2,
        .help = "Pixel scaling that the backbone was trained with.",
        .example = R"("-1 to 1")",
-       .default_text = "imagenet, or -1 to 1 for a network from TensorFlow",
+       .default_text = "guessed from the backbone file",
        .in_model = false},
       {.path = "model.backbone_digest",
        .type = Text{&MediaSpec::backbone_digest,

@@ -19,6 +19,7 @@ struct SoundSpec {
   std::size_t rate = 16000;     ///< in Hz; recordings with another one are resampled
   std::size_t bands = 32;       ///< on the mel scale
   bool keeps_loudness = false;  ///< else features are relative to the largest one of their clip
+  bool removes_offset = false;  ///< a constant that is added to all samples changes no feature
 
   bool operator==(const SoundSpec&) const = default;
 };

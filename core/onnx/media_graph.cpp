@@ -1,10 +1,14 @@
 #include "core/onnx/media_graph.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <cstring>
 #include <numbers>
+#include <numeric>
+#include <span>
 #include <string>
 
+#include "core/backbone/plan.hpp"
 #include "core/data/array.hpp"
 #include "core/data/media_words.hpp"
 #include "core/input/media/backbone_file.hpp"
@@ -20,7 +24,8 @@ class BackboneWriter {
  public:
   BackboneWriter(GraphWriter& graph, const MediaSpec& media) : graph_(graph), media_(media) {}
 
-  void write(const BackboneGraph& backbone) {
+  void write(BackboneGraph backbone) {
+    shapes_ = fix_padding(backbone, media_.backbone_input[1], media_.backbone_input[2]);
     std::vector<float> factors, offsets;
     for (std::size_t channel = 0; channel < backbone.channels; ++channel) {
       const PixelMap map = pixel_map(media_.backbone_pixels.value_or(backbone.likely_pixels),
@@ -62,6 +67,31 @@ class BackboneWriter {
             more};
   }
 
+  /// The share of a window that lies inside the input, of its part inside the padded input.
+  static float inside_share(const WindowAxis& axis, std::size_t position, std::size_t size) {
+    const std::size_t start = position * axis.stride, end = start + axis.kernel;
+    const std::size_t inside = std::min(end, axis.before + size) - std::max(start, axis.before);
+    return static_cast<float>(inside) /
+           static_cast<float>(std::min(end, axis.before + size + axis.after) - start);
+  }
+
+  void pooling(const BackboneNode& node) {
+    auto attributes = window(node, {"ceil_mode", {node.rounds_up ? 1 : 0}, false});
+    if (node.op == BackboneOp::MaxPool) return graph_.add("MaxPool", {}, attributes);
+    // Runtimes disagree on the divisor of an incomplete window if the padding counts.
+    const bool corrects = node.counts_padding && node.rounds_up;
+    attributes.push_back({"count_include_pad", {node.counts_padding && !corrects ? 1 : 0}, false});
+    graph_.add("AveragePool", {}, attributes);
+    if (!corrects) return;
+    const MapShape &in = shapes_[node.inputs[0]], &out = shapes_[values_.size()];
+    std::vector<float> shares;
+    for (std::size_t y = 0; y < out.height; ++y)
+      for (std::size_t x = 0; x < out.width; ++x)
+        shares.push_back(inside_share(node.rows, y, in.height) *
+                         inside_share(node.columns, x, in.width));
+    graph_.add("Mul", {constant({1, 1, out.height, out.width}, shares)});
+  }
+
   void convolution(const BackboneNode& node) {
     std::vector<float> weights(node.weights.size() / sizeof(float));
     std::memcpy(weights.data(), node.weights.data(), node.weights.size());
@@ -99,8 +129,7 @@ class BackboneWriter {
       case BackboneOp::Add: return graph_.add("Add", others);
       case BackboneOp::Mul: return graph_.add("Mul", others);
       case BackboneOp::MaxPool:
-        return graph_.add("MaxPool", {},
-                          window(node, {"ceil_mode", {node.rounds_up ? 1 : 0}, false}));
+      case BackboneOp::AveragePool: return pooling(node);
       case BackboneOp::Mean: return graph_.add("GlobalAveragePool");
       case BackboneOp::Concat: return graph_.add("Concat", others, {{"axis", {1}, false}});
     }
@@ -109,8 +138,17 @@ class BackboneWriter {
   GraphWriter& graph_;
   const MediaSpec& media_;
   std::vector<Value> values_;
+  std::vector<MapShape> shapes_;  // of all values
   std::size_t constants_ = 0;
 };
+
+/// Subtracting the mean under the window is linear, so that it can be part of a wave's weights.
+void remove_offset(std::span<float> wave, const std::vector<float>& window) {
+  const double share = std::accumulate(wave.begin(), wave.end(), 0.0) /
+                       std::accumulate(window.begin(), window.end(), 0.0);
+  for (std::size_t i = 0; i < wave.size(); ++i)
+    wave[i] -= static_cast<float>(share * double{window[i]});
+}
 
 /// The transform is a convolution, with a channel for the real and the imaginary part of each bin.
 void add_band_powers(GraphWriter& graph, const SoundSpec& sound) {
@@ -126,6 +164,8 @@ void add_band_powers(GraphWriter& graph, const SoundSpec& sound) {
       waves.push_back(window[i] *
                       static_cast<float>(part % 2 == 0 ? std::cos(angle) : std::sin(angle)));
     }
+  for (std::size_t part = 0; sound.removes_offset && part < parts; ++part)
+    remove_offset(std::span(waves).subspan(part * sizes.frame, sizes.frame), window);
   graph.add("Conv", {graph.constant("waves", {parts, 1, 1, sizes.frame}, waves)},
             {{"kernel_shape", {1, to_int(sizes.frame)}, true},
              {"strides", {1, to_int(sizes.frame_step)}, true}});
@@ -181,6 +221,8 @@ Status check_for_onnx(const ModelCard& card) {
   if (media.has_backbone()) {
     const auto graph = backbone_graph_of(media);
     if (!graph) return graph.error();
+    const auto plan = plan_backbone(*graph, media.backbone_input[1], media.backbone_input[2]);
+    if (!plan) return plan.error();
     features = graph->features();
   } else if (card.data.format == kAudioFormat) {
     features = element_count(sound_shape(media.sound)).value_or(0);

@@ -1,6 +1,7 @@
 #include "core/sound/clips.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 namespace signet {
 
@@ -19,11 +20,13 @@ void ClipCutter::add(std::span<const float> samples) {
   held_from_ += used;
 }
 
-void ClipCutter::finish() {
+void ClipCutter::finish(bool pads_with_mean) {
   if (begun_ || held_.empty() || next_start_ + clip_ <= held_.size()) return;
   if (held_.size() < clip_) {
-    held_.insert(held_.begin(), (clip_ - held_.size()) / 2, 0.0F);
-    held_.resize(clip_);
+    const double sum = pads_with_mean ? std::accumulate(held_.begin(), held_.end(), 0.0) : 0;
+    const auto silence = static_cast<float>(sum / static_cast<double>(held_.size()));
+    held_.insert(held_.begin(), (clip_ - held_.size()) / 2, silence);
+    held_.resize(clip_, silence);
   }
   next_start_ = (held_.size() - clip_) / 2;
 }

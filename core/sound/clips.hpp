@@ -23,7 +23,8 @@ class ClipCutter {
 
   void add(std::span<const float> samples);
   /// The recording has ended. If it is too short for a clip, it becomes the middle of a silent one.
-  void finish();
+  /// Silence is 0, or with `pads_with_mean` the mean of the recording.
+  void finish(bool pads_with_mean = false);
   /// None until more samples are added.
   std::optional<Clip> next();
 

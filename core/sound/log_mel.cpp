@@ -81,6 +81,7 @@ struct LogMel::Transform {
 LogMel::LogMel(const SoundSpec& spec)
     : frames_(frames_of(spec)),
       keeps_loudness_(spec.keeps_loudness),
+      removes_offset_(spec.removes_offset),
       window_(frame_window(spec)),
       features_(spec.bands * frames_.frames),
       bands_(mel_bands(spec)),
@@ -95,7 +96,7 @@ LogMel::~LogMel() = default;
 std::span<const float> LogMel::compute(std::span<const float> clip) {
   SIGNET_CHECK(clip.size() == frames_.clip, "a whole clip");
   for (std::size_t frame = 0; frame < frames_.frames; ++frame)
-    add_frame(clip.subspan(frame * frames_.frame_step, frames_.frame), frame);
+    add_frame(centred(clip.subspan(frame * frames_.frame_step, frames_.frame)), frame);
   const float peak = keeps_loudness_ ? 1 : std::max(std::ranges::max(features_), kPeakMin);
   const float least = keeps_loudness_ ? kPowerMin : kShareMin;
   for (float& value : features_) value = std::log(std::max(value / peak, least));
@@ -116,6 +117,24 @@ void LogMel::add_frame(std::span<const float> samples, std::size_t frame) {
     }
     features_[band * frames_.frames + frame] = power;
   }
+}
+
+/// Subtracts the mean under the window. A plain mean would leak tones into the lowest band.
+std::span<const float> LogMel::centred(std::span<const float> samples) {
+  if (!removes_offset_) return samples;
+  double sum = 0, weights = 0;
+  for (std::size_t i = 0; i < samples.size(); ++i) {
+    sum += double{samples[i]} * double{window_[i]};
+    weights += double{window_[i]};
+  }
+  centred_.assign(samples.begin(), samples.end());
+  for (float& sample : centred_) sample -= static_cast<float>(sum / weights);
+  return centred_;
+}
+
+std::size_t LogMel::empty_bands() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(bands_, [](const MelBand& band) { return band.weights.empty(); }));
 }
 
 }  // namespace signet

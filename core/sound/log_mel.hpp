@@ -48,14 +48,17 @@ class LogMel {
 
   /// The features of a whole clip, [bands, frames]. They are valid until the next call.
   std::span<const float> compute(std::span<const float> clip);
+  /// The number of bands that lie between two bins of the transform, and so have no power.
+  std::size_t empty_bands() const;
 
  private:
   struct Transform;
   void add_frame(std::span<const float> samples, std::size_t frame);
+  std::span<const float> centred(std::span<const float> samples);
 
   SoundFrames frames_;
-  bool keeps_loudness_;
-  std::vector<float> window_, features_;
+  bool keeps_loudness_, removes_offset_;
+  std::vector<float> window_, features_, centred_;
   std::vector<MelBand> bands_;
   std::unique_ptr<Transform> transform_;
 };

@@ -35,4 +35,18 @@ TEST_CASE("init names the backbone of photos, and trains only a head", "[cli][in
   }
 }
 
+TEST_CASE("init gives a backbone that scales its pixels itself 0 to 255", "[cli][init]") {
+  test::MadeNetwork net;
+  net.conv(net.node("Div", {"picture", net.constant({}, {255})}), {4, 3, 3, 3});
+  DataFiles files;
+  files.read = [&](const std::string& /*path*/) { return Result(net.file()); };
+  InitCommand command;
+  command.backbone = "net.onnx";
+  Findings findings;
+  const auto draft = draft_photo_job(command, {{{"photos/cat/1.jpg", "cat"}}}, files, findings);
+  REQUIRE(draft);
+  CHECK(job_text(*draft, 2).find("backbone_pixels = \"0 to 255\"") != std::string::npos);
+  CHECK(findings.lines.back().find("scales its pixels itself") != std::string::npos);
+}
+
 }  // namespace signet

@@ -167,6 +167,28 @@ class Init(Workbench):
         self.assertIn("leave out the options for tables", self.refusal("pump", "--label", "x", code=2))
         self.assertIn("--backbone is for photos", self.refusal("pump", "--backbone", "b.onnx", code=2))
 
+    def test_files_that_are_named_after_recordings_do_not_decide_the_format(self) -> None:
+        for name in (f"birds/{kind}/{number}" for kind in ("owl", "tit") for number in range(3)):
+            self.write_noise(name + ".wav", 1)
+            self.write(name + ".wav.png", "")
+            self.write(name + ".jpg", "")
+        data = self.init("birds")["data"]
+        self.assertEqual((data["format"], data["sound"]["offset"]), ("audio", "remove"))
+        self.run_command(["python3", str(ROOT / "examples/photos/make_data.py")])
+        self.write_noise("boards/belt/cross/hum.wav", 1)
+        self.assertEqual(self.init("boards/belt")["data"]["format"], "images")
+        self.assertIn("the job ignores 1 sound", self.log)
+
+    def test_dates_as_classes_are_reported(self) -> None:
+        for day in ("2025-05-01", "2025-05-02"):
+            for kind in ("owl", "tit"):
+                self.write_noise(f"days/{day}/{kind}/1.wav", 1)
+        self.init("days")
+        self.assertIn("the classes are dates", self.log)
+        self.init("days/*/*/*.wav")
+        self.assertIn("class 'owl': 2 files", self.log)
+        self.assertNotIn("dates", self.log)
+
     def test_photos_without_classes_need_a_backbone(self) -> None:
         self.run_command(["python3", str(ROOT / "examples/photos/make_data.py")])
         self.assertIn("needs --backbone", self.refusal("new", code=4))

@@ -42,9 +42,9 @@ def file_of(number: int, ending: str) -> Path:
 
 
 def write_sounds() -> Array:
-    """Noisy tones of 0.1 s, with a pitch for each class."""
+    """Noisy tones of 0.1 s, with a pitch for each class and an offset."""
     tones = np.sin(np.arange(800) * (0.2 + 0.7 * LABELS[:, None]))
-    clips = (8000 * tones + np.random.RandomState(1).normal(0, 300, tones.shape)).astype("<i2")
+    clips = (8000 * tones - 2000 + np.random.RandomState(1).normal(0, 300, tones.shape)).astype("<i2")
     for number, clip in enumerate(clips):
         with wave.open(str(file_of(number, "wav")), "wb") as file:
             file.setparams((1, 2, 8000, 0, "NONE", ""))
@@ -64,26 +64,44 @@ def write_photos() -> Array:
         file_of(number, "png").write_bytes(
             b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR" + struct.pack(">2I5B", 8, 8, 8, 2, 0, 0, 0))
             + chunk(b"IDAT" + zlib.compress(rows)) + chunk(b"IEND"))
-    nodes = [helper.make_node("Conv", ["photo", "w"], ["a"], strides=[2, 2]), helper.make_node("Relu", ["a"], ["b"])]
+    nodes = [helper.make_node("Conv", ["photo", "w"], ["a"], strides=[2, 2], auto_pad="SAME_UPPER"),
+             helper.make_node("AveragePool", ["a"], ["p"], kernel_shape=[3, 2], auto_pad="SAME_LOWER"),
+             helper.make_node("Relu", ["p"], ["r"]),
+             helper.make_node("AveragePool", ["r"], ["b"], kernel_shape=[3, 3], pads=[1, 1, 1, 0], strides=[2, 2],
+                              count_include_pad=1, ceil_mode=1)]
     ports = [[helper.make_tensor_value_info(name, onnx.TensorProto.FLOAT, shape)]
-             for name, shape in (("photo", [1, 3, 8, 8]), ("b", [1, 16, 3, 3]))]
+             for name, shape in (("photo", [1, 3, 8, 8]), ("b", [1, 16, 3, 2]))]
     weights = numpy_helper.from_array(rng.normal(0, 0.3, (16, 3, 3, 3)).astype("f4"), "w")
     onnx.save(helper.make_model(helper.make_graph(nodes, "backbone", ports[0], ports[1], [weights])), "backbone.onnx")
     return photos.transpose(0, 3, 1, 2)
 
 
-def convolve(x: Array, w: Array, bias: Array | None = None, strides: tuple[int, int] = (1, 1), **_: Any) -> Array:
-    windows = np.lib.stride_tricks.sliding_window_view(x, (1, 1, *w.shape[2:]))
-    patches = windows[:, :, ::strides[0], ::strides[1], 0, 0]
+def windows_of(x: Array, kernel_shape: list[int], strides: list[int], pads: list[int], padding: float) -> Array:
+    padded = np.pad(x, [(0, 0), (0, 0), (pads[0], pads[2]), (pads[1], pads[3])], constant_values=padding)
+    windows: Array = np.lib.stride_tricks.sliding_window_view(padded, (1, 1, *kernel_shape))
+    return windows[:, :, ::strides[0], ::strides[1], 0, 0]
+
+
+def convolve(x: Array, w: Array, bias: Array | None = None, **given: Any) -> Array:
+    patches = windows_of(x, given["kernel_shape"], given.get("strides", [1, 1]), given.get("pads", [0] * 4), 0)
     sums: Array = np.einsum("ncyxij,ocij->noyx", patches, w)
     return sums if bias is None else sums + bias[:, None, None]
+
+
+def average(x: Array, ceil_mode: int, count_include_pad: int, **window: Any) -> Array:
+    assert not (ceil_mode and count_include_pad), "runtimes disagree on this"
+    for axis in range(2 * ceil_mode):
+        window["pads"][2 + axis] += window["strides"][axis] - 1
+    means: Array = np.nanmean(windows_of(x, padding=0 if count_include_pad else np.nan, **window), (4, 5))
+    return means
 
 
 def by_onnx(samples: Array) -> Array:
     """Computes the graph by the definitions of its operators, because Debian bookworm has no runtime for it."""
     operators: dict[str, Callable[..., Array]] = {
         "Add": np.add, "Sub": np.subtract, "Mul": np.multiply, "Div": np.divide, "Max": np.maximum, "Log": np.log,
-        "Conv": convolve, "Relu": lambda x: np.maximum(x, 0), "Gemm": lambda x, w, b, **_: x @ w.T + b,
+        "Conv": convolve, "AveragePool": average,
+        "Relu": lambda x: np.maximum(x, 0), "Gemm": lambda x, w, b, **_: x @ w.T + b,
         "ReduceMax": lambda x, axes: x.max(tuple(axes), keepdims=True), "Transpose": lambda x, perm: x.transpose(perm),
         "GlobalAveragePool": lambda x: x.mean((2, 3), keepdims=True), "Flatten": lambda x, axis: x.reshape(len(x), -1),
         "Softmax": lambda x, axis: np.exp(x) / np.exp(x).sum(axis, keepdims=True)}
@@ -133,6 +151,8 @@ def check(write: Callable[[], Array], keys: str) -> None:
     expected = by_onnx(samples)
     assert (expected.argmax(1) == LABELS).all()
     close = np.testing.assert_allclose
+    if "offset = 'remove'" in keys:
+        close(by_onnx(samples + 0.1), expected, atol=1e-4)
     outputs = run(LIBRARY, "m.safetensors", "data")[0].splitlines()[1]
     close(np.array(outputs.split(), float), expected.ravel(), atol=1e-4)
     predict = ["predict", "m.safetensors", "--json", "--probabilities"]
@@ -147,10 +167,11 @@ def check(write: Callable[[], Array], keys: str) -> None:
 
 
 SOUND = """data.format = 'audio'
-    data.sound = {{ seconds = 0.1, rate = 8000, bands = 8, loudness = '{}' }}
+    data.sound = {{ seconds = 0.1, rate = 8000, bands = 8, loudness = '{}', offset = '{}' }}
     model.input = {}"""
-for case in [(write_sounds, SOUND.format("ignore", [8, 4])), (write_sounds, SOUND.format("keep", [1, 8, 4])),
-             (write_sounds, SOUND.format("ignore", [32])),
+for case in [(write_sounds, SOUND.format("ignore", "keep", [8, 4])),
+             (write_sounds, SOUND.format("keep", "remove", [1, 8, 4])),
+             (write_sounds, SOUND.format("ignore", "remove", [32])),
              (write_photos, "data.format = 'images'\nmodel.backbone = 'backbone.onnx'\nmodel.input = [16]")]:
     with tempfile.TemporaryDirectory() as folder:
         print(case[1], flush=True)

@@ -1,8 +1,10 @@
-// Sound files in a folder for each class, and WAV streams. Each clip of a recording is a row.
+// Sound files in a folder for each class, and the streams of recorders. Each clip of a recording is
+// a row.
 #include <optional>
 #include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
@@ -51,10 +53,11 @@ class Recording {
       auto decoded = sound.next();
       if (!decoded) return decoded.error();
       ended = decoded->empty();
+      if (spec_.removes_offset) begin_at_zero(*decoded);
       const auto samples = resampler->convert(*std::move(decoded));
       if (!samples) return samples.error();
       cutter.add(*samples);
-      if (ended) cutter.finish();
+      if (ended) cutter.finish(spec_.removes_offset);
       while (const auto clip = cutter.next())
         if (!(passed_ = add(*clip, sound.rate()))) return passed_;
     }
@@ -64,7 +67,20 @@ class Recording {
       reading_.remark({bytes_.name()},
                       "is cut short by " + seconds_of_samples(sound.lacking(), sound.rate()) +
                           " s, so only the existing part is used; copy it again if you can");
+    if (source_.path == "-" && !sound.length())
+      reading_.remark({bytes_.name()}, "the stream has ended after " +
+                                           seconds_of_samples(sound.delivered(), sound.rate()) +
+                                           " s");
     return {};
+  }
+
+  /// Subtracts the first sample of the recording. The resampler assumes zeros around a recording,
+  /// and would turn an offset into a click at each end.
+  void begin_at_zero(std::vector<float>& samples) {
+    if (samples.empty()) return;
+    const float first = first_sample_.value_or(samples.front());
+    for (float& sample : samples) sample -= first;
+    first_sample_ = first;
   }
 
   Status add(const Clip& clip, std::size_t recorded_rate) {
@@ -73,6 +89,10 @@ class Recording {
                       " Hz lack high frequencies, because the job's sample rate is " +
                       std::to_string(spec_.rate) +
                       " Hz; record at the job's rate or more, or lower the rate in data.sound");
+    if (clips_ == 0 && reading_.answers && log_mel_.empty_bands() > 0)
+      reading_.remark(std::to_string(log_mel_.empty_bands()) + " of the " +
+                      std::to_string(spec_.bands) +
+                      " bands are too narrow to contain a frequency; lower bands in data.sound");
     const std::string start = seconds_of_samples(clip.start, spec_.rate);
     InputRow row{.line = ++clips_, .features = log_mel_.compute(clip.samples)};
     row.label_text = source_.label;
@@ -87,6 +107,7 @@ class Recording {
   const SoundSpec& spec_ = reading_.spec.media.sound;
   LogMel log_mel_{spec_};
   std::uint64_t clips_ = 0;
+  std::optional<float> first_sample_;
   Status passed_;  // an error of the sink is no problem of the file
 };
 
@@ -102,9 +123,9 @@ Status read_sound(Reading& reading, const Source& source, ByteStream& bytes, Row
 
 Format audio_format() {
   // Includes formats that cannot be read, so that they are reported.
-  static constexpr std::string_view kEndings[] = {".wav", ".flac", ".ogg",  ".oga", ".opus",
-                                                  ".mp3", ".aif",  ".aiff", ".au",  ".caf",
-                                                  ".w64", ".m4a",  ".aac",  ".amr", ".wma"};
+  static constexpr std::string_view kEndings[] = {".wav", ".flac", ".ogg", ".oga", ".opus", ".mp3",
+                                                  ".aif", ".aiff", ".au",  ".caf", ".w64",  ".rf64",
+                                                  ".m4a", ".aac",  ".amr", ".wma"};
   return {.name = kAudioFormat,
           .endings = kEndings,
           .file_is_sample = true,

@@ -63,7 +63,7 @@ Result<SoundSurvey> survey_sounds(const Sources& sources, const DataFiles& files
 
 SoundSpec suggested_sound(const SoundSurvey& survey, bool anomalies) {
   constexpr double event_max_s = 10;
-  SoundSpec spec{.keeps_loudness = anomalies};
+  SoundSpec spec{.keeps_loudness = anomalies, .removes_offset = true};
   spec.rate = std::min(spec.rate, survey.rate_min);
   if (!anomalies && survey.median_s <= event_max_s)
     spec.seconds = std::max(1.0, std::round(survey.median_s));

@@ -97,6 +97,15 @@ TEST_CASE("with \"auto\", the run chooses its rule unless an agent is too old fo
   }
 }
 
+TEST_CASE("older agents are refused if sounds lose their offset", "[coordinator][round]") {
+  Job job = test::small_job();
+  job.data.format = "audio";
+  CHECK(setting_unknown_to(3, job).empty());
+  job.data.media.sound.removes_offset = true;
+  CHECK(setting_unknown_to(3, job) == "data.sound.offset");
+  CHECK(setting_unknown_to(4, job).empty());
+}
+
 TEST_CASE("older agents are refused for weight decay, unless it is 0", "[coordinator][round]") {
   Job job = test::small_job();
   job.training.weight_decay = 0.01;

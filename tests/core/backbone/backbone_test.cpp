@@ -104,6 +104,70 @@ TEST_CASE("maxima of a backbone follow their definition", "[core][backbone]") {
   check_features(net, mixed(net, x, 11));
 }
 
+TEST_CASE("averages of a backbone follow their definition", "[core][backbone]") {
+  const std::int64_t pad = GENERATE(0, 1), rounds_up = GENERATE(0, 1), counts = GENERATE(0, 1);
+  CAPTURE(pad, rounds_up, counts);
+  MadeNetwork net;
+  const std::string x = net.node("AveragePool", {net.conv("picture", {11, 3, 2, 1})},
+                                 {{"kernel_shape", Sizes{3, 4}},
+                                  {"strides", Sizes{2, 2}},
+                                  {"pads", Sizes(4, pad)},
+                                  {"ceil_mode", rounds_up},
+                                  {"count_include_pad", counts}});
+  check_features(net, mixed(net, x, 11));
+}
+
+TEST_CASE("automatic padding suits pictures of each size", "[core][backbone]") {
+  const std::string op = GENERATE("Conv", "MaxPool", "AveragePool");
+  const std::string word = GENERATE("SAME_UPPER", "SAME_LOWER", "VALID");
+  // Kernel and strides.
+  const Sizes window = GENERATE(Sizes{3, 3, 2, 2}, Sizes{2, 5, 1, 3}, Sizes{1, 1, 2, 2});
+  CAPTURE(op, word, window);
+  const MadeNetwork::Attributes attributes{{"auto_pad", word},
+                                           {"kernel_shape", Sizes{window[0], window[1]}},
+                                           {"strides", Sizes{window[2], window[3]}}};
+  MadeNetwork net;
+  std::string x = net.conv("picture", {9, 3, 2, 2}, {{"strides", Sizes{1, 2}}});
+  x = net.node("Mul", {net.node("GlobalAveragePool", {x}), x});
+  x = op == "Conv" ? net.conv(x, {9, 9, window[0], window[1]}, attributes)
+                   : net.node(op, {x}, attributes);
+  x = mixed(net, x, 9);
+  for (const std::int64_t more : {0, 1, 2})
+    check_features(net, x, net.file(), 8 + more, 16 + 2 * more);
+}
+
+TEST_CASE("a network that flattens an average is cut before it", "[core][backbone]") {
+  const MadeNetwork::Attributes twos{{"kernel_shape", Sizes{2, 2}}, {"strides", Sizes{2, 2}}};
+  MadeNetwork net;
+  const std::string inner = net.node("AveragePool", {net.conv("picture", {8, 3, 3, 3})}, twos);
+  MadeNetwork without_average = net;
+  const std::string x = net.node("Sum", {inner, net.node("Relu", {net.conv(inner, {8, 8, 1, 1})})});
+  const std::string pooled = net.node("AveragePool", {x}, {{"kernel_shape", Sizes{7, 7}}});
+  net.node("Gemm",
+           {net.node("Reshape", {pooled, net.integers({1, 8})}), net.random({8, 5}, -1, 1)});
+  check_features(net, x);
+  check_features(net, pooled, *without_classifier(net.file()), 16, 16);
+
+  without_average.node("Flatten", {without_average.conv(inner, {8, 8, 1, 1})});
+  CHECK(read_backbone_graph(without_average.file()).error().message.find("'Flatten'") !=
+        std::string::npos);
+}
+
+TEST_CASE("a picture with its channels last may be scaled before its Transpose",
+          "[core][backbone]") {
+  const auto scaled = [](MadeNetwork& net, const Sizes& per_channel) {
+    const std::string x =
+        net.node("Mul", {net.constant({}, {0.5}), net.node("Identity", {"picture"})});
+    return net.node("Div", {net.node("Sub", {x, net.constant(per_channel, {0.1, -0.2, 0.7})}),
+                            net.constant(per_channel, {1, 2, 3})});
+  };
+  MadeNetwork first, last({0, 0, 0, 3});
+  const std::string expected = mixed(first, scaled(first, {3, 1, 1}), 3);
+  const std::string x = scaled(last, GENERATE(Sizes{3}, Sizes{1, 1, 1, 3}));
+  mixed(last, last.node("Transpose", {x}, {{"perm", Sizes{0, 3, 1, 2}}}), 3);
+  check_features(first, expected, last.file());
+}
+
 TEST_CASE("constants and batch normalisation scale the channels", "[core][backbone]") {
   MadeNetwork net;
   std::string x = net.node("Sub", {"picture", net.random({1, 3, 1, 1}, -1, 1)});
@@ -185,6 +249,27 @@ TEST_CASE("the size of pictures and the likely pixels come from the file", "[cor
   CHECK((facts(torch) == std::tuple(Shape{1, 96, 64}, PixelScale::Imagenet)));
   CHECK((facts(flow) == std::tuple(Shape{3, 20, 30}, PixelScale::Symmetric)));
   CHECK((facts(padded) == std::tuple(Shape{3, 0, 0}, PixelScale::Symmetric)));
+}
+
+TEST_CASE("a network that scales its pixels itself gets them unscaled", "[core][backbone]") {
+  using Steps = std::vector<std::pair<const char*, std::vector<double>>>;
+  const auto guess = [](const Steps& steps, std::int64_t stride = 2) {
+    MadeNetwork net;
+    std::string x = "picture";
+    for (const auto& [op, values] : steps)
+      x = net.node(op, {x, net.constant({std::ssize(values), 1, 1}, values)});
+    net.conv(x, {4, 3, 3, 3},
+             {{"auto_pad", std::string("SAME_UPPER")}, {"strides", Sizes(2, stride)}});
+    return read_backbone_graph(net.file())->likely_pixels;
+  };
+  const std::vector means{0.485, 0.456, 0.406}, deviations{0.229, 0.224, 0.225};
+  CHECK(guess({{"Mul", {1 / 127.5}}, {"Add", {-1}}}) == PixelScale::Raw);
+  CHECK(guess({{"Div", {255}}, {"Sub", means}, {"Div", deviations}}) == PixelScale::Raw);
+  CHECK(guess({{"Sub", {103.9, 116.8, 123.7}}}) == PixelScale::Raw);
+  CHECK(guess({{"Sub", means}, {"Div", deviations}}) == PixelScale::Unit);
+  CHECK(guess({{"Mul", {2}}, {"Sub", {1}}}) == PixelScale::Unit);
+  CHECK(guess({{"Mul", {0.01, 1, 1}}}) == PixelScale::Symmetric);
+  CHECK(guess({{"Mul", {0.458}}, {"Add", {-0.03}}}, 1) == PixelScale::Imagenet);
 }
 
 TEST_CASE("pixels get the values that their scale names", "[core][backbone]") {

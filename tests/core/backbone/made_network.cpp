@@ -99,7 +99,7 @@ class NodeDefinition {
 
   Map result() const {
     const std::string& op = node_.op;
-    if (op == "Conv" || op == "MaxPool") return slide();
+    if (op == "Conv" || op == "MaxPool" || op == "AveragePool") return slide();
     if (op == "GlobalAveragePool" || op == "ReduceMean") return mean_of(input(0));
     if (op == "Concat") return joined();
     const bool second = node_.inputs.size() == 2 && input(1).values.size() > input(0).values.size();
@@ -125,7 +125,7 @@ class NodeDefinition {
     if (op == "HardSigmoid") return std::clamp(attribute("alpha", 0.2F) * at(0) + 0.5, 0.0, 1.0);
     if (op == "BatchNormalization")
       return (at(0) - of(3)) / std::sqrt(of(4) + 1e-5) * of(1) + of(2);
-    if (op == "Add") return at(0) + at(1);
+    if (op == "Add" || op == "Sum") return at(0) + at(1);
     if (op == "Sub") return at(0) - at(1);
     if (op == "Mul") return at(0) * at(1);
     if (op == "Div") return at(0) / at(1);
@@ -142,12 +142,24 @@ class NodeDefinition {
     return all;
   }
 
+  Sizes pads_for(const Sizes& kernel, const Sizes& strides) const {
+    const std::string automatic = attribute("auto_pad", std::string());
+    Sizes pads = attribute("pads", Sizes(4));
+    for (std::size_t i = 0; automatic.starts_with("SAME") && i < 2; ++i) {
+      const std::int64_t size = input(0).shape[i + 1], out = (size + strides[i] - 1) / strides[i];
+      const std::int64_t all = std::max<std::int64_t>(0, (out - 1) * strides[i] + kernel[i] - size);
+      pads[i] = pads[i + 2] = all / 2;
+      pads[automatic == "SAME_UPPER" ? i + 2 : i] += all % 2;
+    }
+    return pads;
+  }
+
   Map slide() const {
     const Map& in = input(0);
-    const bool pools = node_.op == "MaxPool";
+    const bool pools = node_.op != "Conv";
     const Sizes kernel =
         pools ? attribute("kernel_shape", Sizes()) : Sizes{input(1).shape[2], input(1).shape[3]};
-    const Sizes strides = attribute("strides", Sizes{1, 1}), pads = attribute("pads", Sizes(4));
+    const Sizes strides = attribute("strides", Sizes{1, 1}), pads = pads_for(kernel, strides);
     const auto size = [&](std::size_t i) {
       const std::int64_t more = attribute("ceil_mode", std::int64_t{0}) * (strides[i] - 1);
       return (in.shape[i + 1] + pads[i] + pads[i + 2] - kernel[i] + more) / strides[i] + 1;
@@ -155,21 +167,24 @@ class NodeDefinition {
     const std::int64_t channels = pools ? in.shape[0] : input(1).shape[0];
     const std::int64_t depth = pools ? 1 : input(1).shape[1], taps = product_of(kernel);
     const std::int64_t of_group = channels / (in.shape[0] / depth);
-    return map_of(
-        {channels, size(0), size(1)}, [&](std::int64_t c, std::int64_t y, std::int64_t x) {
-          double sum = node_.inputs.size() == 3 ? input(2).values[static_cast<std::size_t>(c)] : 0;
-          double most = -HUGE_VAL;
-          for (std::int64_t i = 0; i < depth * taps; ++i) {
-            const std::int64_t row = y * strides[0] + i % taps / kernel[1] - pads[0];
-            const std::int64_t column = x * strides[1] + i % kernel[1] - pads[1];
-            if (row < 0 || row >= in.shape[1] || column < 0 || column >= in.shape[2]) continue;
-            const double value = value_at(in, c / of_group * depth + i / taps, row, column);
-            most = std::max(most, value);
-            if (!pools)
-              sum += value * input(1).values[static_cast<std::size_t>(c * depth * taps + i)];
-          }
-          return pools ? most : sum;
-        });
+    return map_of({channels, size(0), size(1)}, [&](std::int64_t c, std::int64_t y,
+                                                    std::int64_t x) {
+      double sum = node_.inputs.size() == 3 ? input(2).values[static_cast<std::size_t>(c)] : 0;
+      double most = -HUGE_VAL, count = 0;
+      for (std::int64_t i = 0; i < depth * taps; ++i) {
+        const std::int64_t row = y * strides[0] + i % taps / kernel[1] - pads[0];
+        const std::int64_t column = x * strides[1] + i % kernel[1] - pads[1];
+        if (row >= in.shape[1] + pads[2] || column >= in.shape[2] + pads[3]) continue;
+        const bool inside = row >= 0 && row < in.shape[1] && column >= 0 && column < in.shape[2];
+        if (inside || attribute("count_include_pad", std::int64_t{0}) != 0) ++count;
+        if (!inside) continue;
+        const double value = value_at(in, c / of_group * depth + i / taps, row, column);
+        most = std::max(most, value);
+        sum +=
+            value * (pools ? 1 : input(1).values[static_cast<std::size_t>(c * depth * taps + i)]);
+      }
+      return node_.op == "MaxPool" ? most : pools ? sum / count : sum;
+    });
   }
 
   const MadeNetwork::Node& node_;

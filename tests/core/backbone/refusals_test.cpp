@@ -41,7 +41,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
     check_refusal(part, [&](auto& net) { net.conv("picture", {4, 3, 3, 3}, attributes); });
   };
   conv("the operator Conv for 'value0' has dilations", {{"dilations", Sizes{2, 2}}});
-  conv("uses auto_pad", {{"auto_pad", std::string("SAME_UPPER")}});
+  conv("has an unknown auto_pad", {{"auto_pad", std::string("SAME")}});
   conv("each at most 64", {{"strides", Sizes{0, 1}}});
   conv("weights that do not fit its input", {{"group", std::int64_t{2}}});
   const auto node = [](const char* part, const char* op, const MadeNetwork::Attributes& more = {}) {
@@ -54,6 +54,9 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   node("is not a transpose of the picture", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
   node("pads as large as its kernel", "MaxPool",
        {{"kernel_shape", Sizes{2, 2}}, {"pads", Sizes{2, 0, 0, 0}}});
+  check_refusal("does not have two inputs", [](auto& net) {
+    net.node("Sum", {"picture", "picture", "picture"});
+  });
   check_refusal("differ between pixels", [](auto& net) {
     net.node("Add", {"picture", net.random({3}, 0, 1)});
   });
@@ -61,6 +64,10 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   check_refusal("different channels", [](auto& net) {
     net.node("Add", {"picture", net.conv("picture", {4, 3, 1, 1})});
   });
+  MadeNetwork last({1, 3, 8, 3});
+  last.node("Transpose", {last.node("Mul", {"picture", last.random({3, 1, 1}, 1, 2)})},
+            {{"perm", Sizes{0, 3, 1, 2}}});
+  CHECK(refusal(last.file()).find("differ between pixels") != std::string::npos);
   MadeNetwork table({0, 10});
   table.node("Relu", {"picture"});
   CHECK(refusal(table.file()).starts_with("does not take one input [pictures, 1 or 3, height"));

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <functional>
 
 #include "core/input/description.hpp"
 #include "core/input/media/survey_sounds.hpp"
@@ -58,6 +59,46 @@ TEST_CASE("recordings at different rates give the same features", "[data][sound]
   CHECK(reservations(data->notes()) ==
         Lines{"recordings at 4000 Hz lack high frequencies, because the job's sample rate is 8000 "
               "Hz; record at the job's rate or more, or lower the rate in data.sound"});
+}
+
+TEST_CASE("a microphone's offset changes no feature if the job removes it", "[data][sound]") {
+  // Quiet recordings that are padded or cut, with and without resampling.
+  const double seconds = GENERATE(0.04, 0.25);
+  const std::size_t rate = GENERATE(8000U, 44100U);
+  const bool keeps_loudness = GENERATE(false, true);
+  const auto features = [&](bool removes, float offset) {
+    DataSpec spec = media_job(kKeys)->data;
+    spec.media.sound.keeps_loudness = keeps_loudness;
+    spec.media.sound.removes_offset = removes;
+    std::vector<float> samples = tone(600, seconds, rate, 0.003);
+    for (float& sample : samples) sample += offset;
+    const Disk disk{{"d/a/1.wav", wav_of(samples, {.rate = rate})}};
+    return raw_features(*load_dataset(spec, "d", Part::Train, files_of(disk)));
+  };
+  CHECK(features(true, -0.0625F).size() >= 32);
+  const auto differs = [](float a, float b) { return std::abs(a - b) > 0.1F; };
+  CHECK(std::ranges::equal(features(true, -0.0625F), features(true, 0), std::not_fn(differs)));
+  CHECK(differs(features(false, -0.0625F)[1], features(false, 0)[1]));
+}
+
+TEST_CASE("only a model that removes offsets has a format that earlier versions refuse",
+          "[core][predict][sound]") {
+  const bool removes = GENERATE(false, true);
+  const Job job =
+      *media_job("data.format = 'audio'\nmodel.input = [32, 49]\ndata.sound = { offset = '" +
+                 std::string(removes ? "remove" : "keep") + "' }\n");
+  CHECK(has_text(canonical_text(job), "offset") == removes);
+  const Bytes file = model_file_of(untrained(job));
+  CHECK(has_text(to_text(file), "\"audio 4\"") == removes);
+  CHECK(read_model_file(file)->card.data.media.sound.removes_offset == removes);
+}
+
+TEST_CASE("bands without a frequency are reported", "[data][sound]") {
+  const Job job = *media_job("data.format = 'audio'\ndata.sound = { rate = 8000, bands = 128 }\n");
+  const auto data = load_dataset(job.data, "d", Part::Train, files_of({{"d/a/1.wav", beep(440)}}));
+  CHECK(
+      reservations(data->notes()) ==
+      Lines{"4 of the 128 bands are too narrow to contain a frequency; lower bands in data.sound"});
 }
 
 TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound]") {
@@ -128,6 +169,25 @@ TEST_CASE("a recorder's stream is answered while it arrives", "[core][predict][s
   CHECK(answered == std::vector<std::size_t>{0, 0, 1, 2});
 }
 
+TEST_CASE("a model for sounds reads binary input as a sound", "[core][predict][sound]") {
+  const auto predicted = [](const std::string& input) {
+    const DataFiles stored = files_of({{"model", model_file_of(untrained(*media_job(kKeys)))},
+                                       {"-", to_bytes(view_bytes(input))}});
+    DataFiles files = stored;
+    files.open = [&](const std::string& path) {
+      auto file = stored.open(path);
+      if (file) file->size = 0;  // as of a pipe
+      return file;
+    };
+    return Predicted(files, "-");
+  };
+  const Predicted stream = predicted(au_header_of_arecord(3) + std::string(4000, '\0'));
+  CHECK(stream.starts(1) == Lines{"start_s", "0", "0.1"});
+  CHECK(stream.messages == "standard input: the stream has ended after 0.25 s\n");
+  CHECK(predicted(std::string("\0\0\0\x18", 4) + "ftyp3gp4 and more")
+            .messages.starts_with("standard input: is not a WAV"));
+}
+
 TEST_CASE("a sound is refused by a model for other data", "[core][predict][sound]") {
   const Job job = *media_job("data.format = 'npy'\nmodel.input = [1568]\n");
   const Predicted run(files_of({{"model", model_file_of(untrained(job))}, {"1.wav", beep(440)}}),
@@ -156,8 +216,10 @@ TEST_CASE("a survey of recordings suggests their settings", "[data][sound]") {
   const auto survey = survey_sounds(*find_sources("audio", {"d"}, Part::Train, files.list), files);
   CHECK((survey->files == 4 && survey->unreadable == 1 && survey->rate_max == 44100));
   CHECK(survey->total_s == Approx(5.7));
-  CHECK(suggested_sound(*survey, false) == SoundSpec{.seconds = 2, .rate = 8000});
-  CHECK(suggested_sound(*survey, true) == SoundSpec{.rate = 8000, .keeps_loudness = true});
+  CHECK(suggested_sound(*survey, false) ==
+        SoundSpec{.seconds = 2, .rate = 8000, .removes_offset = true});
+  CHECK(suggested_sound(*survey, true) ==
+        SoundSpec{.rate = 8000, .keeps_loudness = true, .removes_offset = true});
   CHECK(survey_sounds({{{"d/4.wav"}}}, files).error().message.starts_with("d/4.wav: is empty"));
 }
 

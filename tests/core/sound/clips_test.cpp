@@ -1,5 +1,6 @@
 #include "core/sound/clips.hpp"
 
+#include <algorithm>
 #include <numeric>
 
 #include "tests/support/catch.hpp"
@@ -34,6 +35,13 @@ TEST_CASE("clips do not depend on the pieces in which a recording arrives", "[co
   CHECK(clips_of(8, 3, 3, std::nullopt, piece) == Clips{{1, 2, 3}, {4, 5, 6}});
   CHECK(clips_of(5, 3, 1, 5, piece) == Clips{{1, 2, 3}, {2, 3, 4}, {3, 4, 5}});
   CHECK(clips_of(12, 2, 5, std::nullopt, piece) == Clips{{1, 2}, {6, 7}, {11, 12}});
+}
+
+TEST_CASE("a short recording can be padded with its mean", "[core][sound]") {
+  ClipCutter cutter(5, 5, 2);
+  cutter.add(std::vector<float>{1, 3});
+  cutter.finish(true);
+  CHECK(std::ranges::equal(cutter.next()->samples, std::vector<float>{2, 1, 3, 2, 2}));
 }
 
 TEST_CASE("a recording that is shorter than it said gives a clip", "[core][sound]") {

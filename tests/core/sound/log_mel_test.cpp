@@ -22,12 +22,18 @@ std::vector<double> defined_features(const SoundSpec& spec, const std::vector<fl
   };
   const std::size_t frames = (clip.size() - frame) / step + 1;
   std::vector<double> powers(spec.bands * frames);
-  for (std::size_t t = 0; t < frames; ++t)
+  const auto hann = [&](std::size_t i) {
+    return 0.5 - 0.5 * std::cos(turn * real(i) / real(frame));
+  };
+  for (std::size_t t = 0; t < frames; ++t) {
+    double mean = 0;
+    for (std::size_t i = 0; spec.removes_offset && i < frame; ++i)
+      mean += double{clip[t * step + i]} * hann(i) / (real(frame) / 2);
     for (std::size_t bin = 0; bin <= transform / 2; ++bin) {
       std::complex<double> sum;
       for (std::size_t i = 0; i < frame; ++i)
         sum += std::polar(1.0, turn * real(bin * i) / real(transform)) *
-               double{clip[t * step + i]} * (0.5 - 0.5 * std::cos(turn * real(i) / real(frame)));
+               (double{clip[t * step + i]} - mean) * hann(i);
       const double hertz = real(bin) * rate / real(transform);
       for (std::size_t b = 0; b < spec.bands; ++b)
         powers[b * frames + t] +=
@@ -35,6 +41,7 @@ std::vector<double> defined_features(const SoundSpec& spec, const std::vector<fl
             std::max(0.0, std::min((hertz - corner(b)) / (corner(b + 1) - corner(b)),
                                    (corner(b + 2) - hertz) / (corner(b + 2) - corner(b + 1))));
     }
+  }
   const double peak = std::ranges::max(powers);
   for (double& power : powers)
     power = spec.keeps_loudness ? std::log(power) : std::max(-12.0, std::log(power / peak));
@@ -52,8 +59,11 @@ TEST_CASE("log-mel features follow their definition", "[core][sound]") {
   using Sizes = std::array<std::size_t, 4>;
   const auto [rate, frame, step, transform] =
       GENERATE(Sizes{8000, 256, 160, 256}, Sizes{11025, 353, 221, 512});
-  const SoundSpec spec{
-      .seconds = 0.1, .rate = rate, .bands = 20, .keeps_loudness = GENERATE(false, true)};
+  const SoundSpec spec{.seconds = 0.1,
+                       .rate = rate,
+                       .bands = 20,
+                       .keeps_loudness = GENERATE(false, true),
+                       .removes_offset = GENERATE(false, true)};
   const std::vector<float> clip = noisy_tone(spec, 1);
   LogMel log_mel(spec);
   const auto found = log_mel.compute(clip);
