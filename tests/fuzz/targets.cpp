@@ -7,7 +7,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"frames", fuzz_frames, frames_seeds},
       {"session", fuzz_session, session_seeds, 1024},
       {"round", fuzz_round, round_seeds, 1024},
-      {"job", fuzz_job, job_seeds, 16'384},
+      {"job", fuzz_job, job_seeds, 32'768},
       {"agent-config", fuzz_agent_config, agent_config_seeds, 8192},
       {"coordinator-config", fuzz_coordinator_config, coordinator_config_seeds, 8192},
       {"ledger", fuzz_ledger, ledger_seeds, 2048},
