@@ -106,6 +106,29 @@ double quantile(const std::vector<double>& errors, double share) {
   return errors[static_cast<std::size_t>(std::lround(share * last))];
 }
 
+std::string alarm_rows(const AlarmCounts& counts) {
+  const double share =
+      static_cast<double>(counts.normal_above) / static_cast<double>(counts.normal_samples);
+  const std::string above =
+      fmt::format("{} of {} are above the threshold", share_text(share, counts.normal_samples),
+                  counted(counts.normal_samples, "normal sample"));
+  if (!counts.has_labels)
+    return table_row("false alarms", fmt::format("{}, if all samples are normal (see --labels); {}",
+                                                 counts.alarms, above));
+  return table_row("false alarms", fmt::format("{} of {}; {}", counts.false_alarms,
+                                               counted(counts.alarms, "alarm"), above)) +
+         table_row("events found", fmt::format("{} of {}", counts.events_found, counts.events));
+}
+
+Json alarms_json(const AlarmCounts& counts) {
+  return {{"count", counts.alarms},
+          {"false", counts.false_alarms},
+          {"normal_samples", counts.normal_samples},
+          {"normal_above_threshold", counts.normal_above},
+          {"events", counts.has_labels ? Json(counts.events) : Json()},
+          {"events_found", counts.has_labels ? Json(counts.events_found) : Json()}};
+}
+
 Json classes_json(const ModelCard& card, const Evaluation& e) {
   Json list = Json::array();
   for (std::size_t i = 0; i < e.classes.size(); ++i)
@@ -164,6 +187,7 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
     text += table_row("median error", fmt::format("{:.4g}", quantile(e.errors, 0.5))) +
             table_row("99 % below", fmt::format("{:.4g}", quantile(e.errors, 0.99))) +
             table_row("largest error", fmt::format("{:.4g}", e.errors.back()));
+  if (e.alarms) text += evaluation_text_detail::alarm_rows(*e.alarms);
   return text;
 }
 
@@ -199,6 +223,7 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
     json["errors"] = {{"median", quantile(e.errors, 0.5)},
                       {"share_99", quantile(e.errors, 0.99)},
                       {"largest", e.errors.back()}};
+  if (e.alarms) json["alarms"] = evaluation_text_detail::alarms_json(*e.alarms);
   return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

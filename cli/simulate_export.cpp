@@ -100,7 +100,8 @@ class Exporter {
     Status done = trace_.best && !has_best ? write_shared(*trace_.best) : Status();
     if (done) done = write_shared(final_);
     list(files_, onnx_ && complete_);
-    const bool own_files = !complete_ || job_.training.adapt;
+    const bool own_files =
+        !complete_ || job_.training.adapt || job_.data.series.derive == Derive::Running;
     for (std::size_t i = 0; done && own_files && i < boards_.size(); ++i) done = write_board(i);
     if (!done) return done.error();
     if (const auto best = files_.best(to_hex(run_.value)); best && best->path != files_.path())

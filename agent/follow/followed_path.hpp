@@ -7,6 +7,7 @@
 #include "agent/follow/file_state.hpp"
 #include "core/base/data_files.hpp"
 #include "core/data/spec.hpp"
+#include "core/predict/alarms.hpp"
 #include "core/predict/forecast_fallback.hpp"
 
 namespace signet {
@@ -14,7 +15,7 @@ namespace signet {
 /// The number of earlier rows whose predictions the answer for a row depends on. The service
 /// predicts them again at its start, and for a new model.
 inline std::uint64_t rows_recalled(const DataSpec& spec) {
-  return ForecastFallback::rows_remembered(spec.series);
+  return ForecastFallback::rows_remembered(spec.series) + Alarms::rows_remembered(spec.series);
 }
 
 /// The data that a service follows.

@@ -50,6 +50,10 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
     case LossKind::Reconstruction:
       sensors = {{"score", Kind::Number}, {"most_different", Kind::Text}};
       if (format.threshold) sensors.push_back({"anomaly", Kind::Problem});
+      if (format.threshold && card.has_running_inputs())
+        sensors.insert(
+            sensors.end(),
+            {{"threshold", Kind::Number}, {"alarm", Kind::Alarm}, {"causes", Kind::Names}});
       break;
   }
   const bool has_groups = !card.data.series.group_column.empty();
@@ -72,7 +76,7 @@ MqttMessage PredictionSensors::prediction(const std::string& group, std::string 
 
 std::string PredictionSensors::configuration_topic(const Sensor& sensor,
                                                    const std::string& object) const {
-  const std::string component = sensor.kind == Kind::Problem ? "binary_sensor" : "sensor";
+  const std::string component = sensor.is_binary() ? "binary_sensor" : "sensor";
   return "homeassistant/" + component + "/" + device_ + "/" + object + "/config";
 }
 
@@ -81,10 +85,14 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
   using Json = nlohmann::ordered_json;
   const std::string object =
       (group.empty() ? "" : topic_part(group) + "_-") + topic_part(sensor.key);
+  std::string value = "value_json[" + json_text(sensor.key) + "]";
+  if (sensor.kind == Kind::Alarm) value = "1 if " + value + R"( in ["start", "on"] else 0)";
+  // A state has at most 255 characters.
+  if (sensor.kind == Kind::Names) value = "(" + value + R"( | join(" + "))[:255])";
   Json config = {{"name", group.empty() ? sensor.key : group + " " + sensor.key},
                  {"unique_id", device_ + "_-" + object},
                  {"state_topic", topic_of(group)},
-                 {"value_template", "{{ value_json[" + json_text(sensor.key) + "] }}"},
+                 {"value_template", "{{ " + value + " }}"},
                  {"json_attributes_topic", topic_of(group)},
                  {"availability_topic", availability_topic()},
                  {"device",
@@ -95,7 +103,7 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
                    {"sw_version", kVersion}}},
                  {"origin", {{"name", "Signet"}, {"sw_version", kVersion}}}};
   if (sensor.kind == Kind::Number) config["state_class"] = "measurement";
-  if (sensor.kind == Kind::Problem)
+  if (sensor.is_binary())
     config.update({{"device_class", "problem"}, {"payload_on", "1"}, {"payload_off", "0"}});
   return {configuration_topic(sensor, object),
           config.dump(-1, ' ', false, Json::error_handler_t::replace)};

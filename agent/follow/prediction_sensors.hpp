@@ -36,11 +36,12 @@ class PredictionSensors {
   std::vector<MqttMessage> configurations(bool all);
 
  private:
-  enum class Kind { Text, Number, Problem };
+  enum class Kind { Text, Names, Number, Problem, Alarm };
   struct Sensor {
     std::string key;
     Kind kind;
 
+    bool is_binary() const { return kind == Kind::Problem || kind == Kind::Alarm; }
     bool operator==(const Sensor&) const = default;
   };
 

@@ -74,6 +74,7 @@ void PredictionService::use(ServedModel model) {
   spec_ = input_settings(card());
   format_.threshold = model_->threshold;
   fallback_ = ForecastFallback(spec_.series);
+  alarms_.use(card(), model_->threshold, setup_.options.fixed_threshold);
   if (publisher_) publisher_->set_model(card(), format_);
   log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
            card().round, card().adapted_from.empty() ? "" : ", adapted to a board");
@@ -169,6 +170,7 @@ Predictions PredictionService::predict(std::vector<float> features,
   const Dataset data({card().inputs_count()}, std::move(features), {}, {});
   Predictions predictions = model_->predictor.predict(data, 0, data.size());
   fallback_.apply(predictions, places);
+  alarms_.apply(predictions, places);
   return predictions;
 }
 

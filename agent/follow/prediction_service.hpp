@@ -14,6 +14,7 @@
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
+#include "core/predict/alarms.hpp"
 #include "core/predict/forecast_fallback.hpp"
 
 namespace signet {
@@ -69,6 +70,7 @@ class PredictionService {
   DataSpec spec_;
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
+  Alarms alarms_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
   std::string header_;                 // the last one that was printed
   std::int64_t started_ms_;

@@ -84,7 +84,8 @@ bool ModelKeeper::has_local_layers() const {
 }
 
 bool ModelKeeper::needs_worker() const {
-  return has_local_layers() || adapts_ || resumed_.valid();
+  return has_local_layers() || adapts_ || resumed_.valid() ||
+         (card_ && card_->has_running_inputs());
 }
 
 void ModelKeeper::use(RunId run, const Normalisation& normalisation) {

@@ -56,7 +56,8 @@ class ModelKeeper {
   /// Before the process ends: waits for the worker to write all models, as long as `waits` says so,
   /// which is called several times a second. Then writes them without the trainer.
   void finish(const std::function<bool()>& waits);
-  /// True if the files are only complete with the worker's help: by local layers, or adaptation.
+  /// True if the files are only complete with the worker's help: by local layers, adaptation or a
+  /// baseline.
   bool needs_worker() const;
 
  private:

@@ -5,6 +5,7 @@
 #include "core/base/digest.hpp"
 #include "core/export/divergence.hpp"
 #include "core/job/job_card.hpp"
+#include "core/predict/board_baseline.hpp"
 #include "core/predict/data_figures.hpp"
 
 namespace signet {
@@ -12,7 +13,9 @@ namespace signet {
 TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Dataset* data) {
   card.digest = to_hex(digest(std::span<const float>(parameters)));
   const bool with_figures = data != nullptr && admit_training_figures(card);
-  return finished_model(std::move(card), std::move(parameters), with_figures ? data : nullptr);
+  TrainedModel model =
+      finished_model(std::move(card), std::move(parameters), with_figures ? data : nullptr);
+  return with_figures ? with_baseline(std::move(model), *data) : std::move(model);
 }
 
 Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, const Dataset& data,

@@ -10,6 +10,8 @@
 #include "core/platform/log.hpp"
 #include "core/predict/evaluation.hpp"
 #include "core/predict/predict.hpp"
+#include "core/predict/predict_options.hpp"
+#include "core/predict/threshold.hpp"
 #include "core/predict/worst_part.hpp"
 
 namespace signet {
@@ -20,7 +22,25 @@ struct EvaluateCommand {
   std::string model, data;
   std::optional<std::string> job;
   bool json = false;
+  std::optional<std::string> labels = {};
+  PredictOptions alarms = {};  ///< the options for the threshold
 };
+
+/// None if the model has no threshold, or reads no tables.
+Result<std::optional<Alarms>> alarms_of(const EvaluateCommand& command, Predictor& predictor) {
+  const PredictIo io{
+      machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+  PredictOptions options = command.alarms;
+  options.model = command.model;
+  const auto threshold = find_threshold(options, io, predictor);
+  if (!threshold) return threshold.error();
+  std::optional<Alarms> alarms;
+  if (*threshold && predictor.card().data.format == "csv")
+    alarms.emplace().use(predictor.card(), *threshold, options.fixed_threshold);
+  if (alarms || !command.labels) return alarms;
+  return Error{ErrorKind::Mismatch,
+               "--labels: needs a model that finds anomalies in tables, and has a threshold"};
+}
 
 ExitCode run_evaluate(const EvaluateCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
@@ -30,11 +50,20 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   Predictor predictor(std::move(*model));
+  auto alarms = alarms_of(command, predictor);
+  if (!alarms) return failed_with(ExitCode::Data, alarms.error());
   const ModelCard& card = predictor.card();
   auto evaluation = evaluate(predictor, *data);
   if (!evaluation)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", evaluation.error()));
   evaluation->worst = find_worst_part(predictor, command.data, machine_files());
+  // The standard input cannot be read again.
+  if (*alarms && command.data != "-") {
+    const auto counts =
+        count_alarms(predictor, std::move(**alarms), command.data, command.labels, machine_files());
+    if (!counts) return failed_with(ExitCode::Data, counts.error());
+    evaluation->alarms = *counts;
+  }
   return show_answer(command.json ? evaluation_json(card, *evaluation)
                                   : evaluation_table(card, *evaluation));
 }
@@ -48,8 +77,23 @@ void add_evaluate_command(CommandLine& line) {
   command.required("data", options->data, "DATA",
                    "A file, a pattern or a folder; in a folder, only the test files are used");
   command.flag("--json", options->json, "Print the metrics as JSON");
-  command.examples({"signet evaluate model.safetensors test.csv"});
-  command.on_parsed([options](std::string& /*errors*/) { return Call(run_evaluate, *options); });
+  const auto threshold = std::make_shared<PredictArguments>();
+  command.heading("Anomalies");
+  command.option("--labels", options->labels, "COLUMN",
+                 "Column with 0 for a normal row and 1 for a fault, to count the events found");
+  command.option("--false-alarms", threshold->false_alarms, "SHARE", kFalseAlarmsHelp);
+  command.flag("--fixed-threshold", threshold->options.fixed_threshold, kFixedThresholdHelp);
+  command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
+  command.examples({"signet evaluate model.safetensors test.csv",
+                    "signet evaluate anomalies.pump.safetensors june.csv --labels fault"});
+  command.on_parsed([options, threshold](std::string& errors) {
+    const auto alarms = checked(*threshold);
+    if (alarms) options->alarms = *alarms;
+    if (!alarms) append_line(errors, alarms.error().message);
+    if (options->labels && options->data == "-")
+      append_line(errors, "--labels: needs files instead of the standard input");
+    return Call(run_evaluate, *options);
+  });
 }
 
 }  // namespace signet

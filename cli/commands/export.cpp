@@ -5,9 +5,12 @@
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/onnx/onnx.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/predict.hpp"
+#include "core/predict/predict_options.hpp"
+#include "core/predict/threshold.hpp"
 
 namespace signet {
 
@@ -17,13 +20,28 @@ struct ExportCommand {
   std::string model, to;
   std::optional<std::string> job;
   bool no_missing = false;  ///< ONNX: without the operators that replace missing values
+  std::optional<std::string> normal = {};
 };
 
+Status learn_normal_data(const std::string& path, TrainedModel& model) {
+  if (model.card.model.loss != LossKind::Reconstruction)
+    return Error{ErrorKind::Mismatch, "--normal: needs a model that finds anomalies"};
+  const PredictIo io{
+      machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+  Predictor predictor(std::move(model));
+  Status learned = learn_normal(path, io, predictor);
+  model = std::move(predictor).release();
+  return learned;
+}
+
 ExitCode run_export(const ExportCommand& command) {
-  const auto model = load_model(command.model, command.job, read_file);
+  auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   if (!model->card.adapted_from.empty())
     log_info("{} is adapted to the samples of one board, and may reveal them", command.model);
+  if (command.normal)
+    if (const Status learned = learn_normal_data(*command.normal, *model); !learned)
+      return failed_with(ExitCode::Data, learned.error());
   Status written;
   if (command.to.ends_with(".onnx")) {
     if (const auto usable = check_for_onnx(model->card); !usable)
@@ -50,6 +68,7 @@ void add_export_command(CommandLine& line) {
   command.flag("--no-missing", options->no_missing,
                "Omit the ONNX operators that fill in missing values, for runtimes that lack "
                "them; inputs must then be complete");
+  command.option("--normal", options->normal, "FILE", kNormalHelp);
   command.examples({"signet export model.safetensors --to model.onnx"});
   command.on_parsed([options](std::string& errors) {
     if (!options->to.ends_with(".onnx") && !options->to.ends_with(".safetensors"))

@@ -139,6 +139,7 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   if (is_identifier(column)) return "it is named like an identifier";
   const std::vector<double> values = column.sorted_values();
   if (values.empty()) return "it has no values";
+  if (command.anomalies) return "";  // A change of a constant is an anomaly.
   // A constant 0 is a sensor at rest, which other boards may see change.
   if (values.size() > 1 && values.front() == values.back() && values.front() != 0)
     return "it is constant";

@@ -10,13 +10,14 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/changes.hpp"
+#include "core/data/running.hpp"
 
 namespace signet {
 namespace table_job_detail {
 
 constexpr std::int64_t kDayMs = 86'400'000;
 constexpr std::size_t kListedMax = 60;  // features that a job names one by one
-constexpr std::size_t kPastMin = 24, kPastMax = 48, kAnomalyRows = 16;
+constexpr std::size_t kPastMin = 24, kPastMax = 48, kAnomalyRows = 64;
 constexpr std::uint64_t kForecastRounds = 1500;
 constexpr std::size_t kRowsPerWindow = 20;     // of a short log
 constexpr std::uint64_t kTargetRounds = 3000;  // numbers take longer to learn than classes
@@ -61,10 +62,11 @@ class TableDrafter {
 
   std::size_t features() const { return uses_.with(ColumnUse::Feature).size(); }
 
-  /// Rows of a sample; 0 without windows. One column alone has anomalies only in its course.
+  /// Rows of a sample; 0 without windows.
   std::size_t window() const {
+    if (command_.anomalies)
+      return command_.window > 0 ? std::max(command_.window, kRunningRowsMin) : kAnomalyRows;
     if (command_.window > 0) return command_.window;
-    if (command_.anomalies && features() == 1) return kAnomalyRows;
     if (!command_.forecasts()) return 0;
     const std::size_t wanted = std::clamp(ahead_rows(), kPastMin, kPastMax);
     return std::min(wanted, std::max<std::size_t>(3, survey_.rows_per_board() / kRowsPerWindow));
@@ -123,10 +125,13 @@ class TableDrafter {
 
   void add_series() {
     const std::size_t rows = window();
-    draft_.samples = command_.forecasts() || rows == 0 ? survey_.rows : survey_.rows / rows;
+    draft_.samples = command_.forecasts() || command_.anomalies || rows == 0 ? survey_.rows
+                                                                             : survey_.rows / rows;
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
     if (command_.forecasts()) add_changes();
+    if (command_.anomalies)
+      add("derive", R"("running")", "each column's last value, running mean and steps");
     if (const auto group = names(ColumnUse::Group); !group.empty())
       add("group", config::toml_text(group.front()), "one time series per value");
   }
@@ -164,7 +169,7 @@ class TableDrafter {
 
   void add_network() {
     if (draft_.loss == LossKind::Reconstruction) {
-      draft_.layers = autoencoder(features() * std::max<std::size_t>(1, window()));
+      draft_.layers = autoencoder(3 * features());
     } else if (!command_.forecasts() && window() >= kConvolvedMin) {
       draft_.layers = series_network(window());
       draft_.training.push_back({"batch", "16"});

@@ -1,6 +1,7 @@
 #include "core/data/derived_names.hpp"
 
 #include "core/data/changes.hpp"
+#include "core/data/running.hpp"
 
 namespace signet {
 
@@ -15,6 +16,9 @@ std::vector<std::string> input_names(const DataSpec& spec,
   if (spec.series.derive == Derive::Changes)
     for (const ChangeInput& input : change_inputs(spec, columns))
       names.push_back(derived_name(columns[input.column], input.what));
+  if (spec.series.derive == Derive::Running)
+    for (const RunningInput& input : running_inputs(spec, columns))
+      names.push_back(derived_name(columns[input.column], input.what()));
   return names;
 }
 

@@ -105,12 +105,15 @@ std::vector<DataKey> make_keys() {
                "window's last row. Past values of the targets are also inputs.",
        .example = R"("24h")"},
       {.path = "data.derive",
-       .type = Word{&SeriesSpec::derive, {{"changes", Derive::Changes}}},
+       .type =
+           Word{&SeriesSpec::derive, {{"changes", Derive::Changes}, {"running", Derive::Running}}},
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
        .help = "Inputs that are computed from the rows of a window, in place of these rows. A "
-               "forecast with changes sees and predicts differences from the last value.",
+               "forecast with changes sees and predicts differences from the last value. "
+               "Anomaly detection with running sees the last value, a running mean and the running "
+               "size of the steps.",
        .example = R"("changes")"},
       {.path = "data.rows_per_day",
        .type = Integer{&SeriesSpec::rows_per_day, 1, kRowsPerDayMax, "rows"},

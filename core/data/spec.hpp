@@ -40,8 +40,14 @@ struct SeriesSpec {
   bool derives() const { return derive != Derive::None; }
   /// True if the inputs of a sample are the rows of its window, one column after the other.
   bool keeps_windows() const { return windows() && !derives(); }
-  /// The consecutive rows that a sample needs. Changes may be missing, like other values.
-  std::size_t rows_needed() const { return derive == Derive::Changes && rows > 3 ? 3 : rows; }
+  /// The consecutive rows that a sample needs. Changes may be missing, like other values, and
+  /// running means are those of the rows so far.
+  std::size_t rows_needed() const {
+    if (derive == Derive::Running) return 1;
+    return derive == Derive::Changes && rows > 3 ? 3 : rows;
+  }
+  /// True if a series continues in the next file of the same logger.
+  bool joins_files() const { return forecasts() || derive == Derive::Running; }
   bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
   bool operator==(const SeriesSpec&) const = default;
 };

@@ -1,5 +1,7 @@
 #include "core/input/stream.hpp"
 
+#include <algorithm>
+#include <cmath>
 #include <map>
 #include <utility>
 
@@ -78,8 +80,11 @@ class SampleBatcher final : public RowSink {
   }
 
   void derive(InputRow& row) {
-    const auto inputs = deriver_->add(SeriesPlace::of(row, row.ends_sample),
-                                      std::get<std::span<const float>>(row.features));
+    const auto values = std::get<std::span<const float>>(row.features);
+    const auto inputs = deriver_->add(SeriesPlace::of(row, row.ends_sample), values);
+    if (reading_.spec.series.derive == Derive::Running &&
+        std::ranges::any_of(values, [](float value) { return std::isnan(value); }))
+      reading_.remark("missing values are replaced by the running mean of their column");
     if (row.ends_sample && inputs.empty() && reading_.spec.series.forecasts())
       reading_.remark("rows without a value of each target get no forecast");
     row.ends_sample = !inputs.empty();

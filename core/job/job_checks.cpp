@@ -8,6 +8,7 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/keys.hpp"
+#include "core/data/running.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/model/accuracy.hpp"
@@ -176,6 +177,13 @@ void check_derive(const Job& job, Rules& rules) {
   rules.need(
       !changes || series.step == 1, {"data.window", "data.derive"},
       "must have the step 1 with data.derive = \"changes\": for fewer rows, set data.interval");
+  const bool running = series.derive == Derive::Running;
+  rules.need(!running || job.model.loss == LossKind::Reconstruction, {"data.derive", "model.loss"},
+             "is running, which is for anomalies: set model.loss = \"reconstruction\"");
+  rules.need(!running || !series.windows() || series.rows >= kRunningRowsMin,
+             {"data.window", "data.derive"},
+             "must have at least " + std::to_string(kRunningRowsMin) +
+                 " rows with data.derive = \"running\"");
   rules.need(changes || series.rows_per_day == 0, {"data.rows_per_day", "data.derive"},
              "is given, but only data.derive = \"changes\" uses earlier days");
 }

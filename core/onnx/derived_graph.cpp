@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <span>
 
 #include "core/base/check.hpp"
 #include "core/data/changes.hpp"
 #include "core/data/derived_names.hpp"
+#include "core/onnx/anomaly_graph.hpp"
+#include "core/onnx/picker.hpp"
 
 namespace signet::onnx_detail {
 namespace derived_graph_detail {
@@ -29,33 +30,6 @@ void mark_missing(GraphWriter& graph, const DataSpec& data,
                    {graph.current(), graph.constant("nan" + number, {1}, {&nan, 1}), before});
   }
 }
-
-/// Picks values of the current value, [samples, values]. OpenCV has no Gather before version 4.7.
-class Picker {
- public:
-  explicit Picker(GraphWriter& graph) : graph_(graph), from_(graph.current()) {}
-
-  std::string pick(std::span<const std::size_t> places) {
-    std::vector<std::string> parts;
-    for (const std::size_t place : places) {
-      std::string& part = slices_[place];
-      if (part.empty()) {
-        const std::string name = "place" + std::to_string(place);
-        graph_.add_node("Slice", {from_, graph_.integers(name, {to_int(place)}),
-                                  graph_.integers(name + "_end", {to_int(place + 1)}), axis_});
-        part = graph_.current();
-      }
-      parts.push_back(part);
-    }
-    graph_.add_node("Concat", parts, {{"axis", {1}, false}});
-    return graph_.current();
-  }
-
- private:
-  GraphWriter& graph_;
-  std::string from_, axis_ = graph_.integers("values_axis", {1});
-  std::map<std::size_t, std::string> slices_;
-};
 
 /// The rows are regular, so that an earlier day is a fixed number of rows back.
 DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
@@ -88,6 +62,7 @@ DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool 
   const std::vector<std::string> columns = source_columns(card.data, card.feature_names);
   if (missing) mark_missing(graph, card.data, columns);
   if (card.data.series.derive == Derive::Changes) return add_changes(graph, card.data, columns);
+  if (card.has_running_inputs()) return add_running(graph, card, columns, missing);
   SIGNET_CHECK(false, "a kind of derived inputs without a graph");
 }
 

@@ -13,6 +13,7 @@
 #include "core/data/changes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/model/layers/ramps.hpp"
+#include "core/onnx/anomaly_graph.hpp"
 #include "core/onnx/derived_graph.hpp"
 #include "core/onnx/graph_writer.hpp"
 #include "core/onnx/media_graph.hpp"
@@ -149,6 +150,7 @@ void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& i
     return add_scale(graph, "target", card.target_normalisation, "targets");
   const std::string found = graph.current();
   add_scale(graph, "output", card.normalisation, "reconstruction");
+  if (!card.baseline.empty()) return add_baseline_score(graph, card.baseline, inputs, found);
   graph.go_on_from(inputs);
   flatten(graph);
   graph.add("Sub", {found});

@@ -4,6 +4,7 @@ add_library(signet::quality ALIAS signet_quality)
 target_link_libraries(signet_quality PUBLIC signet::core_model signet::data PRIVATE signet::config signet::warnings)
 
 add_library(signet_predict STATIC
+  alarm_counts.cpp alarms.cpp board_baseline.cpp
   data_figures.cpp evaluation.cpp forecast_fallback.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
   threshold.cpp worst_part.cpp)
 add_library(signet::predict ALIAS signet_predict)

@@ -11,6 +11,7 @@
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
+#include "core/predict/alarm_counts.hpp"
 #include "core/predict/predictor.hpp"
 #include "core/predict/quality.hpp"
 
@@ -39,7 +40,8 @@ struct Evaluation {
   /// Errors of a reconstruction per sample, in ascending order.
   std::vector<double> errors;
   Quality quality;
-  std::optional<WorstPart> worst;  ///< see find_worst_part(); evaluate() does not set it
+  std::optional<WorstPart> worst;     ///< see find_worst_part(); evaluate() does not set it
+  std::optional<AlarmCounts> alarms;  ///< see count_alarms(); evaluate() does not set them
 };
 
 /// Evaluates a model on data with labels or targets. Fails with Mismatch if the data have none that

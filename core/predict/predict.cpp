@@ -8,6 +8,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
+#include "core/predict/alarms.hpp"
 #include "core/predict/forecast_fallback.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/threshold.hpp"
@@ -31,6 +32,7 @@ class Run final : public SampleSink {
     const auto threshold = find_threshold(options_, io_, predictor_);
     if (!threshold) return fail(ExitCode::Data, threshold.error());
     format_.threshold = *threshold;
+    alarms_.use(card(), *threshold, options_.fixed_threshold);
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
     const auto sources = find_unlabelled(spec_, named, io_.files.list);
@@ -48,6 +50,7 @@ class Run final : public SampleSink {
     const Dataset data({card().inputs_count()}, std::move(features), {}, {});
     Predictions found = predictor_.predict(data, 0, data.size());
     last_values_ += fallback_.apply(found, places);
+    alarms_.apply(found, places);
     samples_ += places.size();
     missing_ += predictor_.missing();
     outside_ += predictor_.outside();
@@ -114,6 +117,7 @@ class Run final : public SampleSink {
   DataSpec spec_;
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
+  Alarms alarms_;
   std::uint64_t samples_ = 0, last_values_ = 0;
   std::uint64_t unreadable_ = 0, missing_ = 0, outside_ = 0, outside_told_ = 0;
   bool begun_ = false, output_ended_ = false;

@@ -23,6 +23,7 @@ struct PredictOptions {
   std::optional<std::string> normal;  ///< normal data, to compute the threshold
   std::optional<double> false_alarms;  ///< accepted share of normal samples, in (0, 1)
   bool json = false, all_probabilities = false;
+  bool fixed_threshold = false;  ///< it does not follow the recent scores
 };
 
 /// Input and output of the command.

@@ -9,6 +9,13 @@
 
 namespace signet {
 
+inline constexpr const char* kFalseAlarmsHelp =
+    "Fraction of normal samples that may be flagged as anomalies; default: 1%";
+inline constexpr const char* kFixedThresholdHelp =
+    "Do not let the anomaly threshold follow the recent scores";
+inline constexpr const char* kNormalHelp =
+    "Compute the anomaly threshold and the board's baseline from these normal data";
+
 /// The options as texts, before they are checked.
 struct PredictArguments {
   PredictOptions options;
@@ -33,15 +40,9 @@ App* add_predict(App& app, PredictArguments& into) {
   predict->add_flag("--json", options.json, "Print JSON Lines instead of CSV");
   predict->add_flag("--probabilities", options.all_probabilities,
                     "Print the probability of every class");
-  predict
-      ->add_option("--false-alarms", into.false_alarms,
-                   "Fraction of normal samples that may be flagged as anomalies; default: 1%")
-      ->type_name("SHARE");
-  predict
-      ->add_option(
-          "--normal", options.normal,
-          "Compute the anomaly threshold from these normal data, instead of using the model's")
-      ->type_name("FILE");
+  predict->add_option("--false-alarms", into.false_alarms, kFalseAlarmsHelp)->type_name("SHARE");
+  predict->add_flag("--fixed-threshold", options.fixed_threshold, kFixedThresholdHelp);
+  predict->add_option("--normal", options.normal, kNormalHelp)->type_name("FILE");
   predict->add_option("--job", options.job, "Job file, for models without layer metadata")
       ->type_name("JOB");
   return predict;

@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "core/data/derived_names.hpp"
 #include "core/data/media_words.hpp"
 
 namespace signet {
@@ -69,19 +70,35 @@ std::vector<Field> target_fields(const ModelCard& card, const Predictions& found
   return fields;
 }
 
+/// A list in JSON, and one text in CSV.
+Field names_field(std::string name, const std::vector<std::string>& names, bool json) {
+  std::string text;
+  for (const std::string& each : names)
+    text += (text.empty() ? "" : json ? ", " : " + ") + (json ? json_text(each) : each);
+  return {std::move(name), json ? "[" + text + "]" : text, !json};
+}
+
+std::string column_text(const ModelCard& card, std::size_t column) {
+  const std::string name = name_or_number(card.feature_names, column);
+  return card.data.series.derives() ? source_columns(card.data, {name}).at(0) : name;
+}
+
 std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& format,
                                 const Predictions& found, std::size_t sample) {
+  constexpr std::array kPhases{"off", "start", "on", "end"};
   const double error = found.errors[sample];
-  std::vector<Field> fields{number_field("score", error)};
+  const double fixed = format.threshold.value_or(0);
   // Errors that are not finite count as above the threshold.
-  if (format.threshold)
-    fields.push_back({"anomaly", error <= *format.threshold ? "0" : "1", false});
-  // For a window, the column in any row.
-  const std::size_t input = found.most_different[sample];
-  const std::size_t column =
-      card.data.series.keeps_windows() ? input / card.data.series.rows : input;
-  fields.push_back(
-      {"most_different", name_or_number(card.feature_names, column), !card.feature_names.empty()});
+  const AlarmState alarm =
+      found.alarms.empty() ? AlarmState{fixed, !(error <= fixed)} : found.alarms[sample];
+  std::vector<Field> fields{number_field("score", error)};
+  if (format.threshold) fields.push_back({"anomaly", alarm.is_anomaly ? "1" : "0", false});
+  fields.push_back({"most_different", column_text(card, found.most_different[sample]),
+                    !card.feature_names.empty()});
+  if (!format.threshold || !card.has_running_inputs()) return fields;
+  fields.push_back(number_field("threshold", alarm.threshold));
+  fields.push_back({"alarm", kPhases[static_cast<std::size_t>(alarm.phase)], true});
+  fields.push_back(names_field("causes", alarm.causes, format.json));
   return fields;
 }
 

@@ -10,6 +10,7 @@
 #include "core/data/changes.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/media_words.hpp"
+#include "core/data/running.hpp"
 #include "core/model/losses.hpp"
 
 namespace signet {
@@ -21,6 +22,19 @@ float entry_of(const std::vector<float>& values, std::size_t input) {
   return values.size() == 1 ? values[0] : values[input];
 }
 
+constexpr double kPartMax = 1e37;  // The parts of a column add up to a float.
+
+/// The mean of the squared differences, which it leaves in `parts`.
+double squared_error(std::span<const float> inputs, std::span<const float> outputs,
+                     std::span<double> parts) {
+  double sum = 0;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const double away = double{outputs[i]} - double{inputs[i]};
+    sum += parts[i] = away * away;
+  }
+  return sum / static_cast<double>(parts.size());
+}
+
 }  // namespace
 
 Predictor::Predictor(TrainedModel model)
@@ -28,7 +42,12 @@ Predictor::Predictor(TrainedModel model)
       scale_(card().normalisation.deviation),
       filler_(card().missing_values()),
       checked_end_(card().inputs_count()) {
-  if (card().data.series.derives()) {
+  if (card().has_running_inputs()) {
+    checked_end_ = 0;  // The score tells how unusual they are.
+    const auto columns = source_columns(card().data, card().feature_names);
+    for (const RunningInput& input : running_inputs(card().data, columns))
+      column_of_.push_back(input.column);
+  } else if (card().data.series.derives()) {
     // One input for each column; for a target of a forecast, that is its last change.
     checked_first_ = forecasts_changes() ? outputs_count() : 0;
     checked_end_ = checked_first_ + source_columns(card().data, card().feature_names).size();
@@ -79,20 +98,35 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
 
 void Predictor::measure_errors() {
   const std::size_t width = outputs_count();
-  predictions_.errors.assign(predictions_.samples, 0);
-  predictions_.most_different.assign(predictions_.samples, 0);
+  const SeriesSpec& series = card().data.series;
+  predictions_.errors.clear();
+  predictions_.most_different.clear();
+  predictions_.column_parts.clear();
+  std::vector<double> parts(width);
   for (std::size_t sample = 0; sample < predictions_.samples; ++sample) {
-    double sum = 0, most = -1;
-    for (std::size_t i = 0; i < width; ++i) {
-      const double away = static_cast<double>(predictions_.outputs[sample * width + i]) -
-                          static_cast<double>(features_[sample * width + i]);
-      sum += away * away;
-      if (away * away <= most) continue;
-      most = away * away;
-      predictions_.most_different[sample] = i;
+    const auto inputs = std::span(features_).subspan(sample * width, width);
+    const auto outputs = std::span(predictions_.outputs).subspan(sample * width, width);
+    predictions_.errors.push_back(card().baseline.empty()
+                                      ? squared_error(inputs, outputs, parts)
+                                      : card().baseline.score(inputs, outputs, parts));
+    if (card().has_running_inputs()) {
+      add_column_parts(parts);
+    } else {
+      const auto input = static_cast<std::size_t>(std::ranges::max_element(parts) - parts.begin());
+      predictions_.most_different.push_back(series.keeps_windows() ? input / series.rows : input);
     }
-    predictions_.errors[sample] = sum / static_cast<double>(width);
   }
+}
+
+void Predictor::add_column_parts(std::span<const double> parts) {
+  std::vector<float>& all = predictions_.column_parts;
+  const std::size_t first = all.size();
+  all.resize(first + std::ranges::max(column_of_) + 1);
+  const auto own = std::span(all).subspan(first);
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    own[column_of_[i]] += static_cast<float>(std::clamp(parts[i], -kPartMax, kPartMax));
+  predictions_.most_different.push_back(
+      static_cast<std::size_t>(std::ranges::max_element(own) - own.begin()));
 }
 
 template <typename T>

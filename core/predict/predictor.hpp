@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -9,6 +11,16 @@
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
+
+enum class AlarmPhase { Off, Start, On, End };
+
+/// What Alarms has made of a sample's score.
+struct AlarmState {
+  double threshold = 0;
+  bool is_anomaly = false;
+  AlarmPhase phase = AlarmPhase::Off;
+  std::vector<std::string> causes = {};  ///< the user's columns, the most different one first
+};
 
 /// Predictions for some samples.
 struct Predictions {
@@ -18,9 +30,11 @@ struct Predictions {
   /// it.
   std::vector<float> outputs;
   /// For a reconstruction: the mean squared error of each sample over its normalised inputs (the
-  /// training loss), and the input with the largest error.
+  /// training loss) or its score by the model's baseline, and the column with the largest part.
   std::vector<double> errors;
   std::vector<std::size_t> most_different;
+  std::vector<float> column_parts;  ///< with running inputs: [samples, columns]
+  std::vector<AlarmState> alarms;   ///< empty until Alarms sets them
   /// For a forecast of changes, [samples, targets]: the last values, and whether they have replaced
   /// the model's outputs; see ForecastFallback.
   std::vector<float> last_values;
@@ -59,11 +73,13 @@ class Predictor {
   void normalise(const T* raw, std::size_t count);
   void count_odd(float value, std::size_t input);
   void measure_errors();
+  void add_column_parts(std::span<const double> parts);
   bool forecasts_changes() const { return card().data.series.derive == Derive::Changes; }
 
   TrainedModel model_;
-  std::vector<float> scale_, filler_;  // reciprocal deviations; replacements of missing values
-  std::vector<float> features_;        // normalised
+  std::vector<float> scale_, filler_;   // reciprocal deviations; replacements of missing values
+  std::vector<float> features_;         // normalised
+  std::vector<std::size_t> column_of_;  // each running input
   std::size_t checked_first_ = 0, checked_end_;  // the inputs that count as missing or outside
   RowBuffer buffer_;                             // for samples from a file
   Predictions predictions_;

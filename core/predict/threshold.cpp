@@ -7,14 +7,14 @@
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/stream.hpp"
+#include "core/predict/board_baseline.hpp"
+#include "core/predict/data_figures.hpp"
 #include "core/predict/normal_errors.hpp"
 
 namespace signet {
-namespace {
 
-/// The data are loaded like test data, with the same limit of unreadable lines.
-Result<std::vector<ErrorQuantile>> quantiles_on(const std::string& path, const PredictIo& io,
-                                                Predictor& predictor) {
+// The data are loaded like test data, with the same limit of unreadable lines.
+Status learn_normal(const std::string& path, const PredictIo& io, Predictor& predictor) {
   const DataSpec spec = input_settings(predictor.card());
   auto sources = find_unlabelled(spec, {path}, io.files.list);
   if (!sources) return sources.error();
@@ -22,34 +22,44 @@ Result<std::vector<ErrorQuantile>> quantiles_on(const std::string& path, const P
   const auto data = load_dataset(reading, *std::move(sources), Part::Any, {});
   if (!data) return data.error();
   for (const std::string& line : reservations(data->notes())) io.warn(line);
-  return quantiles_of(errors_on(predictor, *data));
+  auto errors =
+      predictor.card().has_running_inputs() ? std::vector<double>() : errors_on(predictor, *data);
+  TrainedModel model = std::move(predictor).release();
+  admit_training_figures(model.card);
+  model.card.normal_errors = quantiles_of(std::move(errors));
+  predictor = Predictor(with_baseline(std::move(model), *data));
+  return {};
 }
-
-}  // namespace
 
 Result<std::optional<double>> find_threshold(const PredictOptions& options, const PredictIo& io,
                                              Predictor& predictor) {
   if (predictor.card().model.loss != LossKind::Reconstruction) return std::optional<double>();
-  const Result<std::vector<ErrorQuantile>> quantiles =
-      options.normal ? quantiles_on(*options.normal, io, predictor)
-                     : predictor.card().normal_errors;
-  if (!quantiles) return quantiles.error();
-  if (quantiles->empty()) {
+  if (options.normal)
+    if (auto learned = learn_normal(*options.normal, io, predictor); !learned)
+      return learned.error();
+  const std::vector<ErrorQuantile>& quantiles = predictor.card().normal_errors;
+  const std::string remedy =
+      "use a board's copy of the model, or name a file of normal data: --normal FILE";
+  if (quantiles.empty()) {
     const std::string text =
         options.model +
-        ": has no threshold for anomalies, because the model was not evaluated on normal data; use "
-        "a "
-        "board's copy of the model, or name a file of normal data: --normal FILE";
+        ": has no threshold for anomalies, because the model was not evaluated on normal data; " +
+        remedy;
     if (options.false_alarms) return Error{ErrorKind::Missing, text};
     io.warn(text);
     return std::optional<double>();
   }
+  if (predictor.card().has_running_inputs() && predictor.card().baseline.empty())
+    io.warn(
+        options.model +
+        ": is the shared model, which has no baseline of this board and finds fewer anomalies; " +
+        remedy);
   const double share = options.false_alarms.value_or(0.01);
-  if (share < quantiles->back().share_above)
+  if (share < quantiles.back().share_above)
     io.warn("there are too few normal data for this false alarm rate, which needs about " +
-            std::to_string(static_cast<std::uint64_t>(1 / quantiles->back().share_above)) +
+            std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +
             " samples; using their largest error as the threshold");
-  return std::optional(threshold_for(*quantiles, share));
+  return std::optional(threshold_for(quantiles, share));
 }
 
 }  // namespace signet

@@ -13,5 +13,9 @@ if(NOT CMAKE_CROSSCOMPILING)
     add_test(NAME "cli: ${script}" COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}_test.py $<TARGET_FILE_DIR:signet>)
     set_tests_properties("cli: ${script}" PROPERTIES TIMEOUT 600)
   endforeach()
+  add_test(NAME "cli: anomalies"
+    COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/anomalies_test.py $<TARGET_FILE_DIR:signet>
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
+  set_tests_properties("cli: anomalies" PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 4)
   set_tests_properties("cli: examples" "cli: privacy" PROPERTIES LABELS slow)
 endif()

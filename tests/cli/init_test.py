@@ -154,8 +154,10 @@ class Init(Workbench):
         self.init("boards/a.csv", "--anomalies")
         self.simulate("--boards", "boards", "--export", "m.safetensors")
         self.write("new.csv", "a,b,c\n0.5,1,-0.5\n0.5,-1,-0.5\n")
-        self.assertEqual([row["anomaly"] for row in self.predict("m.safetensors", "new.csv")], ["0", "1"])
-        self.assertEqual(self.init("boards/a.csv", "--anomalies", "--ignore", "b,c")["data"]["window"]["rows"], 16)
+        self.assertEqual([row["anomaly"] for row in self.predict("m.a.safetensors", "new.csv")], ["0", "1"])
+        for options, rows in ((["--ignore", "b,c"], 64), (["--window", "100"], 100), (["--window", "2"], 8)):
+            data = self.init("boards/a.csv", "--anomalies", *options)["data"]
+            self.assertEqual((data["derive"], data["window"]["rows"]), ("running", rows))
 
     def test_recordings_without_folders_are_for_anomalies(self) -> None:
         self.write_noise("pump/monday.wav", 20)

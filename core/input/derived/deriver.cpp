@@ -10,7 +10,7 @@
 
 namespace signet {
 
-MakeDerivedInputs make_changes;
+MakeDerivedInputs make_changes, make_running;
 
 namespace deriver_detail {
 
@@ -19,6 +19,7 @@ constexpr std::size_t kInputsMax = 65536;
 
 MakeDerivedInputs& maker_of(Derive kind) {
   if (kind == Derive::Changes) return make_changes;
+  if (kind == Derive::Running) return make_running;
   SIGNET_CHECK(false, "a kind of derived inputs without a class");
 }
 

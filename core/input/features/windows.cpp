@@ -1,5 +1,6 @@
 // Marks the rows that end a sample of data.window: consecutive rows of one file and one group,
-// without a gap in time. Those of a forecast continue in the next file of the same logger.
+// without a gap in time. Those of a forecast and of running inputs continue in the next file of the
+// same logger.
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -11,6 +12,7 @@
 
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
+#include "core/data/running.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/series_clock.hpp"
@@ -29,8 +31,9 @@ class WindowStep final : public RowFilter {
     file_ = layout.file;
     blank_.assign(layout.shape.empty() ? 0 : element_count(layout.shape).value_or(0), NAN);
     unreadable_ = 0;
-    const std::string logger = series_.forecasts() && layout.has_times ? series_of_name(file_) : "";
-    if (series_.forecasts() && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
+    const std::string logger =
+        series_.joins_files() && layout.has_times ? series_of_name(file_) : "";
+    if (series_.joins_files() && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
       for (auto& [name, group] : groups_) group.in_new_file = true;
       holds_ = estimates_;
       return RowFilter::begin(layout);
@@ -150,7 +153,7 @@ class WindowStep final : public RowFilter {
     if (passed_s > 0 && std::isfinite(passed_s)) {
       intervals_.insert(std::ranges::upper_bound(intervals_, passed_s), passed_s);
       const float usual_s = intervals_[(intervals_.size() - 1) / 2];
-      if (series_.gap_s == 0) gap_s_ = 3 * usual_s;
+      if (series_.gap_s == 0) gap_s_ = gap_intervals_ * usual_s;
       reading().usual_interval_ms = std::llround(double{usual_s} * 1000);
     }
     estimates_ = ++seen_ < kRowsAhead && intervals_.size() < kIntervals;
@@ -194,7 +197,11 @@ class WindowStep final : public RowFilter {
 
   const SeriesSpec& series_ = spec().series;
   const std::size_t needed_ = series_.rows_needed();
-  // The state of the current file; a forecast keeps it over all files of one logger:
+  // A few lost rows hardly change a running mean.
+  const float gap_intervals_ = series_.derive == Derive::Running
+                                   ? std::max(3.0F, static_cast<float>(running_span(series_)))
+                                   : 3;
+  // The state of the current file, or with joins_files() of all files of one logger:
   std::string file_, logger_;
   std::map<std::string, Group, std::less<>> groups_;
   std::vector<Held> held_;

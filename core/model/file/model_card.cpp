@@ -5,12 +5,14 @@
 #include <charconv>
 #include <cmath>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 
 #include <nlohmann/json.hpp>
 
 #include "core/data/derived_names.hpp"
+#include "core/data/running.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
 #include "core/model/layers/layer_type.hpp"
@@ -76,6 +78,15 @@ std::string quantiles_json(const std::vector<ErrorQuantile>& quantiles) {
   Json list = Json::array();
   for (const auto& [share, error] : quantiles) list.push_back({share, error});
   return card_text(list);
+}
+
+void add_baseline(Metadata& metadata, const Baseline& baseline) {
+  if (baseline.empty()) return;
+  metadata.emplace_back("baseline_blocks", card_text(Json(baseline.blocks)));
+  add_numbers(metadata, "baseline_whitening", baseline.whitening);
+  add_numbers(metadata, "baseline_mean", baseline.mean);
+  add_numbers(metadata, "baseline_error_mean", baseline.error_mean);
+  add_numbers(metadata, "baseline_error_scale", baseline.error_scale);
 }
 
 // ---------------------------------------------------------------- reading
@@ -169,6 +180,8 @@ void read_data(CardReader& reader, ModelCard& card) {
   if (!series.windows() || changes != series.forecasts() || card.feature_names.empty() ||
       (changes &&
        (!is_regression(card.model.loss) || card.model.outputs != data.target_columns.size())) ||
+      (card.has_running_inputs() &&
+       (card.model.loss != LossKind::Reconstruction || series.rows < kRunningRowsMin)) ||
       input_names(data, source_columns(data, card.feature_names)) != card.feature_names)
     reader.malformed("derive", "does not fit the window, the targets or the features");
 }
@@ -214,6 +227,34 @@ void check_length(CardReader& reader, const char* key, std::size_t length,
                    "has " + std::to_string(length) + " entries, but the model needs " +
                        std::to_string(*(allowed.end() - 1)),
                    ErrorKind::Mismatch);
+}
+
+void read_baseline(CardReader& reader, ModelCard& card) {
+  constexpr const char* kBlocks = "baseline_blocks";
+  if (!card.has_running_inputs() || reader.find(kBlocks) == nullptr) return;
+  const std::size_t inputs = card.inputs_count();
+  Baseline& baseline = card.baseline;
+  std::set<std::size_t> listed;
+  for (const Parsed& block : reader.list(kBlocks)) {
+    if (!block.is_array() || block.empty())
+      return reader.malformed(kBlocks, "must contain only lists of inputs");
+    baseline.blocks.emplace_back();
+    for (const Parsed& input : block) {
+      baseline.blocks.back().push_back(reader.size(kBlocks, input, 0, inputs - 1));
+      if (!listed.insert(baseline.blocks.back().back()).second)
+        return reader.malformed(kBlocks, "has an input twice");
+    }
+  }
+  check_length(reader, kBlocks, listed.size(), {inputs});
+  const auto numbers = [&](const char* key, std::size_t length) {
+    std::vector<float> values = reader.numbers(key);
+    check_length(reader, key, values.size(), {length});
+    return values;
+  };
+  baseline.whitening = numbers("baseline_whitening", entries_count(baseline.blocks));
+  baseline.mean = numbers("baseline_mean", inputs);
+  baseline.error_mean = numbers("baseline_error_mean", inputs);
+  baseline.error_scale = numbers("baseline_error_scale", inputs);
 }
 
 void check_card(CardReader& reader, const ModelCard& card) {
@@ -297,6 +338,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_numbers(metadata, "highest", card.seen.high);
   if (!card.normal_errors.empty())
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
+  add_baseline(metadata, card.baseline);
   return metadata;
 }
 
@@ -321,6 +363,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   }
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);
+  if (!reader.error()) read_baseline(reader, card);
   if (reader.error()) return *reader.error();
   return card;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "core/data/baseline.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/spec.hpp"
 #include "core/model/external_tensors.hpp"
@@ -53,6 +54,8 @@ struct ModelCard {
   InputRange seen;  ///< of the inputs
   /// For a reconstruction, in descending order of the shares; empty: unknown.
   std::vector<ErrorQuantile> normal_errors;
+  /// Only in a board's own model with running inputs. Its scores replace the errors.
+  Baseline baseline = {};
 
   std::string job;          ///< name of the training job
   std::string run = {};     ///< 16 hexadecimal digits; empty: not stated
@@ -69,6 +72,7 @@ struct ModelCard {
   /// If a board has adapted the model to its own samples, the digest before that; else empty.
   std::string adapted_from = {};
 
+  bool has_running_inputs() const { return data.series.derive == Derive::Running; }
   std::size_t inputs_count() const;
   /// Number of inputs of one row if samples are windows, else of all inputs.
   std::size_t columns_count() const;

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 
 #include <nlohmann/json.hpp>
 
@@ -40,6 +41,24 @@ TEST_CASE("each value of a prediction is a sensor", "[agent][follow]") {
     CHECK(sensors.configurations(false).empty());
     CHECK_FALSE(sensors.configurations(true).empty());
   }
+}
+
+TEST_CASE("an alarm is a binary sensor from its start to its end", "[agent][follow]") {
+  ModelCard card = test::detector_model().card;
+  card.data.series.derive = Derive::Running;
+  PredictionSensors sensors("attic", "pump");
+  sensors.set_model(card, full_format());
+  std::map<std::string, std::string> templates;
+  for (const MqttMessage& message : sensors.configurations(false)) {
+    const json config = json::parse(message.payload);
+    const std::string key = config.at("name");
+    templates[key] = config.at("value_template").get<std::string>();
+    CHECK(config.contains("payload_on") == (key == "anomaly" || key == "alarm"));
+  }
+  CHECK(templates.size() == 6);
+  CHECK(templates["threshold"] == R"({{ value_json["threshold"] }})");
+  CHECK(templates["alarm"] == R"({{ 1 if value_json["alarm"] in ["start", "on"] else 0 }})");
+  CHECK(templates["causes"] == R"({{ (value_json["causes"] | join(" + "))[:255] }})");
 }
 
 TEST_CASE("a new model changes only its own sensors, and names stay text", "[agent][follow]") {

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/input/stream.hpp"
+#include "core/predict/predictor.hpp"
+
+namespace signet {
+
+/// Compares the scores of a stream with the threshold, and joins anomalies to alarms. Each group
+/// has its own state, of about 1 KiB.
+///
+/// With running inputs, the threshold is higher in the first rows of a series, whose means scatter
+/// more. Unless it is fixed, it also rises with the median of the recent scores.
+class Alarms {
+ public:
+  /// The threshold follows this number of scores. An alarm ends after kQuietSamples normal ones.
+  static constexpr std::size_t kRecentScores = 250, kQuietSamples = 30;
+
+  /// `threshold` is from find_threshold(). Without one, apply() does nothing. Alarms and recent
+  /// scores continue with another model, for a pipe, which cannot be predicted again.
+  void use(const ModelCard& card, std::optional<double> threshold, bool is_fixed);
+
+  /// The number of recent rows that the threshold for a row depends on; 0 without running inputs.
+  static std::uint64_t rows_remembered(const SeriesSpec& series);
+
+  /// Takes the next predictions of a stream, and sets their `alarms`.
+  void apply(Predictions& predictions, std::span<const SamplePlace> places);
+
+ private:
+  struct Group {
+    std::vector<float> recent;  ///< a ring of scores
+    std::size_t next = 0;
+    std::size_t quiet = kQuietSamples;  ///< since the last anomaly, at most kQuietSamples
+    std::vector<double> blame;          ///< of each of names_, during an alarm
+  };
+
+  /// The threshold for the group's next score, which is then remembered.
+  double follow(Group& group, double score);
+  static AlarmPhase advance(Group& group, bool is_anomaly);
+  void add_blame(Group& group, std::span<const float> parts) const;
+  std::vector<std::string> causes(const Group& group) const;
+
+  std::optional<double> least_;  // the threshold while the scores are as usual
+  bool follows_ = false;
+  double usual_ = 0, factor_ = 0;  // the normal median, and the threshold per recent median
+  double span_ = 0;
+  std::vector<std::string> names_;    // the user's columns
+  std::vector<std::size_t> name_of_;  // for each of the model's columns
+  std::map<std::string, Group> groups_;
+  std::vector<float> sorted_;
+};
+
+}  // namespace signet
