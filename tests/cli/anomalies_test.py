@@ -192,8 +192,8 @@ class Anomalies(Workbench):
         self.write_log("boards/idle.csv", [[30, 2, 5]] * 200)
         self.train()
         self.assertIn('["flow", "bar", "=amps"]', self.signet("init", "boards/idle.csv", "--anomalies").stdout)
-        self.write_log("new.csv", [[30, 2, 5]] * 400 + [[30, 2, 6]])
-        for options in ([], ["--fixed-threshold"]):
+        self.write_log("new.csv", [[30.0, 2, 5]] * 400 + [[30.0, 2, 6]])
+        for options in ((), ("--fixed-threshold",)):
             self.assertEqual([a["anomaly"] for a in self.answers("m.idle.safetensors", "new.csv", *options)],
                              [0] * 400 + [1])
 
@@ -217,7 +217,7 @@ class Anomalies(Workbench):
             self.write("job.toml", self.signet("init", "boards/a.csv", "--anomalies").stdout)
             self.simulate("--boards", "boards", "--rounds", "30", "--export", f"m{width}.safetensors")
             for model in (f"m{width}.safetensors", f"m{width}.a.safetensors"):
-                for name, options in (("gaps.onnx", []), ("m.onnx", ["--no-missing"])):
+                for name, options in (("gaps.onnx", ()), ("m.onnx", ("--no-missing",))):
                     self.signet("export", model, *options, "--to", name)
                     onnx.checker.check_model(onnx.load(str(self.folder / name)), full_check=True)
                 net = cv2.dnn.readNetFromONNX(str(self.folder / "m.onnx"))
