@@ -1,5 +1,6 @@
 // Appends an input of 0 or 1 for each word of data.categories, and collects the words that are
-// still to be gathered. An unknown word gives zeros, and a missing one missing values.
+// still to be gathered. An unknown word counts as missing, because a model that has
+// never seen a row of zeros may answer it with anything.
 #include <cmath>
 #include <cstdint>
 #include <map>
@@ -49,7 +50,8 @@ class Vocabulary {
     ++cells_;
     if (number == kUnknown && ++unknown_ == 1) first_unknown_ = word_of(cell);
     const std::size_t first = values.size();
-    values.resize(first + category_.words.size(), number == kMissing ? NAN : 0.0F);
+    const bool is_missing_word = number == kMissing || (number == kUnknown && !is_flag());
+    values.resize(first + category_.words.size(), is_missing_word ? NAN : 0.0F);
     if (number >= 0) values[first + static_cast<std::size_t>(number)] = 1;
     return {};
   }
@@ -60,10 +62,14 @@ class Vocabulary {
     return (counted ? std::to_string(unknown_) + " of " + std::to_string(cells_) + " " : "") +
            "rows have a word in column " + quoted_text(category_.column) +
            " that is not in data.categories, such as " + quoted_text(first_unknown_) +
-           "; in these rows, all inputs of the column are 0";
+           (is_flag() ? "; in these rows, the input of the column is 0"
+                      : "; it counts as missing, so the model gets the average of the known words");
   }
 
  private:
+  /// A single word, such as "on", would give a constant input if all others were missing.
+  bool is_flag() const { return category_.words.size() == 1; }
+
   static std::string word_of(std::string_view cell) {
     return plain_word(composed(trimmed(to_utf8(cell, find_code_page({cell}, {})))));
   }

@@ -254,7 +254,8 @@ void check_forecast(const Log& log, const TextDisk& disk, Rng& rng) {
     for (const std::size_t column : {1U, 2U})
       for (const auto& row : window) windows.push_back(std::stof(row[column]));
     for (const char* word : {"b", "a"})
-      for (const auto& row : window) windows.push_back(row[3] == word ? 1 : 0);
+      for (const auto& row : window)
+        windows.push_back(row[3] == word ? 1 : row[3] == "a" || row[3] == "b" ? 0 : NAN);
     if (const std::size_t later = first + series.rows - 1 + ahead; later < log.rows.size())
       targets.push_back(std::stof(log.rows[later][2]));
   }

@@ -33,15 +33,22 @@ TEST_CASE("a category has an input for each word, in any spelling", "[input][cat
   CHECK(raw_features(read(with_words({"NA", "EU"}), "wind\nEU\nNA\n")) == Floats{0, 1, 1, 0});
 }
 
-TEST_CASE("unknown words give zeros and are counted, and missing ones are missing",
-          "[input][categories]") {
+TEST_CASE("unknown words are counted, and are missing like empty cells", "[input][categories]") {
   DataSpec spec = with_words({"N", "S"});
   spec.missing_codes = {"0", "1"};
   const Dataset data = read(spec, "wind,x\nW,2\n,3\nE,4\nS,1\n0,5\n");
-  CHECK(same_values(raw_features(data), {2, 0, 0, 3, NAN, NAN, 4, 0, 0, NAN, 0, 1, 5, NAN, NAN}));
+  CHECK(same_values(raw_features(data),
+                    {2, NAN, NAN, 3, NAN, NAN, 4, NAN, NAN, NAN, 0, 1, 5, NAN, NAN}));
   REQUIRE(data.notes().remarks.size() == 1);
   CHECK(data.notes().remarks[0].starts_with(
-      "2 of 5 rows have a word in column 'wind' that is not in data.categories, such as 'W'"));
+      "2 of 5 rows have a word in column 'wind' that is not in data.categories, such as 'W'; it "
+      "counts as missing"));
+}
+
+TEST_CASE("a single listed word is told from all others", "[input][categories]") {
+  const Dataset data = read(with_words({"N"}), "wind,x\nN,1\nS,2\n,3\n");
+  CHECK(same_values(raw_features(data), {1, 1, 2, 0, 3, NAN}));
+  CHECK(data.notes().remarks.at(0).ends_with("the input of the column is 0"));
 }
 
 TEST_CASE("a category may be listed as a feature, and be the group", "[input][categories]") {
