@@ -1,5 +1,6 @@
 #include "coordinator/round/agents_job.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/data/keys.hpp"
@@ -28,6 +29,9 @@ std::string text_for_agents(Job job) {
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
   if (job_version < 4 && job.model.loss == LossKind::MeanAbsoluteError)
     return "model.loss = \"mean_absolute_error\"";
+  if (job_version < 4 &&
+      std::ranges::count(job.model.layers, LayerKind::Ramps, &LayerSpec::kind) > 0)
+    return "a layer of the type ramps";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

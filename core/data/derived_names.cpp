@@ -2,6 +2,7 @@
 
 #include "core/data/changes.hpp"
 #include "core/data/running.hpp"
+#include "core/data/statistics.hpp"
 
 namespace signet {
 
@@ -12,6 +13,7 @@ std::string derived_name(const std::string& column, std::string_view what) {
 std::vector<std::string> input_names(const DataSpec& spec,
                                      const std::vector<std::string>& columns) {
   if (!spec.series.derives() || columns.empty()) return columns;
+  if (spec.series.derive == Derive::Statistics) return statistics_names(spec, columns);
   std::vector<std::string> names;
   if (spec.series.derive == Derive::Changes)
     for (const ChangeInput& input : change_inputs(spec, columns))

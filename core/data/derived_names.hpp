@@ -10,7 +10,8 @@ namespace signet {
 
 // The inputs of data.derive have names such as "kw:last": a column, and what is computed from it.
 // The first inputs are one for each column, all of one kind, so that a model's names tell its
-// columns. A column of derived_features(), such as "wind=N" or "hour_sin", has no other input.
+// columns. The inputs of a column of derived_features(), such as "wind=N" or "hour_sin", do not
+// depend on the other columns.
 
 std::string derived_name(const std::string& column, std::string_view what);
 

@@ -14,6 +14,7 @@
 #include "core/data/error_counts.hpp"
 #include "core/data/holdout_warning.hpp"
 #include "core/data/names.hpp"
+#include "core/data/window_holdout.hpp"
 
 namespace signet {
 
@@ -131,6 +132,9 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 
 /// Why the share of held-out samples is far from the one requested, and what may help.
 std::string cause_of_odd_share(const Dataset& data) {
+  if (data.derive() == Derive::Statistics)
+    return "the first windows, of each class if there are classes, are always trained on, and few "
+           "others share no row with them; collect more data, set fewer data.window.rows";
   if (!data.periods().empty())
     return "a forecast holds out its newest samples, and these data cover too short a time; "
            "collect more data";
@@ -157,6 +161,7 @@ Error untrue(const char* what) {
 HoldoutSplit split_holdout(const Dataset& data, double share) {
   HoldoutSplit split;
   if (!(share > 0) || data.size() == 0) return split;
+  if (data.derive() == Derive::Statistics) return split_windows(data, share);
   if (!data.periods().empty()) return newest_held(data.periods(), share);
   const Dataset* rows = data.window_rows();
   const std::vector<bool> held = rows == nullptr

@@ -105,13 +105,17 @@ std::vector<DataKey> make_keys() {
                "window's last row. Past values of the targets are also inputs.",
        .example = R"("24h")"},
       {.path = "data.derive",
-       .type =
-           Word{&SeriesSpec::derive, {{"changes", Derive::Changes}, {"running", Derive::Running}}},
+       .type = Word{&SeriesSpec::derive,
+                    {{"changes", Derive::Changes},
+                     {"statistics", Derive::Statistics},
+                     {"running", Derive::Running}}},
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
        .help = "Inputs that are computed from the rows of a window, in place of these rows. A "
                "forecast with changes sees and predicts differences from the last value. "
+               "A classifier or regression with statistics sees the level, spread, band powers and "
+               "correlations of the columns. "
                "Anomaly detection with running sees the last value, a running mean and the running "
                "size of the steps.",
        .example = R"("changes")"},

@@ -9,6 +9,7 @@ add_library(signet_input STATIC
   forecast_targets.cpp features/categories.cpp features/forecast.cpp table/interval_rows.cpp
   table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp table/reading_times.cpp
   derived/changes.cpp derived/derived_samples.cpp derived/deriver.cpp derived/running.cpp
+  derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp formats/audio.cpp media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp)
 add_library(signet::core_input ALIAS signet_input)
 target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound

@@ -8,6 +8,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/model/network.hpp"
@@ -43,7 +44,7 @@ Error misfit(const std::string& what) {
 
 /// Fills the empty lists of words, and returns the number of the new inputs.
 Result<std::size_t> add_words(std::span<const DataSizes> boards, DataSpec& data) {
-  std::size_t inputs = 0;
+  TableSpec added;
   for (auto& column : data.table.categories) {
     if (!column.words.empty()) continue;
     for (const DataSizes& board : boards)
@@ -58,9 +59,9 @@ Result<std::size_t> add_words(std::span<const DataSizes> boards, DataSpec& data)
                     " different words on all boards together, and the limit is " +
                     std::to_string(kCategoryWordsMax) +
                     "; list the words that matter, or leave it out");
-    inputs += column.words.size();
+    added.categories.push_back(column);
   }
-  return inputs;
+  return input_names(data, category_feature_names(added)).size();
 }
 
 bool is_valid_input(const std::vector<std::size_t>& input) {

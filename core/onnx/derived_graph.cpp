@@ -9,6 +9,7 @@
 #include "core/data/derived_names.hpp"
 #include "core/onnx/anomaly_graph.hpp"
 #include "core/onnx/picker.hpp"
+#include "core/onnx/statistics_graph.hpp"
 
 namespace signet::onnx_detail {
 namespace derived_graph_detail {
@@ -63,6 +64,10 @@ DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool 
   if (missing) mark_missing(graph, card.data, columns);
   if (card.data.series.derive == Derive::Changes) return add_changes(graph, card.data, columns);
   if (card.has_running_inputs()) return add_running(graph, card, columns, missing);
+  if (card.data.series.derive == Derive::Statistics) {
+    add_statistics(graph, StatisticsPlan(card.data, columns), missing);
+    return {{columns.size(), 1, card.data.series.rows}};
+  }
   SIGNET_CHECK(false, "a kind of derived inputs without a graph");
 }
 

@@ -3,10 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <complex>
 #include <numbers>
-
-#include <unsupported/Eigen/FFT>
 
 #include "core/base/check.hpp"
 
@@ -72,12 +69,6 @@ std::vector<MelBand> mel_bands(const SoundSpec& spec) {
   return bands;
 }
 
-struct LogMel::Transform {
-  Eigen::FFT<float> fft;
-  std::vector<float> frame;
-  std::vector<std::complex<float>> spectrum;
-};
-
 LogMel::LogMel(const SoundSpec& spec)
     : frames_(frames_of(spec)),
       keeps_loudness_(spec.keeps_loudness),
@@ -85,13 +76,7 @@ LogMel::LogMel(const SoundSpec& spec)
       window_(frame_window(spec)),
       features_(spec.bands * frames_.frames),
       bands_(mel_bands(spec)),
-      transform_(std::make_unique<Transform>()) {
-  transform_->fft.SetFlag(Eigen::FFT<float>::HalfSpectrum);
-  transform_->frame.resize(frames_.transform);
-  transform_->spectrum.resize(frames_.bins());
-}
-
-LogMel::~LogMel() = default;
+      spectrum_(frames_.transform) {}
 
 std::span<const float> LogMel::compute(std::span<const float> clip) {
   SIGNET_CHECK(clip.size() == frames_.clip, "a whole clip");
@@ -104,17 +89,11 @@ std::span<const float> LogMel::compute(std::span<const float> clip) {
 }
 
 void LogMel::add_frame(std::span<const float> samples, std::size_t frame) {
-  Transform& work = *transform_;
-  for (std::size_t i = 0; i < samples.size(); ++i) work.frame[i] = samples[i] * window_[i];
-  work.fft.fwd(work.spectrum.data(), work.frame.data(),
-               static_cast<Eigen::Index>(frames_.transform));
+  const std::span<const float> powers = spectrum_.compute(samples, window_);
   for (std::size_t band = 0; band < bands_.size(); ++band) {
     float power = 0;
     std::size_t bin = bands_[band].first_bin;
-    for (const float weight : bands_[band].weights) {
-      const std::complex<float> value = work.spectrum[bin++];
-      power += weight * (value.real() * value.real() + value.imag() * value.imag());
-    }
+    for (const float weight : bands_[band].weights) power += weight * powers[bin++];
     features_[band * frames_.frames + frame] = power;
   }
 }

@@ -1,11 +1,11 @@
 #pragma once
 
 #include <cstddef>
-#include <memory>
 #include <span>
 #include <vector>
 
 #include "core/data/media_spec.hpp"
+#include "core/data/spectrum.hpp"
 
 namespace signet {
 
@@ -42,9 +42,6 @@ inline constexpr float kPeakMin = 1e-9F, kShareMin = 6.1442124e-6F, kPowerMin = 
 class LogMel {
  public:
   explicit LogMel(const SoundSpec& spec);
-  ~LogMel();
-  LogMel(const LogMel&) = delete;
-  LogMel& operator=(const LogMel&) = delete;
 
   /// The features of a whole clip, [bands, frames]. They are valid until the next call.
   std::span<const float> compute(std::span<const float> clip);
@@ -52,7 +49,6 @@ class LogMel {
   std::size_t empty_bands() const;
 
  private:
-  struct Transform;
   void add_frame(std::span<const float> samples, std::size_t frame);
   std::span<const float> centred(std::span<const float> samples);
 
@@ -60,7 +56,7 @@ class LogMel {
   bool keeps_loudness_, removes_offset_;
   std::vector<float> window_, features_, centred_;
   std::vector<MelBand> bands_;
-  std::unique_ptr<Transform> transform_;
+  PowerSpectrum spectrum_;
 };
 
 }  // namespace signet

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/input/derived/training_windows.hpp"
 #include "core/input/row_collector.hpp"
 
 namespace signet {
@@ -31,6 +32,23 @@ Status drop_rare_changes(RowCollector<float>& inputs, std::size_t first, std::si
     }
     return changed;
   });
+}
+
+/// Only the chosen windows still end a sample. Returns their periods.
+Result<std::vector<SamplePeriod>> choose_windows(const Dataset& rows, std::size_t length,
+                                                 std::span<SeriesPlace> places) {
+  TrainingWindows windows(length, rows.notes().columns);
+  std::vector<SamplePeriod> periods;
+  RowBuffer buffer;
+  for (std::size_t row = 0; row < places.size(); ++row) {
+    const auto values = rows.rows().read(row, 1, buffer);
+    if (!values) return values.error();
+    const auto period = windows.add(places[row], std::get<std::span<const float>>(*values),
+                                    rows.labels().empty() ? 0 : rows.labels()[row]);
+    places[row].ends_sample = period.has_value();
+    if (period) periods.push_back(*period);
+  }
+  return periods;
 }
 
 /// Appends the inputs of all samples to `inputs`, and returns their last rows.
@@ -70,6 +88,12 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   if (!deriver) return deriver.error();
   const std::size_t width = deriver->names().size();
   const bool of_changes = spec.series.derive == Derive::Changes;
+  std::vector<SamplePeriod> periods;
+  if (spec.series.derive == Derive::Statistics && loaded.for_training) {
+    auto chosen = choose_windows(loaded.rows, spec.series.rows, loaded.places);
+    if (!chosen) return chosen.error();
+    periods = *std::move(chosen);
+  }
   RowCollector<float> inputs(width, storage);
   inputs.prepare(
       static_cast<std::size_t>(std::ranges::count(loaded.places, true, &SeriesPlace::ends_sample)));
@@ -84,7 +108,6 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   if (!features) return features.error();
 
   std::vector<std::int32_t> labels;
-  std::vector<SamplePeriod> periods;
   for (const std::size_t row : *last_rows) {
     if (!loaded.rows.labels().empty()) labels.push_back(loaded.rows.labels()[row]);
     if (!loaded.periods.empty()) periods.push_back(loaded.periods[row]);

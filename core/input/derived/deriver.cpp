@@ -10,7 +10,7 @@
 
 namespace signet {
 
-MakeDerivedInputs make_changes, make_running;
+MakeDerivedInputs make_changes, make_running, make_statistics;
 
 namespace deriver_detail {
 
@@ -20,6 +20,7 @@ constexpr std::size_t kInputsMax = 65536;
 MakeDerivedInputs& maker_of(Derive kind) {
   if (kind == Derive::Changes) return make_changes;
   if (kind == Derive::Running) return make_running;
+  if (kind == Derive::Statistics) return make_statistics;
   SIGNET_CHECK(false, "a kind of derived inputs without a class");
 }
 

@@ -106,6 +106,13 @@ TEST_CASE("older agents are refused if sounds lose their offset", "[coordinator]
   CHECK(setting_unknown_to(4, job).empty());
 }
 
+TEST_CASE("older agents are refused for ramps", "[coordinator][round]") {
+  Job job = test::small_job();
+  job.model.layers.insert(job.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});
+  CHECK(setting_unknown_to(3, job) == "a layer of the type ramps");
+  CHECK(setting_unknown_to(4, job).empty());
+}
+
 TEST_CASE("older agents are refused for weight decay, unless it is 0", "[coordinator][round]") {
   Job job = test::small_job();
   job.training.weight_decay = 0.01;

@@ -99,6 +99,12 @@ TEST_CASE("the words of all boards become inputs", "[core][job]") {
                          {{2}, {"b"}, 0, {{"site", {"north", "south"}}, {"other", {"x"}}}}});
   CHECK(job.data.table.categories.at(0).words == Names{"north", "south"});
   CHECK(job.model.input == Sizes{4});
+  for (const auto& [rows, inputs] : {std::pair{"3", 18U + 2 * 3}, {"16", 18U + 2 * 2}}) {
+    const std::string keys =
+        "data.categories = [\"site\"]\ndata.derive = \"statistics\"\ndata.window.rows = ";
+    CHECK(sized(table_job(keys + rows), {{{18}, {"a", "b"}, 0, {{"site", {"north", "south"}}}}})
+              .model.input == Sizes{inputs});
+  }
 }
 
 TEST_CASE("sizes that give no model are refused with the key to set", "[core][job]") {
