@@ -32,6 +32,16 @@ LayerLines dense_network() {
   return {networks_detail::hidden(64), networks_detail::hidden(32)};
 }
 
+LayerLines classifier_network(std::size_t inputs) {
+  using networks_detail::hidden;
+  // Ramps multiply the weights of the first dense layer.
+  constexpr std::size_t kRampedMax = 256;
+  if (inputs > kRampedMax) return dense_network();
+  if (inputs > kFewInputs) return {R"({ type = "ramps", count = 4 })", hidden(64), hidden(32)};
+  const std::string dropout = R"(, { type = "dropout", rate = 0.1 })";
+  return {R"({ type = "ramps", count = 6 })", hidden(64) + dropout, hidden(32) + dropout};
+}
+
 LayerLines autoencoder(std::size_t inputs) {
   using namespace networks_detail;
   const std::size_t wide = inputs > 32 ? 64 : 32;

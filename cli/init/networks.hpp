@@ -9,12 +9,15 @@
 namespace signet {
 
 LayerLines dense_network();
+/// The same behind ramps, unless there are very many `inputs`.
+LayerLines classifier_network(std::size_t inputs);
+/// A classifier with at most these inputs is cheap, so it gets more ramps and rounds, and dropout.
+inline constexpr std::size_t kFewInputs = 32;
 /// An autoencoder whose narrowest layer has fewer units than `inputs`, if there are two or more.
 LayerLines autoencoder(std::size_t inputs);
-/// Convolutions over `length` rows or frames, which must be at least kConvolvedMin. It ends with
+/// Convolutions over the `length` frames of a sound. It ends with
 /// the maximum over all time, so that the position of an event does not matter.
 LayerLines series_network(std::size_t length);
-inline constexpr std::size_t kConvolvedMin = 16;
 /// For pictures of kPictureSide x kPictureSide pixels.
 LayerLines picture_network();
 inline constexpr std::size_t kPictureSide = 64;

@@ -10,7 +10,9 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/changes.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/running.hpp"
+#include "core/data/statistics.hpp"
 
 namespace signet {
 namespace table_job_detail {
@@ -18,7 +20,7 @@ namespace table_job_detail {
 constexpr std::int64_t kDayMs = 86'400'000;
 constexpr std::size_t kListedMax = 60;  // features that a job names one by one
 constexpr std::size_t kPastMin = 24, kPastMax = 48, kAnomalyRows = 64;
-constexpr std::uint64_t kForecastRounds = 1500;
+constexpr std::uint64_t kForecastRounds = 1500, kSmallClassifierRounds = 1500;
 constexpr std::size_t kRowsPerWindow = 20;     // of a short log
 constexpr std::uint64_t kTargetRounds = 3000;  // numbers take longer to learn than classes
 
@@ -70,6 +72,19 @@ class TableDrafter {
     if (!command_.forecasts()) return 0;
     const std::size_t wanted = std::clamp(ahead_rows(), kPastMin, kPastMax);
     return std::min(wanted, std::max<std::size_t>(3, survey_.rows_per_board() / kRowsPerWindow));
+  }
+
+  bool has_statistics() const {
+    return command_.window > 0 && !command_.forecasts() && !command_.anomalies;
+  }
+
+  /// Those of a classifier, without its words.
+  std::size_t inputs() const {
+    if (!has_statistics()) return features();
+    DataSpec spec;
+    spec.series.rows = window();
+    spec.series.derive = Derive::Statistics;
+    return input_names(spec, names(ColumnUse::Feature)).size();
   }
 
   void add_layout() {
@@ -125,11 +140,11 @@ class TableDrafter {
 
   void add_series() {
     const std::size_t rows = window();
-    draft_.samples = command_.forecasts() || command_.anomalies || rows == 0 ? survey_.rows
-                                                                             : survey_.rows / rows;
+    draft_.samples = has_statistics() ? survey_.rows / training_step(rows) : survey_.rows;
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
     if (command_.forecasts()) add_changes();
+    if (has_statistics()) add("derive", R"("statistics")", "the inputs of a window");
     if (command_.anomalies)
       add("derive", R"("running")", "each column's last value, running mean and steps");
     if (const auto group = names(ColumnUse::Group); !group.empty())
@@ -170,9 +185,9 @@ class TableDrafter {
   void add_network() {
     if (draft_.loss == LossKind::Reconstruction) {
       draft_.layers = autoencoder(3 * features());
-    } else if (!command_.forecasts() && window() >= kConvolvedMin) {
-      draft_.layers = series_network(window());
-      draft_.training.push_back({"batch", "16"});
+    } else if (command_.classifies()) {
+      draft_.layers = classifier_network(inputs());
+      if (inputs() <= kFewInputs) draft_.rounds = kSmallClassifierRounds;
     } else {
       draft_.layers = dense_network();
     }

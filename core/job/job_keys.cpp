@@ -210,7 +210,8 @@ void add_training(Keys& keys) {
       {.path = "training.weight_decay",
        .description = "Each agent adds this factor times the parameters to its gradient.",
        .example = "0.0001",
-       .default_text = "3 / samples of the fleet (at most 0.001) if data.distribution is \"auto\" "
+       .default_text = "3 / samples of the fleet (at most 0.001; doubled with ramps) if "
+                       "data.distribution is \"auto\" "
                        "and there is no "
                        "model.start; otherwise 0"},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });

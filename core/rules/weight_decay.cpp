@@ -10,7 +10,11 @@ float default_weight_decay(const Job& job, double samples) {
   constexpr double kPrior = 3, kMost = 1e-3, kLeastOfEndless = 1e-4;
   if (!chooses_rule(job) || job.training.weight_decay || !job.start.empty()) return 0;
   const double least = job.rate.horizon == Horizon::Open ? kLeastOfEndless : 0;
-  return static_cast<float>(std::clamp(kPrior / std::max(samples, 1.0), least, kMost));
+  // Ramps give each input several weights, with which a network overfits sooner.
+  const bool has_ramps =
+      std::ranges::count(job.model.layers, LayerKind::Ramps, &LayerSpec::kind) > 0;
+  const double decay = std::clamp(kPrior / std::max(samples, 1.0), least, kMost);
+  return static_cast<float>(has_ramps ? 2 * decay : decay);
 }
 
 WeightDecay::WeightDecay(const Job& job)

@@ -144,8 +144,26 @@ class Init(Workbench):
             self.write_table(f"boards/a/{name}_01.csv", ["x"],
                              ([self.noisy(math.sin(speed * i), 0.2)] for i in range(8000)))
         job = self.init("boards/a", "--label-from", "file", "--window", "32")
-        self.assertEqual(job["model"]["layers"][0]["type"], "conv1d")
+        self.assertEqual((job["data"]["derive"], job["model"]["layers"][0]["type"]), ("statistics", "ramps"))
         self.assertGreater(self.simulate("--boards", "boards", "--rounds", "100")["test_accuracy"], 0.95)
+
+    def test_windows_with_words_and_gaps_on_boards_with_other_orders_of_columns(self) -> None:
+        def write(name: str, header: list[str]) -> None:
+            rows = [{"x": self.noisy(math.sin(speed * i), 0.2) if i % 37 else "", "y": self.noisy(0), "state": state,
+                     "door": self.draw.choice(["open", name[-5]]), "take": f"{state}{i // 400}"}
+                    for state, speed in (("slow", 0.3), ("fast", 1.1)) for i in range(1600)]
+            self.write_table(name, header, ([row[column] for column in header] for row in rows))
+
+        write("boards/a.csv", ["x", "y", "door", "take", "state"])
+        write("boards/b.csv", ["state", "y", "take", "door", "x"])
+        write("new.csv", ["door", "take", "y", "x", "state"])
+        self.init("boards/a.csv", "--label", "state", "--window", "40", "--group", "take")
+        self.assertRegex(self.log, r"968 samples, of which (7[89]|[89]\d|1[01]\d|12[01]) are held out")
+        job = (self.folder / "job.toml").read_text()
+        self.write("job.toml", job.replace('features = ["x", "y"]\n', ""))
+        self.simulate("--boards", "boards", "--rounds", "100", "--export", "m.safetensors")
+        found = [row["class"] for row in self.predict("m.safetensors", "new.csv")]
+        self.assertEqual(found, ["slow"] * 4 * 361 + ["fast"] * 4 * 361)
 
     def test_anomalies(self) -> None:
         self.write_table("boards/a.csv", ["a", "b", "c"],

@@ -27,6 +27,10 @@ TEST_CASE("the default weight decay falls with the number of samples", "[rules]"
   CHECK(of("rate.horizon = 'open'", 1e7) == 1e-4F);
   CHECK(of("training.weight_decay = 0", 100) == 0);
   CHECK(of("vote.feedback = 'none'", 100) == 0);
+  Job ramped = *test::job_with("");
+  ramped.model.layers.insert(ramped.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});
+  CHECK(default_weight_decay(ramped, 60'000) == 1e-4F);
+  CHECK(default_weight_decay(ramped, 100) == 2e-3F);
   Job trained = *test::job_with("");
   trained.start = "trained.safetensors";
   CHECK(default_weight_decay(trained, 100) == 0);
