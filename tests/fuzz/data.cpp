@@ -117,6 +117,10 @@ void fuzz_csv(ByteView input) {
   DataSpec forecast = targets;
   forecast.series.rows = 2;
   forecast.series.ahead_ms = 60'000;
+  DataSpec changes = forecast;
+  changes.series.derive = Derive::Changes;
+  changes.series.rows_per_day = 24;
+  changes.input.clear();
   DataSpec categories = targets;
   categories.table.categories = {{"class", {"on", "off"}}, {"g"}};
   categories.table.header = {"g", "x", "class", "y"};
@@ -129,7 +133,7 @@ void fuzz_csv(ByteView input) {
   groups.series.group_column = "g";
   static_cast<void>(bool{interval_of_long_table({"t"}, files_of({{"t", to_bytes(input)}}))});
   for (const DataSpec& spec :
-       {classes, targets, words, gathered, forecast, categories, readings, groups}) {
+       {classes, targets, words, gathered, forecast, changes, categories, readings, groups}) {
     const auto data = parse_csv(spec, input, "fuzz.csv");
     if (data) static_cast<void>(data->size());
   }

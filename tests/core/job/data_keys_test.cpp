@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
+#include "core/data/derived_names.hpp"
 #include "core/data/keys.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/data_values.hpp"
@@ -107,6 +108,10 @@ Job job_for(const DataSpec& data) {
 DataSpec random_data(Rng& rng) {
   DataSpec data;
   RandomValue{data_key("format"), rng, data}.set();
+  if (data.format == "csv" && rng.below(4) == 0) {  // data.derive needs all of these
+    data.target_columns = {"y"};
+    data.series.rows = data.series.ahead_rows = 3;
+  }
   for (int pass = 0; pass < 2; ++pass)
     for (const DataKey& key : data_keys().subspan(1)) {
       if (key.is_member() || !key.is_for(data.format) || key.is_set(data) || rng.below(3) > 0)
@@ -114,7 +119,7 @@ DataSpec random_data(Rng& rng) {
       DataSpec changed = data;
       RandomValue{key, rng, changed}.set();
       const auto job = parse_job(canonical_text(job_for(changed)), "random");
-      if (job) data = changed;
+      if (job && (!changed.series.derives() || changed.series.rows < 1000)) data = changed;
       if (!job && job.error().kind != ErrorKind::Mismatch) FAIL(job.error().message);
     }
   // Reading the backbone's file completes these keys.
@@ -132,6 +137,11 @@ Job require_job(const std::string& text) {
 Metadata metadata_of(const Job& job) {
   ModelCard card = model_card(job);
   card.model.input = {std::max<std::size_t>(1, job.data.series.rows)};
+  if (!job.data.series.derives()) return to_metadata(card);
+  std::vector<std::string> columns = job.data.target_columns;
+  columns.emplace_back("x");
+  card.feature_names = input_names(job.data, columns);
+  card.model.input = {card.feature_names.size()};
   return to_metadata(card);
 }
 

@@ -38,6 +38,21 @@ TEST_CASE("a forecast looks ahead by a time or by rows", "[core][job][tables]") 
   CHECK(data_of(start + "ahead = 24").series.ahead_rows == 24);
 }
 
+TEST_CASE("changes need a forecast of each row", "[core][job][tables]") {
+  const auto error_of = [](const std::string& data) {
+    const auto job = job_with("targets = [\"load\"]\n" + data);
+    return job ? "" : job.error().message;
+  };
+  using Catch::Matchers::ContainsSubstring;
+  const std::string changes = "derive = \"changes\"\n";
+  CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3 }\nrows_per_day = 24").empty());
+  CHECK_THAT(error_of(changes + "window = { rows = 3 }"), ContainsSubstring("add data.ahead"));
+  CHECK_THAT(error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }"),
+             ContainsSubstring("must have the step 1"));
+  CHECK_THAT(error_of("ahead = 2\nwindow = { rows = 4 }\nrows_per_day = 24"),
+             ContainsSubstring("uses earlier days"));
+}
+
 TEST_CASE("a job describes logs as they are", "[core][job][tables]") {
   const DataSpec data = data_of(
       "label_from = \"folder\"\nheader = [\"t\", \"who\", \"what\"]\ninterval = \"300s\"\ngap_s = "

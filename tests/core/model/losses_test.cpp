@@ -61,6 +61,14 @@ TEST_CASE("squared error is in the targets' own units, and its gradient is not",
   CHECK(gradient == plain);
 }
 
+TEST_CASE("the gradient of the absolute error has the signs of the errors", "[core][model]") {
+  const std::vector<float> outputs = {1, 2, 3, 40}, targets = {0, 2, 5, 4}, units{10, 1};
+  std::vector<float> gradient(4);
+  absolute_error_gradient(outputs, targets, 2, 0.5F, gradient);
+  CHECK(gradient == std::vector<float>{0.25F, 0, -0.25F, 0.25F});
+  CHECK(absolute_error(outputs, targets, 2, units) == Approx((10 + 0 + 20 + 36) / 2.0));
+}
+
 TEST_CASE("a hit is the first of the largest outputs, and NaN is never one", "[core][model]") {
   const std::vector<float> rows = {1, 3, 2, 3, 3, 1, 0, 0, 0, kLossNan, 1, 2, 1, kLossNan, 0};
   CHECK(count_hits(rows, std::vector<std::int32_t>{1, 0, 0, 0, 0}) == 3);

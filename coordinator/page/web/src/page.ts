@@ -105,7 +105,8 @@ function showCharts({ rounds, newest: single, evaluations, status }: Run): void 
   const shown = newest.checked ? single : rounds;
   const from = shown.round[0] ?? 0;
   const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null] as const).filter(([round]) => round >= from);
-  const inUnits = status.quality.targets.length > 0;
+  // The root of a squared error is in the unit of the targets; an absolute error is so already.
+  const inUnits = status.quality.targets.length > 0 && status.quality.loss !== status.quality.mean_error;
   charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
   charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
   charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
