@@ -1,5 +1,6 @@
 # Predictions as a service.
 add_library(signet_agent_follow STATIC
+  blindness.cpp known_rows.cpp
   file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
   log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)

@@ -23,12 +23,19 @@ class FollowedTable final : public SampleSink {
     DataFiles files = followed.files;
     files.open = [&](const std::string& path) -> Result<OpenedFile> {
       if (path != name_ || lines_ > 0) return followed.files.open(path);
-      return OpenedFile{0, [this] { return Result(next_bytes()); }, [] { return true; }};
+      return OpenedFile{0,
+                        [this] {
+                          Bytes bytes = next_bytes();
+                          has_ended_ = bytes.empty();
+                          return Result(std::move(bytes));
+                        },
+                        [] { return true; }};
     };
     const Status done = stream_samples(followed.spec, {{{name_}}}, files, *this);
     if (!done && !has_other_model_ && service_.runs()) {
       service_.warn(located(done.error()).message +
                     "; no row is predicted until the next header or file");
+      service_.blindness().add_failure(located(done.error()).message);
       if (!next_) reader_.skip_table();
     }
     return lines_ > 0 ? std::move(next_) : std::nullopt;
@@ -57,10 +64,21 @@ class FollowedTable final : public SampleSink {
 
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
     const FilePlace& place = problem.place;
-    const bool is_old = place.file == name_ && place.line > 0 && place.line <= old_lines_;
-    if (!is_old) service_.warn(located(problem).message);
+    if (place.file == name_ && place.line > 0 && is_old(place.line)) return {};
+    service_.warn(located(problem).message);
+    service_.blindness().add_unusable("the rows cannot be read: " + located(problem).message);
     return {};
   }
+  Status add_unusable(const std::string& /*file*/, const std::string& why) override {
+    service_.blindness().add_unusable(why);
+    return {};
+  }
+  /// The summary at the end of a table would repeat earlier warnings.
+  void warn(const std::string& text) override {
+    if (!has_ended_) service_.warn(text);
+  }
+  const TrainedInputs* trained() const override { return service_.trained(); }
+  bool is_old(std::uint64_t line) const override { return line <= old_lines_; }
   void remark(const std::string& text) override { log_info("{}", text); }
   FilePlace origin_of(const FilePlace& place) const override {
     if (place.file != name_ || sections_.empty()) return place;
@@ -68,7 +86,7 @@ class FollowedTable final : public SampleSink {
     const Section& section = section_of(place.line);
     return {section.file, section.line_in_file(place.line)};
   }
-  bool wants_times() const override { return true; }
+  bool follows() const override { return true; }
 
  private:
   /// Consecutive lines of one file.
@@ -128,7 +146,7 @@ class FollowedTable final : public SampleSink {
   std::optional<LogPiece> next_;
   std::deque<Section> sections_;
   std::uint64_t lines_ = 0, old_lines_ = 0;
-  bool has_samples_ = false;
+  bool has_samples_ = false, has_ended_ = false;
   bool has_other_model_ = false;  // which needs other samples
 };
 

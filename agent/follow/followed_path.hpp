@@ -18,6 +18,13 @@ inline std::uint64_t rows_recalled(const DataSpec& spec) {
   return ForecastFallback::rows_remembered(spec.series) + Alarms::rows_remembered(spec.series);
 }
 
+/// The beginning of a file whose rows the service has seen before.
+struct KnownPart {
+  std::uint64_t lines = 0;
+  bool has_more = true;      ///< other rows follow
+  bool is_reversed = false;  ///< the file has its newest row first
+};
+
 /// The data that a service follows.
 struct FollowedPath {
   std::string path;  ///< a file, a folder or a pattern; it need not exist yet
@@ -25,6 +32,9 @@ struct FollowedPath {
   DataFiles files;
   std::function<void(const std::string& text)> warn;
   std::int64_t started_ns = 0;  ///< start of the service, since 1970
+  std::function<KnownPart(const std::string& path)> known_part = [](const std::string& /*path*/) {
+    return KnownPart();
+  };
 
   /// For files that appear after there were none: true if they are older than the service, as on a
   /// disk that is mounted late.

@@ -15,7 +15,8 @@ constexpr std::size_t kEarlierFilesMax = 512;  // three weeks of hourly files
 
 std::string without_numbers(const std::string& path) {
   std::string name = folder_part(path) + unrotated(name_part(path));
-  std::erase_if(name, [](char c) { return (c >= '0' && c <= '9') || c == '-' || c == '_'; });
+  std::erase_if(name,
+                [](char c) { return (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.'; });
   return name;
 }
 
@@ -55,12 +56,16 @@ void LogFiles::carry_over(std::vector<LogFile>& found,
                           const std::optional<LogFile>& current) const {
   std::map<FileId, std::uint64_t> by_id;
   std::map<std::string, std::uint64_t> by_path;
+  std::set<FileId> copies;
   for (const LogFile& file : files_) {
     by_id[file.state.id] = file.seen;
+    if (file.is_copy && (!current || file.state.id != current->state.id))
+      copies.insert(file.state.id);
     if (!current || file.path != current->path) by_path[file.path] = file.seen;
   }
   if (current) by_id[current->state.id] = current->seen;
   for (LogFile& file : found) {
+    file.is_copy = copies.contains(file.state.id);
     const auto same = by_id.find(file.state.id);
     file.seen = same != by_id.end() ? same->second : by_path[file.path];
     // A file that has lost most of its length was begun again; otherwise it was edited.
@@ -80,6 +85,11 @@ const std::vector<LogFile>& LogFiles::scan(const std::optional<LogFile>& current
     carry_over(found, current);
   }
   return files_ = std::move(found);
+}
+
+void LogFiles::mark_copy(const FileId& id) {
+  for (LogFile& file : files_)
+    if (file.state.id == id) file = {file.path, file.state, file.state.size, true};
 }
 
 std::vector<std::string> LogFiles::earlier_than(const LogFile& file, std::uint64_t bytes) const {

@@ -13,6 +13,7 @@ struct LogFile {
   std::string path;
   FileState state;
   std::uint64_t seen = 0;  ///< bytes that were there at the start, or have been read
+  bool is_copy = false;    ///< all of these repeat another file
 };
 
 /// The files of a log that may grow, and how much of each is known. Rotated and compressed versions
@@ -25,6 +26,9 @@ class LogFiles {
   /// Lists the files again; the last written one is the last. `current` is the file that is being
   /// read. The result is valid until the next call.
   const std::vector<LogFile>& scan(const std::optional<LogFile>& current);
+
+  /// Notes that all of a listed file repeats known lines.
+  void mark_copy(const FileId& id);
 
   /// The files that precede `file` in its log, oldest first: enough of them to have `bytes` with
   /// it.

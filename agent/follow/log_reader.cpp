@@ -71,6 +71,41 @@ void LogReader::begin_table(std::uint64_t old_bytes) {
   skips_ = false;
 }
 
+KnownPart LogReader::known_part(const std::string& path) {
+  const KnownPart part = followed_.known_part(path);
+  if (part.is_reversed)
+    warn_once(path + ": has its newest row first, and cannot be followed; add rows at its end");
+  return part;
+}
+
+/// True if a file ends like the current one before its truncation, or like a part of it. Such a
+/// copy may lack a header.
+bool LogReader::has_known_end(const HeldFile& held, std::uint64_t size) const {
+  if (size < kLastBytes) return false;
+  const std::string end = held.read(size - kLastBytes, kLastBytes);
+  return end == truncated_end_ || end == last_bytes_ ||
+         (held_ && end == held_->read(size - kLastBytes, kLastBytes));
+}
+
+bool LogReader::consider(const LogFile& file, HeldFile held) {
+  // The successor of a deleted file is judged when it is complete; see settle().
+  const auto before = held_ ? held_->state() : std::nullopt;
+  const bool replaces = current_ && current_->path == file.path && (!before || before->deleted);
+  const bool may_repeat = current_ && !replaces && (file.seen == 0 || file.is_copy);
+  const KnownPart known = !may_repeat                            ? KnownPart()
+                          : has_known_end(held, file.state.size) ? KnownPart{1, false}
+                                                                 : known_part(file.path);
+  if (known.lines > 0 && !known.has_more && current_->path != file.path) {
+    files_.mark_copy(file.state.id);
+    return false;
+  }
+  open(file, std::move(held));
+  if (known.lines == 0) return true;
+  begin_table(known.has_more ? file.seen : file.state.size);
+  old_lines_ = known.lines;
+  return true;
+}
+
 void LogReader::open(const LogFile& file, HeldFile held) {
   const bool continues = current_ && file.seen == 0 && is_same_log(current_->path, file.path);
   const auto before = held_ ? held_->state() : std::nullopt;
@@ -78,7 +113,7 @@ void LogReader::open(const LogFile& file, HeldFile held) {
   if (!current_ || current_->path != file.path) log_info("following {}", file.path);
   current_ = file;
   held_ = std::move(held);
-  old_bytes_ = 0;
+  old_bytes_ = old_lines_ = 0;
   warned_.clear();
   rewriting_ = replaces ? std::optional(Rewriting()) : std::nullopt;
   if (replaces) return;
@@ -90,6 +125,7 @@ void LogReader::add_bytes(std::string_view bytes, bool is_old) {
   const std::size_t dropped = splitter_.dropped();
   lines_ = splitter_.add(bytes);
   taken_ = 0;
+  is_current_ = !earlier_bytes_;
   are_old_ = is_old;
   if (splitter_.dropped() > dropped && !is_old)
     followed_.warn(file_ + ": ignoring a line of more than 1 MB; check the program that writes it");
@@ -148,11 +184,15 @@ bool LogReader::settle(Instant now, const FileState& state) {
                   file.grown + (state.size < kBlockBytes ? kQuietAfterLines : kQuietAfterBlocks));
   if (now < due_) return false;
   rewriting_.reset();
+  old_lines_ = 0;
   if (const auto end = end_of_known_part()) {
     begin_table(*end);
+  } else if (const KnownPart known = known_part(current_->path); known.lines > 0) {
+    begin_table(0);
+    old_lines_ = known.lines;
   } else {
     current_->seen = old_bytes_ = 0;
-    last_bytes_.clear();
+    truncated_end_ = std::exchange(last_bytes_, {});
   }
   return true;
 }
@@ -186,7 +226,7 @@ bool LogReader::find_next_file(Instant now) {
         continue;
       }
       // The logger may have added its last lines to the old file in the meantime.
-      if (!read_current(now)) open(file, std::move(*held));
+      if (!read_current(now) && !consider(LogFile(file), std::move(*held))) continue;
       next_scan_ = now;
       return true;
     }
@@ -202,12 +242,14 @@ void LogReader::note_first_line(std::string_view line) {
 
 /// A heading always begins a piece, so that a table can begin with it after an error.
 std::optional<LogPiece> LogReader::take_piece() {
-  LogPiece piece{.text = {}, .file = file_, .is_old = are_old_};
+  const auto is_old = [&] { return are_old_ || (is_current_ && line_ < old_lines_); };
+  LogPiece piece{.text = {}, .file = file_, .is_old = is_old()};
   while (!is_between_reads()) {
     const auto line =
         std::string_view(lines_).substr(taken_, lines_.find('\n', taken_) + 1 - taken_);
     const bool heading = is_heading(line);
-    if (heading && piece.lines > 0) break;
+    if ((heading || is_old() != piece.is_old) && piece.lines > 0) break;
+    piece.is_old = is_old();
     taken_ += line.size();
     if (++line_ == 1) note_first_line(line);
     if (skips_ && !heading && line_ > 1) continue;

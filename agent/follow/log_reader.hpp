@@ -47,6 +47,10 @@ class LogReader {
   bool find_next_file(Instant now);
   bool settle(Instant now, const FileState& state);
 
+  /// Follows another file, unless it is a copy. Returns true if it does.
+  bool consider(const LogFile& file, HeldFile held);
+  bool has_known_end(const HeldFile& held, std::uint64_t size) const;
+  KnownPart known_part(const std::string& path);
   void open(const LogFile& file, HeldFile held);
   void begin_table(std::uint64_t old_bytes);
   void begin_file(const std::string& path);
@@ -66,8 +70,9 @@ class LogReader {
 
   std::optional<LogFile> current_;  // `seen` is the place to read next
   std::optional<HeldFile> held_;
-  std::uint64_t old_bytes_ = 0;
-  std::string last_bytes_;  // those before the place to read next
+  std::uint64_t old_bytes_ = 0, old_lines_ = 0;  // either of them marks the old part
+  std::string last_bytes_;                       // those before the place to read next
+  std::string truncated_end_;                    // the same before the file was last truncated
 
   /// A file whose content has changed, and that may repeat lines.
   struct Rewriting {
@@ -80,7 +85,7 @@ class LogReader {
   std::string file_, lines_, header_;  // header_: the last heading at the start of a file
   std::size_t taken_ = 0;              // bytes of lines_
   std::uint64_t line_ = 0;             // last one taken from file_
-  bool are_old_ = false, begins_table_ = false, skips_ = false;
+  bool is_current_ = false, are_old_ = false, begins_table_ = false, skips_ = false;
 };
 
 }  // namespace signet

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <utility>
 
 #include <poll.h>
@@ -13,6 +12,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace {
@@ -72,6 +72,7 @@ bool PredictionService::wait_for_model() {
 void PredictionService::use(ServedModel model) {
   model_ = std::move(model);
   spec_ = input_settings(card());
+  trained_ = trained_inputs(card());
   format_.threshold = model_->threshold;
   fallback_ = ForecastFallback(spec_.series);
   alarms_.use(card(), model_->threshold, setup_.options.fixed_threshold);
@@ -111,12 +112,20 @@ FollowedPath PredictionService::followed() {
     watch_.add(folder);
     return setup_.io.files.list(folder);
   };
-  return {setup_.options.data, spec_, std::move(files),
-          [this](const std::string& text) { warn(text); }, started_ms_ * 1'000'000};
+  return {setup_.options.data,
+          spec_,
+          std::move(files),
+          [this](const std::string& text) { warn(text); },
+          started_ms_ * 1'000'000,
+          [this](const std::string& path) {
+            return known_.find_in(path, spec_, setup_.io.files, [this] { return runs(); });
+          }};
 }
 
 void PredictionService::begin(bool names_files) {
   if (names_files) format_.file = "";
+  // Photos and recordings arrive when something happens.
+  if (trained_) blindness_.begin(steady_now(), spec_.series.rows + spec_.series.step);
   watch_.add(folder_of(link_target(setup_.options.data)));
   log_info("waiting for new samples in {}", setup_.options.data);
   manager_.ready();
@@ -129,9 +138,11 @@ bool PredictionService::runs() {
 
 void PredictionService::wait(Instant due, int input) {
   const Instant now = steady_now();
+  report_blindness(now);
   if (model_ && manager_.listens(now))
-    manager_.say(now, fmt::format("{} predictions for {}; model of round {}", answers_,
-                                  setup_.options.data, card().round));
+    manager_.say(now, !blind_.empty() ? "no predictions, because " + blind_
+                                      : fmt::format("{} predictions for {}; model of round {}",
+                                                    answers_, setup_.options.data, card().round));
   const Duration time = std::max(now, std::min({due, manager_.due(), now + kWaitMax})) - now;
   std::array<pollfd, 4> sources{{{watch_.descriptor(), POLLIN, 0},
                                  {STDOUT_FILENO, 0, 0},
@@ -147,6 +158,8 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
                                std::vector<SamplePlace> places,
                                std::optional<std::int64_t> time_ms) {
   if (places.empty() || code_) return;
+  remember(places);
+  blindness_.add_answer(steady_now());
   const WrittenTime otherwise = local_time(time_ms);
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
@@ -158,10 +171,11 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   // The journal would keep each of them on the memory card.
   if (!publisher_ || !manager_.present())
     print(prediction_lines(card(), format_, predictions, places));
-  note_outside(model_->predictor.outside());
+  report_blindness(steady_now());
 }
 
 void PredictionService::recall(std::vector<float> features, std::span<const SamplePlace> places) {
+  remember(places);
   if (!places.empty() && rows_recalled(spec_) > 0) predict(std::move(features), places);
 }
 
@@ -213,11 +227,22 @@ void PredictionService::print(const std::string& text) {
   if (!written || !*written) code_ = written ? ExitCode::Done : ExitCode::Other;
 }
 
-void PredictionService::note_outside(std::uint64_t count) {
-  const std::uint64_t before = std::exchange(outside_, outside_ + count);
-  if (std::bit_width(outside_) > std::bit_width(before))
-    warn("values outside the model's training range make predictions unreliable (" +
-         std::to_string(outside_) + " so far); check the sensors and their units, or train again");
+void PredictionService::remember(std::span<const SamplePlace> places) {
+  for (const SamplePlace& place : places) {
+    known_.add(place);
+    if (place.time && !place.time->is_ambiguous())
+      blindness_.add_sample(place.group, place.time->latest_utc_ms(0));
+  }
+}
+
+void PredictionService::report_blindness(Instant now) {
+  const std::string why = blindness_.reason(now);
+  const bool changed = why.empty() != std::exchange(blind_, why).empty();
+  if (!changed) return;
+  if (publisher_) publisher_->set_available(why.empty());
+  if (why.empty()) return log_info("{}: predictions continue", setup_.options.data);
+  // A flood of bad lines must not hide this warning.
+  setup_.io.warn(setup_.options.data + ": there are no predictions, because " + why);
 }
 
 void PredictionService::warn(const std::string& text) {

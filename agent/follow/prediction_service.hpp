@@ -7,9 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "agent/follow/blindness.hpp"
 #include "agent/follow/folder_watch.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/follow/followed_path.hpp"
+#include "agent/follow/known_rows.hpp"
 #include "agent/follow/model_watch.hpp"
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
@@ -30,6 +32,8 @@ class PredictionService {
   /// only happens if `may_restart`.
   bool renew_model(bool may_restart);
   const DataSpec& spec() const { return spec_; }
+  /// Null for pictures and sounds. A new model changes the values, but not the address.
+  const TrainedInputs* trained() const { return trained_ ? &*trained_ : nullptr; }
   FollowedPath followed();
   FolderWatch& watch() { return watch_; }
 
@@ -46,8 +50,10 @@ class PredictionService {
   /// since 1970, or else the present time.
   void answer(const std::string& file, std::vector<float> features, std::vector<SamplePlace> places,
               std::optional<std::int64_t> time_ms = {});
-  /// Takes samples from before the start, if later answers depend on them.
+  /// Takes samples from before the start, which later answers may depend on.
   void recall(std::vector<float> features, std::span<const SamplePlace> places);
+  /// Learns of rows that give no prediction.
+  Blindness& blindness() { return blindness_; }
   /// Logs a warning; of a flood, one a minute.
   void warn(const std::string& text);
 
@@ -58,7 +64,8 @@ class PredictionService {
   void note_last_values(const Predictions& predictions, std::span<const SamplePlace> places);
   void print(const std::string& text);
   void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
-  void note_outside(std::uint64_t count);
+  void remember(std::span<const SamplePlace> places);
+  void report_blindness(Instant now);
 
   FollowSetup setup_;
   Waker waker_;
@@ -68,13 +75,17 @@ class PredictionService {
   ModelWatch models_;
   std::optional<ServedModel> model_;
   DataSpec spec_;
+  std::optional<TrainedInputs> trained_;
+  KnownRows known_;
+  Blindness blindness_;
+  std::string blind_;  // why there are no predictions, as last reported
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
   Alarms alarms_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
   std::string header_;                 // the last one that was printed
   std::int64_t started_ms_;
-  std::uint64_t answers_ = 0, outside_ = 0, omitted_ = 0;
+  std::uint64_t answers_ = 0, omitted_ = 0;
   Instant warnings_until_ = Instant::min();  // each warning adds a minute
   std::optional<ExitCode> code_;
   std::optional<Publisher> publisher_;

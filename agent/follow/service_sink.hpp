@@ -23,10 +23,16 @@ class ServiceSink final : public SampleSink {
   }
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
     service_.warn(problem.message);
+    service_.blindness().add_unusable("the rows cannot be read: " + problem.message);
     return {};
   }
+  Status add_unusable(const std::string& /*file*/, const std::string& why) override {
+    service_.blindness().add_unusable(why);
+    return {};
+  }
+  const TrainedInputs* trained() const override { return service_.trained(); }
   void remark(const std::string& text) override { service_.warn(text); }
-  bool wants_times() const override { return true; }
+  bool follows() const override { return true; }
 
  private:
   PredictionService& service_;

@@ -65,6 +65,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::Damaged, "a file is damaged"},
     {Cause::NoSamples, "there are no samples"},
     {Cause::WrongInputShape, "the samples do not fit model.input"},
+    {Cause::OtherInterval, "the rows are further apart than data.row_interval"},
     {Cause::LossNotFinite, "loss or gradient is not finite"},
     {Cause::BatchUnreadable, "the data cannot be read"},
     {Cause::RunBudgetSpent, "the privacy budget of this run is spent"},
@@ -152,6 +153,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   sent.samples = exact.samples;
   sent.columns = exact.columns;
   sent.lines_left_out = exact.lines_left_out;
+  sent.row_interval_ms = exact.row_interval_ms;
   if (job.evaluate.holdout && exact.held_out)
     sent.held_out = *exact.held_out < kGroupMin ? 0 : *exact.held_out;
   if (!begun_) sent.classes = exact.classes;

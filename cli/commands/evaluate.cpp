@@ -12,6 +12,7 @@
 #include "core/predict/predict.hpp"
 #include "core/predict/predict_options.hpp"
 #include "core/predict/threshold.hpp"
+#include "core/predict/trained_inputs.hpp"
 #include "core/predict/worst_part.hpp"
 
 namespace signet {
@@ -42,11 +43,20 @@ Result<std::optional<Alarms>> alarms_of(const EvaluateCommand& command, Predicto
                "--labels: needs a model that finds anomalies in tables, and has a threshold"};
 }
 
+/// With the checks of `predict`.
+Result<Dataset> load_checked(const ModelCard& card, const std::string& path) {
+  const DataSpec spec = input_settings(card);
+  auto sources = find_sources(spec, {path}, Part::Any, machine_files().list);
+  if (!sources) return sources.error();
+  const auto trained = trained_inputs(card);
+  Reading reading{.spec = spec, .files = machine_files(), .trained = trained ? &*trained : nullptr};
+  return load_dataset(reading, *std::move(sources), Part::Any, {});
+}
+
 ExitCode run_evaluate(const EvaluateCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
-  const auto data =
-      load_dataset(input_settings(model->card), command.data, Part::Any, machine_files());
+  const auto data = load_checked(model->card, command.data);
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   Predictor predictor(std::move(*model));

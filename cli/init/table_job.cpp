@@ -9,7 +9,6 @@
 #include "cli/init/table_layout.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
-#include "core/data/changes.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/running.hpp"
 #include "core/data/statistics.hpp"
@@ -143,7 +142,9 @@ class TableDrafter {
     draft_.samples = has_statistics() ? survey_.rows / training_step(rows) : survey_.rows;
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
-    if (command_.forecasts()) add_changes();
+    if (command_.forecasts())
+      add("derive", R"("changes")", "predict the change from the last value");
+    add_row_interval();
     if (has_statistics()) add("derive", R"("statistics")", "the inputs of a window");
     if (command_.anomalies)
       add("derive", R"("running")", "each column's last value, running mean and steps");
@@ -151,12 +152,12 @@ class TableDrafter {
       add("group", config::toml_text(group.front()), "one time series per value");
   }
 
-  void add_changes() {
-    add("derive", R"("changes")", "predict the change from the last value");
-    if (times_.interval_ms == 0 || times_.interval_ms > kDayMs) return;
-    const std::int64_t rows = (kDayMs + times_.interval_ms / 2) / times_.interval_ms;
-    if (rows <= kRowsPerDayMax)
-      add("rows_per_day", std::to_string(rows), "also see the same time on the last seven days");
+  void add_row_interval() {
+    const bool combined = survey_.table.interval_ms > 0;
+    const std::int64_t ms = combined ? survey_.table.interval_ms : times_.regular_interval_ms;
+    if (ms == 0 || (combined && !command_.forecasts())) return;
+    add("row_interval", config::toml_text(time_span_text(ms)),
+        command_.forecasts() ? "locates the same time on earlier days" : "the same on all boards");
   }
 
   /// Only for targets, and for periods that the data cover several times.

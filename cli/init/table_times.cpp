@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/input/row_intervals.hpp"
+
 namespace signet {
 namespace table_times_detail {
 
@@ -84,6 +86,7 @@ std::optional<std::size_t> find_group(const TableSurvey& survey, const RowTimes&
 
 void measure_interval(const RowTimes& times, const SurveyedColumn* group, TableTimes& found) {
   std::vector<std::int64_t> steps = steps_of(times, group);
+  found.regular_interval_ms = regular_interval_ms(steps);
   std::erase(steps, 0);
   if (steps.empty()) return;
   found.interval_ms = steps[steps.size() / 2];

@@ -19,6 +19,7 @@ struct TableTimes {
   std::optional<std::size_t> group;      ///< the column that tells series apart
   std::optional<std::size_t> series;     ///< the same, even if the task needs no series
   std::int64_t interval_ms = 0;          ///< the median within a series; 0: unknown
+  std::int64_t regular_interval_ms = 0;  ///< see regular_interval_ms()
   std::int64_t span_ms = 0;              ///< the number of different times, times the interval
   /// For each row, its time as a number of intervals; empty without dates or an interval.
   std::vector<std::optional<std::int64_t>> ticks;

@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
+#include "core/input/row_intervals.hpp"
 #include "core/job/privacy_plan.hpp"
 
 namespace signet {
@@ -43,8 +44,10 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
     terms.targets_scaled = begun_with->target_mean.size();
     return terms;
   }
-  for (const DataSummary* other : others)
+  for (const DataSummary* other : others) {
     if (terms.columns.empty()) terms.columns = other->columns;
+    if (terms.row_interval_ms == 0) terms.row_interval_ms = other->row_interval_ms;
+  }
   if (terms.columns.empty()) terms.columns = input_names(job.data, named_features(job.data));
   if (!job.data.gathers_classes) return terms;
   terms.classes = job.data.class_names;
@@ -63,6 +66,12 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
     return misfit("has " + std::to_string(data.target_mean.size()) +
                   " targets to normalise, but the run has " + std::to_string(terms.targets_scaled) +
                   "; if its version is older than the coordinator's, update it");
+  const auto [shorter_ms, longer_ms] = std::minmax(data.row_interval_ms, terms.row_interval_ms);
+  if (shorter_ms > 0 && is_clearly_longer(longer_ms, shorter_ms))
+    return misfit("has rows that are " + time_span_text(data.row_interval_ms) +
+                  " apart, and another board " + time_span_text(terms.row_interval_ms) +
+                  ", so their windows differ: add row_interval = \"" + time_span_text(longer_ms) +
+                  "\" to the job's [data]");
   std::vector<std::string> classes = terms.classes;
   add_classes(data.classes, classes);
   const bool full = !data.classes.empty() && classes.size() > terms.classes_max;

@@ -22,6 +22,7 @@ struct DataTerms {
   std::size_t classes_max = 0;       ///< number of classes of the model
   bool begun = false;                ///< the run has begun, and no class can be added
   std::size_t targets_scaled = 0;    ///< number of targets that the run normalises
+  std::int64_t row_interval_ms = 0;  ///< of the other agents; 0: any
 };
 
 /// The requirements of a run. `others` are the data of ready agents. Before the run begins, they

@@ -25,6 +25,7 @@ enum class Cause : std::uint8_t {
   Damaged,
   NoSamples,
   WrongInputShape,
+  OtherInterval,  ///< the rows are further apart than data.row_interval
 
   // Gradients and the privacy budget.
   LossNotFinite,

@@ -11,7 +11,7 @@ constexpr std::size_t kOtherRows = 6;
 
 void add_days(const SeriesSpec& series, std::size_t target, std::vector<ChangeInput>& inputs) {
   const std::int64_t ahead_ms =
-      series.ahead_ms + static_cast<std::int64_t>(series.ahead_rows) * row_interval_ms(series);
+      series.ahead_ms + static_cast<std::int64_t>(series.ahead_rows) * series.row_interval_ms;
   const std::int64_t first = ahead_ms / kMsPerDay + 1;
   for (std::int64_t days = first; days < first + kEarlierDays; ++days)
     inputs.push_back({target, days_before_forecast(days), 0, days * kMsPerDay - ahead_ms});
@@ -50,13 +50,15 @@ std::vector<ChangeInput> change_inputs(const DataSpec& spec,
   const std::set<std::string> without_past(derived.begin(), derived.end());
   std::erase_if(others, [&](std::size_t column) { return without_past.contains(columns[column]); });
   add_rows(others, 1, std::min(spec.series.rows, changes_detail::kOtherRows));
-  if (spec.series.rows_per_day == 0) return inputs;
+  if (rows_per_day(spec.series) == 0) return inputs;
   for (const std::size_t target : targets) changes_detail::add_days(spec.series, target, inputs);
   return inputs;
 }
 
-std::int64_t row_interval_ms(const SeriesSpec& series) {
-  return series.rows_per_day == 0 ? 0 : kMsPerDay / static_cast<std::int64_t>(series.rows_per_day);
+std::size_t rows_per_day(const SeriesSpec& series) {
+  const std::int64_t ms = series.row_interval_ms;
+  const bool has_days = ms >= kMsPerDay / kRowsPerDayMax && ms <= kMsPerDay;
+  return has_days ? static_cast<std::size_t>((kMsPerDay + ms / 2) / ms) : 0;
 }
 
 bool is_hidden_input(std::size_t input, std::size_t targets, const Normalisation& normalisation) {

@@ -39,8 +39,9 @@ std::string days_before_forecast(std::int64_t days);
 std::vector<ChangeInput> change_inputs(const DataSpec& spec,
                                        const std::vector<std::string>& columns);
 
-/// The time between two rows by data.rows_per_day; 0 without that key.
-std::int64_t row_interval_ms(const SeriesSpec& series);
+/// By data.row_interval. 0 if there are no inputs from earlier days: without that key, or with
+/// fewer than one or more than kRowsPerDayMax rows in a day.
+std::size_t rows_per_day(const SeriesSpec& series);
 
 /// True for the inputs that the network does not see: the last values of the `targets`, and inputs
 /// that had no values in the training data, such as last week's in a short log. The normalisation

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
-#include "core/data/changes.hpp"
 #include "core/data/media_words.hpp"
 
 namespace signet {
@@ -119,14 +118,15 @@ std::vector<DataKey> make_keys() {
                "Anomaly detection with running sees the last value, a running mean and the running "
                "size of the steps.",
        .example = R"("changes")"},
-      {.path = "data.rows_per_day",
-       .type = Integer{&SeriesSpec::rows_per_day, 1, kRowsPerDayMax, "rows"},
+      {.path = "data.row_interval",
+       .type = TimeSpan{&SeriesSpec::row_interval_ms},
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Rows that the log has in a day. With it, a forecast of changes also sees its "
-               "targets at the same time on the last seven days.",
-       .example = "24"},
+       .help = "Time between the rows of a window. Of a faster log, one row in each interval is "
+               "used; a slower one is refused. With it, a forecast of changes also sees the last "
+               "seven days.",
+       .example = R"("5min")"},
       {.path = "data.group",
        .type = Text{&SeriesSpec::group_column},
        .formats = {"csv"},

@@ -8,6 +8,15 @@
 
 namespace signet {
 
+/// The properties of a table's rows that a model depends on, besides the values.
+struct RowTraits {
+  /// Between the rows of windows; 0 if they are irregular, or if the job sets it.
+  std::int64_t interval_ms = 0;
+  std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
+
+  bool operator==(const RowTraits&) const = default;
+};
+
 /// Information about a parsed file besides its samples, for people and for matching columns.
 struct DataNotes {
   std::vector<std::string> columns = {};  ///< names of the features; empty if the format has none
@@ -24,6 +33,7 @@ struct DataNotes {
   std::vector<std::string> remarks = {};  ///< other deviations from the file's contents
   /// The distinct words, sorted, of each category whose words are to be gathered.
   std::map<std::string, std::vector<std::string>> words = {};
+  RowTraits rows = {};
 
   bool operator==(const DataNotes&) const = default;
 };

@@ -18,8 +18,6 @@ struct Trailer {
   std::uint64_t record_bytes = 0, record_digest = 0, magic = kMagic;
 };
 
-using WordsByColumn = decltype(DataNotes::words);
-
 /// The description of a data set, without its values.
 struct Record {
   std::string key;
@@ -36,10 +34,10 @@ void for_each_field(Fields& record, Each& each) {
   auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes] = record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
-         series, remarks, words] = notes;
+         series, remarks, words, traits] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
-  each(words);
+  each(words), each(traits.units);  // Windows, which have an interval, are not saved.
 }
 
 class RecordWriter {
@@ -58,9 +56,10 @@ class RecordWriter {
       put_all(std::as_bytes(std::span(items)));
     }
   }
-  void operator()(const WordsByColumn& words) {
-    put(words.size());
-    for (const auto& [column, list] : words) (*this)(column), (*this)(list);
+  template <typename T>
+  void operator()(const std::map<std::string, T>& by_column) {
+    put(by_column.size());
+    for (const auto& [column, value] : by_column) (*this)(column), (*this)(value);
   }
 
  private:
@@ -96,10 +95,11 @@ class RecordReader {
       take(std::as_writable_bytes(std::span(items)));
     }
   }
-  void operator()(WordsByColumn& words) {
+  template <typename T>
+  void operator()(std::map<std::string, T>& by_column) {
     for (std::size_t left = count_of(2 * sizeof(std::uint64_t)); left > 0; --left) {
       std::string column;
-      (*this)(column), (*this)(words[column]);
+      (*this)(column), (*this)(by_column[column]);
     }
   }
 

@@ -34,7 +34,7 @@ struct SeriesSpec {
   std::size_t ahead_rows = 0;
   std::int64_t ahead_ms = 0;
   Derive derive = Derive::None;
-  std::size_t rows_per_day = 0;  ///< of the log, for inputs from earlier days; 0: there are none
+  std::int64_t row_interval_ms = 0;  ///< CSV: the time between the rows of a window; 0: any
 
   bool windows() const { return rows > 0; }
   bool derives() const { return derive != Derive::None; }

@@ -35,6 +35,7 @@ struct DataSummary {
   /// For each entry whose moments are withheld, the values have a size of about 16^(this - 128).
   /// It is 0 for other entries, and empty if there are only those. See rounded().
   std::vector<std::uint8_t> magnitude = {}, target_magnitude = {};
+  std::int64_t row_interval_ms = 0;  ///< see RowTraits
 
   // These two never leave the board.
   std::vector<std::uint64_t> values = {};  ///< [entries], not missing; empty if none is missing

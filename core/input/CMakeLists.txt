@@ -8,6 +8,7 @@ add_library(signet_input STATIC
   table/header.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp
   forecast_targets.cpp features/categories.cpp features/forecast.cpp table/interval_rows.cpp
   table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp table/reading_times.cpp
+  row_intervals.cpp features/model_checks.cpp features/row_interval.cpp
   derived/changes.cpp derived/derived_samples.cpp derived/deriver.cpp derived/running.cpp
   derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp formats/audio.cpp media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp)

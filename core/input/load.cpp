@@ -48,8 +48,8 @@ class DatasetBuilder final : public RowSink {
   Status add(InputRow& row) override {
     ++notes_.lines;
     if (row.problem) leave_out(row);
-    const bool usable = !row.problem && (forecasts_ || reading_.is_answered(row));
-    unanswered_ += !row.problem && !usable ? 1 : 0;
+    const bool usable = !row.problem && !row.is_blank && (forecasts_ || reading_.is_answered(row));
+    unanswered_ += !row.problem && !row.is_blank && !usable ? 1 : 0;
     const bool windows = spec_.series.windows();
     if (windows ? !row.has_features() : !usable) return {};
     if (!bytes_ && !floats_) prepare(row);

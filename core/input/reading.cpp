@@ -71,6 +71,7 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   if (!format) return format.error();
   reading.several = reading.several || sources.files.size() > 1;
   for (const std::string& remark : sources.remarks) reading.remark(remark);
+  if (reading.trained != nullptr) reading.units = reading.trained->rows.units;
   std::vector<std::unique_ptr<RowSink>> steps;
   RowSink* first = &sink;
   for (std::size_t i = feature_steps().size(); i-- > 0;)
@@ -87,6 +88,7 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
       return out_of_memory(source.path);
     }
   }
+  reading.notes.rows.units = reading.units;
   return first->finish();
 }
 

@@ -14,6 +14,7 @@
 #include "core/data/spec.hpp"
 #include "core/input/row.hpp"
 #include "core/input/sources.hpp"
+#include "core/input/trained_inputs.hpp"
 
 namespace signet {
 
@@ -43,6 +44,15 @@ struct Reading {
   bool wants_times = false;  ///< rows get their times even if no step needs them
   /// The place that remarks give for a place in the input.
   std::function<FilePlace(const FilePlace&)> origin_of = [](const FilePlace& at) { return at; };
+  /// If a model is applied, what its data are checked against; it may change between two rows.
+  const TrainedInputs* trained = nullptr;
+  /// A service follows the table, so that no single cell may end the reading.
+  bool is_followed = false;
+  // See SampleSink for these. Without a sink, warnings are remarks.
+  std::function<bool(std::uint64_t line)> is_old = [](std::uint64_t /*line*/) { return false; };
+  std::function<Status(std::uint64_t line, const std::string& why)> skip =
+      [](std::uint64_t /*line*/, const std::string& /*why*/) { return Status(); };
+  std::function<void(const std::string& text)> warner = {};
 
   DataNotes notes = {};
   /// For each table without a header, the rotated file that has it.
@@ -60,6 +70,7 @@ struct Reading {
   /// Adds a remark to the notes, unless they have it already, or too many.
   void remark(const std::string& text);
   void remark(const FilePlace& place, const std::string& text);
+  void warn(const std::string& text) { warner ? warner(text) : remark(text); }
 };
 
 /// The input path: reads the bytes of each file with its format, and passes the rows through the

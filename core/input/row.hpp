@@ -49,6 +49,9 @@ struct InputRow {
   std::optional<std::int64_t> series_ms = {};    ///< `time` by the series' SeriesClock
   std::span<const std::string_view> words = {};  ///< the cells of the categories
   std::optional<WrittenTime> forecast_time = {};
+  // Only if a model is applied:
+  bool is_blank = false;     ///< no input has a value, so the row ends no sample
+  std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time
 
   bool has_features() const {
     return std::visit([](auto values) { return !values.empty(); }, features);

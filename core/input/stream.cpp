@@ -36,17 +36,21 @@ class SampleBatcher final : public RowSink {
       if (!windows || !row.has_features()) return {};
     }
     Group& group = group_of(row);
+    const bool was_complete = row.ends_sample;
+    recent_digest_ = (recent_digest_ << (64 / kRecentRows)) + row.digest;
     if (deriver_) {
       derive(row);
     } else if (windows) {
       add_to_window(row);
-    } else {
+    } else if (!row.is_blank) {
       append_floats(row.features, features_);
     }
+    if (const char* why = row.problem ? nullptr : why_unusable(row, was_complete))
+      return skip(row.line, why);
     if (row.ends_sample)
       places_.push_back({row.line, std::string(row.group), row.time, row.forecast_time,
                          std::string(row.time ? "" : row.time_text), row.series_ms, row.series_rows,
-                         !std::exchange(group.has_samples, true)});
+                         !std::exchange(group.has_samples, true), row.digest, recent_digest_});
     return places_.size() < samples_max && features_.size() < values_max ? Status() : idle();
   }
 
@@ -59,12 +63,27 @@ class SampleBatcher final : public RowSink {
 
   Status end() override { return idle(); }
 
+  Status skip(std::uint64_t line, const std::string& why) {
+    if (reading_.is_old(line)) return {};
+    if (auto passed = idle(); !passed) return passed;
+    return sink_.add_unusable(file_, why);
+  }
+
  private:
   /// The last rows of a series; `next` is the oldest.
   struct Ring {
     std::vector<std::vector<float>> rows;
     std::size_t next = 0;
   };
+
+  /// Null if the row ends a sample, or lies between two that data.window's step selects.
+  const char* why_unusable(const InputRow& row, bool was_complete) const {
+    if (row.ends_sample) return nullptr;
+    if (row.is_blank) return "no input of the model has a value; check the sensors and their names";
+    if (was_complete) return "a target of the forecast has no value; check its sensor and its name";
+    if (row.series_rows >= reading_.spec.series.rows_needed()) return nullptr;
+    return "there are too few consecutive rows for a window; check the times of the rows for gaps";
+  }
 
   /// The current series of a group.
   struct Group {
@@ -109,6 +128,7 @@ class SampleBatcher final : public RowSink {
   std::map<std::uint32_t, Ring> rings_;
   std::map<std::string, Group> groups_;
   std::optional<Deriver> deriver_;
+  std::uint64_t recent_digest_ = 0;
   std::vector<float> features_;
   std::vector<SamplePlace> places_;
   std::size_t remarks_ = 0;  // passed on
@@ -141,10 +161,16 @@ Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::str
 
 Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
                       SampleSink& sink) {
-  Reading reading{
-      .spec = spec, .files = files, .answers = false, .wants_times = sink.wants_times()};
+  Reading reading{.spec = spec, .files = files, .answers = false, .wants_times = sink.follows()};
   reading.origin_of = [&sink](const FilePlace& place) { return sink.origin_of(place); };
+  reading.trained = sink.trained();
+  reading.is_followed = sink.follows();
+  reading.is_old = [&sink](std::uint64_t line) { return sink.is_old(line); };
+  reading.warner = [&sink](const std::string& text) { sink.warn(text); };
   SampleBatcher batcher(reading, sink);
+  reading.skip = [&batcher](std::uint64_t line, const std::string& why) {
+    return batcher.skip(line, why);
+  };
   const Status read = read_rows(reading, sources, batcher);
   return read ? batcher.idle() : read;
 }

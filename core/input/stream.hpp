@@ -10,6 +10,7 @@
 #include "core/data/spec.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/table/written_time.hpp"
+#include "core/input/trained_inputs.hpp"
 
 namespace signet {
 
@@ -25,7 +26,11 @@ struct SamplePlace {
   std::optional<std::int64_t> series_ms = {};
   std::size_t series_rows = 0;
   bool begins_series = false;  ///< the earlier samples of its group are not from the same log
+  /// With SampleSink::trained(): InputRow::digest, and one of the last kRecentRows rows.
+  std::uint64_t digest = 0, recent_digest = 0;
 };
+
+inline constexpr std::size_t kRecentRows = 8;
 
 /// Receives samples without answers, in the order of their files. An error stops the reading.
 class SampleSink {
@@ -37,10 +42,22 @@ class SampleSink {
   virtual Status add_unreadable(const std::string& file, const Error& problem) = 0;
   /// Reports a guess or an omission.
   virtual void remark(const std::string& /*text*/) {}
+  /// Reports something that makes predictions unreliable.
+  virtual void warn(const std::string& text) { remark(text); }
+  /// A row gives no sample for this reason. It is readable, and would have a sample if all were
+  /// well.
+  virtual Status add_unusable(const std::string& /*file*/, const std::string& /*why*/) {
+    return {};
+  }
+  /// If not null, rows are checked against this, and those without any input are unusable.
+  virtual const TrainedInputs* trained() const { return nullptr; }
+  /// True for rows that are only read for the sake of later ones. They get no warnings.
+  virtual bool is_old(std::uint64_t /*line*/) const { return false; }
   /// The place that remarks give for `place`, if the stream is put together from several files.
   virtual FilePlace origin_of(const FilePlace& place) const { return place; }
-  /// True if the places need times even if the model does not. Parsing them takes time.
-  virtual bool wants_times() const { return false; }
+  /// True for a service. Its places have times even if the model needs none, and an ambiguous
+  /// number only costs its line.
+  virtual bool follows() const { return false; }
 };
 
 /// Finds data for predictions. Folders may have files of another format than that of `spec`.

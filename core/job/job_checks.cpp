@@ -184,8 +184,12 @@ void check_derive(const Job& job, Rules& rules) {
              {"data.window", "data.derive"},
              "must have at least " + std::to_string(kRunningRowsMin) +
                  " rows with data.derive = \"running\"");
-  rules.need(changes || series.rows_per_day == 0, {"data.rows_per_day", "data.derive"},
-             "is given, but only data.derive = \"changes\" uses earlier days");
+  rules.need(series.windows() || series.row_interval_ms == 0, {"data.row_interval", "data.window"},
+             "is given, but without data.window each row is a separate sample: leave it out");
+  const std::int64_t combined_ms = job.data.table.interval_ms;
+  rules.need(
+      combined_ms == 0 || series.row_interval_ms == 0 || series.row_interval_ms == combined_ms,
+      {"data.row_interval", "data.interval"}, "must equal data.interval");
 }
 
 void check_series(const Job& job, Rules& rules) {

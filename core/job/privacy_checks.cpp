@@ -78,6 +78,8 @@ void check_overlap(const DataSpec& data, Conflicts& conflicts) {
   conflicts.refuse(series.windows() && series.step < span, "data.window",
                    "a row would be part of several samples",
                    "set its step to " + std::to_string(span) + " or more");
+  conflicts.refuse(series.row_interval_ms > 0, "data.row_interval",
+                   "one row would decide which others are used", "remove it");
   conflicts.refuse(series.derives(), "data.derive", "privacy.ranges cannot scale its inputs",
                    "remove it");
   conflicts.refuse(data.table.interval_ms > 0, "data.interval", "one reading may fill many rows",

@@ -35,15 +35,17 @@ void mark_missing(GraphWriter& graph, const DataSpec& data,
 /// The rows are regular, so that an earlier day is a fixed number of rows back.
 DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
                          const std::vector<std::string>& columns) {
-  const std::size_t per_day = data.series.rows_per_day;
-  const std::size_t rows = std::max(data.series.rows, std::size_t{kEarlierDays} * per_day + 1);
+  const std::vector<ChangeInput> inputs = change_inputs(data, columns);
+  const auto rows_back = [interval_ms = data.series.row_interval_ms](const ChangeInput& input) {
+    if (input.ms_back == 0) return input.rows_back;
+    return static_cast<std::size_t>((input.ms_back + interval_ms / 2) / interval_ms);
+  };
+  const std::size_t rows = rows_back(std::ranges::max(inputs, {}, rows_back)) + 1;
   std::vector<std::size_t> last, earlier, subtracted;
-  for (const ChangeInput& input : change_inputs(data, columns)) {
+  for (const ChangeInput& input : inputs) {
     const std::size_t end = (input.column + 1) * rows - 1;
-    const auto back = static_cast<std::size_t>(
-        (input.ms_back * static_cast<std::int64_t>(per_day) + kMsPerDay / 2) / kMsPerDay);
     (input.is_last() ? last : subtracted).push_back(end);
-    if (!input.is_last()) earlier.push_back(end - back - input.rows_back);
+    if (!input.is_last()) earlier.push_back(end - rows_back(input));
   }
   graph.add("Flatten", {}, {{"axis", {1}, false}});
   Picker picker(graph);

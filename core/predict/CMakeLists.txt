@@ -6,7 +6,7 @@ target_link_libraries(signet_quality PUBLIC signet::core_model signet::data PRIV
 add_library(signet_predict STATIC
   alarm_counts.cpp alarms.cpp board_baseline.cpp
   data_figures.cpp evaluation.cpp forecast_fallback.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
-  threshold.cpp worst_part.cpp)
+  threshold.cpp trained_inputs.cpp worst_part.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::core_input signet::job signet::model_file signet::quality

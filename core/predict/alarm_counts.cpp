@@ -7,6 +7,7 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace alarm_counts_detail {
@@ -58,6 +59,7 @@ class Counter final : public SampleSink {
       : predictor_(predictor), alarms_(std::move(alarms)), labels_(std::move(labels)) {}
 
   const AlarmCounts& counts() const { return counts_; }
+  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
 
   Status add(const std::string& file, std::vector<float> features,
              std::span<const SamplePlace> places) override {
@@ -106,6 +108,7 @@ class Counter final : public SampleSink {
   }
 
   Predictor& predictor_;
+  std::optional<TrainedInputs> trained_ = trained_inputs(predictor_.card());
   Alarms alarms_;
   Labels labels_;
   std::map<std::string, Group> groups_;

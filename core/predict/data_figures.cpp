@@ -62,6 +62,7 @@ TrainedModel with_data_figures(TrainedModel model, const Dataset& data) {
   using namespace data_figures_detail;
   SIGNET_CHECK(data.features_count() == model.card.inputs_count(), "the features of the model");
   if (data.size() == 0) return model;
+  model.card.rows = data.notes().rows;
   const Dataset& rows = data.window_rows() == nullptr ? data : *data.window_rows();
   if (!rows.rows().are_bytes()) describe_inputs(model.card, rows.rows());
   if (model.card.model.loss != LossKind::Reconstruction) return model;

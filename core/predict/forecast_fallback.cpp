@@ -15,8 +15,8 @@ constexpr std::size_t kWaitingMax = 100'000;
 
 /// A log with few rows in a day needs more days for a fair comparison. So does a forecast that
 /// reaches further than a day, because its successive errors are alike.
-std::size_t errors_of_a_day(std::size_t rows_per_day, std::size_t rows_ahead) {
-  return std::clamp(std::max(rows_per_day, rows_ahead), kDayMin, kDayMax);
+std::size_t errors_of_a_day(std::size_t day_rows, std::size_t rows_ahead) {
+  return std::clamp(std::max(day_rows, rows_ahead), kDayMin, kDayMax);
 }
 
 }  // namespace forecast_fallback_detail
@@ -24,25 +24,25 @@ std::size_t errors_of_a_day(std::size_t rows_per_day, std::size_t rows_ahead) {
 ForecastFallback::ForecastFallback(const SeriesSpec& series)
     : by_rows_(series.ahead_rows > 0),
       ahead_(by_rows_ ? static_cast<std::int64_t>(series.ahead_rows) : series.ahead_ms),
-      rows_per_day_(series.rows_per_day) {}
+      rows_per_day_(rows_per_day(series)) {}
 
 std::uint64_t ForecastFallback::rows_remembered(const SeriesSpec& series) {
   using namespace forecast_fallback_detail;
   if (series.derive != Derive::Changes) return 0;
-  const std::int64_t interval_ms = series.rows_per_day > 0 ? row_interval_ms(series) : 1000;
+  const std::int64_t interval_ms = series.row_interval_ms > 0 ? series.row_interval_ms : 1000;
   const auto ahead = static_cast<std::size_t>(std::min<std::int64_t>(
       kWaitingMax, static_cast<std::int64_t>(series.ahead_rows) + series.ahead_ms / interval_ms));
-  return kDays * (errors_of_a_day(series.rows_per_day, ahead) + series.rows_per_day) + ahead +
+  return kDays * (errors_of_a_day(rows_per_day(series), ahead) + rows_per_day(series)) + ahead +
          series.rows;
 }
 
 void ForecastFallback::Record::judge(std::int64_t now, float truth, std::int64_t ahead,
-                                     std::size_t rows_per_day) {
+                                     std::size_t day_rows) {
   const std::int64_t step = now - std::exchange(before_, now);
   if (step <= 0) return waiting_.clear();
   // The smaller of two steps is no gap.
   const std::int64_t near = (std::min({ahead, step, std::exchange(step_, step)}) - 1) / 2;
-  day_ = std::max(day_, forecast_fallback_detail::errors_of_a_day(rows_per_day, waiting_.size()));
+  day_ = std::max(day_, forecast_fallback_detail::errors_of_a_day(day_rows, waiting_.size()));
   for (; !waiting_.empty() && waiting_.front().due <= now + near; waiting_.pop_front()) {
     const auto& [due, answers] = waiting_.front();
     if (due >= now - near)

@@ -37,7 +37,7 @@ class ForecastFallback {
   class Record {
    public:
     /// `now` is a time or a number of rows, and `truth` the value then.
-    void judge(std::int64_t now, float truth, std::int64_t ahead, std::size_t rows_per_day);
+    void judge(std::int64_t now, float truth, std::int64_t ahead, std::size_t day_rows);
     void expect(std::int64_t due, Pair answers);
     bool model_is_worse() const;
 

@@ -12,6 +12,7 @@
 #include "core/predict/forecast_fallback.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/threshold.hpp"
+#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace predict_detail {
@@ -52,9 +53,6 @@ class Run final : public SampleSink {
     last_values_ += fallback_.apply(found, places);
     alarms_.apply(found, places);
     samples_ += places.size();
-    missing_ += predictor_.missing();
-    outside_ += predictor_.outside();
-    if (outside_told_ == 0) tell_outside();  // A pipe may never end.
     if (format_.file) format_.file = file;
     return write(prediction_lines(card(), format_, found, places));
   }
@@ -70,7 +68,14 @@ class Run final : public SampleSink {
                                   : write(unreadable_line(card(), format_, problem.message));
   }
 
+  /// Without windows, each row has its line of output.
+  Status add_unusable(const std::string& file, const std::string& why) override {
+    if (format_.file) format_.file = file;
+    return spec_.series.windows() ? Status() : write(unreadable_line(card(), format_, why));
+  }
+
   void remark(const std::string& text) override { io_.warn(text); }
+  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
 
  private:
   const ModelCard& card() const { return predictor_.card(); }
@@ -92,19 +97,9 @@ class Run final : public SampleSink {
     return Error{ErrorKind::Unavailable, "the output was closed"};
   }
 
-  void tell_outside() {
-    if (std::exchange(outside_told_, outside_) < outside_)
-      io_.warn(
-          std::to_string(outside_) +
-          " values are outside the model's training range, so their predictions are unreliable");
-  }
-
   void sum_up() {
     if (unreadable_ > 1)
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
-    if (missing_ > 0)
-      io_.warn(std::to_string(missing_) + " missing values were filled in, as in training");
-    tell_outside();
     if (last_values_ > 0)
       io_.warn(std::to_string(last_values_) + " of " + std::to_string(samples_) +
                " forecasts are the last value, because the model had been clearly worse in the "
@@ -115,11 +110,12 @@ class Run final : public SampleSink {
   const PredictIo& io_;
   Predictor predictor_;
   DataSpec spec_;
+  std::optional<TrainedInputs> trained_ = trained_inputs(card());
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
   Alarms alarms_;
   std::uint64_t samples_ = 0, last_values_ = 0;
-  std::uint64_t unreadable_ = 0, missing_ = 0, outside_ = 0, outside_told_ = 0;
+  std::uint64_t unreadable_ = 0;
   bool begun_ = false, output_ended_ = false;
   ExitCode code_ = ExitCode::Done;
 };

@@ -175,8 +175,14 @@ std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& f
   return fields;
 }
 
+/// A user's column may have the name of another field. Then the earlier one gets "_" appended.
 std::vector<Field> joined(std::vector<Field> fields, std::vector<Field> more) {
   if (fields.empty()) return more;
+  for (auto field = fields.rbegin(); field != fields.rend(); ++field) {
+    const auto is_equal = [&](const Field& other) { return other.name == field->name; };
+    while (std::any_of(fields.rbegin(), field, is_equal) || std::ranges::any_of(more, is_equal))
+      field->name += '_';
+  }
   for (Field& field : more) fields.push_back(std::move(field));
   return fields;
 }

@@ -9,7 +9,6 @@
 #include "core/base/check.hpp"
 #include "core/data/changes.hpp"
 #include "core/data/derived_names.hpp"
-#include "core/data/media_words.hpp"
 #include "core/data/running.hpp"
 #include "core/model/losses.hpp"
 
@@ -40,17 +39,11 @@ double squared_error(std::span<const float> inputs, std::span<const float> outpu
 Predictor::Predictor(TrainedModel model)
     : model_(std::move(model)),
       scale_(card().normalisation.deviation),
-      filler_(card().missing_values()),
-      checked_end_(card().inputs_count()) {
+      filler_(card().missing_values()) {
   if (card().has_running_inputs()) {
-    checked_end_ = 0;  // The score tells how unusual they are.
     const auto columns = source_columns(card().data, card().feature_names);
     for (const RunningInput& input : running_inputs(card().data, columns))
       column_of_.push_back(input.column);
-  } else if (card().data.series.derives()) {
-    // One input for each column; for a target of a forecast, that is its last change.
-    checked_first_ = forecasts_changes() ? outputs_count() : 0;
-    checked_end_ = checked_first_ + source_columns(card().data, card().feature_names).size();
   }
   // Reciprocals, because the training multiplies instead of dividing.
   for (float& value : scale_) value = 1.0F / value;
@@ -134,16 +127,11 @@ void Predictor::normalise(const T* raw, std::size_t count) {
   const std::size_t width = card().inputs_count();
   const std::vector<float>& mean = card().normalisation.mean;
   features_.resize(count * width);
-  missing_ = outside_ = 0;
-  // The features of sounds and photos are never missing, and extreme ones are usual.
-  const bool computed = card().data.format == kAudioFormat || card().data.media.has_backbone();
   for (std::size_t i = 0; i < features_.size(); ++i) {
     const std::size_t input = i % width;
     auto value = static_cast<float>(raw[i]);
-    if constexpr (std::is_floating_point_v<T>) {  // bytes are never missing or unusual
-      if (!computed && input >= checked_first_ && input < checked_end_) count_odd(value, input);
+    if constexpr (std::is_floating_point_v<T>)  // bytes are never missing
       if (std::isnan(value)) value = entry_of(filler_, input);
-    }
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);
   }
   if (!forecasts_changes()) return;
@@ -152,21 +140,6 @@ void Predictor::normalise(const T* raw, std::size_t count) {
   for (std::size_t sample = 0; sample < count; ++sample)
     predictions_.last_values.insert(predictions_.last_values.end(), raw + sample * width,
                                     raw + sample * width + outputs_count());
-}
-
-void Predictor::count_odd(float value, std::size_t input) {
-  missing_ += std::isnan(value) ? 1 : 0;
-  const auto& [low, high] = card().seen;
-  if (low.empty()) {
-    // Boards do not send their smallest and largest values, which are single cells.
-    constexpr float deviations_max = 10;
-    const std::vector<float>& mean = card().normalisation.mean;
-    if (mean.empty() || (card().model.input.size() > 1 && !card().data.series.windows())) return;
-    outside_ +=
-        std::abs(value - entry_of(mean, input)) * entry_of(scale_, input) > deviations_max ? 1 : 0;
-    return;
-  }
-  outside_ += value < entry_of(low, input) || value > entry_of(high, input) ? 1 : 0;
 }
 
 Judgement Predictor::judge(BatchView answers) {

@@ -60,18 +60,12 @@ class Predictor {
   /// The loss of the last predicted samples; `answers` has their labels or targets.
   Judgement judge(BatchView answers);
 
-  /// Number of missing values in the last call, and of values outside the range of the training
-  /// data (card().seen), or without one more than ten deviations from the mean of their column.
-  std::uint64_t missing() const { return missing_; }
-  std::uint64_t outside() const { return outside_; }
-
   /// Recommended limit of samples per call, for memory and caches.
   std::size_t samples_at_once() const;
 
  private:
   template <typename T>
   void normalise(const T* raw, std::size_t count);
-  void count_odd(float value, std::size_t input);
   void measure_errors();
   void add_column_parts(std::span<const double> parts);
   bool forecasts_changes() const { return card().data.series.derive == Derive::Changes; }
@@ -80,10 +74,8 @@ class Predictor {
   std::vector<float> scale_, filler_;   // reciprocal deviations; replacements of missing values
   std::vector<float> features_;         // normalised
   std::vector<std::size_t> column_of_;  // each running input
-  std::size_t checked_first_ = 0, checked_end_;  // the inputs that count as missing or outside
-  RowBuffer buffer_;                             // for samples from a file
+  RowBuffer buffer_;                    // for samples from a file
   Predictions predictions_;
-  std::uint64_t missing_ = 0, outside_ = 0;
 };
 
 /// The settings with which data are read for a model: its columns and classes, in its order.

@@ -7,6 +7,7 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
+#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace {
@@ -36,10 +37,11 @@ std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string
   const auto all = find_sources(spec, {path}, Part::Any, files.list);
   if (!all || all->files.size() < 2 || format_named(spec.format).file_is_sample)
     return std::nullopt;
+  const auto trained = trained_inputs(predictor.card());
   std::optional<WorstPart> worst;
   std::size_t parts = 0;
   for (auto& [name, sources] : parts_of(*all)) {
-    Reading reading{spec, files};
+    Reading reading{.spec = spec, .files = files, .trained = trained ? &*trained : nullptr};
     const auto data = load_dataset(reading, std::move(sources), Part::Any, {});
     const auto result = data ? evaluate(predictor, *data) : data.error();
     if (!result) continue;

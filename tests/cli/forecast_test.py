@@ -8,11 +8,8 @@ import math
 import os
 import random
 import re
-import subprocess
-import sys
-import time
-from pathlib import Path
 
+from service import Service
 from workbench import Workbench, main
 
 DAY = 24
@@ -91,27 +88,12 @@ class Forecast(Workbench):
 
     def follow(self, values, first, end):
         """Starts the service, and adds the rows from `first` to daily files. Returns its answers and its log."""
-        agent = Path(sys.argv[1], "../agent/signet-agent").resolve()
-        output, log = self.folder / "answers", self.folder / "log"
-        with open(output, "w") as out, open(log, "w") as err:
-            service = subprocess.Popen([agent, "predict", "m.safetensors", "--follow", "days", "--json"],
-                                       cwd=self.folder, stdout=out, stderr=err)
-        self.addCleanup(service.wait)
-        self.addCleanup(service.kill)
-
-        def wait_for(done):
-            deadline = time.monotonic() + 60
-            while not done():
-                self.assertLess(time.monotonic(), deadline, log.read_text())
-                time.sleep(0.01)
-
-        wait_for(lambda: "waiting for new samples" in log.read_text())
+        service = Service(self, "m.safetensors", "days")
         for hour in range(first, end):
             self.append(values, hour)
-            wait_for(lambda hour=hour: output.read_text().count("\n") > hour - first)
-        service.terminate()
-        service.wait()
-        return [json.loads(line) for line in output.read_text().splitlines()], log.read_text()
+            service.wait_for_answers(hour - first + 1)
+        service.stop()
+        return service.answers(), service.log()
 
     def append(self, values, hour):
         path = self.folder / f"days/kw-{stamp(hour)[:10]}.csv"

@@ -119,7 +119,7 @@ void fuzz_csv(ByteView input) {
   forecast.series.ahead_ms = 60'000;
   DataSpec changes = forecast;
   changes.series.derive = Derive::Changes;
-  changes.series.rows_per_day = 24;
+  changes.series.row_interval_ms = 60'000;
   changes.input.clear();
   DataSpec categories = targets;
   categories.table.categories = {{"class", {"on", "off"}}, {"g"}};

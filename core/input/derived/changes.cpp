@@ -54,7 +54,7 @@ class Changes final : public DerivedInputs {
       : inputs_(change_inputs(spec, columns)),
         targets_(std::min(spec.target_columns.size(), columns.size())),
         length_(spec.series.rows),
-        interval_ms_(row_interval_ms(spec.series)) {
+        interval_ms_(rows_per_day(spec.series) > 0 ? spec.series.row_interval_ms : 0) {
     for (std::size_t target = 0; target < targets_ && interval_ms_ > 0; ++target)
       weeks_.try_emplace(inputs_[target].column, interval_ms_);
   }

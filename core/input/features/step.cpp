@@ -8,7 +8,7 @@
 namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
-MakeStep make_backbone;
+MakeStep make_backbone, make_row_interval, make_model_checks;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast;
 
@@ -22,8 +22,10 @@ std::span<const FeatureStep> feature_steps() {
       {"time_features", make_time_features},
       {"column_order", make_column_order},
       {"row_order", make_row_order},
+      {"row_interval", make_row_interval},
       {"windows", make_windows},
       {"forecast", make_forecast},
+      {"model_checks", make_model_checks},
   };
   return kTable;
 }

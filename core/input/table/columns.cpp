@@ -192,7 +192,7 @@ class ColumnFinder {
     return std::ranges::count(spec_.target_columns, names_[column]) > 0;
   }
 
-  /// A column must have one unit in all files, except for its prefix.
+  /// A column must have one unit in all files and in a model, except for its prefix.
   Status take_units() {
     for (TableColumn& column : columns_.all) {
       if (column.unit.value_or("").empty() ||
@@ -201,11 +201,13 @@ class ColumnFinder {
       const std::string written = column.unit.value_or("");
       const std::string unit = to_utf8(written, find_code_page({written}, {}));
       const std::string& first = reading_.units.try_emplace(column.name, unit).first->second;
+      const bool of_model =
+          reading_.trained != nullptr && reading_.trained->rows.units.contains(column.name);
       if (!unit_factor(unit, first))
         return error_in(start_.place(), ErrorKind::Mismatch,
                         "column " + quoted_text(column.name) + " has the unit " +
                             quoted_text(unit) + ", but " + quoted_text(first) +
-                            " in the files before",
+                            (of_model ? " in the model's training data" : " in the files before"),
                         "convert them to one unit");
       if (first != unit) column.unit = first;
       reading_.remark("column " + quoted_text(column.name) + " is read as numbers of " +

@@ -264,7 +264,9 @@ std::optional<double> NumberForms::parse(std::string_view field, std::size_t lin
 
 void NumberForms::add(std::string_view field, std::size_t line) {
   const auto note = [&](std::optional<Seen>& first) {
-    if (!first) first = {std::string(field), line};
+    if (first) return;
+    first = {std::string(field), line};
+    judged_line_ = line;
   };
   const auto comma = field.rfind(','), point = field.rfind('.');
   if (comma == point) return;  // neither occurs
@@ -301,6 +303,17 @@ std::optional<Error> NumberForms::ambiguity(const std::string& file) const {
   if (either_comma_ && separator_ == ',' && !comma_)
     return error(*either_comma_, "because commas separate the columns");
   return std::nullopt;
+}
+
+Status NumberForms::judge_line() {
+  const std::size_t line = std::exchange(judged_line_, 0);
+  if (line == 0 || !ambiguity("")) return {};
+  std::string text;
+  for (std::optional<Seen>* kind : {&point_, &comma_, &either_point_, &either_comma_})
+    if (*kind && (*kind)->line == line) text = std::exchange(*kind, std::nullopt)->text;
+  return make_error(
+      ErrorKind::Malformed, quoted_text(text) + " may have a decimal or a thousands separator",
+      "write all numbers with one decimal separator, and without thousands separators");
 }
 
 bool looks_like_time(std::string_view text) {

@@ -67,6 +67,9 @@ class NumberForms {
   std::optional<double> parse(std::string_view field, std::size_t line);
   /// The error for an ambiguous number, such as "FILE, line 7: '1,234' ...", if there is one.
   std::optional<Error> ambiguity(const std::string& file) const;
+  /// Call it after each line instead. Fails without a place if that line has made numbers
+  /// ambiguous, and forgets the line.
+  Status judge_line();
 
  private:
   void add(std::string_view field, std::size_t line);
@@ -78,6 +81,7 @@ class NumberForms {
   char separator_;
   // The first number of each kind: 5.5, 5,5, and those that can mean 1234 or 1.234.
   std::optional<Seen> point_, comma_, either_point_, either_comma_;
+  std::size_t judged_line_ = 0;  // the last one that has added a kind, until judge_line()
 };
 
 /// True for a date, a time of day, or both, such as 2024-05-31 12:00:00, 31.5.2024 or 12:30.

@@ -249,7 +249,9 @@ class IntervalTable final : public Table {
     const auto add_cell = [&](std::size_t column, std::uint32_t sensor) {
       SensorReading reading = moment;
       reading.sensor = sensor;
-      const Status parsed = parse(record.fields[column], reading);
+      Status parsed = parse(record.fields[column], reading);
+      if (const Status plain = reading_.is_followed ? forms_.judge_line() : Status(); !plain)
+        parsed = plain;
       if (parsed) group.rows.add(reading);
       if (!parsed) problem = parsed.error();
     };

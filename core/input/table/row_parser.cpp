@@ -63,7 +63,12 @@ Status RowParser::add(const CsvRecord& record) {
   }
   if (is_total(record)) return {};
   InputRow row{.line = record.line, .unfinished = record.unfinished};
-  if (auto parsed = parse(record, row); !parsed) {
+  Status parsed = parse(record, row);
+  if (const Status plain = reading_.is_followed ? forms_.judge_line() : Status(); !plain) {
+    parsed = with_place(place(record), plain.error());
+    row.features = {};
+  }
+  if (!parsed) {
     const auto header = take_header(record);
     if (!header) return header.error();
     if (*header || is_decoration(record)) return {};

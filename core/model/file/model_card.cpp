@@ -201,7 +201,22 @@ void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
   }
 }
 
+void read_traits(CardReader& reader, RowTraits& rows) {
+  if (const std::string* text = reader.find("seen_interval")) {
+    rows.interval_ms = parse_time_span(*text).value_or(0);
+    if (rows.interval_ms == 0) reader.malformed("seen_interval", "is not a duration such as 5min");
+  }
+  if (reader.find("units") == nullptr) return;
+  const Parsed units = reader.json("units");
+  if (!units.is_object()) return reader.malformed("units", "is not a JSON object");
+  for (const auto& [column, unit] : units.items()) {
+    if (!unit.is_string()) return reader.malformed("units", "must contain only texts");
+    rows.units[column] = unit.get<std::string>();
+  }
+}
+
 void read_numbers(CardReader& reader, ModelCard& card) {
+  read_traits(reader, card.rows);
   card.normalisation = {reader.numbers("mean"), reader.numbers("deviation")};
   card.target_normalisation = {reader.numbers("target_mean"), reader.numbers("target_deviation")};
   card.missing = reader.numbers("missing");
@@ -329,6 +344,9 @@ Metadata to_metadata(const ModelCard& card) {
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
   metadata.emplace_back("data_format", format_in_model(card.data));
   add_names(metadata, "features", card.feature_names);
+  if (card.rows.interval_ms > 0)
+    metadata.emplace_back("seen_interval", time_span_text(card.rows.interval_ms));
+  if (!card.rows.units.empty()) metadata.emplace_back("units", card_text(Json(card.rows.units)));
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);

@@ -52,6 +52,7 @@ struct ModelCard {
   /// the mean of the normalisation, or 0 without one.
   std::vector<float> missing;
   InputRange seen;  ///< of the inputs
+  RowTraits rows = {};
   /// For a reconstruction, in descending order of the shares; empty: unknown.
   std::vector<ErrorQuantile> normal_errors;
   /// Only in a board's own model with running inputs. Its scores replace the errors.

@@ -45,12 +45,11 @@ TEST_CASE("changes need a forecast of each row", "[core][job][tables]") {
   };
   using Catch::Matchers::ContainsSubstring;
   const std::string changes = "derive = \"changes\"\n";
-  CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3 }\nrows_per_day = 24").empty());
+  CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3 }\nrow_interval = \"1h\"").empty());
   CHECK_THAT(error_of(changes + "window = { rows = 3 }"), ContainsSubstring("add data.ahead"));
   CHECK_THAT(error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }"),
              ContainsSubstring("must have the step 1"));
-  CHECK_THAT(error_of("ahead = 2\nwindow = { rows = 4 }\nrows_per_day = 24"),
-             ContainsSubstring("uses earlier days"));
+  CHECK_THAT(error_of(R"(row_interval = "1h")"), ContainsSubstring("without data.window"));
 }
 
 TEST_CASE("a job describes logs as they are", "[core][job][tables]") {

@@ -12,7 +12,7 @@ constexpr std::int64_t kHourMs = 3'600'000;
 SeriesSpec two_ahead(bool by_rows) {
   SeriesSpec series{.rows = 24};
   series.derive = Derive::Changes;
-  series.rows_per_day = 24;
+  series.row_interval_ms = kHourMs;
   series.ahead_rows = by_rows ? 2 : 0;
   series.ahead_ms = by_rows ? 0 : 2 * kHourMs;
   return series;

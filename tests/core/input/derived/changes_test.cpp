@@ -18,14 +18,14 @@ using Floats = std::vector<float>;
 using Names = std::vector<std::string>;
 constexpr std::int64_t kStartS = 1'728'000'000;
 
-DataSpec forecast(std::int64_t hours, std::size_t rows_per_day = 0) {
+DataSpec forecast(std::int64_t hours, std::int64_t rows_per_day = 0) {
   DataSpec spec;
   spec.format = "csv";
   spec.target_columns = {"load"};
   spec.series.rows = 4;
   spec.series.ahead_ms = hours * 3'600'000;
   spec.series.derive = Derive::Changes;
-  spec.series.rows_per_day = rows_per_day;
+  if (rows_per_day > 0) spec.series.row_interval_ms = kMsPerDay / rows_per_day;
   return spec;
 }
 

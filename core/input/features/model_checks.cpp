@@ -1,0 +1,168 @@
+// Compares the rows that a model is applied to with those of its training: the range and the
+// missing values of each column. `predict`, `evaluate` and the service all get their warnings from
+// here.
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <memory>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
+#include "core/base/text.hpp"
+#include "core/data/array.hpp"
+#include "core/input/features/step.hpp"
+
+namespace signet {
+namespace {
+
+class ModelCheckStep final : public RowFilter {
+ public:
+  using RowFilter::RowFilter;
+
+  Status begin(const RowLayout& layout) override {
+    if (columns_.empty() && !layout.shape.empty()) choose_columns(layout);
+    return RowFilter::begin(layout);
+  }
+
+  Status add(InputRow& row) override {
+    const auto* values = std::get_if<std::span<const float>>(&row.features);
+    if (values == nullptr || values->size() != width_ || columns_.empty() || row.problem)
+      return RowFilter::add(row);
+    measured_.clear();
+    for (const Column& column : columns_) measured_.push_back((*values)[column.place]);
+    row.digest = mix(digest(std::as_bytes(std::span(measured_))), hash_text(row.group));
+    row.is_blank = std::ranges::all_of(measured_, [](float value) { return std::isnan(value); });
+    row.ends_sample = row.ends_sample && !row.is_blank;
+    const bool is_new = !reading().is_old(row.line);
+    blank_ += row.is_blank && is_new ? 1 : 0;
+    if (!row.is_blank) check(row, is_new);
+    return RowFilter::add(row);
+  }
+
+  /// A pipe may never end, so its warnings cannot wait.
+  Status idle() override {
+    const Status passed = RowFilter::idle();
+    for (Column& column : columns_) {
+      if (column.is_dead && !std::exchange(column.told_dead, true))
+        reading().warn("column " + quoted_text(column.name) + " has had no value for " +
+                       counted(column.missing_run, "row") +
+                       ", so predictions are unreliable; check its sensor and its name");
+      if (column.outside == column.told_outside || rows_ < column.quiet_until) continue;
+      column.told_outside = column.outside;
+      column.quiet_until = rows_ + kQuietRows;
+      reading().warn(outside_text(column));
+    }
+    return passed;
+  }
+
+  Status finish() override {
+    std::vector<std::string> missing, outside;
+    for (const Column& column : columns_) {
+      if (column.missing > 0)
+        missing.push_back(std::to_string(column.missing) + " of " + quoted_text(column.name));
+      if (column.outside > column.told_outside) outside.push_back(outside_text(column));
+    }
+    if (blank_ > 0)
+      reading().warn(counted(blank_, "row") + " without a value of any input got no prediction");
+    if (!missing.empty())
+      reading().warn("missing values were filled in, as in training: " + listed(missing));
+    for (std::size_t i = 0; i < std::min(outside.size(), kNamedMax); ++i)
+      reading().warn(outside[i]);
+    if (outside.size() > kNamedMax)
+      reading().warn(counted(outside.size() - kNamedMax, "more column") +
+                     " had values outside the model's training range");
+    return RowFilter::finish();
+  }
+
+ private:
+  static constexpr std::uint64_t kDeadAfterRows = 10, kQuietRows = 1000;
+  static constexpr std::size_t kNamedMax = 5;
+
+  struct Column {
+    std::string name;
+    std::size_t place = 0;
+    bool has_range = true;
+    std::uint64_t missing = 0, missing_run = 0, outside = 0, told_outside = 0, quiet_until = 0;
+    bool is_dead = false, told_dead = false;
+    float example = 0;  ///< the last value outside
+    TrainedRange range = {};
+  };
+
+  /// A category has one entry, and the features of times have none.
+  void choose_columns(const RowLayout& layout) {
+    width_ = element_count(layout.shape).value_or(0);
+    const std::vector<std::string> derived = derived_features(spec());
+    const std::set<std::string> computed(derived.begin(), derived.end());
+    std::map<std::string, std::string> categories;
+    for (const auto& [column, words] : spec().table.categories)
+      if (!words.empty()) categories[column + "=" + words.front()] = column;
+    for (std::size_t i = 0; i < width_; ++i) {
+      const std::string name = i < layout.columns.size() ? layout.columns[i] : std::to_string(i);
+      if (!computed.contains(name)) columns_.push_back({name, i});
+      if (categories.contains(name)) columns_.push_back({categories[name], i, false});
+    }
+  }
+
+  void check(const InputRow& row, bool is_new) {
+    const std::vector<TrainedRange>& ranges = reading().trained->ranges;
+    const bool has_steps = spec().series.derive == Derive::Changes;
+    std::vector<float> previous;
+    if (has_steps) previous = std::exchange(previous_[std::string(row.group)], measured_);
+    if (row.series_rows < 2) previous.clear();
+    rows_ += is_new ? 1 : 0;
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      Column& column = columns_[i];
+      const bool is_missing = std::isnan(measured_[i]);
+      column.missing_run = is_missing ? column.missing_run + 1 : 0;
+      column.is_dead = is_new && column.missing_run >= kDeadAfterRows;
+      // A sensor that reports rarely is named once.
+      column.told_dead = column.told_dead && (is_missing || column.missing * 2 > rows_);
+      column.missing += is_missing && is_new ? 1 : 0;
+      if (!is_new || !column.has_range || ranges.size() != width_) continue;
+      const TrainedRange& range = ranges[column.place];
+      if (range.of_steps && previous.empty()) continue;
+      const float value = range.of_steps ? previous[i] - measured_[i] : measured_[i];
+      if (!(value < range.low || value > range.high)) continue;
+      ++column.outside;
+      column.example = value;
+      column.range = range;
+    }
+  }
+
+  static std::string outside_text(const Column& column) {
+    const auto& [low, high, of_steps] = column.range;
+    const auto text = [sign = of_steps ? -1.0 : 1.0](float value) {
+      return value_text(sign * double{value} + 0.0);
+    };
+    return counted(column.outside, of_steps ? "change" : "value") + " of " +
+           quoted_text(column.name) + " such as " + text(column.example) +
+           (column.outside == 1 ? " is" : " are") + " outside the model's training range of " +
+           text(of_steps ? high : low) + " to " + text(of_steps ? low : high) +
+           ", which makes predictions unreliable; check the sensor and its unit, or train again";
+  }
+
+  static std::string listed(const std::vector<std::string>& parts) {
+    std::string text;
+    for (std::size_t i = 0; i < std::min(parts.size(), kNamedMax); ++i)
+      text += (i == 0 ? "" : ", ") + parts[i];
+    if (parts.size() <= kNamedMax) return text;
+    return text + ", and those of " + counted(parts.size() - kNamedMax, "more column");
+  }
+
+  std::size_t width_ = 0;
+  std::vector<Column> columns_;
+  std::vector<float> measured_;                         // the row's value of each
+  std::map<std::string, std::vector<float>> previous_;  // those of each group's last row
+  std::uint64_t rows_ = 0, blank_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<RowSink> make_model_checks(Reading& reading, RowSink& next) {
+  return reading.trained != nullptr ? std::make_unique<ModelCheckStep>(reading, next) : nullptr;
+}
+
+}  // namespace signet

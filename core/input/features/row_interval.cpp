@@ -1,0 +1,116 @@
+// Brings the rows of windows to the interval of the job or model: leaves out some rows of a faster
+// log, and all rows of a slower one. Without such an interval, it measures that of the data.
+#include <bitset>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "core/base/error.hpp"
+#include "core/input/features/step.hpp"
+#include "core/input/row_intervals.hpp"
+#include "core/input/series_clock.hpp"
+
+namespace signet {
+namespace {
+
+class RowIntervalStep final : public RowFilter {
+ public:
+  using RowFilter::RowFilter;
+
+  Status begin(const RowLayout& layout) override {
+    file_ = layout.file;
+    return RowFilter::begin(layout);
+  }
+
+  Status add(InputRow& row) override {
+    if (!row.time || !row.has_features()) return RowFilter::add(row);
+    auto found = paces_.find(row.group);
+    if (found == paces_.end()) found = paces_.emplace(row.group, Pace()).first;
+    Pace& pace = found->second;
+    const std::int64_t ms = pace.clock.advance(row.time).value_or(0);
+    const auto before = std::exchange(pace.last_ms, ms);
+    ++rows_;
+    if (!before || ms < *before) return RowFilter::add(row);
+    const std::int64_t step_ms = ms - *before, wanted_ms = wanted_interval_ms();
+    if (steps_ms_.size() < kMeasuredSteps) steps_ms_.push_back(step_ms);
+    if (wanted_ms == 0) return RowFilter::add(row);
+    pace.add(step_ms, wanted_ms);
+    if (pace.steps > 1 && pace.mostly(pace.longer) && pace.longer[0])
+      return refuse(row.line, step_ms);
+    // The first row of each interval is kept, so that the choice does not depend on the start.
+    if (!pace.mostly(pace.shorter) || ms / wanted_ms != *before / wanted_ms)
+      return RowFilter::add(row);
+    if (++thinned_ == 3)
+      reading().remark("the rows are closer than the " + time_span_text(wanted_ms) + " that " +
+                       owner() + " needs, so one row of each " + time_span_text(wanted_ms) +
+                       " is used");
+    return {};
+  }
+
+  Status finish() override {
+    if (wanted_interval_ms() == 0)
+      reading().notes.rows.interval_ms = regular_interval_ms(std::move(steps_ms_));
+    if (4 * refused_ > 3 * rows_)
+      return error_in({file_}, ErrorKind::Mismatch, too_slow_, remedy(), Cause::OtherInterval);
+    if (refused_ > 0)
+      reading().remark(std::to_string(refused_) + " of " + std::to_string(rows_) +
+                       " rows are left out, because " + too_slow_);
+    return RowFilter::finish();
+  }
+
+ private:
+  static constexpr std::size_t kMeasuredSteps = 2000, kRecentSteps = 20;
+
+  /// The recent steps of one group. Single gaps and repeated rows do not change its pace.
+  struct Pace {
+    using Flags = std::bitset<kRecentSteps>;
+
+    SeriesClock clock;
+    std::optional<std::int64_t> last_ms;
+    Flags longer, shorter;  ///< than the wanted interval; the newest is bit 0
+    std::size_t steps = 0;
+
+    void add(std::int64_t step_ms, std::int64_t wanted_ms) {
+      (longer <<= 1).set(0, is_clearly_longer(step_ms, wanted_ms));
+      (shorter <<= 1).set(0, is_clearly_longer(wanted_ms, step_ms));
+      steps = std::min(steps + 1, kRecentSteps);
+    }
+    bool mostly(const Flags& flags) const { return 4 * flags.count() > 3 * steps; }
+  };
+
+  std::int64_t wanted_interval_ms() const {
+    const std::int64_t of_job = spec().series.row_interval_ms;
+    return of_job > 0 || reading().trained == nullptr ? of_job
+                                                      : reading().trained->rows.interval_ms;
+  }
+  std::string owner() const { return reading().trained == nullptr ? "the job" : "the model"; }
+  std::string remedy() const {
+    return reading().trained == nullptr
+               ? "set data.row_interval to the longest interval of all boards"
+               : "log more often, or train a model on rows of this interval";
+  }
+
+  Status refuse(std::uint64_t line, std::int64_t step_ms) {
+    const std::int64_t usual_ms = regular_interval_ms({step_ms, step_ms, step_ms});
+    ++refused_;
+    too_slow_ = "the rows are about " + time_span_text(usual_ms > 0 ? usual_ms : step_ms) +
+                " apart, but " + owner() + " needs an interval of " +
+                time_span_text(wanted_interval_ms());
+    return reading().skip(line, too_slow_ + "; " + remedy());
+  }
+
+  std::string file_, too_slow_;
+  std::map<std::string, Pace, std::less<>> paces_;
+  std::vector<std::int64_t> steps_ms_;
+  std::uint64_t rows_ = 0, thinned_ = 0, refused_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<RowSink> make_row_interval(Reading& reading, RowSink& next) {
+  // Rows of data.interval are regular, and have gaps where the sensors were silent.
+  const bool needed = reading.spec.series.windows() && reading.spec.table.interval_ms == 0;
+  return needed ? std::make_unique<RowIntervalStep>(reading, next) : nullptr;
+}
+
+}  // namespace signet

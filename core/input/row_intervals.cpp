@@ -1,0 +1,26 @@
+#include "core/input/row_intervals.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace signet {
+
+std::int64_t regular_interval_ms(std::vector<std::int64_t> steps_ms) {
+  constexpr std::int64_t interval_ms_min = 10, interval_ms_max = 366 * 86'400'000LL;
+  if (steps_ms.size() < 3) return 0;
+  const auto middle = steps_ms.begin() + std::ssize(steps_ms) / 2;
+  std::ranges::nth_element(steps_ms, middle);
+  const std::int64_t median = *middle;
+  const auto others = std::ranges::count_if(steps_ms, [&](std::int64_t step) {
+    return is_clearly_longer(step, median) || is_clearly_longer(median, step);
+  });
+  if (median < interval_ms_min || median > interval_ms_max || 3 * others > std::ssize(steps_ms))
+    return 0;
+  for (const std::int64_t unit : {60'000, 1000}) {
+    const std::int64_t whole = (median + unit / 2) / unit * unit;
+    if (50 * std::abs(whole - median) <= median) return whole;
+  }
+  return median;
+}
+
+}  // namespace signet

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <cmath>
+#include <vector>
+
+#include "core/data/notes.hpp"
+
+namespace signet {
+
+/// The values that a column had in the training data.
+struct TrainedRange {
+  float low = -INFINITY, high = INFINITY;
+  /// The range is that of the previous row's value minus this row's. A forecast of changes works at
+  /// any level of its targets.
+  bool of_steps = false;
+};
+
+/// What the inputs of a model looked like, for the checks of the data that it is applied to.
+struct TrainedInputs {
+  RowTraits rows = {};
+  std::vector<TrainedRange> ranges = {};  ///< for each column of a row; empty: unknown
+};
+
+}  // namespace signet
