@@ -15,6 +15,10 @@ def stamp(second):
     return f"{datetime.datetime(2025, 3, 3) + datetime.timedelta(seconds=second):%Y-%m-%dT%H:%M:%S}"
 
 
+def second_of(text):
+    return (datetime.datetime.fromisoformat(text) - datetime.datetime(2025, 3, 3)).total_seconds()
+
+
 def wave(second):
     return 20 + 3 * math.sin(second * math.pi / 6500)
 
@@ -39,8 +43,7 @@ class Checks(Workbench):
             log.write(text)
 
     def error(self, data):
-        start = datetime.datetime(2025, 3, 3)
-        errors = [abs(float(row["t"]) - wave((datetime.datetime.fromisoformat(row["forecast_time"]) - start).total_seconds()))
+        errors = [abs(float(row["t"]) - wave(second_of(row["forecast_time"])))
                   for row in self.predict("m.safetensors", data)[30:]]
         return sum(errors) / len(errors)
 
@@ -85,7 +88,8 @@ class Checks(Workbench):
                           self.signet(command, "m.safetensors", "unit.csv", code=4).stderr)
 
     def test_another_prefix_of_the_unit_is_converted(self):
-        self.write_table("boards/a.csv", ["power", "state"], ([f"{i % 9 * 100} W", "ab"[i % 9 > 4]] for i in range(400)))
+        self.write_table("boards/a.csv", ["power", "state"],
+                         ([f"{i % 9 * 100} W", "ab"[i % 9 > 4]] for i in range(400)))
         self.train("--label", "state")
         self.write("kilo.csv", "power\n0.1 kW\n0.8 kW\n")
         self.assertEqual([row["class"] for row in self.predict("m.safetensors", "kilo.csv")], ["a", "b"])

@@ -71,8 +71,8 @@ class Forecast(Workbench):
         self.train(watts[:5 * DAY])
         self.assertLess(self.error(watts), 250)  # the last value misses by 550
         self.write_log("three.csv", watts[:3])
-        self.assertEqual([(row["forecast_time"], row["kw_source"]) for row in self.predict("m.safetensors", "three.csv")],
-                         [(stamp(8), "model")])
+        rows = self.predict("m.safetensors", "three.csv")
+        self.assertEqual([(row["forecast_time"], row["kw_source"]) for row in rows], [(stamp(8), "model")])
 
     def test_the_last_value_answers_when_the_habits_end(self):
         self.train(routine(60))

@@ -186,9 +186,10 @@ class SmallStudiesTest(unittest.TestCase):
             (folder / "job.toml").write_text(JOB + "[stop]\nrounds = 200\n")
             for board in ("a.csv", "b.csv"):
                 shutil.copy(os.path.join(SmallRunner.data, "train.csv"), folder / "boards" / board)
-            model = sets.train(pathlib.Path(self.binaries).resolve(), folder, 1, folder)
+            model = sets.train(pathlib.Path(self.binaries).resolve(), folder, folder / "job.toml", 1, folder)
             self.assertIn("all replicas equal           yes", (folder / "log").read_text())
-            self.assertGreater(model.stat().st_size, 4 * DIMENSION)
+            for path in (model, model.with_stem("a")):
+                self.assertGreater(path.stat().st_size, 4 * DIMENSION)
 
     def test_combinations_are_better_than_nothing(self):
         with mock.patch.multiple(combinations, SPLITS=["classes:1"], STEPS=1000):

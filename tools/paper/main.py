@@ -26,7 +26,7 @@ STUDIES = {
     "unequal": (unequal, "Agents with unequal data, against FedAvg."),
     "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
     "optimisers": (optimisers, "Votes against FedAvg with momentum and FedAdam, by samples and by bytes."),
-    "sets": (sets, "Jobs on real data, with a process for each board."),
+    "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
     "combinations": (combinations, "Measures against unequal data, alone and together."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),
