@@ -96,12 +96,12 @@ class Events(Workbench):
             if event:
                 event(log)
             log.add(12)
-            count += 12
+            count += 13 if window and event is Log.bad_cell else 12  # a window takes it as a missing row
             service.wait_for_answers(count)
         log.add(1)
         self.write_table("all.csv", log.header, log.all)
         lines = self.signet("predict", "m.safetensors", "all.csv", "--json", code=4).stdout.splitlines()
-        expected = [one["score"] for one in map(json.loads, lines) if "score" in one][-count - 1:]
+        expected = [one["score"] for one in map(json.loads, lines) if "score" in one][18 if window else 20:]
         service.wait_for(lambda: service.answers()[-1]["score"] == expected[-1])
         service.stop()
         self.assertEqual([one["score"] for one in service.answers()], expected, f"{story}\n{service.log()}")

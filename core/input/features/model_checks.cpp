@@ -141,7 +141,7 @@ class ModelCheckStep final : public RowFilter {
            quoted_text(column.name) + " such as " + text(column.example) +
            (column.outside == 1 ? " is" : " are") + " outside the model's training range of " +
            text(of_steps ? high : low) + " to " + text(of_steps ? low : high) +
-           ", which makes predictions unreliable; check the sensor and its unit, or train again";
+           ", so predictions may be wrong; check the sensor and its unit, or train again";
   }
 
   static std::string listed(const std::vector<std::string>& parts) {

@@ -405,9 +405,10 @@ TEST_CASE("targets and ignored columns must fit the loss and the format", "[core
   CHECK(error_of(rest + "data.format = \"csv\"\ndata.targets = [\"a\"]\ndata.ignore = [\"a\"]\n")
             .message ==
         "jobs/x.toml:7: data.ignore: names 'a', which is also the label or a target");
-  check_contradiction("data.targets = [\"a\"]\n",
-                      "jobs/x.toml:5: data.targets: is given, but only model.loss = "
-                      "\"mean_squared_error\" predicts targets: leave it out");
+  check_contradiction(
+      "data.targets = [\"a\"]\n",
+      "jobs/x.toml:5: data.targets: is given, but only model.loss = "
+      "\"mean_squared_error\" or \"mean_absolute_error\" predicts targets: leave it out");
   check_contradiction("data.ignore = [\"a\"]\n",
                       "jobs/x.toml:5: data.ignore: is given, but only data.format = \"csv\" uses "
                       "it: leave it out");

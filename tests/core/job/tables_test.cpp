@@ -43,13 +43,12 @@ TEST_CASE("changes need a forecast of each row", "[core][job][tables]") {
     const auto job = job_with("targets = [\"load\"]\n" + data);
     return job ? "" : job.error().message;
   };
-  using Catch::Matchers::ContainsSubstring;
   const std::string changes = "derive = \"changes\"\n";
   CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3 }\nrow_interval = \"1h\"").empty());
-  CHECK_THAT(error_of(changes + "window = { rows = 3 }"), ContainsSubstring("add data.ahead"));
-  CHECK_THAT(error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }"),
-             ContainsSubstring("must have the step 1"));
-  CHECK_THAT(error_of(R"(row_interval = "1h")"), ContainsSubstring("without data.window"));
+  CHECK(error_of(changes + "window = { rows = 3 }").find("add data.ahead") != std::string::npos);
+  CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }")
+            .find("must have the step 1") != std::string::npos);
+  CHECK(error_of(R"(row_interval = "1h")").find("without data.window") != std::string::npos);
 }
 
 TEST_CASE("a job describes logs as they are", "[core][job][tables]") {

@@ -208,8 +208,7 @@ TEST_CASE("other columns than the model's are refused by their names", "[input][
       load_dataset(spec, "d", Part::Train, text_files(log_of(9, [](int hour) { return hour; })));
   REQUIRE_FALSE(data);
   CHECK(data.error().kind == ErrorKind::Mismatch);
-  CHECK_THAT(data.error().message,
-             Catch::Matchers::ContainsSubstring("gives 4 inputs for the columns"));
+  CHECK(data.error().message.find("gives 4 inputs for the columns") != std::string::npos);
 }
 
 }  // namespace changes_test

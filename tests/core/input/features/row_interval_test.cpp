@@ -8,7 +8,6 @@ namespace signet::test {
 namespace row_interval_test {
 
 using Floats = std::vector<float>;
-using Catch::Matchers::ContainsSubstring;
 
 DataSpec windows(std::int64_t interval_s) {
   DataSpec spec;
@@ -34,22 +33,22 @@ TEST_CASE("a faster log gives one row of each interval", "[input][interval]") {
   const auto data = load(windows(300), rows(120, 1000, 60));
   REQUIRE(data);
   CHECK(raw_features(*data) == Floats{120, 300, 300, 600, 600, 900});
-  CHECK_THAT(data->notes().remarks.at(0), ContainsSubstring("one row of each 5min is used"));
+  CHECK(data->notes().remarks.at(0).find("one row of each 5min is used") != std::string::npos);
 }
 
 TEST_CASE("a slower log is refused with both intervals", "[input][interval]") {
   const auto data = load(windows(300), rows(0, 9000, 600));
   REQUIRE_FALSE(data);
   CHECK(data.error().cause == Cause::OtherInterval);
-  CHECK_THAT(data.error().message,
-             ContainsSubstring("about 10min apart, but the job needs an interval of 5min"));
+  CHECK(data.error().message.find("about 10min apart, but the job needs an interval of 5min") !=
+        std::string::npos);
 }
 
 TEST_CASE("the slower part of a log is left out", "[input][interval]") {
   const auto data = load(windows(300), rows(0, 30'000, 300) + rows(30'000, 90'000, 600));
   REQUIRE(data);
   CHECK(data->size() == 100 + 15);  // The pace has changed after 16 of 20 steps.
-  CHECK_THAT(data->notes().remarks.at(0), ContainsSubstring("84 of 200 rows are left out"));
+  CHECK(data->notes().remarks.at(0).find("84 of 200 rows are left out") != std::string::npos);
 }
 
 TEST_CASE("jitter and lost rows are no other interval", "[input][interval]") {
