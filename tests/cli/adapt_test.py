@@ -10,6 +10,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from service import Service
 from workbench import ROOT, Workbench, main
 
 sys.path.insert(0, str(ROOT / "tests/support"))
@@ -167,10 +168,37 @@ class Adapt(Workbench):
         self.check_real_run("dust")
         self.assertIn("adapted_from", self.metadata("attic.dust.safetensors"))
 
+    def check_derived_inputs(self, job: str) -> None:
+        """In a run whose programs are all killed once, in the library, and in the service."""
+        self.edit_job("stop.rounds = 150", "stop.rounds = 400")
+        killed = [self.coordinator(), *map(self.agent, OFFSETS)]
+        self.wait_for("coordinator", r"round [1-9]\d+")
+        for process in killed:
+            process.kill()
+            process.wait()
+        self.check_real_run(job)
+        model = f"attic.{job}.safetensors"
+        self.assertIn("adapted_from", self.metadata(model))
+        expected = [float(row["dust"]) for row in self.predict(model, "later/attic.csv")]
+        library = Path(sys.argv[1], "../tests/library/predict_file").resolve()
+        outputs = self.run_command([str(library), model, "later/attic.csv"]).stdout.splitlines()[1].split()
+        for output, value in zip(outputs, expected, strict=True):
+            self.assertAlmostEqual(float(output), value, places=3)
+        lines = (self.folder / "later/attic.csv").read_text().splitlines(keepends=True)
+        self.write("log.csv", "".join(lines[:-5]))
+        service = Service(self, model, "log.csv")
+        with open(self.folder / "log.csv", "a") as log:
+            log.writelines(lines[-5:])
+        service.wait_for_answers(5)
+        self.assertEqual([answer["dust"] for answer in service.answers()], expected[-5:])
+
     def test_so_does_a_forecast(self) -> None:
         self.init("--forecast", "dust", "--ahead", "2")
-        self.check_real_run("dust-forecast")
-        self.assertIn("adapted_from", self.metadata("attic.dust-forecast.safetensors"))
+        self.check_derived_inputs("dust-forecast")
+
+    def test_so_do_the_statistics_of_windows(self) -> None:
+        self.assertIn('derive = "statistics"', self.init("--target", "dust", "--window", "16"))
+        self.check_derived_inputs("dust")
 
     def test_a_board_that_lacks_a_class_keeps_the_shared_model_and_says_why(self) -> None:
         cellar = self.folder / "boards/cellar.csv"

@@ -53,6 +53,16 @@ class Predictions(BrokerScene):
         self.wait_for_availability("offline")
         self.wait_for(lambda: re.search(r"Client signet\w+ disconnected\.", self.broker.output()))  # not by a reset
 
+    def test_the_sensors_are_unavailable_while_the_rows_are_useless(self) -> None:
+        self.train(CLASSES)
+        service = self.serve()
+        self.wait_for_availability("online")
+        for rows, availability in ((",,low\n" * 30, "offline"), ("0.1,0.9,low\n", "online")):
+            with open(self.folder / "boards/a.csv", "a") as log:
+                log.write(rows)
+            self.wait_for_availability(availability)
+        self.assertIn("no predictions, because no input of the model has a value", service.output())
+
     def test_a_late_will_is_corrected(self) -> None:
         self.train(CLASSES)
         self.serve()

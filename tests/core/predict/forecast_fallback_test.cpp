@@ -10,7 +10,8 @@ namespace forecast_fallback_test {
 constexpr std::int64_t kHourMs = 3'600'000;
 
 SeriesSpec two_ahead(bool by_rows) {
-  SeriesSpec series{.rows = 24};
+  SeriesSpec series;
+  series.rows = 24;
   series.derive = Derive::Changes;
   series.row_interval_ms = kHourMs;
   series.ahead_rows = by_rows ? 2 : 0;
