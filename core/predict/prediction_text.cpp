@@ -142,7 +142,7 @@ std::string csv_line(const std::vector<Field>& fields, Text text) {
     if (&field != fields.data()) line += ',';
     line += text(field);
   }
-  return line + "\n";
+  return line.empty() ? "\"\"\n" : line + "\n";  // Readers of CSV skip empty lines.
 }
 
 std::string csv_value(const Field& field) {

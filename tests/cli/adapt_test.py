@@ -169,16 +169,19 @@ class Adapt(Workbench):
         self.assertIn("adapted_from", self.metadata("attic.dust.safetensors"))
 
     def check_derived_inputs(self, job: str) -> None:
-        """In a run whose programs are all killed once, in the library, and in the service."""
-        self.edit_job("stop.rounds = 150", "stop.rounds = 400")
+        """In a real run, after a kill of all programs, in the library, and in the service."""
+        self.check_real_run(job)
+        self.edit_job("stop.rounds = 150", "stop.rounds = 900")
+        self.write("coordinator.log", "")
         killed = [self.coordinator(), *map(self.agent, OFFSETS)]
-        self.wait_for("coordinator", r"round [1-9]\d+")
+        self.wait_for("coordinator", r"joined with.*joined with")
         for process in killed:
             process.kill()
             process.wait()
-        self.check_real_run(job)
+        self.assertTrue(self.train()["replicas_equal"])
         model = f"attic.{job}.safetensors"
         self.assertIn("adapted_from", self.metadata(model))
+        self.assertEqual(self.metadata(model)["round"], "900")
         expected = [float(row["dust"]) for row in self.predict(model, "later/attic.csv")]
         library = Path(sys.argv[1], "../tests/library/predict_file").resolve()
         outputs = self.run_command([str(library), model, "later/attic.csv"]).stdout.splitlines()[1].split()

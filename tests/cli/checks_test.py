@@ -87,6 +87,17 @@ class Checks(Workbench):
             self.assertIn("column 'celsius' has the unit '°F', but '°C' in the model's training data",
                           self.signet(command, "m.safetensors", "unit.csv", code=4).stderr)
 
+    def test_the_time_alone_is_an_input_but_not_for_the_service(self):
+        self.write_table("boards/a.csv", ["time", "sun", "kw"], ([stamp(3600 * i), i % 7, i % 24] for i in range(400)))
+        self.train("--target", "kw", rounds="5")
+        service = Service(self, "m.safetensors", "boards/a.csv")
+        self.append(f"{stamp(3600 * 400)},,\n{stamp(3600 * 401)},3,\n")
+        service.wait_for_answers(1)
+        self.assertEqual(service.answers()[0]["time"], stamp(3600 * 401))
+        done = self.signet("predict", "m.safetensors", "boards/a.csv")
+        self.assertEqual(len(done.stdout.split()), 1 + 402)
+        self.assertIn("1 row had no input but the time", done.stderr)
+
     def test_another_prefix_of_the_unit_is_converted(self):
         self.write_table("boards/a.csv", ["power", "state"],
                          ([f"{i % 9 * 100} W", "ab"[i % 9 > 4]] for i in range(400)))

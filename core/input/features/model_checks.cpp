@@ -34,11 +34,13 @@ class ModelCheckStep final : public RowFilter {
     measured_.clear();
     for (const Column& column : columns_) measured_.push_back((*values)[column.place]);
     row.digest = mix(digest(std::as_bytes(std::span(measured_))), hash_text(row.group));
-    row.is_blank = std::ranges::all_of(measured_, [](float value) { return std::isnan(value); });
+    const bool is_empty =
+        std::ranges::all_of(measured_, [](float value) { return std::isnan(value); });
+    row.is_blank = is_empty && !time_suffices_;
     row.ends_sample = row.ends_sample && !row.is_blank;
     const bool is_new = !reading().is_old(row.line);
-    blank_ += row.is_blank && is_new ? 1 : 0;
-    if (!row.is_blank) check(row, is_new);
+    empty_ += is_empty && is_new ? 1 : 0;
+    if (!is_empty) check(row, is_new);
     return RowFilter::add(row);
   }
 
@@ -65,8 +67,11 @@ class ModelCheckStep final : public RowFilter {
         missing.push_back(std::to_string(column.missing) + " of " + quoted_text(column.name));
       if (column.outside > column.told_outside) outside.push_back(outside_text(column));
     }
-    if (blank_ > 0)
-      reading().warn(counted(blank_, "row") + " without a value of any input got no prediction");
+    if (empty_ > 0)
+      reading().warn(counted(empty_, "row") +
+                     (time_suffices_
+                          ? " had no input but the time, and got the usual answer for that time"
+                          : " without a value of any input got no prediction"));
     if (!missing.empty())
       reading().warn("missing values were filled in, as in training: " + listed(missing));
     for (std::size_t i = 0; i < std::min(outside.size(), kNamedMax); ++i)
@@ -152,11 +157,14 @@ class ModelCheckStep final : public RowFilter {
     return text + ", and those of " + counted(parts.size() - kNamedMax, "more column");
   }
 
+  /// The time of a single row is an input, too. But it must not hide dead sensors from a service.
+  bool time_suffices_ =
+      !spec().series.time_features.empty() && !spec().series.windows() && !reading().is_followed;
   std::size_t width_ = 0;
   std::vector<Column> columns_;
   std::vector<float> measured_;                         // the row's value of each
   std::map<std::string, std::vector<float>> previous_;  // those of each group's last row
-  std::uint64_t rows_ = 0, blank_ = 0;
+  std::uint64_t rows_ = 0, empty_ = 0;
 };
 
 }  // namespace

@@ -323,7 +323,9 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
   const std::vector<float> values{1};
   for (const FeatureStep& kind : feature_steps()) {
     INFO(kind.name);
-    Reading reading{.spec = spec, .files = files, .selection = {.since_ms = 0}};
+    const TrainedInputs trained;
+    Reading reading{
+        .spec = spec, .files = files, .selection = {.since_ms = 0}, .trained = &trained};
     LineSink sink;
     const auto step = kind.make(reading, sink);
     REQUIRE(step != nullptr);

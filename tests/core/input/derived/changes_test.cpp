@@ -104,7 +104,7 @@ TEST_CASE("earlier days are found by their times, in training as in predictions"
           std::to_string(kStartS + 3600 * hour + late_s) + "," + std::to_string(loads[hour]) + "\n";
     }
     const DataSpec spec = forecast(ahead, 24);
-    const Dataset data = load(spec, disk, Part::Test);
+    const Dataset data = load(spec, disk, Part::Any);
     const Floats last = input(data, "load:last");
     REQUIRE(last.size() > 300);
     for (const auto& [name, back] : {std::pair("load:ahead-1d", 24 - ahead),
@@ -158,7 +158,7 @@ TEST_CASE("each group has its own earlier days", "[input][changes]") {
 
 TEST_CASE("the network does not see days that the training data hardly have", "[input][changes]") {
   const TextDisk disk = log_of(9 * 24, [](int hour) { return hour * hour % 17; });
-  const Dataset data = load(forecast(1, 24), disk), test = load(forecast(1, 24), disk, Part::Test);
+  const Dataset data = load(forecast(1, 24), disk), test = load(forecast(1, 24), disk, Part::Any);
   const Normalisation scales = normalisation_from(data.summarise(data.features_count()));
   Names hidden;
   for (std::size_t i = 0; i < data.features_count(); ++i)
