@@ -46,7 +46,7 @@ class ModelCheckStep final : public RowFilter {
 
   /// A pipe may never end, so its warnings cannot wait.
   Status idle() override {
-    const Status passed = RowFilter::idle();
+    Status passed = RowFilter::idle();
     for (Column& column : columns_) {
       if (column.is_dead && !std::exchange(column.told_dead, true))
         reading().warn("column " + quoted_text(column.name) + " has had no value for " +

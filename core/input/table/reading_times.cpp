@@ -102,8 +102,8 @@ class Scanner {
     for (const std::int64_t resolution : kRoundIntervalsMs) {
       if (resolution < found_.resolution_ms) continue;
       found_.resolution_ms = resolution;
-      const auto rest = std::ranges::unique(times, {}, [&](auto ms) { return ms / resolution; });
-      times.erase(rest.begin(), rest.end());
+      const auto are_equal = [&](auto a, auto b) { return a / resolution == b / resolution; };
+      times.erase(std::unique(times.begin(), times.end(), are_equal), times.end());
       if (times.size() <= kTimesMax) return;
     }
   }

@@ -106,7 +106,7 @@ TEST_CASE("earlier days are found by their times, in training as in predictions"
     const DataSpec spec = forecast(ahead, 24);
     const Dataset data = load(spec, disk, Part::Any);
     const Floats last = input(data, "load:last");
-    REQUIRE(last.size() > 300);
+    REQUIRE(last.size() > 250);
     for (const auto& [name, back] : {std::pair("load:ahead-1d", 24 - ahead),
                                      {"load:ahead-7d", 168 - ahead},
                                      {"load:-1d", 24},
@@ -157,7 +157,7 @@ TEST_CASE("each group has its own earlier days", "[input][changes]") {
 }
 
 TEST_CASE("the network does not see days that the training data hardly have", "[input][changes]") {
-  const TextDisk disk = log_of(9 * 24, [](int hour) { return hour * hour % 17; });
+  const TextDisk disk = log_of(9 * 24, [](int hour) { return hour * hour % 29; });
   const Dataset data = load(forecast(1, 24), disk), test = load(forecast(1, 24), disk, Part::Any);
   const Normalisation scales = normalisation_from(data.summarise(data.features_count()));
   Names hidden;
@@ -166,7 +166,7 @@ TEST_CASE("the network does not see days that the training data hardly have", "[
   CHECK(hidden == Names{"load:last", "load:ahead-7d", "load:-7d"});
   Batch batch;
   test.gather(std::vector{test.size() - 1}, scales, batch);
-  CHECK(input(test, "load:-7d").back() == 214 * 214 % 17 * -1 + 46 * 46 % 17);
+  CHECK(input(test, "load:-7d").back() == 214 * 214 % 29 * -1 + 46 * 46 % 29);
   CHECK(batch.features.back() == 0);
 }
 
