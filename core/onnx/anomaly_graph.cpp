@@ -1,5 +1,6 @@
 #include "core/onnx/anomaly_graph.hpp"
 
+#include <algorithm>
 #include <numeric>
 #include <span>
 
@@ -32,8 +33,9 @@ class RowGraph {
   std::string mean(const std::string& rows, std::span<const double> weights) {
     const double total = std::accumulate(weights.begin(), weights.end(), 0.0);
     std::vector<float> shares;
-    for (auto weight = weights.rbegin(); weight != weights.rend(); ++weight)
-      shares.push_back(static_cast<float>(*weight / total));
+    shares.reserve(weights.size());
+    for (const double weight : weights) shares.push_back(static_cast<float>(weight / total));
+    std::ranges::reverse(shares);
     if (!missing_) return convolve(rows, shares);
     const std::string zero = number(rows + "_zero", 0), one = number(rows + "_one", 1);
     const std::string present = node("Equal", {rows, rows});

@@ -7,6 +7,8 @@
 #include <limits>
 #include <numbers>
 
+#include "core/base/check.hpp"
+
 namespace signet::onnx_detail {
 namespace statistics_graph_detail {
 
@@ -62,7 +64,9 @@ class StatisticsWriter {
   /// `weights` is [new kinds, kinds, height, width].
   Name convolved(const Name& values, std::size_t kinds, std::size_t height, std::size_t width,
                  const std::vector<float>& weights, std::size_t step = 1) {
-    const std::size_t outputs = weights.size() / (kinds * height * width);
+    const std::size_t kernel = kinds * height * width;
+    SIGNET_CHECK(kernel > 0, "a kernel with values");
+    const std::size_t outputs = weights.size() / kernel;
     return node("Conv",
                 {values, graph_.constant(new_name(), {outputs, kinds, height, width}, weights)},
                 {{"kernel_shape", {to_int(height), to_int(width)}, true},

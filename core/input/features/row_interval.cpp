@@ -1,9 +1,12 @@
 // Brings the rows of windows to the interval of the job or model: leaves out some rows of a faster
 // log, and all rows of a slower one. Without such an interval, it measures that of the data.
+#include <algorithm>
 #include <bitset>
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
+#include <vector>
 
 #include "core/base/error.hpp"
 #include "core/input/features/step.hpp"

@@ -29,7 +29,7 @@ float answer(ForecastFallback& fallback, int hour, float last, float model,
   predictions.is_last_value = {false};
   SamplePlace place;
   place.group = group;
-  place.series_ms = hour * kHourMs + (hour % 3) * 20'000;
+  place.series_ms = hour * kHourMs + (hour % 3) * std::int64_t{20'000};
   place.series_rows = static_cast<std::size_t>(hour) + 1;
   place.begins_series = hour == 0;
   const std::size_t changed = fallback.apply(predictions, {&place, 1});

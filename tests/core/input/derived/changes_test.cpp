@@ -95,7 +95,7 @@ TEST_CASE("earlier days are found by their times, in training as in predictions"
     const auto ahead = static_cast<std::int64_t>(1 + rng.below(23));
     std::map<std::int64_t, float> loads;
     TextDisk disk;
-    for (std::int64_t hour = 0; hour < 24 * 20; hour += rng.below(40) == 0 ? 9 : 1) {
+    for (std::int64_t hour = 0; hour < 480; hour += rng.below(40) == 0 ? 9 : 1) {
       std::string& file = disk["d/day-" + std::to_string(100 + hour / 24) + ".csv"];
       if (file.empty()) file = "time,load\n";
       loads[hour] = static_cast<float>(1000 * hour + static_cast<std::int64_t>(rng.below(900)));

@@ -1,4 +1,5 @@
 // Rows at another interval than the job's.
+#include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "core/input/row_intervals.hpp"
 #include "tests/core/input/memory_files.hpp"
