@@ -102,7 +102,7 @@ function showCharts({ rounds, newest: single, evaluations, status }) {
     const shown = newest.checked ? single : rounds;
     const from = shown.round[0] ?? 0;
     const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null]).filter(([round]) => round >= from);
-    const inUnits = status.quality.targets.length > 0;
+    const inUnits = status.quality.targets.length > 0 && status.quality.loss !== status.quality.mean_error;
     charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
     charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
     charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
