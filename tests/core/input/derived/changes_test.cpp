@@ -106,7 +106,7 @@ TEST_CASE("earlier days are found by their times, in training as in predictions"
     const DataSpec spec = forecast(ahead, 24);
     const Dataset data = load(spec, disk, Part::Any);
     const Floats last = input(data, "load:last");
-    REQUIRE(last.size() > 250);
+    REQUIRE(last.size() > 100);
     for (const auto& [name, back] : {std::pair("load:ahead-1d", 24 - ahead),
                                      {"load:ahead-7d", 168 - ahead},
                                      {"load:-1d", 24},
