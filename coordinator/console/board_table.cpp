@@ -16,7 +16,7 @@ using Row = AdaptedResults::Row;
 
 constexpr std::size_t kBoardsShown = 30;
 
-/// Of the model that the board uses; higher is worse.
+/// The result of the model that the board uses; higher is worse.
 double badness(const Row& row) {
   const ModelScore& score = row.adapted.loss ? row.adapted : row.shared;
   return score.accuracy ? -*score.accuracy : score.mean_error.value_or(score.loss.value_or(0));

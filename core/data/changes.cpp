@@ -6,7 +6,7 @@
 namespace signet {
 namespace changes_detail {
 
-/// Of a column that is no target. More did not improve forecasts, and take memory.
+/// The rows that a forecast sees of a column that is no target. More rows only cost memory.
 constexpr std::size_t kOtherRows = 6;
 
 void add_days(const SeriesSpec& series, std::size_t target, std::vector<ChangeInput>& inputs) {

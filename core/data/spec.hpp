@@ -16,7 +16,7 @@ enum class DateOrder { Unknown, DayFirst, MonthFirst };
 
 enum class TimeFeature { Hour, Weekday };
 
-/// What a sample has in place of the rows of its window; see core/data/derived_names.hpp.
+/// The kind of inputs that replace the rows of a window; see core/data/derived_names.hpp.
 enum class Derive { None, Changes, Statistics, Running };
 
 /// The job's settings for rows that follow each other in time.

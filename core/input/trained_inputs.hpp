@@ -15,7 +15,7 @@ struct TrainedRange {
   bool of_steps = false;
 };
 
-/// What the inputs of a model looked like, for the checks of the data that it is applied to.
+/// Describes a model's training inputs, so that later data can be compared with them.
 struct TrainedInputs {
   RowTraits rows = {};
   std::vector<TrainedRange> ranges = {};  ///< for each column of a row; empty: unknown

@@ -7,7 +7,7 @@
 
 #include "core/base/result.hpp"
 
-// What the decoders of PNG and WebP share. Both hold all pixels of a picture at once.
+// The common code of the PNG and WebP decoders. Both hold all pixels of a picture at once.
 
 namespace signet {
 

@@ -57,7 +57,7 @@ struct Quality {
   std::uint64_t classes = 0;            ///< number of those
   std::string worst_board;              ///< of two or more that evaluated the model
   ModelScore worst;
-  /// Of the boards' own models on their held-out samples, if `adapted_boards` of them are adapted.
+  /// The held-out result of the boards' own models, of which `adapted_boards` are adapted.
   ModelScore adapted;
   std::uint64_t adapted_boards = 0;
   ModelScore start;                        ///< of model.start, on the test data

@@ -7,7 +7,7 @@
 
 namespace signet {
 
-/// What the checks of a model's data compare with. A model without the ranges of its training data
+/// The reference for the checks of a model's data. A model without the ranges of its training data
 /// gets ten deviations around each mean. None for pictures and sounds, whose values are never
 /// missing, and often extreme.
 std::optional<TrainedInputs> trained_inputs(const ModelCard& card);

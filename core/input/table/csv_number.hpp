@@ -35,7 +35,7 @@ std::optional<Quantity> split_unit(std::string_view text);
 /// The unit without its SI prefix, if it is a usual one: "W" for "kW". Else `unit` itself.
 std::string_view base_unit(std::string_view unit);
 
-/// What numbers in the unit `from` are multiplied by to give `to`: 1000 for kW and W. None unless
+/// The factor that converts numbers from the unit `from` to `to`: 1000 for kW and W. None unless
 /// the units are equal, or differ only in their prefixes.
 std::optional<double> unit_factor(std::string_view from, std::string_view to);
 

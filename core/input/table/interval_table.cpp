@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t kSensorsMax = 4096;
 /// A pipe does not wait for a sensor beyond this number of the others' values.
 constexpr std::size_t kWaitingMax = 200'000;
-/// Of the sensors that data.features does not list, this number become columns, for messages.
+/// Limit of the sensors outside data.features that become columns, so that messages can name them.
 constexpr std::size_t kOtherSensorsMax = 256;
 /// Limit of the different texts that are kept of a sensor of numbers.
 constexpr std::size_t kSensorTextBytesMax = std::size_t{1} << 16;

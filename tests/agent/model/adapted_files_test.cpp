@@ -102,7 +102,7 @@ class AdaptingBoard : public TemporaryFolder {
   Bytes content() const { return *read_file(file()); }
   TrainedModel model() const { return *read_model_file(content()); }
   std::string label(const char* key) const { return read_labels(file())->text(key); }
-  /// What adapt() makes of `shared`.
+  /// The result of adapt() for `shared`.
   std::vector<float> expected() const { return *adapt(job, shared, {*trainer()->data(), kScales}); }
 
  private:
