@@ -1,6 +1,7 @@
 #include "cli/evaluation_text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <vector>
 
@@ -11,6 +12,8 @@
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "core/base/text.hpp"
+#include "core/data/steps.hpp"
+#include "core/predict/forecast_steps.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/verdict.hpp"
 
@@ -100,6 +103,35 @@ std::string targets_table(const ModelCard& card, const Evaluation& e) {
   return laid_out_right(rows);
 }
 
+const char* trivial_name(TrivialRule::Kind kind) {
+  constexpr std::array kNames{"mean", "last value", "yesterday", "last week"};
+  return kNames[static_cast<std::size_t>(kind)];
+}
+
+/// A long curve is shown at its main steps.
+std::string steps_table(const ModelCard& card, const Evaluation& e) {
+  std::vector<Row> rows{{"STEP", "TARGET", "MEAN ERROR", "TRIVIAL ERROR", "TRIVIAL ANSWER"}};
+  for (const auto& [output, ahead] : main_outputs(card.data.series, e.outputs.size())) {
+    const OutputErrors& errors = e.outputs[output];
+    rows.push_back({step_text(card.data.series, ahead),
+                    printable(card.data.target_columns[output % e.targets.size()]),
+                    human_error(errors.mean), human_error(errors.trivial_mean),
+                    trivial_name(errors.trivial)});
+  }
+  return laid_out_right(rows);
+}
+
+std::string intervals_row(const IntervalCounts& counts) {
+  if (counts.values == 0) return table_row("intervals", "none, because too few errors are known");
+  const auto values = static_cast<double>(counts.values);
+  return table_row(
+      "intervals",
+      fmt::format("{} of {} are within the {:g} % interval, whose mean width is {}",
+                  share_text(static_cast<double>(counts.inside) / values, counts.values),
+                  counted(counts.values, "value"), 100 * counts.coverage,
+                  human_error(counts.width_sum / values)));
+}
+
 /// The error below which a share of the samples lies.
 double quantile(const std::vector<double>& errors, double share) {
   const auto last = static_cast<double>(errors.size() - 1);
@@ -161,6 +193,30 @@ Json targets_json(const ModelCard& card, const Evaluation& e) {
   return list;
 }
 
+Json steps_json(const ModelCard& card, const Evaluation& e) {
+  const SeriesSpec& series = card.data.series;
+  const std::vector<std::int64_t> steps = steps_of(series);
+  Json list = Json::array();
+  for (std::size_t i = 0; i < e.outputs.size(); ++i) {
+    const std::int64_t step = steps[i / e.targets.size()];
+    list.push_back({{series.ahead_rows > 0 ? "ahead_rows" : "ahead_s",
+                     series.ahead_rows > 0 ? Json(step) : Json(static_cast<double>(step) / 1000)},
+                    {"target", card.data.target_columns[i % e.targets.size()]},
+                    {"mean_error", e.outputs[i].mean},
+                    {"trivial", trivial_name(e.outputs[i].trivial)},
+                    {"trivial_mean_error", e.outputs[i].trivial_mean}});
+  }
+  return list;
+}
+
+Json intervals_json(const IntervalCounts& counts) {
+  const auto values = static_cast<double>(counts.values);
+  return {{"coverage", counts.coverage},
+          {"values", counts.values},
+          {"inside", counts.inside},
+          {"mean_width", counts.values > 0 ? Json(counts.width_sum / values) : Json()}};
+}
+
 }  // namespace evaluation_text_detail
 
 std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
@@ -177,12 +233,15 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
   text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
                              : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
-  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q) + warning_rows(q);
+  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q);
+  if (e.intervals) text += evaluation_text_detail::intervals_row(*e.intervals);
+  text += warning_rows(q);
   if (!e.classes.empty()) {
     text += classes_table(card, e);
     text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
   }
   if (!e.targets.empty()) text += targets_table(card, e);
+  if (card.data.series.is_curve()) text += evaluation_text_detail::steps_table(card, e);
   if (!e.errors.empty())
     text += table_row("median error", fmt::format("{:.4g}", quantile(e.errors, 0.5))) +
             table_row("99 % below", fmt::format("{:.4g}", quantile(e.errors, 0.99))) +
@@ -219,6 +278,8 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
   json["warnings"] = q.warnings;
   json["adapted"] = !card.adapted_from.empty();
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
+  if (card.data.series.is_curve()) json["steps"] = evaluation_text_detail::steps_json(card, e);
+  if (e.intervals) json["intervals"] = evaluation_text_detail::intervals_json(*e.intervals);
   if (!e.errors.empty())
     json["errors"] = {{"median", quantile(e.errors, 0.5)},
                       {"share_99", quantile(e.errors, 0.99)},

@@ -14,6 +14,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
+#include "core/predict/held_out_errors.hpp"
 #include "core/predict/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
 
@@ -74,8 +75,11 @@ TrainedModel finished_for(const ModelCard& card, std::span<const float> paramete
     merge_inputs(finished(board.data.get()).card,
                  static_cast<float>(board.data->size()) / static_cast<float>(samples), model.card);
   }
-  if (card.model.loss != LossKind::Reconstruction) return model;
-  return with_normal_errors(std::move(model), boards, samples);
+  if (card.model.loss == LossKind::Reconstruction)
+    return with_normal_errors(std::move(model), boards, samples);
+  std::vector<const Dataset*> data;
+  for (const ReadyBoard& board : boards) data.push_back(board.data.get());
+  return with_held_out_errors(std::move(model), data);
 }
 
 /// Writes the files of one simulation.

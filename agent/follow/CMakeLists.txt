@@ -1,9 +1,14 @@
+# The errors that a prediction service has saved, for the agent.
+add_library(signet_live_error STATIC live_error.cpp)
+add_library(signet::live_error ALIAS signet_live_error)
+target_link_libraries(signet_live_error PRIVATE signet::platform signet::warnings nlohmann_json::nlohmann_json)
+
 # Predictions as a service.
 add_library(signet_agent_follow STATIC
-  blindness.cpp known_rows.cpp
+  blindness.cpp forecast_record.cpp known_file.cpp known_rows.cpp recent_errors.cpp
   file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
   log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow
   PUBLIC signet::mqtt_link signet::platform signet::predict
-  PRIVATE signet::agent_board signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::agent_board signet::live_error signet::warnings nlohmann_json::nlohmann_json)

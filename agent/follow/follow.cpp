@@ -41,9 +41,14 @@ ExitCode follow(FollowSetup setup) {
   const auto fail = setup.io.fail;
   PredictionService service(std::move(setup));
   if (!service.wait_for_model()) return service.code().value_or(ExitCode::Done);
+  Status read;
   if (path != "-") {
     is_table(path, service.spec()) ? follow_log(service) : follow_files(service);
-  } else if (const Status read = follow_pipe(service); !read && service.runs()) {
+  } else {
+    read = follow_pipe(service);
+  }
+  service.end();
+  if (!read && service.runs()) {
     fail(read.error().message);
     return ExitCode::Data;
   }

@@ -29,7 +29,7 @@ class FollowedTable final : public SampleSink {
                           has_ended_ = bytes.empty();
                           return Result(std::move(bytes));
                         },
-                        [] { return true; }};
+                        [this] { return is_idle(); }};
     };
     const Status done = stream_samples(followed.spec, {{{name_}}}, files, *this);
     if (!done && !has_other_model_ && service_.runs()) {
@@ -78,6 +78,7 @@ class FollowedTable final : public SampleSink {
     if (!has_ended_) service_.warn(text);
   }
   const TrainedInputs* trained() const override { return service_.trained(); }
+  const KnownTable* known_table() override { return service_.known_table(); }
   bool is_old(std::uint64_t line) const override { return line <= old_lines_; }
   void remark(const std::string& text) override { log_info("{}", text); }
   FilePlace origin_of(const FilePlace& place) const override {
@@ -106,6 +107,17 @@ class FollowedTable final : public SampleSink {
   }
 
   Error located(const Error& error) const { return moved_to(origin_of(error.place), error); }
+
+  /// A forecast must not miss known inputs that the log already has.
+  bool is_idle() {
+    if (service_.spec().series.known_columns.empty()) return true;
+    for (bool may_have_more = true; !next_ && may_have_more;) {
+      const Instant now = steady_now();
+      next_ = reader_.next(now);
+      may_have_more = reader_.due() <= now;
+    }
+    return !next_;
+  }
 
   /// Waits for lines; none at the end of the table.
   Bytes next_bytes() {

@@ -199,7 +199,8 @@ bool LogReader::settle(Instant now, const FileState& state) {
 
 /// The place after the bytes that were read last, if the file still has them.
 std::optional<std::uint64_t> LogReader::end_of_known_part() const {
-  if (last_bytes_.empty()) return std::nullopt;
+  // New readings are inserted before the rows with later known inputs.
+  if (last_bytes_.empty() || !followed_.spec.series.known_columns.empty()) return std::nullopt;
   for (std::uint64_t at = 0; at < current_->state.size; at += kReadBytes) {
     const std::size_t found = held_->read(at, kReadBytes + kLastBytes).find(last_bytes_);
     if (found != std::string::npos) return at + found + last_bytes_.size();

@@ -48,6 +48,7 @@ Result<ServedModel> ModelWatch::load() {
   loaded_ = file_state(options_.model);
   auto model = load_model(options_.model, options_.job, io_.files.read);
   if (!model) return model.error();
+  if (auto usable = check_options(options_, model->card); !usable) return usable.error();
   Predictor predictor(std::move(*model));
   const auto threshold = find_threshold(options_, io_, predictor);
   if (!threshold) return threshold.error();

@@ -22,7 +22,7 @@ class ModelWatch {
 
   /// True if the file exists, and is not the one of the last load().
   bool has_changed() const;
-  /// Fails like load_model() and find_threshold().
+  /// Fails like load_model(), check_options() and find_threshold().
   Result<ServedModel> load();
 
  private:

@@ -44,8 +44,16 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
       break;
     case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError:
-      for (std::size_t i = 0; i < card.model.outputs; ++i)
+      for (std::size_t i = 0; i < card.model.outputs / card.data.series.steps_count(); ++i) {
         sensors.push_back({name_or_number(card.data.target_columns, i), Kind::Number});
+        std::vector<const char*> suffixes;
+        if (format.intervals) suffixes = {"_low", "_high"};
+        if (card.forecasts_changes())
+          suffixes.insert(suffixes.end(), {kErrorSuffix, kTrivialErrorSuffix});
+        // Home Assistant would store a curve again for each of them.
+        for (const char* suffix : suffixes)
+          sensors.push_back({name_beside(card, i, suffix), Kind::Number, false});
+      }
       break;
     case LossKind::Reconstruction:
       sensors = {{"score", Kind::Number}, {"most_different", Kind::Text}};
@@ -102,6 +110,7 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
                    {"model", "predictions"},
                    {"sw_version", kVersion}}},
                  {"origin", {{"name", "Signet"}, {"sw_version", kVersion}}}};
+  if (!sensor.has_attributes) config.erase("json_attributes_topic");
   if (sensor.kind == Kind::Number) config["state_class"] = "measurement";
   if (sensor.is_binary())
     config.update({{"device_class", "problem"}, {"payload_on", "1"}, {"payload_off", "0"}});

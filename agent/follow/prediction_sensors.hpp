@@ -11,6 +11,9 @@
 
 namespace signet {
 
+/// For name_beside(): the live error of a forecast, and that of the trivial answer.
+inline constexpr const char *kErrorSuffix = "_error", *kTrivialErrorSuffix = "_trivial_error";
+
 /// The MQTT topics of predictions, and the messages by which Home Assistant discovers their values
 /// as the sensors of a device. Each value of data.group has its own topic and sensors.
 class PredictionSensors {
@@ -40,6 +43,7 @@ class PredictionSensors {
   struct Sensor {
     std::string key;
     Kind kind;
+    bool has_attributes = true;
 
     bool is_binary() const { return kind == Kind::Problem || kind == Kind::Alarm; }
     bool operator==(const Sensor&) const = default;

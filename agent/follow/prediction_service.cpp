@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <utility>
 
 #include <poll.h>
@@ -12,6 +13,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/lacking_known.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {
@@ -36,6 +38,7 @@ PredictionService::PredictionService(FollowSetup setup)
   format_.json = setup_.options.json;
   format_.all_probabilities = setup_.options.all_probabilities;
   format_.times = true;
+  format_.intervals = setup_.options.coverage.has_value();
 }
 
 bool PredictionService::wait_for_model() {
@@ -75,6 +78,8 @@ void PredictionService::use(ServedModel model) {
   trained_ = trained_inputs(card());
   format_.threshold = model_->threshold;
   fallback_ = ForecastFallback(spec_.series);
+  record_.use(card());
+  known_file_ = {};
   alarms_.use(card(), model_->threshold, setup_.options.fixed_threshold);
   if (publisher_) publisher_->set_model(card(), format_);
   log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
@@ -104,6 +109,14 @@ bool PredictionService::renew_model(bool may_restart) {
   }
   use(std::move(*next));
   return restarts || (may_restart && rows_recalled(spec_) > 0);
+}
+
+const KnownTable* PredictionService::known_table() {
+  if (!setup_.options.known) return nullptr;
+  if (const Status read = known_file_.renew(*setup_.options.known, card(), setup_.io.files); !read)
+    warn(read.error().message +
+         (known_file_.table() != nullptr ? "; its previous values stay in use" : ""));
+  return known_file_.table();
 }
 
 FollowedPath PredictionService::followed() {
@@ -136,13 +149,21 @@ bool PredictionService::runs() {
   return signals_.received() == 0 && !code_;
 }
 
+std::string PredictionService::status_text() const {
+  if (!blind_.empty()) return "no predictions, because " + blind_;
+  std::string text = fmt::format("{} predictions for {}; model of round {}", answers_,
+                                 setup_.options.data, card().round);
+  if (const auto live = record_.recent().of_all())
+    text += fmt::format("; recent error {:.3g}, trivial answer {:.3g}", live->error,
+                        live->trivial_error);
+  return text;
+}
+
 void PredictionService::wait(Instant due, int input) {
   const Instant now = steady_now();
   report_blindness(now);
-  if (model_ && manager_.listens(now))
-    manager_.say(now, !blind_.empty() ? "no predictions, because " + blind_
-                                      : fmt::format("{} predictions for {}; model of round {}",
-                                                    answers_, setup_.options.data, card().round));
+  record_.save(now);
+  if (model_ && manager_.listens(now)) manager_.say(now, status_text());
   const Duration time = std::max(now, std::min({due, manager_.due(), now + kWaitMax})) - now;
   std::array<pollfd, 4> sources{{{watch_.descriptor(), POLLIN, 0},
                                  {STDOUT_FILENO, 0, 0},
@@ -164,8 +185,9 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
   if (format_.file) format_.file = file;
-  const Predictions predictions = predict(std::move(features), places);
+  const Predictions predictions = predict(std::move(features), places, false);
   note_last_values(predictions, places);
+  note_lacks(predictions, places);
   answers_ += places.size();
   if (publisher_) publish(predictions, places);
   // The journal would keep each of them on the memory card.
@@ -176,14 +198,15 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
 
 void PredictionService::recall(std::vector<float> features, std::span<const SamplePlace> places) {
   remember(places);
-  if (!places.empty() && rows_recalled(spec_) > 0) predict(std::move(features), places);
+  if (!places.empty() && rows_recalled(spec_) > 0) predict(std::move(features), places, true);
 }
 
 Predictions PredictionService::predict(std::vector<float> features,
-                                       std::span<const SamplePlace> places) {
+                                       std::span<const SamplePlace> places, bool are_old) {
   const Dataset data({card().inputs_count()}, std::move(features), {}, {});
   Predictions predictions = model_->predictor.predict(data, 0, data.size());
   fallback_.apply(predictions, places);
+  record_.add(predictions, places, are_old);
   alarms_.apply(predictions, places);
   return predictions;
 }
@@ -197,24 +220,50 @@ void PredictionService::note_last_values(const Predictions& predictions,
     first += targets;
     const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
     if (falls_back && fallen_back_.insert(place.group).second)
-      warn("the forecast" + of +
-           " is now the last value, because the model has been clearly worse in the last days; "
+      warn("the forecast" + of + " is now the last value" +
+           (spec_.series.is_curve() ? " at some steps" : "") +
+           ", because the model has been clearly worse in the last days; "
            "train it again with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
       log_info("the forecast{} is the model's again", of);
   }
 }
 
+void PredictionService::note_lacks(const Predictions& predictions,
+                                   std::span<const SamplePlace> places) {
+  for (const SamplePlace& place : places) {
+    const bool lacks = place.known != KnownShare::Complete;
+    const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
+    if (lacks && lacking_.insert(place.group).second)
+      warn("the forecast" + of + " lacks " + lacking_known_text(card(), known_table(), place));
+    if (!lacks && lacking_.erase(place.group) > 0)
+      log_info("the forecast{} has all known inputs again", of);
+  }
+  if (std::ranges::any_of(predictions.low, [](float low) { return std::isnan(low); }) &&
+      !std::exchange(told_unbounded_, true))
+    warn(std::string("forecasts lack an interval until enough errors are known; ") +
+         kMoreErrorsRemedy);
+}
+
 void PredictionService::publish(const Predictions& predictions,
                                 const std::vector<SamplePlace>& places) {
-  PredictionFormat format = format_;
-  format.json = true;
-  const std::string lines = prediction_lines(card(), format, predictions, places);
-  std::size_t at = 0;
-  for (const SamplePlace& place : places) {
-    const std::size_t end = lines.find('\n', at);
-    publisher_->publish(place.group, lines.substr(at, end - at));
-    at = end + 1;
+  const std::size_t targets = card().forecasts_changes() ? spec_.target_columns.size() : 0;
+  for (std::size_t sample = 0; sample < places.size(); ++sample) {
+    const SamplePlace& place = places[sample];
+    std::vector<std::pair<std::string, double>> errors;
+    for (std::size_t i = 0; i < targets; ++i) {
+      const LiveError live = record_.recent().of(place.group, i).value_or(LiveError{NAN, NAN});
+      errors.emplace_back(name_beside(card(), i, kErrorSuffix), live.error);
+      errors.emplace_back(name_beside(card(), i, kTrivialErrorSuffix), live.trivial_error);
+    }
+    std::string message = prediction_message(card(), format_, predictions, sample, place, errors);
+    if (spec_.series.is_curve() && message.size() > kAttributeBytesMax &&
+        !std::exchange(told_long_, true))
+      warn(fmt::format(
+          "a forecast has {} bytes, and Home Assistant shows it, but keeps no history of "
+          "attributes beyond {}; use fewer steps, or one job for each target",
+          message.size(), kAttributeBytesMax));
+    publisher_->publish(place.group, std::move(message));
   }
 }
 

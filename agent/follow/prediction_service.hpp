@@ -11,6 +11,8 @@
 #include "agent/follow/folder_watch.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/follow/followed_path.hpp"
+#include "agent/follow/forecast_record.hpp"
+#include "agent/follow/known_file.hpp"
 #include "agent/follow/known_rows.hpp"
 #include "agent/follow/model_watch.hpp"
 #include "agent/follow/publisher.hpp"
@@ -34,6 +36,8 @@ class PredictionService {
   const DataSpec& spec() const { return spec_; }
   /// Null for pictures and sounds. A new model changes the values, but not the address.
   const TrainedInputs* trained() const { return trained_ ? &*trained_ : nullptr; }
+  /// The current contents of --known; null without it, or if it was never readable.
+  const KnownTable* known_table();
   FollowedPath followed();
   FolderWatch& watch() { return watch_; }
 
@@ -43,6 +47,8 @@ class PredictionService {
   void wait(Instant due, int input = -1);
   /// False after a signal, or if the output has ended. Also reports to the watchdog.
   bool runs();
+  /// Saves what a restart needs.
+  void end() { record_.save(kNever); }
   /// Set if the service has ended by itself.
   std::optional<ExitCode> code() const { return code_; }
 
@@ -60,8 +66,11 @@ class PredictionService {
  private:
   const ModelCard& card() const { return model_->predictor.card(); }
   void use(ServedModel model);
-  Predictions predict(std::vector<float> features, std::span<const SamplePlace> places);
+  Predictions predict(std::vector<float> features, std::span<const SamplePlace> places,
+                      bool are_old);
   void note_last_values(const Predictions& predictions, std::span<const SamplePlace> places);
+  void note_lacks(const Predictions& predictions, std::span<const SamplePlace> places);
+  std::string status_text() const;
   void print(const std::string& text);
   void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
   void remember(std::span<const SamplePlace> places);
@@ -81,9 +90,13 @@ class PredictionService {
   std::string blind_;  // why there are no predictions, as last reported
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
+  ForecastRecord record_{setup_.options, [this](const std::string& text) { warn(text); }};
+  KnownFile known_file_;
   Alarms alarms_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
-  std::string header_;                 // the last one that was printed
+  std::set<std::string> lacking_;      // those whose last answer lacked known inputs
+  bool told_unbounded_ = false, told_long_ = false;
+  std::string header_;  // the last one that was printed
   std::int64_t started_ms_;
   std::uint64_t answers_ = 0, omitted_ = 0;
   Instant warnings_until_ = Instant::min();  // each warning adds a minute

@@ -7,6 +7,7 @@
 #include "core/job/job_card.hpp"
 #include "core/predict/board_baseline.hpp"
 #include "core/predict/data_figures.hpp"
+#include "core/predict/held_out_errors.hpp"
 
 namespace signet {
 
@@ -15,7 +16,8 @@ TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Data
   const bool with_figures = data != nullptr && admit_training_figures(card);
   TrainedModel model =
       finished_model(std::move(card), std::move(parameters), with_figures ? data : nullptr);
-  return with_figures ? with_baseline(std::move(model), *data) : std::move(model);
+  if (!with_figures) return model;
+  return with_held_out_errors(with_baseline(std::move(model), *data), {&data, 1});
 }
 
 Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, const Dataset& data,
@@ -29,6 +31,13 @@ Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, c
   card.privacy.reset();
   TrainedModel copy = own_model(std::move(card), *std::move(parameters), &data);
   if (has_diverged(copy)) return Error{ErrorKind::Corrupt, "the adapted copy has diverged"};
+  if (copy.card.held_out_errors.empty()) return copy;
+  // The copy has trained on the held-out samples, so another one gives their errors.
+  const auto other =
+      adapt_without_held_out(job, shared.parameters, {data, normalisation}, cancelled);
+  if (!other && other.error().kind == ErrorKind::Unavailable) return other.error();
+  copy.card.held_out_errors =
+      own_model(copy.card, other ? *other : shared.parameters, &data).card.held_out_errors;
   return copy;
 }
 

@@ -8,7 +8,8 @@
 
 namespace signet {
 
-/// The model with the figures of the board's data, as far as its privacy allows. `card` and
+/// The model with the figures of the board's data, as far as its privacy allows, such as the
+/// held-out errors of a regression, whose share is card.holdout. `card` and
 /// `parameters` have the board's normalisation and local layers. `data` may be null.
 TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Dataset* data);
 

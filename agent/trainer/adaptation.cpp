@@ -173,14 +173,21 @@ Result<std::vector<float>> adapt(const Job& job, std::span<const float> shared,
   return adaptation_detail::Adapter(job, samples, {}, cancelled).adapt(shared);
 }
 
+Result<std::vector<float>> adapt_without_held_out(const Job& job, std::span<const float> shared,
+                                                  const OwnSamples& samples,
+                                                  const Cancelled& cancelled) {
+  if (auto possible = check_adaptation(job, samples.data); !possible) return possible.error();
+  HoldoutSplit split = split_holdout(samples.data, job.evaluate.holdout.value_or(0));
+  return adaptation_detail::Adapter(job, samples, std::move(split.training), cancelled)
+      .adapt(shared);
+}
+
 HoldoutSums measure_adaptation(const Job& job, std::span<const float> shared,
                                const OwnSamples& samples, std::span<const std::uint32_t> held,
                                const Cancelled& cancelled) {
   using adaptation_detail::kBatch;
-  if (held.empty() || !check_adaptation(job, samples.data)) return {};
-  HoldoutSplit split = split_holdout(samples.data, job.evaluate.holdout.value_or(0));
-  const auto copy =
-      adaptation_detail::Adapter(job, samples, std::move(split.training), cancelled).adapt(shared);
+  if (held.empty()) return {};
+  const auto copy = adapt_without_held_out(job, shared, samples, cancelled);
   if (!copy) return {};
   GradientSpace space(job.model);
   space.batch.fills_from_normalisation = adaptation_detail::fills_from_normalisation(samples);

@@ -9,6 +9,8 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/evaluation.hpp"
+#include "core/predict/intervals.hpp"
+#include "core/predict/past_forecasts.hpp"
 #include "core/predict/predict.hpp"
 #include "core/predict/predict_options.hpp"
 #include "core/predict/threshold.hpp"
@@ -24,7 +26,7 @@ struct EvaluateCommand {
   std::optional<std::string> job;
   bool json = false;
   std::optional<std::string> labels = {};
-  PredictOptions alarms = {};  ///< the options for the threshold
+  PredictOptions alarms = {};  ///< the options for the threshold and the coverage
 };
 
 /// None if the model has no threshold, or reads no tables.
@@ -56,6 +58,11 @@ Result<Dataset> load_checked(const ModelCard& card, const std::string& path) {
 ExitCode run_evaluate(const EvaluateCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
+  const std::optional<double> coverage = command.alarms.coverage;
+  if (const Status usable =
+          coverage ? check_coverage(model->card, *coverage, command.model) : Status();
+      !usable)
+    return failed_with(ExitCode::Configuration, usable.error());
   const auto data = load_checked(model->card, command.data);
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
@@ -74,6 +81,12 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     evaluation->alarms = *counts;
   }
+  if (coverage) {
+    const auto counts =
+        count_inside(predictor, *evaluation, *coverage, *data, command.data, machine_files());
+    if (!counts) return failed_with(ExitCode::Data, counts.error());
+    evaluation->intervals = *counts;
+  }
   return show_answer(command.json ? evaluation_json(card, *evaluation)
                                   : evaluation_table(card, *evaluation));
 }
@@ -88,6 +101,8 @@ void add_evaluate_command(CommandLine& line) {
                    "A file, a pattern or a folder; in a folder, only the test files are used");
   command.flag("--json", options->json, "Print the metrics as JSON");
   const auto threshold = std::make_shared<PredictArguments>();
+  command.option("--coverage", threshold->coverage, "SHARE",
+                 "Count the true values within the intervals of predict --coverage");
   command.heading("Anomalies");
   command.option("--labels", options->labels, "COLUMN",
                  "Column with 0 for a normal row and 1 for a fault, to count the events found");
@@ -102,6 +117,8 @@ void add_evaluate_command(CommandLine& line) {
     if (!alarms) append_line(errors, alarms.error().message);
     if (options->labels && options->data == "-")
       append_line(errors, "--labels: needs files instead of the standard input");
+    if (threshold->coverage && options->data == "-")
+      append_line(errors, "--coverage: needs files instead of the standard input");
     return Call(run_evaluate, *options);
   });
 }

@@ -6,6 +6,7 @@
 #include "cli/commands/commands.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
+#include "core/data/steps.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {
@@ -26,13 +27,17 @@ std::size_t count_of(const char* option, const std::optional<std::string>& text,
 }
 
 void read_ahead(const std::string& text, InitCommand& command, std::string& errors) {
-  if (!text.empty() && text.find_first_not_of("0123456789") == std::string::npos) {
-    command.ahead_rows = count_of("--ahead", text, kRowsMax, errors);
+  if (names_several_steps(text)) {
+    if (const Status read = read_steps(text, command.forecast); !read)
+      append_line(errors, "--ahead: " + read.error().message);
+  } else if (!text.empty() && text.find_first_not_of("0123456789") == std::string::npos) {
+    command.forecast.ahead_rows = count_of("--ahead", text, kRowsMax, errors);
   } else if (const auto ms = parse_time_span(text)) {
-    command.ahead_ms = *ms;
+    command.forecast.ahead_ms = *ms;
   } else {
     append_line(errors, "--ahead: is " + quoted_text(text) +
-                            "; allowed: a time such as 24h or 10min, or a number of rows");
+                            "; allowed: a time such as 24h or 10min, or a number of rows, or steps "
+                            "such as 1h..24h");
   }
 }
 
@@ -46,7 +51,7 @@ void read_interval(const std::string& text, InitCommand& command, std::string& e
   command.interval_ms = parse_time_span(text).value_or(0);
   if (command.interval_ms == 0) {
     append_line(errors, "--interval: is " + quoted_text(text) + "; allowed: a time such as 5min");
-  } else if (command.ahead_ms % command.interval_ms != 0) {
+  } else if (command.steps_divisor_ms() % command.interval_ms != 0) {
     append_line(errors, "--ahead must be a multiple of --interval");
   }
 }
@@ -68,8 +73,12 @@ struct InitOptions {
     if (forecasts != ahead.has_value())
       append_line(errors,
                   "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
+    if (!command.known.empty() && !forecasts)
+      append_line(errors, "--known is for forecasts: add --forecast COLUMN --ahead 24h");
     if (forecasts) command.targets = forecast;
     if (ahead) read_ahead(*ahead, command, errors);
+    if (!command.known.empty() && command.forecast.ahead_rows > 0)
+      append_line(errors, "--known needs --ahead as a time, such as 24h or 1h..24h");
     if (interval) read_interval(*interval, command, errors);
     if (label_from) read_label_from(*label_from, command, errors);
     command.window = count_of("--window", window, kRowsMax, errors);
@@ -96,7 +105,11 @@ void add_init_command(CommandLine& line) {
   command.repeated("--forecast", options->forecast, "COLUMN",
                    "Forecast this column; may be repeated");
   command.option("--ahead", options->ahead, "TIME",
-                 "Forecast horizon: a duration such as 24h, or a number of rows");
+                 "Forecast horizon: a duration such as 24h, a number of rows, or the steps of a "
+                 "curve, such as 1h..24h or 1h,6h");
+  command.repeated(
+      "--known", into.known, "COLUMN",
+      "This column is known in advance, so the forecast sees its later values; may be repeated");
   command.flag("--anomalies", into.anomalies,
                "Train an anomaly detector on normal data, without labels");
   command.repeated("--ignore", into.ignored, "COLUMN", "Ignore this column; may be repeated");
@@ -111,6 +124,7 @@ void add_init_command(CommandLine& line) {
   command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
   command.examples({"signet init cellar.csv --label state > job.toml",
                     "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
+                    "signet init home.csv --forecast kw --ahead 1h..24h --known celsius > job.toml",
                     "signet init recordings > job.toml"});
   command.on_parsed(
       [options](std::string& errors) { return Call(run_init, options->checked(errors)); });

@@ -160,6 +160,7 @@ class Chooser {
          {std::tuple("--label", one(command_.label), ColumnUse::Label),
           std::tuple(target_option(), command_.targets, ColumnUse::Target),
           std::tuple("--group", one(group.empty() ? command_.group : group), ColumnUse::Group),
+          std::tuple("--known", command_.known, ColumnUse::Feature),
           std::tuple("--ignore", command_.ignored, ColumnUse::LeftOut)})
       if (auto taken = take(option, names, use); !taken) return taken.error();
     std::vector<bool> ignored;
@@ -202,8 +203,12 @@ class Chooser {
   static std::string misfit(const SurveyedColumn& column, ColumnUse use) {
     if (use != ColumnUse::LeftOut && has_unfit_name(column))
       return kUnfitName + std::string("; rename it");
-    if (use != ColumnUse::Label && use != ColumnUse::Target) return "";
+    if (use == ColumnUse::LeftOut || use == ColumnUse::Group) return "";
     if (column.content.kind == CellKind::Empty) return "has no values; choose another one";
+    if (use == ColumnUse::Feature)
+      return column.has_numbers() || column.content.kind == CellKind::Words
+                 ? ""
+                 : "holds times; choose a column of numbers or words";
     if (use == ColumnUse::Target)
       return column.has_numbers() ? "" : "holds no numbers; for classes, use --label";
     const std::size_t values = column.different_values();
@@ -244,6 +249,8 @@ class Chooser {
       use = ColumnUse::Group;
     } else if (std::ranges::count(uses_.times.columns, i) > 0) {
       use = ColumnUse::Time;
+    } else if (given_[i] == ColumnUse::Feature) {
+      uses_.known.push_back(i);
     } else {
       use = given_[i].value_or(use);
       if (use == ColumnUse::LeftOut) reason = "--ignore";
@@ -289,6 +296,7 @@ std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::s
   if (uses.uses[i] == ColumnUse::Time)
     return interval > 0 ? "usually " + rough_span_text(interval) + " between rows" : "";
   std::string contents = contents_of(survey.columns[i]);
+  if (std::ranges::count(uses.known, i) > 0) return contents + "; known in advance";
   if (uses.reasons[i].empty()) return contents;
   return uses.reasons[i] + (contents.empty() ? "" : " (" + contents + ")");
 }

@@ -19,6 +19,7 @@ struct ColumnUses {
   std::vector<std::string> reasons;  ///< why a column is left out; "" for others
   std::vector<std::string> warnings;
   TableTimes times;
+  std::vector<std::size_t> known;  ///< the features and categories of --known
 
   /// The indices of the columns with this use.
   std::vector<std::size_t> with(ColumnUse use) const;

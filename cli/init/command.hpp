@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,16 +17,21 @@ struct InitCommand {
   std::optional<std::string> label, group, backbone;
   LabelSource label_from = LabelSource::Column;
   std::vector<std::string> targets, ignored;
-  /// One is set if the targets are a forecast.
-  std::size_t ahead_rows = 0;
-  std::int64_t ahead_ms = 0;
+  SeriesSpec forecast;  ///< has only the steps, if the targets are a forecast
+  std::vector<std::string> known;
   bool anomalies = false;
   std::size_t window = 0;        ///< rows of a sample; 0: as the task needs
   std::size_t agents = 0;        ///< 0: the number of boards in the data, or the default of jobs
   std::int64_t interval_ms = 0;  ///< 0: as the data need
   bool boards = false;           ///< `data` has a file or folder for each board
 
-  bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
+  bool forecasts() const { return forecast.forecasts(); }
+  /// The longest time of which all steps are multiples; 0 if they are no times.
+  std::int64_t steps_divisor_ms() const {
+    if (forecast.ahead_ms == 0) return 0;
+    return std::accumulate(forecast.earlier_steps.begin(), forecast.earlier_steps.end(),
+                           forecast.ahead_ms, [](auto a, auto b) { return std::gcd(a, b); });
+  }
   bool classifies() const { return label || label_from != LabelSource::Column; }
   bool has_task() const { return classifies() || !targets.empty() || anomalies; }
 };

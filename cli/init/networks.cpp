@@ -32,6 +32,10 @@ LayerLines dense_network() {
   return {networks_detail::hidden(64), networks_detail::hidden(32)};
 }
 
+LayerLines curve_network() {
+  return {networks_detail::hidden(128), networks_detail::hidden(64)};
+}
+
 LayerLines classifier_network(std::size_t inputs) {
   using networks_detail::hidden;
   // Ramps multiply the weights of the first dense layer.

@@ -9,6 +9,8 @@
 namespace signet {
 
 LayerLines dense_network();
+/// For a forecast of several steps.
+LayerLines curve_network();
 /// The same behind ramps, unless there are very many `inputs`.
 LayerLines classifier_network(std::size_t inputs);
 /// A classifier with at most these inputs is cheap, so it gets more ramps and rounds, and dropout.

@@ -12,6 +12,7 @@
 #include "core/data/derived_names.hpp"
 #include "core/data/running.hpp"
 #include "core/data/statistics.hpp"
+#include "core/data/steps.hpp"
 
 namespace signet {
 namespace table_job_detail {
@@ -30,10 +31,10 @@ class TableDrafter {
 
   /// The distance of a forecast in rows; 0 for other tasks.
   std::size_t ahead_rows() const {
-    if (command_.ahead_ms == 0) return command_.ahead_rows;
+    if (command_.forecast.ahead_ms == 0) return command_.forecast.ahead_rows;
     if (times_.interval_ms == 0) return 1;
     return static_cast<std::size_t>(std::max<std::int64_t>(
-        1, (command_.ahead_ms + times_.interval_ms / 2) / times_.interval_ms));
+        1, (command_.forecast.ahead_ms + times_.interval_ms / 2) / times_.interval_ms));
   }
 
   JobDraft draft() && {
@@ -69,7 +70,8 @@ class TableDrafter {
       return command_.window > 0 ? std::max(command_.window, kRunningRowsMin) : kAnomalyRows;
     if (command_.window > 0) return command_.window;
     if (!command_.forecasts()) return 0;
-    const std::size_t wanted = std::clamp(ahead_rows(), kPastMin, kPastMax);
+    const std::size_t wanted =
+        command_.forecast.is_curve() ? kPastMax : std::clamp(ahead_rows(), kPastMin, kPastMax);
     return std::min(wanted, std::max<std::size_t>(3, survey_.rows_per_board() / kRowsPerWindow));
   }
 
@@ -107,11 +109,23 @@ class TableDrafter {
     } else {
       draft_.name = names(ColumnUse::Target).front() + (command_.forecasts() ? "-forecast" : "");
       draft_.loss = command_.forecasts() ? LossKind::MeanAbsoluteError : LossKind::MeanSquaredError;
-      draft_.rounds = command_.forecasts() ? kForecastRounds : kTargetRounds;
+      draft_.rounds =
+          command_.forecasts() && !command_.forecast.is_curve() ? kForecastRounds : kTargetRounds;
       add("targets", toml_list(names(ColumnUse::Target)));
     }
-    if (command_.ahead_rows > 0) add("ahead", std::to_string(command_.ahead_rows), "rows");
-    if (command_.ahead_ms > 0) add("ahead", config::toml_text(time_span_text(command_.ahead_ms)));
+    if (command_.forecasts()) add_forecast(command_.forecast);
+  }
+
+  void add_forecast(const SeriesSpec& forecast) {
+    const bool in_rows = forecast.ahead_rows > 0;
+    const std::string steps = steps_text(forecast);
+    add("ahead", in_rows && !forecast.is_curve() ? steps : config::toml_text(steps),
+        forecast.is_curve() ? counted(forecast.steps_count(), "step") + (in_rows ? ", in rows" : "")
+        : in_rows           ? "rows"
+                            : "");
+    std::vector<std::string> known;
+    for (const std::size_t i : uses_.known) known.push_back(survey_.columns[i].name);
+    if (!known.empty()) add("known", toml_list(known), "their later values are inputs");
   }
 
   /// A list of features also fits boards with further columns.
@@ -190,7 +204,7 @@ class TableDrafter {
       draft_.layers = classifier_network(inputs());
       if (inputs() <= kFewInputs) draft_.rounds = kSmallClassifierRounds;
     } else {
-      draft_.layers = dense_network();
+      draft_.layers = command_.forecast.is_curve() ? curve_network() : dense_network();
     }
   }
 
@@ -213,8 +227,28 @@ std::string summary_of(const TableSurvey& survey, std::span<const Sources> board
   return text + ":";
 }
 
+Status check_steps(const InitCommand& command, const TableSurvey& survey, const TableTimes& times) {
+  const std::int64_t regular_ms =
+      survey.table.interval_ms > 0 ? survey.table.interval_ms : times.regular_interval_ms;
+  const std::int64_t ms = regular_ms > 0 ? regular_ms : times.interval_ms;
+  const SeriesSpec& forecast = command.forecast;
+  if (forecast.is_curve() && forecast.ahead_ms > 0 && finest_step(forecast) < ms) {
+    const std::string interval = time_span_text(ms);
+    const std::int64_t last_ms = std::max<std::int64_t>(2, forecast.ahead_ms / ms) * ms;
+    return Error{ErrorKind::Mismatch, "--ahead has steps of " +
+                                          time_span_text(finest_step(forecast)) +
+                                          ", but the rows are " + interval +
+                                          " apart; log more often, or use longer steps, such as " +
+                                          interval + ".." + time_span_text(last_ms)};
+  }
+  if (command.known.empty() || regular_ms > 0) return {};
+  return Error{ErrorKind::Mismatch,
+               "--known needs rows at a regular interval; combine them with --interval, such as "
+               "--interval 15min"};
+}
+
 Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
-  if (command.ahead_ms > 0 && uses.times.columns.empty())
+  if (command.forecast.ahead_ms > 0 && uses.times.columns.empty())
     return Error{ErrorKind::Mismatch,
                  "--ahead is a time, but no column holds times; give it as a number of rows"};
   if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
@@ -238,6 +272,11 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   findings.lines.insert(findings.lines.begin(), summary_of(*survey, boards));
   findings.lines.insert(findings.lines.end(), survey->notes.begin(), survey->notes.end());
   if (auto usable = check_inputs(command, *uses); !usable) return usable.error();
+  if (auto usable = check_steps(command, *survey, uses->times); !usable) return usable.error();
+  if (!uses->known.empty())
+    findings.lines.emplace_back(
+        "if the known columns hold measured values and predictions get forecasts of them, the "
+        "errors will be larger than the training shows");
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})

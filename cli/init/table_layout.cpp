@@ -137,7 +137,7 @@ class LayoutFinder {
       if (!times) return times.error();
       if (!times->times_ms.empty()) longest = std::max(longest, fitting_interval(command_, *times));
     }
-    return dividing(command_.ahead_ms, longest);
+    return dividing(command_.steps_divisor_ms(), longest);
   }
 
   Result<TableSurvey> in_intervals(const ReadingTimes& times) {

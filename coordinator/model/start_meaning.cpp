@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/data/names.hpp"
+#include "core/data/steps.hpp"
 #include "core/job/job_card.hpp"
 
 namespace signet {
@@ -77,8 +78,8 @@ std::vector<std::size_t> match_classes(const Job& job, const ModelCard& card, St
 
 std::vector<std::size_t> match_targets(const Job& job, const ModelCard& card, StartTerms& terms,
                                        std::vector<std::string>& warnings) {
-  const std::vector<std::string>& wanted = job.data.target_columns;
-  std::vector<std::string> of_file = card.data.target_columns;
+  const std::vector<std::string> wanted = output_names(job.data);
+  std::vector<std::string> of_file = output_names(card.data);
   if (of_file.size() != wanted.size()) return {};
   spell_as(wanted, of_file);
   std::vector<std::size_t> order = order_like(wanted, of_file);

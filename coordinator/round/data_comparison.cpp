@@ -11,6 +11,7 @@
 #include "core/base/short_number.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
+#include "core/data/steps.hpp"
 #include "core/vote/class_separation.hpp"
 
 namespace signet {
@@ -26,7 +27,7 @@ constexpr double kBeyondChance = 3;
 
 std::string entry_name(const Job& job, const DataSummary& data, const OutlyingEntry& one) {
   if (!one.target && data.mean.size() == 1 && columns_count(job) > 1) return "input";
-  const auto& names = one.target ? job.data.target_columns : data.columns;
+  const auto names = one.target ? output_names(job.data) : data.columns;
   return std::string(one.target ? "target " : "column ") + (one.entry < names.size()
                                                                 ? names_text({names[one.entry]})
                                                                 : std::to_string(one.entry + 1));

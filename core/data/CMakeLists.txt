@@ -1,7 +1,7 @@
 add_library(signet_data STATIC
   array.cpp baseline.cpp batch.cpp changes.cpp dataset.cpp dataset_windows.cpp derived_names.cpp error_counts.cpp feature_rows.cpp
   holdout.cpp keys.cpp names.cpp outlying_boards.cpp running.cpp sampler.cpp saved_dataset.cpp spec.cpp summary.cpp trivial_answer.cpp
-  spectrum.cpp statistics.cpp window_holdout.cpp)
+  spectrum.cpp statistics.cpp steps.cpp window_holdout.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 # Sounds and vibrations spend their time in this file.

@@ -257,7 +257,7 @@ void Dataset::gather(std::span<const std::size_t> indices, const Normalisation& 
     gather_rows(indices, normalisation, batch);
   }
   if (derive_ == Derive::Changes)
-    hide_inputs(targets_count(), normalisation, features_count_, batch.features);
+    hide_inputs(notes_->targets.size(), normalisation, features_count_, batch.features);
   copy_rows(labels_, labels_.empty() ? 0 : 1, indices, batch.labels);
   copy_rows(targets_, targets_count(), indices, batch.targets);
   batch.target_deviation.assign(normalisation.target_deviation.begin(),

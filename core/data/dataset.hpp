@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <variant>
@@ -18,8 +19,8 @@
 
 namespace signet {
 
-/// When the first row and the target of a forecast's sample were written: times in ms, or numbers
-/// of rows if the data have no dates.
+/// When the first row and the last target of a forecast's sample were written: times in ms, or
+/// numbers of rows if the data have no dates.
 struct SamplePeriod {
   std::int64_t first = 0, last = 0;
   /// How many rows before the window's last row the log has the time of the target a day earlier,
@@ -28,6 +29,8 @@ struct SamplePeriod {
   /// For Derive::Statistics, `first` and `last` number the rows of the window, with a separate
   /// range for each series. This is a hash for the section of its series; see split_holdout().
   std::uint32_t section = 0;
+  std::uint32_t group = 0;                   ///< of a forecast; see group_key()
+  std::optional<std::int64_t> made_ms = {};  ///< of a forecast's last row, if the data have dates
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
@@ -59,7 +62,8 @@ class Dataset {
   static Dataset derived(Dataset samples, Derive kind, std::vector<SamplePeriod> periods);
 
   std::size_t size() const { return size_; }
-  /// With Derive::Changes, the targets are differences from the first features; see changes.hpp.
+  /// With Derive::Changes, the targets are differences from the first features, [steps, target
+  /// columns]; see changes.hpp.
   Derive derive() const { return derive_; }
   std::size_t features_count() const { return features_count_; }
   std::size_t targets_count() const { return size_ == 0 ? 0 : targets_.size() / size_; }

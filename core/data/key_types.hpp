@@ -124,7 +124,7 @@ struct Number {
 };
 
 /// A text such as "5min". With `rows`, an integer is a number of rows instead, which a model file
-/// has under the key's name plus "_rows".
+/// has under the key's name plus "_rows". That key, data.ahead, may also have several steps.
 struct TimeSpan {
   static constexpr std::int64_t kRowsMax = 1'000'000;
 

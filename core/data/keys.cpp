@@ -101,8 +101,17 @@ std::vector<DataKey> make_keys() {
        .since = 2,
        .changes_inputs = true,
        .help = "Forecast horizon: predict the targets this long, or this many rows, after a "
-               "window's last row. Past values of the targets are also inputs.",
+               "window's last row. With several steps, the forecast is a curve. Past values of the "
+               "targets are also inputs.",
        .example = R"("24h")"},
+      {.path = "data.known",
+       .type = Texts{&SeriesSpec::known_columns},
+       .formats = {"csv"},
+       .since = 4,
+       .changes_inputs = true,
+       .help = "Columns that are known in advance, such as a weather forecast or a tariff. A "
+               "forecast of changes also sees their values at its steps.",
+       .example = R"(["celsius"])"},
       {.path = "data.derive",
        .type = Word{&SeriesSpec::derive,
                     {{"changes", Derive::Changes},

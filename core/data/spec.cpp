@@ -26,10 +26,12 @@ void add_new_names(const std::vector<std::string>& more, std::vector<std::string
     if (known.insert(name).second) names.push_back(name);
 }
 
-/// spec.feature_columns with the targets of a forecast, and without the columns of categories.
+/// spec.feature_columns with the targets and the known columns of a forecast, and without the
+/// columns of categories.
 std::vector<std::string> listed_features(const DataSpec& spec) {
   std::vector<std::string> names = spec.feature_columns;
   if (!names.empty() && spec.series.forecasts()) add_new_names(spec.target_columns, names);
+  if (!names.empty()) add_new_names(spec.series.known_columns, names);
   for (const Category& category : spec.table.categories) std::erase(names, category.column);
   return names;
 }

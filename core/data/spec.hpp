@@ -30,11 +30,14 @@ struct SeriesSpec {
   /// CSV: columns of date and time; empty: detected by their contents.
   std::vector<std::string> time_columns = {};
   /// A forecast: the targets are those of this number of rows, or this time, after the last row of
-  /// a window. At most one is set.
+  /// a window. At most one is set. For a curve, it is the last step.
   std::size_t ahead_rows = 0;
   std::int64_t ahead_ms = 0;
   Derive derive = Derive::None;
   std::int64_t row_interval_ms = 0;  ///< CSV: the time between the rows of a window; 0: any
+  /// The other steps of a curve, ascending, in the unit of the last one; see steps.hpp.
+  std::vector<std::int64_t> earlier_steps = {};
+  std::vector<std::string> known_columns = {};  ///< their values at the steps are inputs
 
   bool windows() const { return rows > 0; }
   bool derives() const { return derive != Derive::None; }
@@ -49,6 +52,9 @@ struct SeriesSpec {
   /// True if a series continues in the next file of the same logger.
   bool joins_files() const { return forecasts() || derive == Derive::Running; }
   bool forecasts() const { return ahead_rows > 0 || ahead_ms > 0; }
+  bool is_curve() const { return !earlier_steps.empty(); }
+  /// A regression has an output for each step and target: [steps, targets].
+  std::size_t steps_count() const { return earlier_steps.size() + 1; }
   bool operator==(const SeriesSpec&) const = default;
 };
 
@@ -141,8 +147,8 @@ struct DataSpec {
 /// The features that steps compute: those of categories, then those of times.
 std::vector<std::string> derived_features(const DataSpec& spec);
 
-/// The columns of numbers that spec.feature_columns asks for, with the targets of a forecast; empty
-/// if it names no columns.
+/// The columns of numbers that spec.feature_columns asks for, with the targets and the known
+/// columns of a forecast; empty if it names no columns.
 std::vector<std::string> numeric_features(const DataSpec& spec);
 
 /// The names of all features in their order; empty if spec.feature_columns is.

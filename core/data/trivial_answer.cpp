@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "core/data/changes.hpp"
-#include "core/data/derived_names.hpp"
 
 namespace signet {
 namespace trivial_detail {
@@ -26,18 +25,20 @@ struct Candidate {
   double absolute = 0, squares = 0;  // sums of its errors
 };
 
-/// The simplest rules come first, so that they win ties.
-std::vector<Candidate> candidates_for(const Dataset& data, std::size_t target) {
+/// The simplest rules come first, so that they win ties. `earlier` is for derived changes.
+std::vector<Candidate> candidates_for(const Dataset& data, std::size_t target,
+                                      std::span<const EarlierInputs> earlier) {
   std::vector<Candidate> all(1);
   const DataNotes& notes = data.notes();
   const auto add = [&](Kind kind, const std::string& name) {
     if (const auto found = std::ranges::find(notes.columns, name); found != notes.columns.end())
       all.push_back({{kind, static_cast<std::size_t>(found - notes.columns.begin())}});
   };
-  if (data.derive() == Derive::Changes) {
-    all.push_back({{Kind::LastValue, target}});
-    add(Kind::Yesterday, derived_name(notes.targets.at(target), days_before_forecast(1)));
-    add(Kind::LastWeek, derived_name(notes.targets.at(target), days_before_forecast(7)));
+  if (!earlier.empty()) {
+    const auto& [yesterday, last_week] = earlier[target];
+    all.push_back({{Kind::LastValue, target % notes.targets.size()}});
+    if (yesterday) all.push_back({{Kind::Yesterday, *yesterday}});
+    if (last_week) all.push_back({{Kind::LastWeek, *last_week}});
   }
   if (data.window_rows() == nullptr) return all;
   for (std::size_t column = 0; column < data.columns_count(); ++column)
@@ -47,22 +48,22 @@ std::vector<Candidate> candidates_for(const Dataset& data, std::size_t target) {
   return all;
 }
 
-/// Reads the answers of rules for one target from the rows of windows, or from derived changes.
+/// Reads the answers of rules from the rows of windows, or from derived changes.
 class Answers {
  public:
-  Answers(const Dataset& data, std::size_t target) : data_(data), target_(target) {}
+  explicit Answers(const Dataset& data) : data_(data), outputs_(data.targets_count()) {}
 
   bool failed() const { return failed_; }
-  double truth(std::size_t sample) {
-    const double stored = data_.targets()[sample * data_.targets_count() + target_];
-    return data_.derive() == Derive::Changes ? stored + value(sample, target_) : stored;
+  double truth(std::size_t sample, std::size_t output) {
+    const double stored = data_.targets()[sample * outputs_ + output];
+    return data_.derive() == Derive::Changes ? stored + last_value(sample, output) : stored;
   }
   /// NaN for Kind::Mean, and if the values are missing.
-  double of(const TrivialRule& rule, std::size_t sample) {
+  double of(const TrivialRule& rule, std::size_t sample, std::size_t output) {
     if (rule.kind == Kind::Mean) return NAN;
     if (data_.derive() == Derive::Changes) {
       const double change = rule.kind == Kind::LastValue ? 0 : value(sample, rule.column);
-      return value(sample, target_) + (std::isnan(change) ? 0 : change);
+      return last_value(sample, output) + (std::isnan(change) ? 0 : change);
     }
     const std::size_t last = data_.last_row(sample);
     if (rule.kind == Kind::LastValue) return value(last, rule.column);
@@ -74,6 +75,10 @@ class Answers {
   }
 
  private:
+  double last_value(std::size_t sample, std::size_t output) {
+    return value(sample, output % data_.notes().targets.size());
+  }
+
   double value(std::size_t row, std::size_t column) {
     const Dataset& rows = data_.window_rows() == nullptr ? data_ : *data_.window_rows();
     if (row_ != row) values_ = rows.rows().read(row, 1, buffer_);
@@ -84,29 +89,41 @@ class Answers {
   }
 
   const Dataset& data_;
-  std::size_t target_;
+  std::size_t outputs_;
   RowBuffer buffer_;
   std::optional<std::size_t> row_;  // of values_
   Result<FeatureView> values_ = FeatureView();
   bool failed_ = false;
 };
 
-/// Empty if the data cannot be read.
-std::vector<Candidate> judged_candidates(const Selection& selection, std::size_t target) {
-  Answers answers(selection.data, target);
-  double mean = 0;
-  for (std::size_t i = 0; i < selection.size(); ++i) mean += answers.truth(selection[i]);
-  mean /= static_cast<double>(selection.size());
-  std::vector<Candidate> all = candidates_for(selection.data, target);
-  for (std::size_t i = 0; i < selection.size(); ++i) {
-    const double truth = answers.truth(selection[i]);
-    for (Candidate& one : all) {
-      const double answer = answers.of(one.rule, selection[i]);
-      const double error = truth - (std::isnan(answer) ? mean : answer);
-      one.absolute += std::abs(error);
-      one.squares += error * error;
-    }
+/// The candidates of each output. Empty if the data cannot be read.
+std::vector<std::vector<Candidate>> judged_candidates(const Selection& selection) {
+  const Dataset& data = selection.data;
+  const DataNotes& notes = data.notes();
+  const std::size_t outputs = data.targets_count();
+  Answers answers(data);
+  std::vector<double> means(outputs);
+  for (std::size_t i = 0; i < selection.size(); ++i)
+    for (std::size_t output = 0; output < outputs; ++output)
+      means[output] += answers.truth(selection[i], output);
+  std::vector<EarlierInputs> earlier;
+  if (data.derive() == Derive::Changes)
+    earlier = earlier_inputs(notes.columns, notes.targets, outputs / notes.targets.size());
+  std::vector<std::vector<Candidate>> all;
+  for (std::size_t output = 0; output < outputs; ++output) {
+    means[output] /= static_cast<double>(selection.size());
+    all.push_back(candidates_for(data, output, earlier));
   }
+  for (std::size_t i = 0; i < selection.size(); ++i)
+    for (std::size_t output = 0; output < outputs; ++output) {
+      const double truth = answers.truth(selection[i], output);
+      for (Candidate& one : all[output]) {
+        const double answer = answers.of(one.rule, selection[i], output);
+        const double error = truth - (std::isnan(answer) ? means[output] : answer);
+        one.absolute += std::abs(error);
+        one.squares += error * error;
+      }
+    }
   if (answers.failed()) all.clear();
   return all;
 }
@@ -116,21 +133,22 @@ std::vector<Candidate> judged_candidates(const Selection& selection, std::size_t
 std::optional<TrivialRegression> trivial_regression(const Dataset& data,
                                                     std::span<const std::uint32_t> samples) {
   using trivial_detail::Candidate;
-  const std::size_t targets = data.targets_count();
-  if (targets == 0) return std::nullopt;
+  if (data.targets_count() == 0) return std::nullopt;
   const trivial_detail::Selection selection{data, samples};
-  std::vector<TrivialRule> rules;
+  const auto outputs = trivial_detail::judged_candidates(selection);
+  if (outputs.empty()) return std::nullopt;
+  TrivialRegression trivial;
   double absolute = 0, squares = 0;
-  for (std::size_t target = 0; target < targets; ++target) {
-    const auto all = trivial_detail::judged_candidates(selection, target);
-    if (all.empty()) return std::nullopt;
+  for (const std::vector<Candidate>& all : outputs) {
     const Candidate best = std::ranges::min(all, {}, &Candidate::absolute);
-    rules.push_back(best.rule);
+    trivial.rules.push_back(best.rule);
+    trivial.errors.push_back(best.absolute / static_cast<double>(selection.size()));
     absolute += best.absolute;
     squares += std::ranges::min(all, {}, &Candidate::squares).squares;
   }
-  const auto values = static_cast<double>(selection.size() * targets);
-  return TrivialRegression{rules, {.loss = squares / values, .mean_error = absolute / values}};
+  const auto values = static_cast<double>(selection.size() * outputs.size());
+  trivial.score = {.loss = squares / values, .mean_error = absolute / values};
+  return trivial;
 }
 
 // Welford's running means and squared deviations.

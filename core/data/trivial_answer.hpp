@@ -14,7 +14,7 @@ namespace signet {
 // The best answers that need no model. The functions judge `samples` of `data`, or all samples if
 // that list is empty.
 
-/// An answer for one target.
+/// An answer for one output.
 struct TrivialRule {
   enum class Kind { Mean, LastValue, Yesterday, LastWeek };
   Kind kind = Kind::Mean;
@@ -24,8 +24,9 @@ struct TrivialRule {
 };
 
 struct TrivialRegression {
-  std::vector<TrivialRule> rules;  ///< for each target, the one with the lowest absolute error
+  std::vector<TrivialRule> rules;  ///< for each output, the one with the lowest absolute error
   ModelScore score;  ///< their mean error, and the lowest squared error of any rules as the loss
+  std::vector<double> errors = {};  ///< the mean absolute error of each rule
 
   ModelScore score_for(bool absolute_loss) const {
     return {.loss = absolute_loss ? score.mean_error : score.loss, .mean_error = score.mean_error};

@@ -10,7 +10,7 @@ add_library(signet_input STATIC
   table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp table/reading_times.cpp
   row_intervals.cpp features/model_checks.cpp features/row_interval.cpp
   derived/changes.cpp derived/derived_samples.cpp derived/deriver.cpp derived/running.cpp
-  derived/statistics.cpp derived/training_windows.cpp
+  derived/known_inputs.cpp derived/statistics.cpp derived/training_windows.cpp known_table.cpp
   features/backbone.cpp formats/audio.cpp media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp)
 add_library(signet::core_input ALIAS signet_input)
 target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound

@@ -136,7 +136,10 @@ std::vector<std::string> describe(const Dataset& data) {
   const DataNotes& notes = data.notes();
   std::vector<TextRow> rows = feature_rows(data);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
-  const auto targets = data.target_ranges();
+  auto targets = data.target_ranges();
+  // A curve is described by its last step.
+  if (data.derive() == Derive::Changes && !targets.empty())
+    targets.erase(targets.begin(), targets.end() - std::ssize(notes.targets));
   for (std::size_t i = targets.size(); i-- > 0;)
     rows.insert(rows.begin(), {i < notes.targets.size() ? short_name(notes.targets[i]) : "(target)",
                                "target", range_text(targets[i], data.size()), ""});

@@ -161,11 +161,16 @@ class DatasetBuilder final : public RowSink {
   }
 
   Status take_targets_ahead() {
-    auto periods = forecast_.shift(file_, targets_);
-    if (!periods) return periods.error();
-    periods_ = *std::move(periods);
-    for (std::size_t row = 0; row < places_.size(); ++row)
-      places_[row].ends_sample = !std::isnan(targets_[row * targets_count_]);
+    auto futures = forecast_.find(file_, targets_);
+    if (!futures) return futures.error();
+    futures_ = *std::move(futures);
+    for (std::size_t row = 0; row < places_.size(); ++row) {
+      const auto ahead = futures_.of(row);
+      places_[row].ends_sample = !ahead.empty();
+      // A window has the targets of its last row.
+      if (spec_.series.keeps_windows())
+        std::ranges::copy(ahead, std::span(targets_).subspan(row * targets_count_).begin());
+    }
     return {};
   }
 
@@ -185,7 +190,7 @@ class DatasetBuilder final : public RowSink {
 
   /// Replaces the rows by the samples of data.derive.
   Status derive(Dataset& data, bool training) {
-    auto samples = derive_samples(spec_, {data, places_, periods_, file_, training}, storage_);
+    auto samples = derive_samples(spec_, {data, places_, futures_, file_, training}, storage_);
     if (!samples) return samples.error();
     data = std::move(samples->data);
     const std::vector<std::int64_t> of_rows = std::exchange(times_ms_, {});
@@ -209,7 +214,7 @@ class DatasetBuilder final : public RowSink {
     for (std::size_t i = 0; i < order.size(); ++i) {
       if (!places_[order[i]].ends_sample) continue;
       first_rows.push_back(static_cast<std::uint32_t>(i + 1 - length));
-      if (forecasts_) periods.push_back(periods_[order[i]]);
+      if (forecasts_) periods.push_back(futures_.periods[order[i]]);
       if (!of_rows.empty()) times_ms_.push_back(of_rows[order[i]]);
     }
     auto shape = spec_.input.empty() ? std::vector<std::size_t>{rows.features_count(), 1, length}
@@ -246,7 +251,7 @@ class DatasetBuilder final : public RowSink {
   std::vector<SeriesPlace> places_;
   bool forecasts_ = spec_.series.forecasts() && reading_.answers;
   ForecastTargets forecast_{reading_};
-  std::vector<SamplePeriod> periods_;  // of each row
+  Futures futures_;
   std::vector<std::int64_t> times_ms_;
   std::optional<std::int64_t> time_ms_;
   std::optional<Error> first_problem_;

@@ -46,9 +46,11 @@ struct InputRow {
   bool ends_sample = true;
   std::uint32_t series = 0;
   std::size_t series_rows = 0;  ///< rows of the series since its last gap, with this one
-  std::optional<std::int64_t> series_ms = {};    ///< `time` by the series' SeriesClock
-  std::span<const std::string_view> words = {};  ///< the cells of the categories
-  std::optional<WrittenTime> forecast_time = {};
+  std::optional<std::int64_t> series_ms = {};     ///< `time` by the series' SeriesClock
+  std::span<const std::string_view> words = {};   ///< the cells of the categories
+  std::optional<WrittenTime> forecast_time = {};  ///< of the last step
+  std::int64_t step_unit_ms = 1;                  ///< the usual interval, if the steps are rows
+  bool is_future = false;                         ///< it has values of data.known, but of no target
   // Only if a model is applied:
   bool is_blank = false;     ///< no input has a value, so the row ends no sample
   std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time

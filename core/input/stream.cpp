@@ -2,15 +2,86 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <map>
 #include <utility>
 
 #include "core/input/derived/deriver.hpp"
+#include "core/input/derived/known_inputs.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 
 namespace signet {
 namespace {
+
+/// Holds the samples of a forecast until the rows with their known inputs have been read.
+class LaterRows {
+ public:
+  struct Sample {
+    std::uint64_t number;
+    std::string file;
+    std::vector<float> inputs;
+    SamplePlace place;
+  };
+
+  LaterRows(const DataSpec& spec, const std::vector<std::string>& columns, SampleSink& sink)
+      : known_(spec, columns), ahead_ms_(spec.series.ahead_ms), sink_(sink) {}
+
+  std::size_t ready_count() const { return ready_.size(); }
+
+  void add_row(const SeriesPlace& place, std::span<const float> row) {
+    known_.add_row(place, row);
+    if (!place.ms) return;
+    std::deque<Sample>& waiting = waiting_[place.series];
+    const auto is_complete = [&](std::optional<std::int64_t> ms) {
+      // A clock that was set back a little brings the rows later.
+      return !ms || *place.ms >= *ms + ahead_ms_ || *place.ms < *ms - ahead_ms_;
+    };
+    while (!waiting.empty() && is_complete(waiting.front().place.series_ms)) release(place.series);
+    if (waiting.empty()) known_.forget_before(place.series, *place.ms);
+  }
+
+  void hold(std::uint32_t series, const std::string& file, std::vector<float> inputs,
+            SamplePlace place) {
+    waiting_[series].push_back({count_++, file, std::move(inputs), std::move(place)});
+  }
+
+  void release_all() {
+    for (const auto& [series, waiting] : waiting_)
+      while (!waiting.empty()) release(series);
+  }
+
+  /// The complete samples, in the order of their rows.
+  std::vector<Sample> take() {
+    std::ranges::sort(ready_, {}, &Sample::number);
+    return std::exchange(ready_, {});
+  }
+
+ private:
+  void release(std::uint32_t series) {
+    std::deque<Sample>& waiting = waiting_[series];
+    Sample& sample = ready_.emplace_back(std::move(waiting.front()));
+    waiting.pop_front();
+    SamplePlace& place = sample.place;
+    KnownInputs::Other other;
+    if (const KnownTable* table = sink_.known_table(); table != nullptr && place.time)
+      other = [&, table](const std::string& column, std::int64_t ahead_ms) {
+        return table->at(place.group, column, *place.time, ahead_ms, known_.near_ms());
+      };
+    const std::size_t found = known_.fill(series, place.series_ms, sample.inputs, other);
+    place.known = found == known_.count() ? KnownShare::Complete
+                  : found > 0             ? KnownShare::Partial
+                                          : KnownShare::Missing;
+    if (place.series_ms) known_.forget_before(series, *place.series_ms);
+  }
+
+  KnownInputs known_;
+  std::int64_t ahead_ms_;
+  SampleSink& sink_;
+  std::map<std::uint32_t, std::deque<Sample>> waiting_;
+  std::vector<Sample> ready_;
+  std::uint64_t count_ = 0;
+};
 
 class SampleBatcher final : public RowSink {
  public:
@@ -24,6 +95,7 @@ class SampleBatcher final : public RowSink {
     auto deriver = Deriver::create(reading_.spec, layout.columns, file_);
     if (!deriver) return deriver.error();
     deriver_ = *std::move(deriver);
+    if (!series.known_columns.empty()) later_.emplace(reading_.spec, layout.columns, sink_);
     return {};
   }
 
@@ -31,7 +103,7 @@ class SampleBatcher final : public RowSink {
     constexpr std::size_t samples_max = 1024, values_max = std::size_t{1} << 18;
     const bool windows = reading_.spec.series.windows();
     if (row.problem) {
-      if (auto passed = idle(); !passed) return passed;
+      if (auto passed = pass_on(); !passed) return passed;
       if (auto told = sink_.add_unreadable(file_, *row.problem); !told) return told;
       if (!windows || !row.has_features()) return {};
     }
@@ -47,25 +119,43 @@ class SampleBatcher final : public RowSink {
     }
     if (const char* why = row.problem ? nullptr : why_unusable(row, was_complete))
       return skip(row.line, why);
-    if (row.ends_sample)
-      places_.push_back({row.line, std::string(row.group), row.time, row.forecast_time,
-                         std::string(row.time ? "" : row.time_text), row.series_ms, row.series_rows,
-                         !std::exchange(group.has_samples, true), row.digest, recent_digest_});
-    return places_.size() < samples_max && features_.size() < values_max ? Status() : idle();
+    if (row.ends_sample) {
+      SamplePlace place{row.line,
+                        std::string(row.group),
+                        row.time,
+                        row.forecast_time,
+                        std::string(row.time ? "" : row.time_text),
+                        row.series_ms,
+                        row.series_rows,
+                        !std::exchange(group.has_samples, true),
+                        row.digest,
+                        recent_digest_,
+                        row.step_unit_ms};
+      if (later_) {
+        later_->hold(row.series, file_, std::exchange(features_, {}), std::move(place));
+      } else {
+        places_.push_back(std::move(place));
+      }
+    }
+    const std::size_t samples = later_ ? later_->ready_count() : places_.size();
+    const std::size_t values = later_ ? samples * deriver_->names().size() : features_.size();
+    return samples < samples_max && values < values_max ? Status() : pass_on();
   }
 
   Status idle() override {
-    while (remarks_ < reading_.notes.remarks.size())
-      sink_.remark(reading_.notes.remarks[remarks_++]);
-    if (places_.empty()) return {};
-    return sink_.add(file_, std::exchange(features_, {}), std::exchange(places_, {}));
+    return sink_.follows() || sink_.known_table() != nullptr ? pass_on_all() : pass_on();
   }
 
-  Status end() override { return idle(); }
+  Status end() override { return pass_on(); }
+
+  Status pass_on_all() {
+    if (later_) later_->release_all();
+    return pass_on();
+  }
 
   Status skip(std::uint64_t line, const std::string& why) {
     if (reading_.is_old(line)) return {};
-    if (auto passed = idle(); !passed) return passed;
+    if (auto passed = pass_on(); !passed) return passed;
     return sink_.add_unusable(file_, why);
   }
 
@@ -76,9 +166,29 @@ class SampleBatcher final : public RowSink {
     std::size_t next = 0;
   };
 
-  /// Null if the row ends a sample, or lies between two that data.window's step selects.
+  Status pass_on() {
+    while (remarks_ < reading_.notes.remarks.size())
+      sink_.remark(reading_.notes.remarks[remarks_++]);
+    if (!later_) return pass_batch(file_);
+    std::vector<LaterRows::Sample> samples = later_->take();
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+      features_.insert(features_.end(), samples[i].inputs.begin(), samples[i].inputs.end());
+      places_.push_back(std::move(samples[i].place));
+      if (i + 1 < samples.size() && samples[i + 1].file == samples[i].file) continue;
+      if (auto passed = pass_batch(samples[i].file); !passed) return passed;
+    }
+    return {};
+  }
+
+  Status pass_batch(const std::string& file) {
+    if (places_.empty()) return {};
+    return sink_.add(file, std::exchange(features_, {}), std::exchange(places_, {}));
+  }
+
+  /// Null if the row ends a sample, lies between two that data.window's step selects, or only has
+  /// known values.
   const char* why_unusable(const InputRow& row, bool was_complete) const {
-    if (row.ends_sample) return nullptr;
+    if (row.ends_sample || row.is_future) return nullptr;
     if (row.is_blank) return "no input of the model has a value; check the sensors and their names";
     if (was_complete) return "a target of the forecast has no value; check its sensor and its name";
     if (row.series_rows >= reading_.spec.series.rows_needed()) return nullptr;
@@ -104,7 +214,8 @@ class SampleBatcher final : public RowSink {
     if (reading_.spec.series.derive == Derive::Running &&
         std::ranges::any_of(values, [](float value) { return std::isnan(value); }))
       reading_.remark("missing values are replaced by the running mean of their column");
-    if (row.ends_sample && inputs.empty() && reading_.spec.series.forecasts())
+    if (later_) later_->add_row(SeriesPlace::of(row, false), values);
+    if (row.ends_sample && inputs.empty() && !row.is_future && reading_.spec.series.forecasts())
       reading_.remark("rows without a value of each target get no forecast");
     row.ends_sample = !inputs.empty();
     features_.insert(features_.end(), inputs.begin(), inputs.end());
@@ -128,6 +239,7 @@ class SampleBatcher final : public RowSink {
   std::map<std::uint32_t, Ring> rings_;
   std::map<std::string, Group> groups_;
   std::optional<Deriver> deriver_;
+  std::optional<LaterRows> later_;
   std::uint64_t recent_digest_ = 0;
   std::vector<float> features_;
   std::vector<SamplePlace> places_;
@@ -172,7 +284,7 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
     return batcher.skip(line, why);
   };
   const Status read = read_rows(reading, sources, batcher);
-  return read ? batcher.idle() : read;
+  return read ? batcher.pass_on_all() : read;
 }
 
 Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,

@@ -8,11 +8,15 @@
 
 #include "core/base/data_files.hpp"
 #include "core/data/spec.hpp"
+#include "core/input/known_table.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/table/written_time.hpp"
 #include "core/input/trained_inputs.hpp"
 
 namespace signet {
+
+/// How many of its inputs from data.known a forecast has.
+enum class KnownShare { Complete, Partial, Missing };
 
 /// The position of a sample, or of its last row.
 struct SamplePlace {
@@ -20,7 +24,7 @@ struct SamplePlace {
   std::string group;       ///< its value in the column of groups
   /// The time of that row, if it has one, and the model or the sink needs times.
   std::optional<WrittenTime> time = {};
-  std::optional<WrittenTime> forecast_time = {};  ///< the time that a forecast is for, if known
+  std::optional<WrittenTime> forecast_time = {};  ///< of a forecast's last step, if known
   std::string time_text = {};  ///< what the format has in place of a time, if there is none
   /// With windows: see InputRow.
   std::optional<std::int64_t> series_ms = {};
@@ -28,6 +32,8 @@ struct SamplePlace {
   bool begins_series = false;  ///< the earlier samples of its group are not from the same log
   /// With SampleSink::trained(): InputRow::digest, and one of the last kRecentRows rows.
   std::uint64_t digest = 0, recent_digest = 0;
+  std::int64_t step_unit_ms = 1;  ///< see InputRow
+  KnownShare known = KnownShare::Complete;
 };
 
 inline constexpr std::size_t kRecentRows = 8;
@@ -51,6 +57,8 @@ class SampleSink {
   }
   /// If not null, rows are checked against this, and those without any input are unusable.
   virtual const TrainedInputs* trained() const { return nullptr; }
+  /// If not null, it has values of data.known, which take precedence over those of later rows.
+  virtual const KnownTable* known_table() { return nullptr; }
   /// True for rows that are only read for the sake of later ones. They get no warnings.
   virtual bool is_old(std::uint64_t /*line*/) const { return false; }
   /// The place that remarks give for `place`, if the stream is put together from several files.
@@ -65,7 +73,8 @@ Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::str
                                 const ListFolder& list);
 
 /// Passes the samples on while the files are read, in batches of about 1 MiB, and whenever a pipe
-/// has no more data. Fails like read_rows().
+/// has no more data. Forecasts with data.known wait for the later rows of their series, and in a
+/// pipe too, unless the sink follows it or has a table. Fails like read_rows().
 Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
                       SampleSink& sink);
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/text.hpp"
+#include "core/data/steps.hpp"
 
 namespace signet {
 namespace data_values_detail {
@@ -27,7 +28,9 @@ config::NumberRange range_of(const key_type::Number& type) {
 std::string allowed_text(const key_type::TimeSpan& type) {
   const config::IntegerRange rows{1, key_type::TimeSpan::kRowsMax, "rows"};
   return R"(a time such as "90s", "15min", "24h" or "7d")" +
-         (type.rows ? ", or " + config::allowed_text(rows) : "");
+         (type.rows ? ", or " + config::allowed_text(rows) + ", or up to " +
+                          std::to_string(kCurveStepsMax) + R"( steps such as "1h..24h" or "1h,6h")"
+                    : "");
 }
 
 Place place_of(const config::Entry& entry, const Place& table) {
@@ -109,6 +112,11 @@ struct Reader {
   void operator()(const key_type::TimeSpan& type) const {
     if (type.rows && !std::holds_alternative<std::string>(value.data))
       return (*this)(key_type::Integer{*type.rows, 1, key_type::TimeSpan::kRowsMax, "rows"});
+    if (type.rows && names_several_steps(std::get<std::string>(value.data))) {
+      if (const Status read = read_steps(std::get<std::string>(value.data), data.series); !read)
+        place.refuse(read.error().message);
+      return;
+    }
     const auto is_span = [](std::string_view text) { return parse_time_span(text).has_value(); };
     if (const auto text = config::read_text(value, {allowed_text(type), is_span}, place))
       type.ms.in(data) = *parse_time_span(*text);
@@ -175,6 +183,7 @@ struct Writer {
     return config::toml_number(type.field.in(data));
   }
   std::string operator()(const key_type::TimeSpan& type) const {
+    if (type.rows && data.series.is_curve()) return config::toml_text(steps_text(data.series));
     if (type.ms.in(data) > 0) return config::toml_text(time_span_text(type.ms.in(data)));
     return type.rows && type.rows->in(data) > 0 ? std::to_string(type.rows->in(data)) : "";
   }

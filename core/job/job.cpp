@@ -70,7 +70,8 @@ std::size_t outputs_of(const Job& job) {
   switch (job.model.loss) {
     case LossKind::SoftmaxCrossEntropy: return job.data.classes;
     case LossKind::MeanAbsoluteError:
-    case LossKind::MeanSquaredError: return job.data.target_columns.size();
+    case LossKind::MeanSquaredError:
+      return job.data.series.steps_count() * job.data.target_columns.size();
     case LossKind::Reconstruction: break;
   }
   std::size_t values = 1;  // at most 2^24, see model.input

@@ -10,6 +10,7 @@ ModelCard model_card(const Job& job) {
   for (LayerSpec& layer : card.model.layers) layer.line = 0;
   card.data = job.data;
   card.job = job.name;
+  if (is_regression(job.model.loss)) card.holdout = job.evaluate.holdout.value_or(0);
   return card;
 }
 

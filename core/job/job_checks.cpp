@@ -9,6 +9,7 @@
 #include "core/config/text.hpp"
 #include "core/data/keys.hpp"
 #include "core/data/running.hpp"
+#include "core/data/steps.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/model/accuracy.hpp"
@@ -160,8 +161,37 @@ void check_tables(const DataSpec& data, Rules& rules) {
   rules.need(data.series.windows(), {"data.ahead", "data.window"},
              "is given, but a forecast needs data.window for the rows that it sees, such as { rows "
              "= 24 }");
-  rules.need(table.interval_ms == 0 || data.series.ahead_ms % table.interval_ms == 0,
+  const auto is_multiple = [&](std::int64_t ms) { return ms % table.interval_ms == 0; };
+  rules.need(table.interval_ms == 0 || data.series.ahead_rows > 0 ||
+                 std::ranges::all_of(steps_of(data.series), is_multiple),
              {"data.ahead", "data.interval"}, "must be a multiple of data.interval");
+}
+
+void check_curve(const SeriesSpec& series, Rules& rules) {
+  if (!series.is_curve()) return;
+  rules.need(series.derive == Derive::Changes, {"data.ahead", "data.derive"},
+             "has several steps, which needs data.derive = \"changes\"");
+  if (series.ahead_rows > 0 || finest_step(series) >= series.row_interval_ms) return;
+  rules.need(false, {"data.ahead", "data.row_interval"},
+             "has steps of " + time_span_text(finest_step(series)) + ", but data.row_interval is " +
+                 time_span_text(series.row_interval_ms) + ": make the steps at least that long");
+}
+
+void check_known(const DataSpec& data, Rules& rules) {
+  const SeriesSpec& series = data.series;
+  if (series.known_columns.empty()) return;
+  rules.need(series.derive == Derive::Changes && series.ahead_ms > 0 && series.row_interval_ms > 0,
+             {"data.known", "data.ahead", "data.derive", "data.row_interval"},
+             "is given, but it needs a time in data.ahead, data.derive = \"changes\" and "
+             "data.row_interval");
+  for (const std::string& column : series.known_columns) {
+    const auto names = [&](const auto& list) { return std::ranges::count(list, column) > 0; };
+    rules.need(!names(data.target_columns) && !names(data.ignored_columns) &&
+                   !names(series.time_columns) && !names(time_feature_names(series)) &&
+                   column != series.group_column,
+               {"data.known", "data.targets", "data.ignore"},
+               "names " + quoted_text(column) + ", which has another role");
+  }
 }
 
 void check_derive(const Job& job, Rules& rules) {
@@ -195,6 +225,8 @@ void check_derive(const Job& job, Rules& rules) {
 void check_series(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
   check_derive(job, rules);
+  check_curve(series, rules);
+  check_known(job.data, rules);
   rules.need(series.windows() || job.data.table.interval_ms > 0 ||
                  (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},

@@ -137,7 +137,9 @@ void derive_last_units(Job& job) {
   switch (job.model.loss) {
     case LossKind::SoftmaxCrossEntropy: layer->units = job.data.classes; break;
     case LossKind::MeanAbsoluteError:
-    case LossKind::MeanSquaredError: layer->units = job.data.target_columns.size(); break;
+    case LossKind::MeanSquaredError:
+      layer->units = job.data.series.steps_count() * job.data.target_columns.size();
+      break;
     case LossKind::Reconstruction:
       if (!job.model.input.empty()) layer->units = element_count(job.model.input).value_or(0);
       break;

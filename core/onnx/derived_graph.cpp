@@ -32,29 +32,76 @@ void mark_missing(GraphWriter& graph, const DataSpec& data,
   }
 }
 
-/// The rows are regular, so that an earlier day is a fixed number of rows back.
-DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
-                         const std::vector<std::string>& columns) {
-  const std::vector<ChangeInput> inputs = change_inputs(data, columns);
-  const auto rows_back = [interval_ms = data.series.row_interval_ms](const ChangeInput& input) {
-    if (input.ms_back == 0) return input.rows_back;
-    return static_cast<std::size_t>((input.ms_back + interval_ms / 2) / interval_ms);
+/// The mean of those values of `parts` that are not NaN.
+std::string mean_of(GraphWriter& graph, const std::vector<std::string>& parts, bool missing) {
+  const auto constant = [&](const char* name, float value) {
+    return graph.constant(name, {1}, {&value, 1});
   };
-  const std::size_t rows = rows_back(std::ranges::max(inputs, {}, rows_back)) + 1;
-  std::vector<std::size_t> last, earlier, subtracted;
-  for (const ChangeInput& input : inputs) {
-    const std::size_t end = (input.column + 1) * rows - 1;
-    (input.is_last() ? last : subtracted).push_back(end);
-    if (!input.is_last()) earlier.push_back(end - rows_back(input));
+  const auto add = [&](std::string& total, const std::string& more) {
+    if (!total.empty()) graph.add_node("Add", {total, more});
+    total = total.empty() ? more : graph.current();
+  };
+  std::string sum, count;
+  if (!missing) {
+    for (const std::string& part : parts) add(sum, part);
+    graph.add_node("Mul", {sum, constant("day_share", 1 / static_cast<float>(parts.size()))});
+    return graph.current();
   }
+  const std::string zero = constant("day_zero", 0), one = constant("day_one", 1);
+  for (const std::string& part : parts) {
+    graph.add_node("Equal", {part, part});  // false only for NaN
+    const std::string exists = graph.current();
+    graph.add_node("Where", {exists, part, zero});
+    add(sum, std::string(graph.current()));
+    graph.add_node("Where", {exists, one, zero});
+    add(count, std::string(graph.current()));
+  }
+  graph.add_node("Div", {sum, count});
+  return graph.current();
+}
+
+/// The rows are regular, so that an earlier day or a step is a fixed number of rows away.
+DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
+                         const std::vector<std::string>& columns, bool missing) {
+  const std::vector<ChangeInput> inputs = change_inputs(data, columns);
+  const auto in_rows = [interval_ms = data.series.row_interval_ms](std::int64_t ms) {
+    return ms == 0 ? 0 : static_cast<std::size_t>((ms + interval_ms / 2) / interval_ms);
+  };
+  const auto rows_back = [&](const ChangeInput& input, std::int64_t day) {
+    return input.rows_back + in_rows(input.ms_back + day * kMsPerDay);
+  };
+  std::size_t past = 0, future = 0;
+  for (const ChangeInput& input : inputs) {
+    past = std::max(past, rows_back(input, input.days - 1));
+    future = std::max(future, in_rows(input.ms_ahead));
+  }
+  const std::size_t rows = past + 1 + future;
+  std::vector<std::size_t> last, others, subtracted;
+  std::vector<std::vector<std::size_t>> days(kEarlierDays);
+  for (const ChangeInput& input : inputs) {
+    const std::size_t now = input.column * rows + past;
+    (input.is_last() ? last : subtracted).push_back(now);
+    for (std::int64_t day = 0; !input.is_last() && day < input.days; ++day)
+      (input.days == 1 ? others : days[static_cast<std::size_t>(day)])
+          .push_back(now + in_rows(input.ms_ahead) - rows_back(input, day));
+  }
+  std::vector<std::size_t> of_outputs(data.series.steps_count() * data.target_columns.size());
+  for (std::size_t i = 0; i < of_outputs.size(); ++i)
+    of_outputs[i] = last[i % data.target_columns.size()];
   graph.add("Flatten", {}, {{"axis", {1}, false}});
   Picker picker(graph);
-  const std::string targets = picker.pick(std::span(last).first(data.target_columns.size()));
-  const std::string values = picker.pick(last);
-  if (!earlier.empty()) {
-    graph.add_node("Sub", {picker.pick(earlier), picker.pick(subtracted)});
-    graph.add_node("Concat", {values, graph.current()}, {{"axis", {1}, false}});
+  const std::string targets = picker.pick(of_outputs), values = picker.pick(last);
+  if (others.empty()) return {{columns.size(), 1, rows}, targets};
+  std::string compared = picker.pick(others);
+  if (!days.front().empty()) {
+    std::vector<std::string> parts;
+    parts.reserve(days.size());
+    for (const std::vector<std::size_t>& places : days) parts.push_back(picker.pick(places));
+    graph.add_node("Concat", {compared, mean_of(graph, parts, missing)}, {{"axis", {1}, false}});
+    compared = graph.current();
   }
+  graph.add_node("Sub", {compared, picker.pick(subtracted)});
+  graph.add_node("Concat", {values, graph.current()}, {{"axis", {1}, false}});
   return {{columns.size(), 1, rows}, targets};
 }
 
@@ -64,7 +111,8 @@ DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool 
   using namespace derived_graph_detail;
   const std::vector<std::string> columns = source_columns(card.data, card.feature_names);
   if (missing) mark_missing(graph, card.data, columns);
-  if (card.data.series.derive == Derive::Changes) return add_changes(graph, card.data, columns);
+  if (card.data.series.derive == Derive::Changes)
+    return add_changes(graph, card.data, columns, missing);
   if (card.has_running_inputs()) return add_running(graph, card, columns, missing);
   if (card.data.series.derive == Derive::Statistics) {
     add_statistics(graph, StatisticsPlan(card.data, columns), missing);

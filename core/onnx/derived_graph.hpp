@@ -11,7 +11,7 @@ namespace signet::onnx_detail {
 
 struct DerivedGraph {
   std::vector<std::size_t> sample;  ///< shape of the graph's input: {columns, 1, rows}
-  std::string last_values = {};     ///< of a forecast's targets, [samples, targets]; "": none
+  std::string last_values = {};     ///< of a forecast's targets, [samples, outputs]; "": none
 };
 
 /// Adds the computation of the inputs of data.derive from raw rows. They become the current value,

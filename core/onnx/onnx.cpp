@@ -79,7 +79,7 @@ void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   }
   if (card.data.series.derive != Derive::Changes) return;
   std::vector<float> seen(card.inputs_count(), 1);
-  hide_inputs(card.model.outputs, card.normalisation, seen.size(), seen);
+  hide_inputs(card.data.target_columns.size(), card.normalisation, seen.size(), seen);
   graph.add("Mul", {graph.constant("seen", card.model.input, seen)});
 }
 
@@ -204,6 +204,7 @@ std::string to_onnx(const TrainedModel& model, bool missing) {
     operators.add_int64(kVersionField, 13);
   }
   for (const auto& [key, value] : to_metadata(model.card)) {
+    if (key == "held_out_errors") continue;  // The graph has no intervals.
     pbf_writer entry(file, kMetadata);
     entry.add_string(1, key);
     entry.add_string(2, value);

@@ -13,8 +13,9 @@ namespace signet {
 /// [features, rows] becomes [samples, features, 1, rows].
 /// With a backbone, it is photos of its size with values from 0 to 255. For sounds, it is clips
 /// [samples, 1, 1, length] at the job's rate with values from -1 to 1.
-/// With data.derive, it is raw rows, [samples, columns, 1, rows], the newest row last.
-/// Outputs: "probabilities" [samples, classes]; or "targets" [samples, targets]; or
+/// With data.derive, it is raw rows, [samples, columns, 1, rows], the newest row last. With
+/// data.known, the rows up to the last step follow, of which only the known columns are used.
+/// Outputs: "probabilities" [samples, classes]; or "targets" [samples, steps * targets]; or
 /// "reconstruction" [samples, inputs] and "score" [samples, 1], which is larger for unusual
 /// samples. All except the score are in the units of the data.
 ///

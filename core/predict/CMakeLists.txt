@@ -5,7 +5,8 @@ target_link_libraries(signet_quality PUBLIC signet::core_model signet::data PRIV
 
 add_library(signet_predict STATIC
   alarm_counts.cpp alarms.cpp board_baseline.cpp
-  data_figures.cpp evaluation.cpp forecast_fallback.cpp normal_errors.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
+  data_figures.cpp evaluation.cpp forecast_fallback.cpp forecast_steps.cpp held_out_errors.cpp intervals.cpp lacking_known.cpp
+  normal_errors.cpp past_forecasts.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
   threshold.cpp trained_inputs.cpp worst_part.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict

@@ -43,8 +43,9 @@ class Judge {
     if (card.model.loss == LossKind::SoftmaxCrossEntropy)
       result_.classes.resize(predictor_.outputs_count());
     if (is_regression(card.model.loss)) {
-      result_.targets.resize(predictor_.outputs_count());
-      sums_.resize(predictor_.outputs_count());
+      result_.outputs.resize(predictor_.outputs_count());
+      result_.targets.resize(predictor_.outputs_count() / card.data.series.steps_count());
+      sums_.resize(result_.targets.size());
     }
     const std::size_t most = predictor_.samples_at_once();
     for (std::size_t first = 0; first < data_.size(); first += most)
@@ -82,19 +83,21 @@ class Judge {
   }
 
   void add_targets(const Predictions& found, std::size_t first, std::size_t i) {
-    const std::size_t width = sums_.size();
-    for (std::size_t t = 0; t < width; ++t) {
-      const double value =
-          double{batch_.targets[i * width + t]} +
-          (found.last_values.empty() ? 0 : double{found.last_values[i * width + t]});
-      const double away = std::abs(static_cast<double>(found.outputs[i * width + t]) - value);
+    const std::size_t width = result_.outputs.size();
+    for (std::size_t output = 0; output < width; ++output) {
+      const std::size_t at = i * width + output, t = output % sums_.size();
+      const double value = double{batch_.targets[at]} +
+                           (found.last_values.empty() ? 0 : double{found.last_values[at]});
+      const double away = std::abs(static_cast<double>(found.outputs[at]) - value);
+      result_.outputs[output].mean += away / static_cast<double>(data_.size());
+      result_.outputs[output].true_mean += value / static_cast<double>(data_.size());
       TargetErrors& target = result_.targets[t];
       if (away > target.worst) {
         target.worst = away;
         target.worst_sample = first + i;
       }
       // Sums are relative to the first value, to keep precision for targets far from zero.
-      if (first + i == 0) origins_.push_back(value);
+      if (origins_.size() == t) origins_.push_back(value);
       const double centred = value - origins_[t];
       sums_[t].absolute += away;
       sums_[t].squares += away * away;
@@ -104,14 +107,15 @@ class Judge {
   }
 
   void finish_targets() {
-    const auto count = static_cast<double>(data_.size());
+    const auto steps = static_cast<double>(predictor_.card().data.series.steps_count());
+    const double count = steps * static_cast<double>(data_.size());
     for (std::size_t t = 0; t < result_.targets.size(); ++t) {
       const TargetSums& sums = sums_[t];
       const double spread = sums.value_squares - sums.values * sums.values / count;
       const bool absolute = predictor_.card().model.loss == LossKind::MeanAbsoluteError;
       all_.loss_sum +=
-          (absolute ? sums.absolute : sums.squares) / static_cast<double>(sums_.size());
-      all_.error_sum += sums.absolute / static_cast<double>(sums_.size());
+          (absolute ? sums.absolute : sums.squares) / static_cast<double>(result_.outputs.size());
+      all_.error_sum += sums.absolute / static_cast<double>(result_.outputs.size());
       result_.targets[t].mean = sums.absolute / count;
       result_.targets[t].root_mean_square = std::sqrt(sums.squares / count);
       result_.targets[t].explained = spread > 0 ? 1 - sums.squares / spread : 0;
@@ -127,7 +131,11 @@ class Judge {
     quality.trivial = trivial_.score();
     if (quality.trivial.loss) quality.trivial_answer = kTrivialReconstruction;
     add_classes(result_.classes, card.class_names, quality);
-    add_trivial_regression(data_, card.model.loss, quality);
+    const auto best = add_trivial_regression(data_, card.model.loss, quality);
+    for (std::size_t i = 0; best && i < result_.outputs.size(); ++i) {
+      result_.outputs[i].trivial = best->rules[i].kind;
+      result_.outputs[i].trivial_mean = best->errors[i];
+    }
     add_warnings(quality);
   }
 

@@ -11,7 +11,6 @@ namespace forecast_fallback_detail {
 
 constexpr double kWorse = 1.3;
 constexpr std::size_t kDayMin = 24, kDayMax = kRowsPerDayMax, kDays = kEarlierDays;
-constexpr std::size_t kWaitingMax = 100'000;
 
 /// A log with few rows in a day needs more days for a fair comparison. So does a forecast that
 /// reaches further than a day, because its successive errors are alike.
@@ -21,33 +20,25 @@ std::size_t errors_of_a_day(std::size_t day_rows, std::size_t rows_ahead) {
 
 }  // namespace forecast_fallback_detail
 
-ForecastFallback::ForecastFallback(const SeriesSpec& series)
-    : by_rows_(series.ahead_rows > 0),
-      ahead_(by_rows_ ? static_cast<std::int64_t>(series.ahead_rows) : series.ahead_ms),
-      rows_per_day_(rows_per_day(series)) {}
+ForecastFallback::ForecastFallback(SeriesSpec series) : series_(std::move(series)) {}
 
 std::uint64_t ForecastFallback::rows_remembered(const SeriesSpec& series) {
   using namespace forecast_fallback_detail;
   if (series.derive != Derive::Changes) return 0;
   const std::int64_t interval_ms = series.row_interval_ms > 0 ? series.row_interval_ms : 1000;
   const auto ahead = static_cast<std::size_t>(std::min<std::int64_t>(
-      kWaitingMax, static_cast<std::int64_t>(series.ahead_rows) + series.ahead_ms / interval_ms));
+      AwaitedValues<Pair>::kWaitingMax,
+      static_cast<std::int64_t>(series.ahead_rows) + series.ahead_ms / interval_ms));
   return kDays * (errors_of_a_day(rows_per_day(series), ahead) + rows_per_day(series)) + ahead +
          series.rows;
 }
 
-void ForecastFallback::Record::judge(std::int64_t now, float truth, std::int64_t ahead,
-                                     std::size_t day_rows) {
-  const std::int64_t step = now - std::exchange(before_, now);
-  if (step <= 0) return waiting_.clear();
-  // The smaller of two steps is no gap.
-  const std::int64_t near = (std::min({ahead, step, std::exchange(step_, step)}) - 1) / 2;
-  day_ = std::max(day_, forecast_fallback_detail::errors_of_a_day(day_rows, waiting_.size()));
-  for (; !waiting_.empty() && waiting_.front().due <= now + near; waiting_.pop_front()) {
-    const auto& [due, answers] = waiting_.front();
-    if (due >= now - near)
-      add_errors({std::abs(answers.model - truth), std::abs(answers.last - truth)});
-  }
+void ForecastFallback::Record::add(std::int64_t now, Pair answers, std::size_t day_rows) {
+  day_ = std::max(day_, forecast_fallback_detail::errors_of_a_day(day_rows, awaited_.size()));
+  awaited_.arrive(now, [&](const Pair& earlier) {
+    add_errors({std::abs(earlier.model - answers.last), std::abs(earlier.last - answers.last)});
+  });
+  awaited_.expect(answers);
 }
 
 void ForecastFallback::Record::add_errors(Pair errors) {
@@ -69,35 +60,36 @@ void ForecastFallback::Record::add_errors(Pair errors) {
   }
 }
 
-void ForecastFallback::Record::expect(std::int64_t due, Pair answers) {
-  if (waiting_.size() < forecast_fallback_detail::kWaitingMax) waiting_.push_back({due, answers});
-}
-
 bool ForecastFallback::Record::model_is_worse() const {
   return errors_.size() >= day_ && model_sum_ > forecast_fallback_detail::kWorse * last_sum_;
 }
 
 std::size_t ForecastFallback::apply(Predictions& predictions, std::span<const SamplePlace> places) {
   if (predictions.last_values.empty()) return 0;
-  const std::size_t targets = predictions.last_values.size() / places.size();
+  const std::size_t outputs = predictions.last_values.size() / places.size();
+  const std::size_t targets = outputs / series_.steps_count();
+  const std::vector<MainOutput> main = main_outputs(series_, outputs);
   std::size_t changed = 0;
   for (std::size_t sample = 0; sample < places.size(); ++sample) {
     const SamplePlace& place = places[sample];
     std::vector<Record>& records = groups_[place.group];
-    if (place.begins_series || records.empty()) records.assign(targets, Record());
-    const auto now =
-        by_rows_ ? std::optional(static_cast<std::int64_t>(place.series_rows)) : place.series_ms;
-    bool any = false;
-    for (std::size_t target = 0; target < targets; ++target) {
-      const std::size_t at = sample * targets + target;
-      const Pair answers{predictions.outputs[at], predictions.last_values[at]};
-      Record& record = records[target];
-      if (now) {
-        record.judge(*now, answers.last, ahead_, rows_per_day_);
-        record.expect(*now + ahead_, answers);
+    if (place.begins_series) records.clear();
+    while (records.size() < main.size()) records.emplace_back(main[records.size()].ahead);
+    const std::size_t first = sample * outputs;
+    if (const auto now = moment_of(series_, place))
+      for (std::size_t i = 0; i < main.size(); ++i) {
+        const std::size_t at = first + main[i].output;
+        records[i].add(*now, {predictions.outputs[at], predictions.last_values[at]},
+                       rows_per_day(series_));
       }
-      if (std::isfinite(answers.model) && !record.model_is_worse()) continue;
-      predictions.outputs[at] = answers.last;
+    bool any = false;
+    for (std::size_t output = 0, next = 0; output < outputs; ++output) {
+      if (output >= main[next].output + targets) next += targets;
+      const std::size_t at = first + output;
+      if (std::isfinite(predictions.outputs[at]) &&
+          !records[next + output % targets].model_is_worse())
+        continue;
+      predictions.outputs[at] = predictions.last_values[at];
       predictions.is_last_value[at] = any = true;
     }
     changed += any ? 1 : 0;

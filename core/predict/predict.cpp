@@ -1,6 +1,7 @@
 #include "core/predict/predict.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 #include <utility>
 
@@ -10,6 +11,8 @@
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms.hpp"
 #include "core/predict/forecast_fallback.hpp"
+#include "core/predict/intervals.hpp"
+#include "core/predict/lacking_known.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/threshold.hpp"
 #include "core/predict/trained_inputs.hpp"
@@ -27,6 +30,8 @@ class Run final : public SampleSink {
         spec_(input_settings(card())) {
     format_.json = options.json;
     format_.all_probabilities = options.all_probabilities;
+    format_.intervals = options.coverage.has_value();
+    intervals_.use(card(), options.coverage);
   }
 
   ExitCode go() {
@@ -34,6 +39,11 @@ class Run final : public SampleSink {
     if (!threshold) return fail(ExitCode::Data, threshold.error());
     format_.threshold = *threshold;
     alarms_.use(card(), *threshold, options_.fixed_threshold);
+    if (options_.known) {
+      auto table = KnownTable::read(card().data, card().rows, *options_.known, io_.files);
+      if (!table) return fail(ExitCode::Data, table.error());
+      known_ = *std::move(table);
+    }
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
     const auto sources = find_unlabelled(spec_, named, io_.files.list);
@@ -51,8 +61,9 @@ class Run final : public SampleSink {
     const Dataset data({card().inputs_count()}, std::move(features), {}, {});
     Predictions found = predictor_.predict(data, 0, data.size());
     last_values_ += fallback_.apply(found, places);
+    intervals_.apply(found, places);
     alarms_.apply(found, places);
-    samples_ += places.size();
+    count(found, places);
     if (format_.file) format_.file = file;
     return write(prediction_lines(card(), format_, found, places));
   }
@@ -76,6 +87,7 @@ class Run final : public SampleSink {
 
   void remark(const std::string& text) override { io_.warn(text); }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
+  const KnownTable* known_table() override { return known_ ? &*known_ : nullptr; }
 
  private:
   const ModelCard& card() const { return predictor_.card(); }
@@ -97,13 +109,36 @@ class Run final : public SampleSink {
     return Error{ErrorKind::Unavailable, "the output was closed"};
   }
 
+  void count(const Predictions& found, std::span<const SamplePlace> places) {
+    samples_ += places.size();
+    const std::size_t outputs = found.low.size() / places.size();
+    for (std::size_t i = 0; i < places.size(); ++i) {
+      ends_unbounded_ = std::ranges::any_of(std::span(found.low).subspan(i * outputs, outputs),
+                                            [](float low) { return std::isnan(low); });
+      unbounded_ += ends_unbounded_ ? 1 : 0;
+      if (places[i].known == KnownShare::Complete) continue;
+      ++lacking_;
+      last_lacking_ = places[i];
+    }
+  }
+
   void sum_up() {
+    const auto share = [&](std::uint64_t count) {
+      return std::to_string(count) + " of " + std::to_string(samples_) + " forecasts ";
+    };
+    if (lacking_ > 0)
+      io_.warn(share(lacking_) + "lack " +
+               lacking_known_text(card(), known_table(), last_lacking_));
+    if (ends_unbounded_)
+      io_.warn(share(unbounded_) + "lack an interval, because too few errors are known; " +
+               kMoreErrorsRemedy);
     if (unreadable_ > 1)
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
     if (last_values_ > 0)
-      io_.warn(std::to_string(last_values_) + " of " + std::to_string(samples_) +
-               " forecasts are the last value, because the model had been clearly worse in the "
-               "days before; train it again with recent rows");
+      io_.warn(share(last_values_) + "are the last value" +
+               (spec_.series.is_curve() ? " at some steps" : "") +
+               ", because the model had been clearly worse in the days before; train it again with "
+               "recent rows");
   }
 
   const PredictOptions& options_;
@@ -113,10 +148,13 @@ class Run final : public SampleSink {
   std::optional<TrainedInputs> trained_ = trained_inputs(card());
   PredictionFormat format_;
   ForecastFallback fallback_{spec_.series};
+  Intervals intervals_;
   Alarms alarms_;
-  std::uint64_t samples_ = 0, last_values_ = 0;
+  std::optional<KnownTable> known_;
+  SamplePlace last_lacking_;
+  std::uint64_t samples_ = 0, last_values_ = 0, lacking_ = 0, unbounded_ = 0;
   std::uint64_t unreadable_ = 0;
-  bool begun_ = false, output_ended_ = false;
+  bool begun_ = false, output_ended_ = false, ends_unbounded_ = false;
   ExitCode code_ = ExitCode::Done;
 };
 
@@ -142,10 +180,17 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
                   "name the model first, and then the data");
 }
 
+Status check_options(const PredictOptions& options, const ModelCard& card) {
+  if (options.known && card.data.series.known_columns.empty())
+    return error_in({options.model}, ErrorKind::Mismatch, "has no inputs that are known in advance",
+                    "leave out --known, or train a job of `signet init --known COLUMN`");
+  return options.coverage ? check_coverage(card, *options.coverage, options.model) : Status();
+}
+
 ExitCode predict(const PredictOptions& options, const PredictIo& io) {
   auto model = load_model(options.model, options.job, io.files.read);
-  if (!model) {
-    io.fail(model.error().message);
+  if (const Status usable = model ? check_options(options, model->card) : model.error(); !usable) {
+    io.fail(usable.error().message);
     return ExitCode::Configuration;
   }
   return predict_detail::Run(options, io, Predictor(std::move(*model))).go();

@@ -23,7 +23,9 @@ struct PredictOptions {
   std::optional<std::string> normal;  ///< normal data, to compute the threshold
   std::optional<double> false_alarms;  ///< accepted share of normal samples, in (0, 1)
   bool json = false, all_probabilities = false;
-  bool fixed_threshold = false;  ///< it does not follow the recent scores
+  bool fixed_threshold = false;           ///< it does not follow the recent scores
+  std::optional<double> coverage = {};    ///< the share of true values that intervals should hold
+  std::optional<std::string> known = {};  ///< a file with the columns of data.known
 };
 
 /// Input and output of the command.
@@ -37,6 +39,9 @@ struct PredictIo {
 /// Reads a model file and, if it is given, its job file. Errors name the file.
 Result<TrainedModel> load_model(const std::string& path, const std::optional<std::string>& job,
                                 const ReadFile& read_file);
+
+/// Fails if the model cannot follow `coverage` or `known`. Errors name its file.
+Status check_options(const PredictOptions& options, const ModelCard& card);
 
 /// Writes a prediction for each sample. Tables are read while they arrive: each line gives its
 /// output immediately. An invalid line causes a warning and a line of empty fields, and the exit

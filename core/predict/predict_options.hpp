@@ -16,11 +16,15 @@ inline constexpr const char* kFixedThresholdHelp =
 inline constexpr const char* kNormalHelp =
     "Compute the anomaly threshold and the board's baseline from these normal data";
 
+inline constexpr const char* kCoverageHelp =
+    "Give predicted numbers an interval that holds this share of the true values, such as 80%";
+
 /// The options as texts, before they are checked.
 struct PredictArguments {
   PredictOptions options;
   std::optional<std::string> false_alarms;
   std::vector<std::string> data;
+  std::optional<std::string> coverage = {};
 };
 
 /// Adds the command `predict` to a CLI11 parser. A template, because core/predict does not include
@@ -40,6 +44,10 @@ App* add_predict(App& app, PredictArguments& into) {
   predict->add_flag("--json", options.json, "Print JSON Lines instead of CSV");
   predict->add_flag("--probabilities", options.all_probabilities,
                     "Print the probability of every class");
+  predict->add_option("--coverage", into.coverage, kCoverageHelp)->type_name("SHARE");
+  predict
+      ->add_option("--known", options.known, "Table with later values of a forecast's known inputs")
+      ->type_name("FILE");
   predict->add_option("--false-alarms", into.false_alarms, kFalseAlarmsHelp)->type_name("SHARE");
   predict->add_flag("--fixed-threshold", options.fixed_threshold, kFixedThresholdHelp);
   predict->add_option("--normal", options.normal, kNormalHelp)->type_name("FILE");

@@ -9,6 +9,8 @@
 
 #include "core/data/derived_names.hpp"
 #include "core/data/media_words.hpp"
+#include "core/data/steps.hpp"
+#include "core/predict/forecast_steps.hpp"
 
 namespace signet {
 namespace prediction_text_detail {
@@ -32,6 +34,12 @@ std::string value_text(double value, int precision = kDigits) {
   return std::isfinite(value) ? number_text(value, precision) : std::string();
 }
 
+/// `name`, with "_" appended while a target has it.
+std::string unused_name(const ModelCard& card, std::string name) {
+  while (std::ranges::count(card.data.target_columns, name) > 0) name += '_';
+  return name;
+}
+
 Field number_field(std::string name, double value) {
   return {std::move(name), value_text(value), false};
 }
@@ -50,22 +58,49 @@ std::vector<Field> class_fields(const ModelCard& card, const PredictionFormat& f
   return fields;
 }
 
-std::vector<Field> target_fields(const ModelCard& card, const Predictions& found,
-                                 std::size_t sample) {
-  const std::size_t targets = found.outputs.size() / found.samples;
-  std::vector<Field> fields;
-  for (std::size_t i = 0; i < targets; ++i) {
-    const auto value = static_cast<double>(found.outputs[sample * targets + i]);
-    // The forecast of a meter differs from its reading only in the last digits.
-    const bool precise = card.data.series.derive == Derive::Changes && std::abs(value) >= 1000;
-    fields.push_back({name_or_number(card.data.target_columns, i),
-                      value_text(value, precise ? kDigits + 2 : kDigits)});
+/// The values of one column at each step of a sample.
+struct Series {
+  std::string name;
+  std::span<const float> values;
+  std::size_t stride;
+
+  double at(std::size_t step) const { return double{values[step * stride]}; }
+};
+
+/// The targets of a sample, and then their bounds.
+std::vector<Series> series_of(const ModelCard& card, const PredictionFormat& format,
+                              const Predictions& found, std::size_t sample) {
+  const std::size_t outputs = found.outputs.size() / found.samples;
+  const std::size_t targets = outputs / card.data.series.steps_count();
+  std::vector<Series> all;
+  const auto add = [&](std::string name, const std::vector<float>& values, std::size_t target) {
+    all.push_back({std::move(name), std::span(values).subspan(sample * outputs + target), targets});
+  };
+  for (std::size_t i = 0; i < targets; ++i)
+    add(name_or_number(card.data.target_columns, i), found.outputs, i);
+  for (std::size_t i = 0; format.intervals && i < targets; ++i) {
+    add(name_beside(card, i, "_low"), found.low, i);
+    add(name_beside(card, i, "_high"), found.high, i);
   }
-  for (std::size_t i = 0; card.data.series.derive == Derive::Changes && i < targets; ++i) {
-    const std::size_t at = sample * targets + i;
+  return all;
+}
+
+Field target_field(const ModelCard& card, const Series& series, std::size_t step) {
+  // The forecast of a meter differs from its reading only in the last digits.
+  const bool precise = card.forecasts_changes() && std::abs(series.at(step)) >= 1000;
+  return {series.name, value_text(series.at(step), precise ? kDigits + 2 : kDigits)};
+}
+
+std::vector<Field> target_fields(const ModelCard& card, const PredictionFormat& format,
+                                 const Predictions& found, std::size_t sample, std::size_t step) {
+  std::vector<Field> fields;
+  for (const Series& series : series_of(card, format, found, sample))
+    fields.push_back(target_field(card, series, step));
+  const std::size_t targets = card.data.target_columns.size();
+  for (std::size_t i = 0; card.forecasts_changes() && i < targets; ++i) {
+    const std::size_t at = (sample * card.data.series.steps_count() + step) * targets + i;
     const bool is_last = at < found.is_last_value.size() && found.is_last_value[at];
-    fields.push_back({name_or_number(card.data.target_columns, i) + "_source",
-                      is_last ? "last_value" : "model", true});
+    fields.push_back({name_beside(card, i, "_source"), is_last ? "last_value" : "model", true});
   }
   return fields;
 }
@@ -103,11 +138,11 @@ std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& f
 }
 
 std::vector<Field> fields_of(const ModelCard& card, const PredictionFormat& format,
-                             const Predictions& found, std::size_t sample) {
+                             const Predictions& found, std::size_t sample, std::size_t step = 0) {
   switch (card.model.loss) {
     case LossKind::SoftmaxCrossEntropy: return class_fields(card, format, found, sample);
     case LossKind::MeanAbsoluteError:
-    case LossKind::MeanSquaredError: return target_fields(card, found, sample);
+    case LossKind::MeanSquaredError: return target_fields(card, format, found, sample, step);
     case LossKind::Reconstruction: break;
   }
   return error_fields(card, format, found, sample);
@@ -118,6 +153,7 @@ std::vector<Field> blank_fields(const ModelCard& card, const PredictionFormat& f
   Predictions none;
   none.samples = 1;
   none.outputs.assign(std::max<std::size_t>(1, card.model.outputs), NAN);
+  none.low = none.high = none.outputs;
   none.errors = {NAN};
   none.most_different = {0};
   auto fields = fields_of(card, format, none, 0);
@@ -125,14 +161,18 @@ std::vector<Field> blank_fields(const ModelCard& card, const PredictionFormat& f
   return fields;
 }
 
-std::string json_line(const std::vector<Field>& fields) {
+std::string json_object(const std::vector<Field>& fields) {
   std::string line = "{";
   for (const auto& [name, value, is_text] : fields) {
     if (line.size() > 1) line += ", ";
     line += json_text(name) + ": ";
     line += is_text ? json_text(value) : value.empty() ? "null" : value;
   }
-  return line + "}\n";
+  return line + "}";
+}
+
+std::string json_line(const std::vector<Field>& fields) {
+  return json_object(fields) + "\n";
 }
 
 template <typename Text>
@@ -156,7 +196,7 @@ Field time_field(std::string name, const std::optional<WrittenTime>& time) {
 
 /// Fields that precede a prediction: its file, the end of its window, and its times.
 std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& format,
-                                const SamplePlace* end) {
+                                const SamplePlace* end, std::size_t step = 0) {
   std::vector<Field> fields;
   if (format.file) fields.push_back({"file", *format.file, true});
   if (card.data.format == kAudioFormat)
@@ -170,8 +210,11 @@ std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& f
     fields.push_back({series.group_column, end->group, true});
   if (format.times || series.forecasts() || combined)
     fields.push_back(time_field("time", end != nullptr ? end->time : std::nullopt));
-  if (end != nullptr && series.forecasts())
-    fields.push_back(time_field("forecast_time", end->forecast_time));
+  if (end == nullptr || !series.forecasts()) return fields;
+  fields.push_back(time_field("forecast_time", forecast_time_of(series, *end, step)));
+  // Such a log may have no times.
+  if (series.is_curve() && series.ahead_rows > 0)
+    fields.push_back({"ahead_rows", std::to_string(steps_of(series)[step]), false});
   return fields;
 }
 
@@ -185,6 +228,66 @@ std::vector<Field> joined(std::vector<Field> fields, std::vector<Field> more) {
   }
   for (Field& field : more) fields.push_back(std::move(field));
   return fields;
+}
+
+std::vector<Field> line_fields(const ModelCard& card, const PredictionFormat& format,
+                               const SamplePlace* end, std::size_t step,
+                               std::vector<Field> values) {
+  constexpr std::array kShares{"complete", "partial", "missing"};
+  std::vector<Field> fields = joined(place_fields(card, format, end, step), std::move(values));
+  if (end == nullptr || card.data.series.known_columns.empty()) return fields;
+  fields.push_back(
+      {unused_name(card, "known_inputs"), kShares[static_cast<std::size_t>(end->known)], true});
+  return fields;
+}
+
+Field timed_list(const ModelCard& card, std::span<const Series> all, const SamplePlace& end) {
+  std::string list;
+  for (std::size_t step = 0; step < card.data.series.steps_count(); ++step) {
+    std::vector<Field> values;
+    for (const Series& series : all) values.push_back(target_field(card, series, step));
+    const Field time = time_field("time", forecast_time_of(card.data.series, end, step));
+    list += (step == 0 ? "[" : ", ") + json_object(joined({time}, std::move(values)));
+  }
+  return {unused_name(card, "forecast"), list + "]"};
+}
+
+/// The values are rounded to a hundredth of their range, or finer.
+std::string short_list(const Series& series, std::size_t steps) {
+  double low = INFINITY, high = -INFINITY;
+  for (std::size_t step = 0; step < steps; ++step) {
+    low = std::min(low, series.at(step));  // A NaN changes neither.
+    high = std::max(high, series.at(step));
+  }
+  const double unit = high > low ? std::pow(10.0, std::floor(std::log10(high - low)) - 2) : 0;
+  std::string list;
+  for (std::size_t step = 0; step < steps; ++step) {
+    const double value = series.at(step);
+    const std::string text = unit > 0
+                                 ? value_text(std::round(value / unit) * unit + 0.0, kDigits + 2)
+                                 : value_text(value);
+    list += (step == 0 ? "[" : ",") + (text.empty() ? "null" : text);
+  }
+  return list + "]";
+}
+
+/// The form depends only on the model, so that it is the same in all messages.
+Field curve_field(const ModelCard& card, std::span<const Series> all, const SamplePlace& end) {
+  constexpr std::size_t kOtherBytes = 1000, kTimeBytes = 41, kValueBytes = 17;
+  const std::vector<std::int64_t> steps = steps_of(card.data.series);
+  std::size_t bytes = kTimeBytes;
+  for (const Series& series : all) bytes += series.name.size() + kValueBytes;
+  const auto is_uneven = [&](std::int64_t a, std::int64_t b) {
+    return b - a != steps[1] - steps[0];
+  };
+  if (kOtherBytes + steps.size() * bytes <= kAttributeBytesMax ||
+      std::ranges::adjacent_find(steps, is_uneven) != steps.end())
+    return timed_list(card, all, end);
+  std::vector<Field> lists;
+  for (const Series& series : all) lists.push_back({series.name, short_list(series, steps.size())});
+  const auto step_ms = static_cast<double>((steps[1] - steps[0]) * end.step_unit_ms);
+  const Field distance{"step_s", step_ms > 0 ? value_text(step_ms / 1000, 2 * kDigits) : ""};
+  return {unused_name(card, "forecast_values"), json_object(joined({distance}, std::move(lists)))};
 }
 
 }  // namespace prediction_text_detail
@@ -204,11 +307,16 @@ std::string name_or_number(const std::vector<std::string>& names, std::size_t in
   return index < names.size() ? names[index] : std::to_string(index);
 }
 
+std::string name_beside(const ModelCard& card, std::size_t target, std::string_view suffix) {
+  return prediction_text_detail::unused_name(
+      card, name_or_number(card.data.target_columns, target) + std::string(suffix));
+}
+
 std::string prediction_header(const ModelCard& card, const PredictionFormat& format) {
   using namespace prediction_text_detail;
   if (format.json) return "";
   const SamplePlace any;
-  const auto fields = joined(place_fields(card, format, &any), blank_fields(card, format));
+  const auto fields = line_fields(card, format, &any, 0, blank_fields(card, format));
   return csv_line(fields, [](const Field& field) { return csv_field(field.name); });
 }
 
@@ -216,13 +324,27 @@ std::string prediction_lines(const ModelCard& card, const PredictionFormat& form
                              const Predictions& predictions, std::span<const SamplePlace> ends) {
   using namespace prediction_text_detail;
   std::string text;
-  for (std::size_t sample = 0; sample < predictions.samples; ++sample) {
-    auto fields = fields_of(card, format, predictions, sample);
-    fields = joined(place_fields(card, format, ends.empty() ? nullptr : &ends[sample]),
-                    std::move(fields));
-    text += format.json ? json_line(fields) : csv_line(fields, csv_value);
-  }
+  for (std::size_t sample = 0; sample < predictions.samples; ++sample)
+    for (std::size_t step = 0; step < card.data.series.steps_count(); ++step) {
+      const auto fields = line_fields(card, format, ends.empty() ? nullptr : &ends[sample], step,
+                                      fields_of(card, format, predictions, sample, step));
+      text += format.json ? json_line(fields) : csv_line(fields, csv_value);
+    }
   return text;
+}
+
+std::string prediction_message(const ModelCard& card, const PredictionFormat& format,
+                               const Predictions& predictions, std::size_t sample,
+                               const SamplePlace& end,
+                               const std::vector<std::pair<std::string, double>>& more) {
+  using namespace prediction_text_detail;
+  PredictionFormat as_json = format;
+  as_json.json = true;
+  std::vector<Field> values = fields_of(card, as_json, predictions, sample);
+  for (const auto& [name, value] : more) values.push_back(number_field(name, value));
+  if (card.data.series.is_curve())
+    values.push_back(curve_field(card, series_of(card, format, predictions, sample), end));
+  return json_object(line_fields(card, as_json, &end, 0, std::move(values)));
 }
 
 std::string unreadable_line(const ModelCard& card, const PredictionFormat& format,

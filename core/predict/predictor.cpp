@@ -45,6 +45,9 @@ Predictor::Predictor(TrainedModel model)
     for (const RunningInput& input : running_inputs(card().data, columns))
       column_of_.push_back(input.column);
   }
+  if (card().forecasts_changes())
+    earlier_ = earlier_inputs(card().feature_names, card().data.target_columns,
+                              card().data.series.steps_count());
   // Reciprocals, because the training multiplies instead of dividing.
   for (float& value : scale_) value = 1.0F / value;
 }
@@ -63,7 +66,8 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
     std::visit([&](const auto& raw) { normalise(raw.data(), count); }, *rows);
   } else {  // Samples that cannot be read have no values.
     features_.assign(count * data.features_count(), NAN);
-    if (forecasts_changes()) predictions_.last_values.assign(count * outputs_count(), NAN);
+    predictions_.last_values.assign(count * earlier_.size(), NAN);
+    predictions_.yesterday = predictions_.last_week = predictions_.last_values;
   }
 
   predictions_.samples = count;
@@ -134,12 +138,27 @@ void Predictor::normalise(const T* raw, std::size_t count) {
       if (std::isnan(value)) value = entry_of(filler_, input);
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);
   }
-  if (!forecasts_changes()) return;
-  hide_inputs(outputs_count(), card().normalisation, width, features_);
-  predictions_.last_values.clear();
-  for (std::size_t sample = 0; sample < count; ++sample)
-    predictions_.last_values.insert(predictions_.last_values.end(), raw + sample * width,
-                                    raw + sample * width + outputs_count());
+  if (!card().forecasts_changes()) return;
+  hide_inputs(card().data.target_columns.size(), card().normalisation, width, features_);
+  for (auto* answers :
+       {&predictions_.last_values, &predictions_.yesterday, &predictions_.last_week})
+    answers->clear();
+  for (std::size_t sample = 0; sample < count; ++sample) add_trivial_answers(raw + sample * width);
+}
+
+template <typename T>
+void Predictor::add_trivial_answers(const T* sample) {
+  const std::size_t targets = card().data.target_columns.size();
+  for (std::size_t output = 0; output < earlier_.size(); ++output) {
+    const auto last = static_cast<float>(sample[output % targets]);
+    const auto value_of = [&](std::optional<std::size_t> input) {
+      const float change = input ? static_cast<float>(sample[*input]) : 0;
+      return std::isnan(change) ? last : last + change;
+    };
+    predictions_.last_values.push_back(last);
+    predictions_.yesterday.push_back(value_of(earlier_[output].yesterday));
+    predictions_.last_week.push_back(value_of(earlier_[output].last_week));
+  }
 }
 
 Judgement Predictor::judge(BatchView answers) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/data/changes.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 
@@ -26,8 +27,8 @@ struct AlarmState {
 struct Predictions {
   std::size_t samples = 0;
   /// [samples, outputs]. For a classifier, the probabilities of the classes; for a regression, the
-  /// targets in their own units; for a reconstruction, the normalised input as the model expects
-  /// it.
+  /// targets in their own units, step after step; for a reconstruction, the normalised input as the
+  /// model expects it.
   std::vector<float> outputs;
   /// For a reconstruction: the mean squared error of each sample over its normalised inputs (the
   /// training loss) or its score by the model's baseline, and the column with the largest part.
@@ -35,10 +36,13 @@ struct Predictions {
   std::vector<std::size_t> most_different;
   std::vector<float> column_parts;  ///< with running inputs: [samples, columns]
   std::vector<AlarmState> alarms;   ///< empty until Alarms sets them
-  /// For a forecast of changes, [samples, targets]: the last values, and whether they have replaced
+  /// For a forecast of changes, [samples, outputs]: the last values, and whether they have replaced
   /// the model's outputs; see ForecastFallback.
   std::vector<float> last_values;
   std::vector<bool> is_last_value;
+  /// The same: the values at the same time on earlier days, or the last value if they are unknown.
+  std::vector<float> yesterday, last_week;
+  std::vector<float> low, high;  ///< [samples, outputs]; empty until Intervals sets them
 };
 
 /// Applies a trained model to data in their original units. Use one object per thread.
@@ -68,12 +72,14 @@ class Predictor {
   void normalise(const T* raw, std::size_t count);
   void measure_errors();
   void add_column_parts(std::span<const double> parts);
-  bool forecasts_changes() const { return card().data.series.derive == Derive::Changes; }
+  template <typename T>
+  void add_trivial_answers(const T* sample);
 
   TrainedModel model_;
   std::vector<float> scale_, filler_;   // reciprocal deviations; replacements of missing values
   std::vector<float> features_;         // normalised
   std::vector<std::size_t> column_of_;  // each running input
+  std::vector<EarlierInputs> earlier_;  // of each output of a forecast of changes
   RowBuffer buffer_;                    // for samples from a file
   Predictions predictions_;
 };

@@ -64,16 +64,21 @@ void add_classes(std::span<const ClassCounts> classes, std::span<const std::stri
   quality.trivial.accuracy = static_cast<double>(most->samples) / samples;
 }
 
-void add_trivial_regression(const Dataset& data, LossKind loss, Quality& quality) {
-  const auto best = trivial_regression(data);
-  if (!best) return;
+std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, LossKind loss,
+                                                        Quality& quality) {
+  auto best = trivial_regression(data);
+  if (!best) return best;
   quality.trivial = best->score_for(loss == LossKind::MeanAbsoluteError);
   const TrivialRule& first = best->rules.front();
   const bool same = std::ranges::all_of(best->rules, [&](const TrivialRule& rule) {
     return rule.kind == TrivialRule::Kind::LastValue ? rule == first : rule.kind == first.kind;
   });
-  quality.trivial_answer =
-      same ? quality_detail::words_for(first, data) : "the mean or an earlier value of each target";
+  const bool is_curve =
+      data.derive() == Derive::Changes && best->rules.size() > data.notes().targets.size();
+  quality.trivial_answer = same       ? quality_detail::words_for(first, data)
+                           : is_curve ? "each step's best of last value, yesterday and last week"
+                                      : "the mean or an earlier value of each target";
+  return best;
 }
 
 }  // namespace signet

@@ -9,6 +9,7 @@
 #include "core/base/model_score.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/spec.hpp"
+#include "core/data/trivial_answer.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -72,8 +73,9 @@ std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& dat
 /// number.
 void add_classes(std::span<const ClassCounts> classes, std::span<const std::string> names,
                  Quality& quality);
-/// Sets the trivial answer for the targets of `data`, if it has any.
-void add_trivial_regression(const Dataset& data, LossKind loss, Quality& quality);
+/// Sets the trivial answer for the targets of `data`, if it has any, and returns it.
+std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, LossKind loss,
+                                                        Quality& quality);
 inline constexpr const char* kTrivialReconstruction = "the mean of each input";
 
 }  // namespace signet

@@ -168,7 +168,7 @@ class Adapt(Workbench):
         self.check_real_run("dust")
         self.assertIn("adapted_from", self.metadata("attic.dust.safetensors"))
 
-    def check_derived_inputs(self, job: str) -> None:
+    def check_derived_inputs(self, job: str, steps: int = 1) -> None:
         """In a real run, after a kill of all programs, in the library, and in the service."""
         self.check_real_run(job)
         self.edit_job("stop.rounds = 150", "stop.rounds = 900")
@@ -192,12 +192,18 @@ class Adapt(Workbench):
         service = Service(self, model, "log.csv")
         with open(self.folder / "log.csv", "a") as log:
             log.writelines(lines[-5:])
-        service.wait_for_answers(5)
-        self.assertEqual([answer["dust"] for answer in service.answers()], expected[-5:])
+        service.wait_for_answers(5 * steps)
+        self.assertEqual([answer["dust"] for answer in service.answers()], expected[-5 * steps:])
 
     def test_so_does_a_forecast(self) -> None:
         self.init("--forecast", "dust", "--ahead", "2")
         self.check_derived_inputs("dust-forecast")
+
+    def test_so_does_a_curve(self) -> None:
+        self.init("--forecast", "dust", "--ahead", "1..3")
+        self.check_derived_inputs("dust-forecast", steps=3)
+        self.assertIn("held_out_errors", self.metadata("attic.dust-forecast.safetensors"))
+        self.assertNotIn("held_out_errors", self.metadata("dust-forecast.safetensors"))
 
     def test_so_do_the_statistics_of_windows(self) -> None:
         self.assertIn('derive = "statistics"', self.init("--target", "dust", "--window", "16"))

@@ -38,6 +38,17 @@ class Week {
     return found ? nearest->value : NAN;
   }
 
+  /// The mean of the readings at `ms` and on the days before it; NaN if there are none.
+  float mean_at(std::int64_t ms, std::int64_t days) const {
+    double sum = 0, count = 0;
+    for (std::int64_t day = 0; day < days; ++day)
+      if (const float value = at(ms - day * kMsPerDay); !std::isnan(value)) {
+        sum += double{value};
+        ++count;
+      }
+    return count > 0 ? static_cast<float>(sum / count) : NAN;
+  }
+
  private:
   struct Reading {
     std::int64_t ms;
@@ -78,7 +89,8 @@ class Changes final : public DerivedInputs {
 
  private:
   float earlier(const ChangeInput& input, std::size_t width) const {
-    if (input.ms_back > 0) return weeks_.at(input.column).at(ms_ - input.ms_back);
+    if (input.ms_ahead > 0) return NAN;  // KnownInputs sets it.
+    if (input.ms_back > 0) return weeks_.at(input.column).mean_at(ms_ - input.ms_back, input.days);
     const std::size_t values_back = (input.rows_back + 1) * width;
     return values_back <= rows_.size() ? rows_[rows_.size() - values_back + input.column] : NAN;
   }

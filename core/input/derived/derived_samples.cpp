@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/input/derived/known_inputs.hpp"
 #include "core/input/derived/training_windows.hpp"
 #include "core/input/row_collector.hpp"
 
@@ -51,10 +52,22 @@ Result<std::vector<SamplePeriod>> choose_windows(const Dataset& rows, std::size_
   return periods;
 }
 
+Status add_known_rows(const LoadedRows& loaded, KnownInputs& known) {
+  RowBuffer buffer;
+  for (std::size_t row = 0; known.count() > 0 && row < loaded.places.size(); ++row) {
+    const auto values = loaded.rows.rows().read(row, 1, buffer);
+    if (!values) return values.error();
+    known.add_row(loaded.places[row], std::get<std::span<const float>>(*values));
+  }
+  return {};
+}
+
 /// Appends the inputs of all samples to `inputs`, and returns their last rows.
-Result<std::vector<std::size_t>> collect(const LoadedRows& loaded, Deriver& deriver,
-                                         RowCollector<float>& inputs, std::vector<float>& targets,
-                                         bool of_changes) {
+Result<std::vector<std::size_t>> collect(const LoadedRows& loaded, const DataSpec& spec,
+                                         Deriver& deriver, RowCollector<float>& inputs,
+                                         std::vector<float>& targets) {
+  KnownInputs known(spec, loaded.rows.notes().columns);
+  if (auto added = add_known_rows(loaded, known); !added) return added.error();
   std::map<std::uint32_t, std::size_t> ends;
   for (std::size_t row = 0; row < loaded.places.size(); ++row)
     ends[loaded.places[row].series] = row;
@@ -69,9 +82,13 @@ Result<std::vector<std::size_t>> collect(const LoadedRows& loaded, Deriver& deri
     if (ends[place.series] == row) deriver.end_series(place.series);
     if (sample.empty()) continue;
     last_rows.push_back(row);
-    for (std::size_t i = 0; i < targets_count; ++i)
-      targets.push_back(loaded.rows.targets()[row * targets_count + i] -
-                        (of_changes ? sample[i] : 0));
+    known.fill(place.series, place.ms, sample);
+    const bool of_changes = spec.series.derive == Derive::Changes;
+    const auto wanted = of_changes
+                            ? loaded.futures.of(row)
+                            : loaded.rows.targets().subspan(row * targets_count, targets_count);
+    for (std::size_t i = 0; i < wanted.size(); ++i)
+      targets.push_back(wanted[i] - (of_changes ? sample[i % targets_count] : 0));
     inputs.tail().insert(inputs.tail().end(), sample.begin(), sample.end());
     if (auto flushed = inputs.flush(); !flushed) return flushed.error();
   }
@@ -98,7 +115,7 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   inputs.prepare(
       static_cast<std::size_t>(std::ranges::count(loaded.places, true, &SeriesPlace::ends_sample)));
   std::vector<float> targets;
-  auto last_rows = collect(loaded, *deriver, inputs, targets, of_changes);
+  auto last_rows = collect(loaded, spec, *deriver, inputs, targets);
   if (!last_rows) return last_rows.error();
   if (of_changes && loaded.for_training)
     if (auto done = drop_rare_changes(inputs, notes.columns.size(), width, last_rows->size());
@@ -110,7 +127,7 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   std::vector<std::int32_t> labels;
   for (const std::size_t row : *last_rows) {
     if (!loaded.rows.labels().empty()) labels.push_back(loaded.rows.labels()[row]);
-    if (!loaded.periods.empty()) periods.push_back(loaded.periods[row]);
+    if (!loaded.futures.periods.empty()) periods.push_back(loaded.futures.periods[row]);
   }
   notes.columns = deriver->names();
   Dataset samples({width}, *std::move(features), std::move(labels), std::move(targets),

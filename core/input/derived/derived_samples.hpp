@@ -7,15 +7,16 @@
 
 #include "core/data/dataset.hpp"
 #include "core/input/derived/deriver.hpp"
+#include "core/input/forecast_targets.hpp"
 
 namespace signet {
 
 /// All rows of some files, after the treatment of outliers, which would spread to many inputs.
 struct LoadedRows {
-  const Dataset& rows;  ///< in the order of the files; those of a forecast have the targets ahead
+  const Dataset& rows;            ///< in the order of the files
   std::span<SeriesPlace> places;  ///< the windows that the training skips lose `ends_sample`
-  std::span<const SamplePeriod> periods;  ///< of each row of a forecast
-  std::string file;                       ///< for errors
+  const Futures& futures;         ///< of a forecast
+  std::string file;               ///< for errors
   bool for_training = false;
 };
 

@@ -52,7 +52,7 @@ class Deriver {
   const std::vector<std::string>& names() const { return names_; }
   /// The inputs of the sample that ends with this row; empty if none does. Valid until the next
   /// call.
-  std::span<const float> add(const SeriesPlace& place, std::span<const float> row);
+  std::span<float> add(const SeriesPlace& place, std::span<const float> row);
   /// Frees the state of a series that gets no more rows.
   void end_series(std::uint32_t series) { series_.erase(series); }
 

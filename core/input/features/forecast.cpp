@@ -1,13 +1,19 @@
 // Gives the rows of a forecast the time that it is for and, as targets, their own values of these
 // columns. ForecastTargets exchanges them for later ones when all rows are known.
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <map>
 #include <memory>
 #include <span>
+#include <utility>
 #include <variant>
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/changes.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/series_clock.hpp"
 
 namespace signet {
 namespace {
@@ -19,7 +25,9 @@ class ForecastStep final : public RowFilter {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     places_.clear();
-    if (!reading().answers || layout.shape.empty()) return RowFilter::begin(layout);
+    if (layout.shape.empty()) return RowFilter::begin(layout);
+    if (auto found = find_known(layout); !found) return found;
+    if (!reading().answers && known_.empty()) return RowFilter::begin(layout);
     for (const std::string& name : spec().target_columns) {
       const auto found = std::ranges::find(layout.columns, name);
       if (found == layout.columns.end())
@@ -37,7 +45,9 @@ class ForecastStep final : public RowFilter {
     targets_.clear();
     for (const std::size_t place : places_)
       targets_.push_back(std::get<std::span<const float>>(row.features)[place]);
-    row.targets = targets_;
+    if (reading().answers) row.targets = targets_;
+    row.is_future = is_future(row);
+    check_clock(row);
     const SeriesSpec& series = spec().series;
     // Garbled times can give any interval.
     constexpr std::int64_t ahead_ms_max = std::int64_t{1} << 42;
@@ -46,12 +56,53 @@ class ForecastStep final : public RowFilter {
     const bool known = rows == 0 || (usual_ms > 0 && usual_ms < ahead_ms_max / rows);
     if (known && row.time && !row.time->is_ambiguous())
       row.forecast_time = time_after(*row.time, series.ahead_ms + rows * usual_ms);
+    if (rows > 0) row.step_unit_ms = usual_ms;
     return RowFilter::add(row);
   }
 
  private:
+  Status find_known(const RowLayout& layout) {
+    known_.clear();
+    for (std::size_t i = 0; i < layout.columns.size(); ++i)
+      if (is_known_column(spec(), layout.columns[i])) known_.push_back(i);
+    for (const std::string& name : spec().series.known_columns)
+      if (std::ranges::count(layout.columns, name) == 0 &&
+          std::ranges::count(spec().table.categories, name, &Category::column) == 0)
+        return error_in({file_}, ErrorKind::Mismatch,
+                        "the known column " + quoted_text(name) + " is not a numeric column",
+                        "correct data.known, or name it in data.categories, too");
+    return {};
+  }
+
+  bool is_future(const InputRow& row) const {
+    const auto has_value = [&](std::size_t place) {
+      return !std::isnan(std::get<std::span<const float>>(row.features)[place]);
+    };
+    return std::ranges::any_of(known_, has_value) && std::ranges::none_of(places_, has_value);
+  }
+
+  /// Clocks change by an hour early on a Sunday in spring and in autumn.
+  void check_clock(const InputRow& row) {
+    constexpr std::int64_t hour_ms = 3'600'000;
+    if (!row.time || !row.series_ms || !SeriesClock::is_dated(*row.time) || row.time->has_offset)
+      return;
+    const std::int64_t usual_ms = reading().usual_interval_ms;
+    const std::int64_t passed_ms =
+        *row.series_ms - std::exchange(last_ms_[row.series], *row.series_ms);
+    if (row.time->weekday() != 6 || row.time->clock_ms > 4 * hour_ms || usual_ms > hour_ms ||
+        4 * std::abs(std::abs(passed_ms - usual_ms) - hour_ms) >= usual_ms)
+      return;
+    const std::string month = iso_text(*row.time).substr(5, 2);
+    if (month == "03" || month == "04" || month == "10" || month == "11")
+      reading().remark(
+          "the log's clock seems to change for daylight saving time, so the time of a forecast "
+          "may be an hour that is skipped or repeated; write the times with their UTC offset, such "
+          "as 2025-03-30T03:00+02:00");
+  }
+
   std::string file_;
-  std::vector<std::size_t> places_;  // of the targets among the features
+  std::vector<std::size_t> places_, known_;  // of the targets and known columns among the features
+  std::map<std::uint32_t, std::int64_t> last_ms_;  // of each series
   std::vector<float> targets_;
 };
 

@@ -29,7 +29,8 @@ class ModelCheckStep final : public RowFilter {
 
   Status add(InputRow& row) override {
     const auto* values = std::get_if<std::span<const float>>(&row.features);
-    if (values == nullptr || values->size() != width_ || columns_.empty() || row.problem)
+    if (values == nullptr || values->size() != width_ || columns_.empty() || row.problem ||
+        row.is_future)
       return RowFilter::add(row);
     measured_.clear();
     for (const Column& column : columns_) measured_.push_back((*values)[column.place]);

@@ -46,6 +46,7 @@ bool is_value(std::string_view cell) {
 Cells wanted_columns(const Reading& reading) {
   const DataSpec& spec = reading.spec;
   Cells wanted = spec.series.time_columns;
+  wanted.insert(wanted.end(), spec.series.known_columns.begin(), spec.series.known_columns.end());
   if (reading.answers || spec.series.forecasts())
     wanted.insert(wanted.end(), spec.target_columns.begin(), spec.target_columns.end());
   if (reading.has_labels() && spec.table.label_from == LabelSource::Column)

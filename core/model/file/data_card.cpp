@@ -10,6 +10,7 @@
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/keys.hpp"
+#include "core/data/steps.hpp"
 
 namespace signet {
 namespace data_card_detail {
@@ -60,6 +61,7 @@ struct Writer {
     return type.is_list ? Json(words) : Json(words.at(0));
   }
   Json operator()(const key_type::TimeSpan& type) const {
+    if (type.rows && data.series.is_curve()) return steps_text(data.series);
     const std::int64_t ms = type.ms.in(data);
     return ms > 0 || !type.rows ? Json(time_span_text(ms)) : Json(type.rows->in(data));
   }
@@ -117,6 +119,10 @@ struct Reader {
   void operator()(const key_type::TimeSpan& type) const {
     if (type.rows && !json.is_string())
       return (*this)(key_type::Integer{*type.rows, 1, key_type::TimeSpan::kRowsMax});
+    if (type.rows && names_several_steps(text_of())) {
+      if (!read_steps(text_of(), data.series)) card.malformed(place, "has no valid steps");
+      return;
+    }
     const auto ms = parse_time_span(text_of());
     if (!ms) return card.malformed(place, "is not a duration such as 24h");
     type.ms.in(data) = *ms;

@@ -13,8 +13,10 @@
 
 #include "core/data/derived_names.hpp"
 #include "core/data/running.hpp"
+#include "core/data/steps.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
+#include "core/model/file/past_errors_text.hpp"
 #include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
 
@@ -175,11 +177,15 @@ void read_data(CardReader& reader, ModelCard& card) {
   if (series.forecasts() &&
       (!series.windows() || data.target_columns.empty() || data.format != "csv"))
     reader.malformed("ahead", "does not fit the window, the targets or the format");
-  if (!series.derives()) return;
   const bool changes = series.derive == Derive::Changes;
+  if (series.is_curve() && !changes) reader.malformed("ahead", "has several steps without derive");
+  if (!series.known_columns.empty() &&
+      (!changes || series.ahead_ms == 0 || series.row_interval_ms == 0))
+    reader.malformed("known", "does not fit ahead, derive or row_interval");
+  if (!series.derives() || reader.error()) return;
   if (!series.windows() || changes != series.forecasts() || card.feature_names.empty() ||
-      (changes &&
-       (!is_regression(card.model.loss) || card.model.outputs != data.target_columns.size())) ||
+      (changes && (!is_regression(card.model.loss) ||
+                   card.model.outputs != series.steps_count() * data.target_columns.size())) ||
       (card.has_running_inputs() &&
        (card.model.loss != LossKind::Reconstruction || series.rows < kRunningRowsMin)) ||
       input_names(data, source_columns(data, card.feature_names)) != card.feature_names)
@@ -272,6 +278,25 @@ void read_baseline(CardReader& reader, ModelCard& card) {
   baseline.error_scale = numbers("baseline_error_scale", inputs);
 }
 
+void read_held_out_errors(CardReader& reader, ModelCard& card) {
+  constexpr const char* kErrors = "held_out_errors";
+  if (reader.find("holdout") != nullptr) {
+    const Parsed share = reader.json("holdout");
+    card.holdout = share.is_number() ? share.get<double>() : -1;
+    if (!(card.holdout >= 0 && card.holdout < 1))
+      reader.malformed("holdout", "is not a number from 0 to below 1");
+  }
+  if (reader.find("trained_until_ms") != nullptr) {
+    const Parsed ms = reader.json("trained_until_ms");
+    if (!ms.is_number_integer()) return reader.malformed("trained_until_ms", "is not an integer");
+    card.trained_until_ms = ms.get<std::int64_t>();
+  }
+  if (reader.find(kErrors) == nullptr) return;
+  auto errors = parse_past_errors(reader.text(kErrors), card.errors_count());
+  if (!errors) return reader.malformed(kErrors, "does not fit the model's outputs");
+  card.held_out_errors = *std::move(errors);
+}
+
 void check_card(CardReader& reader, const ModelCard& card) {
   const std::size_t inputs = card.inputs_count(), outputs = card.model.outputs;
   check_length(reader, "mean", card.normalisation.mean.size(), {0, 1, inputs});
@@ -291,6 +316,11 @@ void check_card(CardReader& reader, const ModelCard& card) {
 }
 
 }  // namespace model_card_detail
+
+std::size_t ModelCard::errors_count() const {
+  const std::size_t steps = data.series.steps_count();
+  return main_steps(steps).size() * (model.outputs / steps);
+}
 
 std::size_t ModelCard::inputs_count() const {
   return count_elements(model.input).value_or(0);
@@ -357,6 +387,11 @@ Metadata to_metadata(const ModelCard& card) {
   if (!card.normal_errors.empty())
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
   add_baseline(metadata, card.baseline);
+  if (card.holdout > 0) metadata.emplace_back("holdout", card_text(Json(card.holdout)));
+  if (card.trained_until_ms)
+    metadata.emplace_back("trained_until_ms", std::to_string(*card.trained_until_ms));
+  if (!card.held_out_errors.empty())
+    metadata.emplace_back("held_out_errors", past_errors_text(card.held_out_errors));
   return metadata;
 }
 
@@ -382,6 +417,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);
   if (!reader.error()) read_baseline(reader, card);
+  if (!reader.error()) read_held_out_errors(reader, card);
   if (reader.error()) return *reader.error();
   return card;
 }

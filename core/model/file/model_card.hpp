@@ -9,6 +9,7 @@
 #include "core/base/result.hpp"
 #include "core/data/baseline.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/past_errors.hpp"
 #include "core/data/spec.hpp"
 #include "core/model/external_tensors.hpp"
 #include "core/model/file/safetensors.hpp"
@@ -57,6 +58,11 @@ struct ModelCard {
   std::vector<ErrorQuantile> normal_errors;
   /// Only in a board's own model with running inputs. Its scores replace the errors.
   Baseline baseline = {};
+  double holdout = 0;  ///< of a regression: evaluate.holdout of its job
+  /// In a board's own regression: the errors that intervals start from, and for a forecast of
+  /// changes the time of the newest true value in its data.
+  PastErrors held_out_errors = {};
+  std::optional<std::int64_t> trained_until_ms = {};
 
   std::string job;          ///< name of the training job
   std::string run = {};     ///< 16 hexadecimal digits; empty: not stated
@@ -74,6 +80,9 @@ struct ModelCard {
   std::string adapted_from = {};
 
   bool has_running_inputs() const { return data.series.derive == Derive::Running; }
+  bool forecasts_changes() const { return data.series.derive == Derive::Changes; }
+  /// The number of errors in an ErrorRow.
+  std::size_t errors_count() const;
   std::size_t inputs_count() const;
   /// Number of inputs of one row if samples are windows, else of all inputs.
   std::size_t columns_count() const;

@@ -33,9 +33,10 @@ class Model {
   ///
   /// `inputs` are in their original units; NaN and the job's data.missing are missing values. If
   /// samples are windows, all values of the first column come first. The outputs of a classifier
-  /// are the probabilities of the classes, those of a regression the targets in their units. A
-  /// reconstruction (anomaly detector) has one output, the score of `signet predict`. Throws
-  /// SignetError if the number of values is not a multiple of inputs_count().
+  /// are the probabilities of the classes, those of a regression the targets in their units, for a
+  /// curve step after step. A reconstruction (anomaly detector) has one output, the score of
+  /// `signet predict`. Throws SignetError if the number of values is not a multiple of
+  /// inputs_count().
   std::vector<float> predict(std::span<const float> inputs);
 
  private:

@@ -1,5 +1,6 @@
 """What the prediction service and the coordinator leave at a broker after reboots, new models and new names."""
 
+import json
 import random
 import re
 import signal
@@ -62,6 +63,25 @@ class Predictions(BrokerScene):
                 log.write(rows)
             self.wait_for_availability(availability)
         self.assertIn("no predictions, because no input of the model has a value", service.output())
+
+    def test_a_curve_is_one_message_with_its_live_error(self) -> None:
+        rows = [f"{1_740_000_000 + 60 * minute},{minute % 5}\n" for minute in range(420)]
+        (self.folder / "boards/a.csv").write_text("time,kw\n" + "".join(rows[:400]))
+        self.train('data.targets = ["kw"]\ndata.ahead = "1min..3min"\ndata.window = { rows = 5 }\n'
+                   'data.derive = "changes"\nmodel.loss = "mean_absolute_error"\n')
+        self.serve(options="--follow boards/a.csv --name pi --coverage 80%")
+        self.wait_for_sensors({"kw", "kw__low", "kw__high", "kw__error", "kw__trivial__error"})
+        with open(self.folder / "boards/a.csv", "a") as log:
+            log.write("".join(rows[400:]))
+        topic = "signet/pi/room/prediction"
+        self.wait_for(lambda: '"line": 421' in self.retained(topic).get(topic, ""))
+        message = json.loads(self.retained(topic)[topic])
+        self.assertEqual([list(step) for step in message["forecast"]], 3 * [["time", "kw", "kw_low", "kw_high"]])
+        self.assertEqual([message["forecast"][0][key] for key in ("time", "kw")],
+                         [message["forecast_time"], message["kw"]])
+        # The last value misses by 1.6, 2.4 and 2.4.
+        self.assertAlmostEqual(message["kw_trivial_error"], 6.4 / 3, 4)
+        self.assertGreater(message["kw_error"], 0)
 
     def test_a_late_will_is_corrected(self) -> None:
         self.train(CLASSES)

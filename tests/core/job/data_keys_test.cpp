@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <set>
 #include <string>
 #include <vector>
@@ -6,6 +7,7 @@
 #include "core/base/random.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/keys.hpp"
+#include "core/data/steps.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/data_values.hpp"
 #include "core/job/job.hpp"
@@ -110,7 +112,11 @@ DataSpec random_data(Rng& rng) {
   RandomValue{data_key("format"), rng, data}.set();
   if (data.format == "csv" && rng.below(4) == 0) {  // data.derive needs all of these
     data.target_columns = {"y"};
-    data.series.rows = data.series.ahead_rows = 3;
+    data.series.rows = 3;
+    const std::array steps{"3", "1..3", "1h..24h", "12h..36h/1h", "90min,6h"};
+    REQUIRE(read_steps(steps[static_cast<std::size_t>(rng.below(steps.size()))], data.series));
+    if (data.series.is_curve()) data.series.derive = Derive::Changes;
+    if (data.series.ahead_ms > 0) data.series.row_interval_ms = 3'600'000;
   }
   for (int pass = 0; pass < 2; ++pass)
     for (const DataKey& key : data_keys().subspan(1)) {

@@ -1,0 +1,104 @@
+#include "agent/follow/forecast_record.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "core/model/file/past_errors_text.hpp"
+#include "core/platform/files/files.hpp"
+
+namespace signet {
+namespace forecast_record_detail {
+
+constexpr Duration kErrorEvery = std::chrono::hours(1), kIntervalsEvery = std::chrono::hours(24);
+
+}  // namespace forecast_record_detail
+
+ForecastRecord::ForecastRecord(const PredictOptions& options, Warn warn)
+    : model_path_(options.model),
+      data_path_(options.data),
+      coverage_(options.coverage),
+      warn_(std::move(warn)) {}
+
+void ForecastRecord::use(const ModelCard& card) {
+  const std::string path = live_error_path(model_path_, card.job);
+  const std::string subject =
+      card.forecasts_changes() ? json_text(data_path_ + " " + outputs_key(card.data)) : "";
+  const bool continues = subject == subject_ && path == error_file_.path;
+  if (!continues) {
+    save(kNever);
+    intervals_ = {};
+    recent_ = {};
+  }
+  intervals_.use(card, coverage_);
+  recent_.use(card);
+  if (continues) return;
+  subject_ = subject;
+  error_file_ = {path};
+  intervals_file_ = {std::filesystem::path(path).replace_extension(".intervals").string()};
+  if (!subject_.empty()) load(card);
+}
+
+std::optional<std::string> ForecastRecord::state_in(const File& file) const {
+  const auto bytes = read_file(file.path);
+  if (!bytes && bytes.error().kind != ErrorKind::Missing) warn_(bytes.error().message);
+  if (!bytes) return std::nullopt;
+  const std::string text(to_text(*bytes));
+  const std::size_t at = text.find(subject_ + "\n");
+  if (at == std::string::npos) return std::nullopt;
+  return text.substr(at + subject_.size() + 1);
+}
+
+void ForecastRecord::load(const ModelCard& card) {
+  const auto warn_of = [&](const File& file) {
+    warn_(file.path + ": is damaged, so the earlier errors are not used; it will be written anew");
+  };
+  if (const auto state = state_in(error_file_); state && !recent_.restore(*state))
+    warn_of(error_file_);
+  const auto state = coverage_ ? state_in(intervals_file_) : std::nullopt;
+  if (!state) return;
+  const auto errors = parse_past_errors(*state, card.errors_count());
+  if (!errors) return warn_of(intervals_file_);
+  intervals_.add_rows(*errors);
+}
+
+void ForecastRecord::add(Predictions& predictions, std::span<const SamplePlace> places,
+                         bool are_old) {
+  are_old ? intervals_.learn(predictions, places) : intervals_.apply(predictions, places);
+  recent_.add(predictions, places, are_old, wall_clock());
+  if (subject_.empty() || are_old) return;
+  error_file_.has_changed = true;
+  intervals_file_.has_changed = coverage_.has_value();
+}
+
+void ForecastRecord::write(File& file, const std::string& text) {
+  std::error_code ignored;  // Writing the file reports it.
+  std::filesystem::create_directory(folder_of(file.path), ignored);
+  const Status written = write_file_atomically(file.path, view_bytes(text), 0600);
+  if (!std::exchange(file.has_failed, !written) && !written)
+    warn_(written.error().message +
+          "; the errors of the forecasts will be lost at a restart, "
+          "unless this service may write to " +
+          folder_of(file.path));
+}
+
+void ForecastRecord::save(Instant now) {
+  using namespace forecast_record_detail;
+  if (error_file_.is_due(now)) {
+    error_file_.has_changed = false;
+    if (const auto error = recent_.of_all()) {
+      write(error_file_, live_error_line(*error) + subject_ + "\n" + recent_.state() + "\n");
+      // The first figures change the most.
+      error_pause_ = std::min(2 * error_pause_, kErrorEvery);
+      if (now != kNever) error_file_.due = now + error_pause_;
+    }
+  }
+  if (!intervals_file_.is_due(now)) return;
+  intervals_file_.has_changed = false;
+  if (now != kNever) intervals_file_.due = now + kIntervalsEvery;
+  if (const PastErrors errors = intervals_.errors(); !errors.empty())
+    write(intervals_file_, subject_ + "\n" + past_errors_text(errors) + "\n");
+}
+
+}  // namespace signet

@@ -1,0 +1,45 @@
+#include "agent/follow/live_error.hpp"
+
+#include <filesystem>
+#include <string_view>
+
+#include <nlohmann/json.hpp>
+
+#include "core/base/name.hpp"
+#include "core/platform/files/files.hpp"
+
+namespace signet {
+
+std::string live_error_path(const std::string& model_path, const std::string& job) {
+  const std::filesystem::path model = link_target(model_path);
+  // The name of the job may come from a model file.
+  const std::string mark = "." + (is_name(job) ? job : "model");
+  std::string name =
+      (model.extension() == ".safetensors" ? model.stem() : model.filename()).string();
+  if (!name.ends_with(mark)) name += mark;
+  return (model.parent_path() / "live" / (name + ".error")).string();
+}
+
+std::string live_error_line(const LiveError& error) {
+  const nlohmann::ordered_json json{{"error", error.error},
+                                    {"trivial_error", error.trivial_error},
+                                    {"count", error.count},
+                                    {"until_s", error.until_s}};
+  return json.dump() + "\n";
+}
+
+std::optional<LiveError> read_live_error(const std::string& model_path, const std::string& job) {
+  constexpr std::size_t kLineBytesMax = 1024;
+  const auto start = read_file_start(live_error_path(model_path, job), kLineBytesMax);
+  if (!start) return std::nullopt;
+  const std::string text(to_text(*start));
+  auto json = nlohmann::json::parse(text.substr(0, text.find('\n')), nullptr, false);
+  const auto is_error = [&](const char* key) { return json[key].is_number() && json[key] >= 0; };
+  if (!json.is_object() || !is_error("error") || !is_error("trivial_error") ||
+      !json["count"].is_number_unsigned() || !json["until_s"].is_number_integer())
+    return std::nullopt;
+  return LiveError{json["error"].get<double>(), json["trivial_error"].get<double>(),
+                   json["count"].get<std::uint64_t>(), json["until_s"].get<std::int64_t>()};
+}
+
+}  // namespace signet

@@ -1,0 +1,126 @@
+#include "core/input/known_table.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <span>
+#include <utility>
+#include <variant>
+
+#include "core/base/error.hpp"
+#include "core/input/reading.hpp"
+#include "core/input/series_clock.hpp"
+#include "core/input/table/time_columns.hpp"
+
+namespace signet {
+namespace known_table_detail {
+
+/// The settings that read only the known columns.
+DataSpec spec_of_known(const DataSpec& of_log) {
+  DataSpec spec;
+  spec.format = of_log.format;
+  spec.feature_columns = of_log.series.known_columns;
+  spec.missing_codes = of_log.missing_codes;
+  spec.series.dates = of_log.series.dates;
+  for (const Category& category : of_log.table.categories)
+    if (std::ranges::count(spec.feature_columns, category.column) > 0)
+      spec.table.categories.push_back(category);
+  return spec;
+}
+
+/// The median; 0 for a single value.
+std::int64_t usual_interval_ms(const std::map<std::int64_t, float>& values) {
+  std::vector<std::int64_t> intervals;
+  for (auto at = values.begin(); std::next(at) != values.end(); ++at)
+    intervals.push_back(std::next(at)->first - at->first);
+  std::ranges::sort(intervals);
+  return intervals.empty() ? 0 : intervals[(intervals.size() - 1) / 2];
+}
+
+}  // namespace known_table_detail
+
+class KnownTable::Collector final : public RowSink {
+ public:
+  KnownTable table;
+
+  Status begin(const RowLayout& layout) override {
+    layout_ = layout;
+    return {};
+  }
+
+  Status add(InputRow& row) override {
+    if (row.problem) return *row.problem;
+    if (row.time && row.time->is_ambiguous())
+      return with_place({layout_.file, row.line}, ambiguous_date(row.time_text));
+    const auto* values = std::get_if<std::span<const float>>(&row.features);
+    if (!row.time || !row.time->has_date || values == nullptr) return {};
+    const std::int64_t ms = row.time->latest_utc_ms(0);
+    for (std::size_t i = 0; i < std::min(values->size(), layout_.columns.size()); ++i) {
+      if (std::isnan((*values)[i])) continue;
+      table.groups_[std::string(row.group)][layout_.columns[i]].values[ms] = (*values)[i];
+      if (!table.newest_ || ms > table.newest_->latest_utc_ms(0)) table.newest_ = row.time;
+    }
+    return {};
+  }
+
+ private:
+  RowLayout layout_;
+};
+
+Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& trained,
+                                    const std::string& path, const DataFiles& files) {
+  const auto read_with = [&](const std::string& group_column) -> Result<KnownTable> {
+    DataSpec own = known_table_detail::spec_of_known(spec);
+    own.series.group_column = group_column;
+    Reading reading{.spec = own, .files = files, .answers = false, .wants_times = true};
+    reading.units = trained.units;
+    Collector rows;
+    if (auto done = read_rows(reading, {{{path}}}, rows); !done) return done.error();
+    rows.table.has_groups_ = !group_column.empty();
+    return std::move(rows.table);
+  };
+  auto table = read_with(spec.series.group_column);
+  if (!table && table.error().kind == ErrorKind::Mismatch && !spec.series.group_column.empty())
+    table = read_with("");
+  if (!table) return table;
+  if (!table->newest_)
+    return error_in({path}, ErrorKind::Mismatch, "no row has a date and a known value",
+                    "give it a column of times such as 2025-03-01T10:00");
+  table->path_ = path;
+  for (auto& [group, columns] : table->groups_)
+    for (auto& [name, column] : columns)
+      column.usual_ms = known_table_detail::usual_interval_ms(column.values);
+  return table;
+}
+
+float KnownTable::at(const std::string& group, const std::string& column, const WrittenTime& time,
+                     std::int64_t ahead_ms, std::int64_t near_ms) const {
+  constexpr std::int64_t kGapIntervals = 3;
+  // Plain dates are days of the log's clock.
+  const bool are_days = !newest_->has_clock;
+  if (!SeriesClock::is_dated(time) || (!are_days && time.has_offset != newest_->has_offset))
+    return NAN;
+  const auto columns = groups_.find(has_groups_ ? group : "");
+  if (columns == groups_.end() || !columns->second.contains(column)) return NAN;
+  const auto& [values, usual_ms] = columns->second.at(column);
+  const std::int64_t ms = time.latest_utc_ms(0) + (are_days ? time.offset_ms : 0) + ahead_ms;
+  // A table with shorter intervals than the log has a nearer value.
+  const auto next = values.upper_bound(ms + std::min(near_ms, usual_ms / 2));
+  if (next == values.begin()) return NAN;
+  const auto& [from_ms, value] = *std::prev(next);
+  const bool continues = next != values.end() && next->first - from_ms <= kGapIntervals * usual_ms;
+  return continues || ms - from_ms < std::max(usual_ms, near_ms) ? value : NAN;
+}
+
+std::string KnownTable::shortfall(const WrittenTime& time, const WrittenTime& end) const {
+  if (newest_->has_clock && time.has_offset != newest_->has_offset)
+    return "the times of " + path_ + (time.has_offset ? " lack the" : " have a") +
+           " UTC offset, unlike those of the log; write both in the same way";
+  if (newest_->latest_utc_ms(0) < end.latest_utc_ms(0))
+    return path_ + " ends at " + iso_text(*newest_) + ", and the forecast at " + iso_text(end) +
+           "; renew that file";
+  return path_ + " or the log lacks some of their values between " + iso_text(time) + " and " +
+         iso_text(end) + "; complete them";
+}
+
+}  // namespace signet

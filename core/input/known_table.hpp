@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/data_files.hpp"
+#include "core/base/result.hpp"
+#include "core/data/notes.hpp"
+#include "core/data/spec.hpp"
+#include "core/input/table/written_time.hpp"
+
+namespace signet {
+
+/// A file with times and the columns of data.known, such as a weather forecast. A value holds until
+/// the next one of its column, but not across a gap, and the last one for the usual interval.
+class KnownTable {
+ public:
+  /// The file may lack the column of data.group; then it applies to all groups. `trained` has the
+  /// model's units. Fails like read_rows(), also at an unreadable row, and with Mismatch if no row
+  /// has a date.
+  static Result<KnownTable> read(const DataSpec& spec, const RowTraits& trained,
+                                 const std::string& path, const DataFiles& files);
+
+  /// The value `ahead_ms` after a row of the log; NaN if there is none. A value also counts if it
+  /// begins at most `near_ms` later.
+  float at(const std::string& group, const std::string& column, const WrittenTime& time,
+           std::int64_t ahead_ms, std::int64_t near_ms) const;
+
+  /// Why a forecast from `time` to `end` may lack values, with the remedy.
+  std::string shortfall(const WrittenTime& time, const WrittenTime& end) const;
+
+ private:
+  class Collector;
+  struct Column {
+    std::map<std::int64_t, float> values;
+    std::int64_t usual_ms = 0;
+  };
+
+  std::string path_;
+  std::map<std::string, std::map<std::string, Column>> groups_;
+  bool has_groups_ = false;
+  std::optional<WrittenTime> newest_;
+};
+
+}  // namespace signet
