@@ -7,6 +7,7 @@ import os
 import absence
 import batches
 import combinations
+import curves
 import distribution
 import estimates
 import fig1
@@ -27,6 +28,7 @@ STUDIES = {
     "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
     "optimisers": (optimisers, "Votes against FedAvg with momentum and FedAdam, by samples and by bytes."),
     "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
+    "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
     "combinations": (combinations, "Measures against unequal data, alone and together."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),
