@@ -118,6 +118,13 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
   const auto has_ending = [&](const std::string& entry) {
     return !known.file_is_sample && known.has_ending(entry);
   };
+  // A board reads the rotated versions of its table.
+  const std::set<std::string> names(entries->begin(), entries->end());
+  std::erase_if(*entries, [&](const std::string& entry) {
+    const std::string log = unrotated(with_rotation_last(entry));
+    return known.has_columns() && log != without_gz(entry) && has_ending(log) &&
+           names.contains(log);
+  });
   const bool any_file = !known.file_is_sample && std::ranges::none_of(*entries, has_ending) &&
                         std::ranges::none_of(*entries, is_folder);
   std::vector<BoardPath> boards;

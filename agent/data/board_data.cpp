@@ -7,7 +7,9 @@
 #include "core/base/random.hpp"
 #include "core/base/version.hpp"
 #include "core/data/saved_dataset.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/platform/board.hpp"
@@ -81,6 +83,12 @@ BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::u
   };
 }
 
+void BoardData::use_path(const std::string& path) {
+  if (std::exchange(path_, path) == path) return;
+  data_.reset();
+  may_delete_ = false;
+}
+
 /// True if rows or files can become too old without a change.
 bool BoardData::ages() const {
   constexpr auto often = std::chrono::hours(1);
@@ -90,7 +98,7 @@ bool BoardData::ages() const {
 
 bool BoardData::unchanged() const {
   if (!format_->file_is_sample) {
-    const auto now = find_sources(spec_, {path_}, Part::Train, list_folder, keep_.any());
+    const auto now = find_sources(spec_, {path_}, Part::Train, list_folder, true);
     if (now ? now->files != files_ : !files_.empty()) return false;
   }
   return !ages() &&
@@ -98,7 +106,7 @@ bool BoardData::unchanged() const {
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
-  if (data_ != nullptr && spec == spec_ && unchanged()) return data_;
+  if (data_ != nullptr && !outdated_ && spec == spec_ && unchanged()) return data_;
   data_.reset();
   give_back_freed();
   const auto format = find_format(spec.format);
@@ -124,7 +132,7 @@ Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
     return make_error(
         ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
         "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
-  return measure_data(spec, path_, machine_, Part::Train, keep_.any());
+  return measure_data(spec, path_, machine_);
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::renew() {
@@ -144,8 +152,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::renew() {
   log_growth(path_, before, data_->size());
   if (data_->size() < before / 2 && !keep_.any())
     log_warning(
-        "{}: fewer than half of the samples are left; if the files are rotated, as by logrotate, "
-        "set data.keep to include the rotated files",
+        "{}: fewer than half of the samples are left; check whether files were deleted or moved",
         path_);
   return data_;
 }
@@ -168,22 +175,31 @@ Result<Dataset> BoardData::read() {
   may_delete_ = false;
   files_.clear();
   stamps_.clear();
+  outdated_ = true;
   const DataFiles files = stamped_files();
-  auto sources = find_sources(spec_, {path_}, Part::Train, files.list, keep_.any());
+  auto sources = find_sources(spec_, {path_}, Part::Train, files.list, true);
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
   for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
   auto data = read(*std::move(sources), files);
-  may_delete_ = data && retention_ && keep_.deletes;
-  if (data || data_ != nullptr || !format_->has_columns() || keep_.any()) return data;
-  // A board must be able to start just after its log was rotated.
-  auto all = find_sources(spec_, {path_}, Part::Train, files.list, true);
-  if (!all || all->files == files_) return data;
-  all->remarks.push_back(
-      "also reading rotated files, because the current ones have too few data: " +
-      data.error().message);
-  auto with_rotated = read(*std::move(all), files);
-  return with_rotated ? std::move(with_rotated) : std::move(data);
+  outdated_ = !data;
+  return data;
+}
+
+/// False, with a remark, if a file such as log.1.csv is only read because of its name. The user may
+/// not expect that data.delete_old counts or deletes it.
+bool BoardData::allows_deleting(Sources& sources) const {
+  if (!keep_.deletes) return false;
+  const auto named = find_sources(spec_, {path_}, Part::Train, machine_.list);
+  for (const Source& file : sources.files) {
+    const std::string name = name_part(file.path);
+    if (with_rotation_last(name) == name || (named && std::ranges::count(named->files, file) > 0))
+      continue;
+    sources.remarks.push_back("data.delete_old deletes nothing, because data.path does not name " +
+                              file.path + "; give a pattern that matches all files of the log");
+    return false;
+  }
+  return true;
 }
 
 /// Functions that record the stamp of each file, or of each folder if each file is a sample.
@@ -205,17 +221,28 @@ DataFiles BoardData::stamped_files() {
 
 /// Reads the files, or the service's saved copy of their samples.
 Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
-  Reading reading{spec_, files};
-  reading.selection.is_growing = [this](const std::string& path) { return is_written(path); };
   const std::string key = retention_ ? "" : cache_key(spec_, shard_, sources.files, machine_);
-  if (retention_) {
-    if (auto selected = retention_->select(sources.files, reading.selection); !selected)
-      return selected.error();
-  } else if (auto kept = restore(key)) {
-    return kept;
+  if (!retention_)
+    if (auto kept = restore(key)) return kept;
+  const bool deletes = retention_ && allows_deleting(sources);
+  RowSelection selection{
+      .is_growing = [this](const std::string& path) { return is_written(path); }};
+  RotatedLogs logs(spec_, machine_, path_, sources);
+  logs.remove_copies(sources);
+  if (!retention_) {
+    logs.put_in_order(sources);
+  } else if (auto selected = retention_->select(sources.files, selection); !selected) {
+    return selected.error();
   }
-  auto data = load_dataset(reading, std::move(sources), Part::Train, storage_);
-  header_files_ = std::move(reading.header_files);
+  auto data = logs.read(std::move(sources), [&](const Sources& chosen) {
+    file_.reset();
+    Reading reading{.spec = spec_, .files = files, .selection = selection};
+    auto loaded = load_dataset(reading, chosen, Part::Train, storage_);
+    header_files_ = std::move(reading.header_files);
+    return loaded;
+  });
+  // Files that were left out may have counted as those that replace the older ones.
+  may_delete_ = data && deletes && !logs.has_left_out();
   if (data && !retention_) keep_file(*data, key);
   file_.reset();
   return data;

@@ -33,6 +33,9 @@ class BoardData {
   BoardData(const BoardData&) = delete;
   BoardData& operator=(const BoardData&) = delete;
 
+  /// Sets the path for the following calls, and forgets the data of another one.
+  void use_path(const std::string& path);
+
   /// Keeps at most one copy: callers must release the previous one before. Fails like
   /// load_dataset().
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
@@ -53,6 +56,7 @@ class BoardData {
  private:
   bool unchanged() const;
   bool ages() const;
+  bool allows_deleting(Sources& sources) const;
   bool is_written(const std::string& path);
   Result<Dataset> read();
   Result<Dataset> read(Sources sources, const DataFiles& files);
@@ -70,6 +74,7 @@ class BoardData {
   const Format* format_ = nullptr;
   std::optional<Retention> retention_;  // for tables with data.keep
   bool may_delete_ = false;             // the last reading succeeded, and is not confirmed yet
+  bool outdated_ = false;  // the last reading failed, so data_ is not what the files have
   std::map<std::string, std::string> header_files_;
   std::vector<Source> files_;      // that path_ selects, unless each is a sample
   std::vector<FileStamp> stamps_;  // of these and all that were read; else of all folders

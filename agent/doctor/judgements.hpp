@@ -19,8 +19,8 @@ namespace signet {
 inline constexpr std::uint64_t kBytesPerParameter = 32;
 
 /// Summary of a board's data without a job, in the first format that has files at `path`. All
-/// columns of a table count as features. `rotated`: data.keep is set.
-Finding look_at_data(const std::string& path, const DataFiles& files, bool rotated = false);
+/// columns of a table count as features. `keeps`: data.keep is set.
+Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps = false);
 
 Finding judge_memory(const Result<std::uint64_t>& available);
 

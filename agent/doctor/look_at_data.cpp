@@ -11,6 +11,7 @@
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/input/survey.hpp"
 #include "core/input/table/interval_table.hpp"
 
@@ -109,9 +110,7 @@ Finding look_at_files(const std::string& path, const Format& format, DataSpec sp
   return finding;
 }
 
-}  // namespace
-
-Finding look_at_data(const std::string& path, const DataFiles& files, bool rotated) {
+Finding look_at_path(const std::string& path, const DataFiles& files, bool rotated, bool keeps) {
   std::string usual;
   for (const Format& format : formats()) {
     usual += (usual.empty() ? "" : ", ") + (format.file_is_sample
@@ -119,15 +118,18 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool rotat
                                                 : std::string(format.train_file));
     DataSpec spec;
     spec.format = format.name;
-    const auto sources = find_sources(spec.format, {path}, Part::Train, files.list, rotated);
+    auto sources = find_sources(spec.format, {path}, Part::Train, files.list, rotated);
     const auto first = sources ? ByteStream::open(sources->files[0].path, files) : sources.error();
     if (!first && first.error().kind == ErrorKind::Missing) continue;
     if (!first) return problem_of("data", first.error(), ExitCode::Data);
     const Format* found = format_of(first->name(), first->start());
     if ((found != nullptr ? found : &text_format()) != &format) continue;
     if (format.file_is_sample) return look_at_folders(path, format, spec, sources->files, files);
+    const RotatedLogs logs(spec, files, path, *sources);
+    logs.remove_copies(*sources);
+    logs.put_in_order(*sources);
     Finding finding = look_at_files(path, format, spec, *sources, files);
-    if (rotated && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
+    if (keeps && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
       finding.level = Finding::Level::Warning;
       finding.details.emplace_back("this does not matter if the file is outside data.keep");
     }
@@ -146,6 +148,18 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool rotat
   return {"data", Finding::Level::Problem, path + " has no training data, such as " + usual,
           "put this board's data there, or set path in [data] of the configuration",
           ExitCode::Data};
+}
+
+}  // namespace
+
+Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps) {
+  Finding all = look_at_path(path, files, true, keeps);
+  if (all.level == Finding::Level::Ok || keeps) return all;
+  Finding current = look_at_path(path, files, false, false);
+  if (current.level == Finding::Level::Problem || current.text == all.text) return all;
+  current.level = Finding::Level::Warning;
+  current.details.push_back("rotated files are left out if they do not fit the job: " + all.text);
+  return current;
 }
 
 }  // namespace signet

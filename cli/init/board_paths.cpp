@@ -33,6 +33,11 @@ Paths entries_of(const std::string& folder, const DataFiles& files) {
     return !is_folder(entry) && !text_format().has_ending(entry);
   };
   if (!std::ranges::all_of(entries, is_other)) std::erase_if(entries, is_other);
+  const std::set<std::string> names(entries.begin(), entries.end());
+  std::erase_if(entries, [&](const std::string& entry) {
+    return with_rotation_last(entry) != entry &&
+           names.contains(unrotated(with_rotation_last(entry)));
+  });
   return entries;
 }
 

@@ -1,5 +1,6 @@
 add_library(signet_input STATIC
-  description.cpp load.cpp outliers.cpp reading.cpp sizes.cpp sources.cpp stream.cpp survey.cpp arrays/feature_array.cpp
+  description.cpp load.cpp outliers.cpp reading.cpp rotated_logs.cpp sizes.cpp sources.cpp stream.cpp survey.cpp
+  arrays/feature_array.cpp
   arrays/idx_file.cpp arrays/npy_file.cpp arrays/npy_header.cpp bytes/byte_stream.cpp bytes/composed_text.cpp
   bytes/file_names.cpp bytes/file_text.cpp bytes/gunzip.cpp bytes/zip.cpp features/column_order.cpp
   features/labels.cpp features/missing.cpp features/recent.cpp features/row_order.cpp features/step.cpp

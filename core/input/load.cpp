@@ -17,6 +17,7 @@
 #include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/outliers.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/input/row_collector.hpp"
 
 namespace signet {
@@ -312,10 +313,10 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
 
 Result<Dataset> load_dataset(const DataSpec& spec, const std::string& path, Part part,
                              const DataFiles& files, const DataStorage& storage) {
-  auto sources = find_sources(spec, {path}, part, files.list);
-  if (!sources) return sources.error();
-  Reading reading{spec, files};
-  return load_dataset(reading, *std::move(sources), part, storage);
+  return read_part(spec, path, part, files, [&](const Sources& sources) {
+    Reading reading{spec, files};
+    return load_dataset(reading, sources, part, storage);
+  });
 }
 
 }  // namespace signet

@@ -12,6 +12,7 @@
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/reading.hpp"
+#include "core/input/rotated_logs.hpp"
 
 namespace signet {
 namespace {
@@ -77,17 +78,13 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
   return {};
 }
 
-}  // namespace
-
-Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
-                               const DataFiles& files, Part part, bool rotated) {
-  const auto sources = find_sources(spec, {path}, part, files.list, rotated);
-  if (!sources) return sources.error();
+Result<DataSizes> measure_sources(const DataSpec& spec, const std::string& path,
+                                  const DataFiles& files, const Sources& sources) {
   Reading reading{spec, files};
   SizesSink sink;
   const auto samples = format_named(spec.format).file_is_sample
-                           ? read_one_of_each_class(reading, *sources, sink)
-                           : read_all(reading, *sources, sink);
+                           ? read_one_of_each_class(reading, sources, sink)
+                           : read_all(reading, sources, sink);
   if (!samples) return samples.error();
   if (sink.rows == 0)
     return sink.first_problem.value_or(error_in({path}, ErrorKind::Mismatch, "there are no samples",
@@ -104,6 +101,15 @@ Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
   }
   if (auto plain = check_free_text(sizes, *samples, path); !plain) return plain.error();
   return sizes;
+}
+
+}  // namespace
+
+Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
+                               const DataFiles& files, Part part) {
+  return read_part(spec, path, part, files, [&](const Sources& sources) {
+    return measure_sources(spec, path, files, sources);
+  });
 }
 
 }  // namespace signet

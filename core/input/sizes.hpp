@@ -11,10 +11,8 @@ namespace signet {
 
 /// Finds the sizes of the data at `path` without keeping their samples. Where each file is a
 /// sample, it reads one of each class. Fails like load_dataset(), and with Mismatch if labels or
-/// words look like free text, which must not leave a board. `rotated` is that of
-/// find_sources().
+/// words look like free text, which must not leave a board.
 Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
-                               const DataFiles& files, Part part = Part::Train,
-                               bool rotated = false);
+                               const DataFiles& files, Part part = Part::Train);
 
 }  // namespace signet

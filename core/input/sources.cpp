@@ -50,7 +50,8 @@ class Finder {
     const bool exists = beside && std::ranges::binary_search(*beside, name);
     if (!exists && is_pattern(path)) return add_pattern(path, part);
     const bool versions = format_.has_columns() && (rotated_ || !exists);
-    if (!versions || !add_files(folder, part, [&](const auto& each) { return each == name; }))
+    if (!versions || !add_files(
+                         folder, part, [&](const auto& each) { return each == name; }, name))
       add_file(path, part);
     return {};
   }
@@ -77,19 +78,28 @@ class Finder {
     found_.files.push_back({path, name_part(folder), part});
   }
 
-  /// Adds the files of `folder` whose names are `wanted`; false if there are none.
+  /// Adds the files of `folder` whose names are `wanted`; false if there are none. `given` is a
+  /// name that need not exist.
   bool add_files(const std::string& folder, Part part,
-                 const std::function<bool(const std::string&)>& wanted) {
+                 const std::function<bool(const std::string&)>& wanted,
+                 const std::string& given = "") {
     const auto& names = listing(folder);
     if (!names) return false;
+    const auto is_version = [&](const std::string& name) {
+      if (unrotated(name) != name && wanted(unrotated(name))) return true;
+      if (!rotated_) return false;
+      const std::string log = unrotated(with_rotation_last(name));
+      return wanted(log) && (log == given || std::ranges::binary_search(*names, log));
+    };
     Names chosen, versions;
     for (const std::string& name : *names) {
       const std::string plain = without_gz(name);
       if (name.ends_with('/') || is_system_file(name)) continue;
-      if (plain != name && wanted(plain) && std::ranges::binary_search(*names, plain)) continue;
+      const bool is_twin = plain != name && std::ranges::binary_search(*names, plain);
+      if (is_twin && wanted(plain)) continue;
       if (wanted(name) || wanted(plain)) {
         chosen.push_back(name);
-      } else if (format_.has_columns() && unrotated(name) != name && wanted(unrotated(name))) {
+      } else if (format_.has_columns() && !is_twin && is_version(name)) {
         versions.push_back(name);
       }
     }
@@ -259,7 +269,7 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
 }
 
 bool stands_for_files(const std::string& path, const ListFolder& list) {
-  const auto found = find_sources(std::string(text_format().name), {path}, Part::Train, list);
+  const auto found = find_sources(std::string(text_format().name), {path}, Part::Train, list, true);
   return found && found->files[0].path != path;
 }
 

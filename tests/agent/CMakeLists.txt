@@ -23,7 +23,8 @@ signet_add_tests(agent_record SOURCES record/recording_test.cpp LINK signet::age
 signet_add_tests(agent_doctor SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp LINK signet::agent_doctor)
 signet_add_tests(agent_bench SOURCES bench/bench_test.cpp LINK signet::agent_bench signet::data signet::job)
 signet_add_tests(agent_finder SOURCES finder/announcements_test.cpp LINK signet::agent_finder)
-signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp LINK signet::board_data signet::platform signet_made_pictures)
+signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp data/rotated_logs_test.cpp
+  LINK signet::board_data signet::platform signet_made_pictures)
 
 if(NOT CMAKE_CROSSCOMPILING)
   find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)

@@ -34,6 +34,24 @@ std::tuple<std::string, bool, int, std::string> age_key(const std::string& name)
   return {padded_numbers(base), suffix.empty(), -count, padded_numbers(suffix)};
 }
 
+std::string without_compression(const std::string& name) {
+  return has_other_compression(name) ? name.substr(0, name.rfind('.')) : without_gz(name);
+}
+
+bool are_digits(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+/// The digits of a text such as "2024-05" or "2024-05-31T10:00"; "" if it is no date.
+std::string digits_of_date(std::string text) {
+  if (!text.starts_with("20") || !are_digits(text.substr(0, 4))) return "";
+  std::erase_if(text,
+                [](char c) { return std::string_view("-_.:T").find(c) != std::string::npos; });
+  if (text.size() < 6 || !are_digits(text)) return "";
+  const std::string month = text.substr(4, 2);
+  return month >= "01" && month <= "12" ? text : "";
+}
+
 }  // namespace
 
 std::string folder_part(const std::string& path) {
@@ -65,11 +83,25 @@ bool is_system_file(const std::string& name) {
 }
 
 std::string unrotated(const std::string& name) {
-  std::string plain =
-      has_other_compression(name) ? name.substr(0, name.rfind('.')) : without_gz(name);
+  std::string plain = without_compression(name);
   const std::size_t suffix = plain.find_first_of(".-", plain.find_last_not_of("0123456789-_.") + 1);
   if (suffix != std::string::npos && suffix > 0 && suffix + 1 < plain.size()) plain.resize(suffix);
   return plain;
+}
+
+std::string with_rotation_last(const std::string& name) {
+  const std::string plain = without_compression(name);
+  const std::size_t dot = plain.rfind('.');
+  if (dot == std::string::npos || unrotated(plain) != plain) return name;
+  const std::string stem = plain.substr(0, dot), ending = plain.substr(dot);
+  for (std::size_t at = stem.find_first_of(".-_", 1); at != std::string::npos;
+       at = stem.find_first_of(".-_", at + 1)) {
+    const std::string rest = stem.substr(at + 1), original = stem.substr(0, at) + ending;
+    if (const std::string date = digits_of_date(rest); !date.empty()) return original + "-" + date;
+    // Names such as "room-2.csv" are those of other logs.
+    if (stem[at] == '.' && rest.size() <= 3 && are_digits(rest)) return original + "." + rest;
+  }
+  return name;
 }
 
 std::string series_of_name(const std::string& path) {
@@ -78,9 +110,10 @@ std::string series_of_name(const std::string& path) {
   return name;
 }
 
-void sort_oldest_first(std::vector<std::string>& names) {
+void sort_oldest_first(std::vector<std::string>& names, bool of_one_log) {
   std::multimap<decltype(age_key("")), std::string> sorted;
-  for (const std::string& name : names) sorted.emplace(age_key(name), name);
+  for (const std::string& name : names)
+    sorted.emplace(age_key(of_one_log ? with_rotation_last(name) : name), name);
   names.clear();
   for (auto& [key, name] : sorted) names.push_back(std::move(name));
 }

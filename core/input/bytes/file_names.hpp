@@ -21,10 +21,15 @@ bool is_system_file(const std::string& name);
 /// The name before logrotate appended ".1", "-20240531" or ".2.gz".
 std::string unrotated(const std::string& name);
 
+/// Moves a count or date from before the ending to the end, where logrotate has it: "log.csv.1" for
+/// "log.1.csv", and "log.csv-20240531" for "log_20240531.csv.gz". Returns other names as they are.
+std::string with_rotation_last(const std::string& name);
+
 /// Equal for the files of one logger, whose paths differ in a date or count.
 std::string series_of_name(const std::string& path);
 
 /// Sorts names with their numbers by value, and rotated versions before their successors.
-void sort_oldest_first(std::vector<std::string>& names);
+/// `of_one_log`: names such as "log.1.csv" are rotated versions, too.
+void sort_oldest_first(std::vector<std::string>& names, bool of_one_log = false);
 
 }  // namespace signet

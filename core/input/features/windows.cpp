@@ -32,7 +32,9 @@ class WindowStep final : public RowFilter {
     blank_.assign(layout.shape.empty() ? 0 : element_count(layout.shape).value_or(0), NAN);
     unreadable_ = 0;
     const std::string logger =
-        series_.joins_files() && layout.has_times ? series_of_name(file_) : "";
+        series_.joins_files() && layout.has_times
+            ? series_of_name(folder_part(file_) + with_rotation_last(name_part(file_)))
+            : "";
     if (series_.joins_files() && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
       for (auto& [name, group] : groups_) group.in_new_file = true;
       holds_ = estimates_;

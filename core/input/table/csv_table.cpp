@@ -218,8 +218,13 @@ bool CsvTable::borrow_header(TableStart& start) {
   const std::string folder = folder_part(start.file), own = name_part(start.file);
   auto names = reading_.files.list(folder.empty() ? "." : folder);
   if (!names) return false;
-  std::erase_if(*names, [&](const std::string& name) { return unrotated(name) != unrotated(own); });
-  sort_oldest_first(*names);
+  // Without "log.csv", the number in "log.1.csv" may count the parts of a table.
+  const bool inner = std::ranges::binary_search(*names, unrotated(with_rotation_last(own)));
+  const auto log_of = [inner](const std::string& name) {
+    return unrotated(inner ? with_rotation_last(name) : name);
+  };
+  std::erase_if(*names, [&](const std::string& name) { return log_of(name) != log_of(own); });
+  sort_oldest_first(*names, inner);
   for (auto name = std::ranges::find(*names, own);
        name != names->end() && name != names->begin();) {
     std::string path = folder + *--name;

@@ -96,13 +96,13 @@ TEST_CASE("a folder's tables are read together, also those that are new", "[agen
   CHECK(labels_of(some.load(one_column())) == Labels{1, 2});
 }
 
-TEST_CASE("a train.csv is all that a folder has, as ever", "[agent][growing]") {
+TEST_CASE("a train.csv and its rotated versions are all that a folder has", "[agent][growing]") {
   const test::TemporaryFolder folder;
   append(folder / "train.csv", "a,y\n1,1\n");
   append(folder / "notes.csv", "something else\n");
   append(folder / "train.csv.1", "a,y\n2,2\n");
   BoardData data(folder.path(), "");
-  CHECK(labels_of(data.load(one_column())) == Labels{1});
+  CHECK(labels_of(data.load(one_column())) == Labels{2, 1});
 }
 
 TEST_CASE("rows stay when logrotate renames or empties their file", "[agent][growing]") {
@@ -137,6 +137,10 @@ TEST_CASE("new data that cannot be used leave those of before", "[agent][growing
   CHECK(labels_of(data.renew()).empty());  // Said once for each change.
   append(file, "a,y\n5,5\n");
   CHECK(labels_of(data.renew()) == Labels{5});
+  // The next run does not get them.
+  std::filesystem::resize_file(file, 0);
+  CHECK_FALSE(data.renew());
+  CHECK_FALSE(data.load(one_column()));
 }
 
 TEST_CASE("data.keep bounds the samples by number and by age", "[agent][growing]") {
@@ -235,7 +239,7 @@ TEST_CASE("a board starts just after its log was rotated", "[agent][growing]") {
     append(folder / "log.csv", "");
     CHECK(start() == Labels{1});
     append(folder / "log.csv", "2,2\n3,");
-    CHECK(start() == (keep.any() ? Labels{1, 2} : Labels{2}));
+    CHECK(start() == Labels{1, 2});
   }
 }
 

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/input/reading.hpp"
+
+namespace signet {
+
+/// The rotated versions among the training files of a path. A board trains on them as far as they
+/// fit; the newest file of each log is always read.
+class RotatedLogs {
+ public:
+  /// `found` are the files at `path`, with their rotated versions. `spec` and `files` must outlive
+  /// this object.
+  RotatedLogs(const DataSpec& spec, const DataFiles& files, const std::string& path,
+              const Sources& found);
+
+  /// Removes the versions with which a newer one begins, as between logrotate's copy and its
+  /// truncation.
+  void remove_copies(Sources& sources) const;
+  /// Puts the files of each log together, the oldest first.
+  void put_in_order(Sources& sources) const;
+
+  /// Returns reader(sources), a Result. If that fails, it tries again without the versions that do
+  /// not fit, and then without any. Each of them gets a remark.
+  template <typename Reader>
+  auto read(Sources sources, const Reader& reader) {
+    auto result = reader(sources);
+    if (!result && remove_misfits(sources)) result = reader(sources);
+    if (!result && remove_versions(sources, result.error())) result = reader(sources);
+    return result;
+  }
+  /// True if read() has left out a file.
+  bool has_left_out() const { return has_left_out_; }
+
+ private:
+  using Paths = std::vector<std::string>;
+
+  bool is_version(const Source& file) const { return versions_.contains(file.path); }
+  bool counts_upwards(const Paths& log) const;
+  bool remove_misfits(Sources& sources);
+  bool remove_versions(Sources& sources, const Error& error);
+
+  const DataSpec& spec_;
+  const DataFiles& files_;
+  std::vector<Paths> logs_;         // those with several files, the oldest first
+  std::set<std::string> versions_;  // these files without the newest of each log
+  bool has_left_out_ = false;
+};
+
+/// Finds the files of `part` at `path`, and returns reader(sources). Training data include rotated
+/// versions; see RotatedLogs. Fails like find_sources().
+template <typename Reader>
+auto read_part(const DataSpec& spec, const std::string& path, Part part, const DataFiles& files,
+               const Reader& reader) -> decltype(reader(Sources())) {
+  auto sources = find_sources(spec, {path}, part, files.list, part == Part::Train);
+  if (!sources) return sources.error();
+  if (part != Part::Train) return reader(*sources);
+  RotatedLogs logs(spec, files, path, *sources);
+  logs.remove_copies(*sources);
+  logs.put_in_order(*sources);
+  return logs.read(*std::move(sources), reader);
+}
+
+}  // namespace signet
