@@ -108,14 +108,14 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
   const auto team = std::make_shared<Team>(threads_of(config));
   return [team, kept = std::move(kept), privacy = std::move(privacy), batch = config.batch,
           command = trainer_command, socket = trainer_socket_of(config, trainer_command), &waker,
-          has_data = !config.data_path.empty()](
-             Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
+          config](Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
     if (batch > 0) job.training.batch = batch;
     if (external_parameters(job.model) > 0)
       return external_trainer(job, name, command, socket, waker);
     if (!command.empty())
       log_warning("--trainer is not used: the model of job '{}' is not external", job.name);
-    if (!has_data)
+    kept->use_path(config.data_path_of(job.name));
+    if (config.data_path_of(job.name).empty())
       return make_error(
           ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
           "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
@@ -192,12 +192,19 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                                  config, public_key));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
-  daemon.prepare_by({keep_backbone, [data](const Job& job) { return data->measure(job.data); }});
+  daemon.prepare_by({keep_backbone, [data, &config](const Job& job) {
+                       data->use_path(config.data_path_of(job.name));
+                       return data->measure(job.data);
+                     }});
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });
   const LastRefusal refusal(options.config_file, Restarts::folder());
   refusal.forget();
+  daemon.on_decline([refusal](ExitCode code, const std::string& reason) {
+    refusal.forget();
+    refusal.record(code, reason);
+  });
   const ExitCode code = daemon.run();
   refusal.record(code, daemon.exit_reason());
   transport->reset();  // sends queued messages before the process ends
@@ -211,12 +218,20 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   return code;
 }
 
-Status check_data(const AgentConfig& config) {
-  if (config.data_path.empty() || exists(config.data_path) ||
-      stands_for_files(config.data_path, list_folder))
-    return {};
-  return make_error(ErrorKind::Missing, "data.path: there is no " + config.data_path,
+Status check_path(const std::string& key, const std::string& path) {
+  if (path.empty() || exists(path) || stands_for_files(path, list_folder)) return {};
+  return make_error(ErrorKind::Missing, key + ": there is no " + path,
                     "give the folder or file of this board's data");
+}
+
+/// Unless `strict`, missing data of a single job are only logged, because other jobs may fit.
+Status check_data(const AgentConfig& config, bool strict) {
+  for (const auto& [job, path] : config.job_paths) {
+    Status there = check_path("data.paths." + job, path);
+    if (!there && strict) return there;
+    if (!there) log_warning("{}", there.error().message);
+  }
+  return check_path("data.path", config.data_path);
 }
 
 ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
@@ -232,7 +247,7 @@ ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
   ExitCode code = ExitCode::Done;
   if (wait_out(restarts, service, waker, signals)) {
     // After the wait, because a disk may have been mounted in the meantime.
-    if (auto there = check_data(config); !there) return fail(ExitCode::Data, there.error());
+    if (auto there = check_data(config, false); !there) return fail(ExitCode::Data, there.error());
     code = join_fleet(options, config, waker, signals, leave);
   }
   leave(code);
@@ -242,8 +257,11 @@ ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
 /// For people: the data, the socket of a trainer, or its command.
 std::string source_of_gradients(const AgentOptions& options, const AgentConfig& config) {
   if (!options.trainer_command.empty()) return "trainer '" + options.trainer_command + "'";
-  if (config.data_path.empty()) return "trainer at " + config.trainer_socket;
-  return "data " + config.data_path;
+  if (!config.has_data()) return "trainer at " + config.trainer_socket;
+  std::string text = config.data_path.empty() ? "" : "data " + config.data_path;
+  for (const auto& [job, path] : config.job_paths)
+    text += (text.empty() ? "data " : ", ") + path + " for job " + job;
+  return text;
 }
 
 ExitCode run_agent(const AgentOptions& options) {
@@ -252,7 +270,7 @@ ExitCode run_agent(const AgentOptions& options) {
   if (auto set = set_log_level(config->log_level); !set)
     return fail(ExitCode::Configuration, set.error());
   if (!options.check) return run_service(options, *config);
-  if (auto there = check_data(*config); !there) return fail(ExitCode::Data, there.error());
+  if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());
   std::printf("configuration is valid: agent '%s', coordinator %s, %s\n", config->name.c_str(),
               config->coordinator.c_str(), source_of_gradients(options, *config).c_str());

@@ -49,6 +49,13 @@ std::string board_of(const FollowOptions& options, const AgentConfig& config) {
   return host;
 }
 
+/// The name of the model's file tells its job, because the file need not exist yet.
+std::string data_of_model(const AgentConfig& config, const std::string& model) {
+  for (const auto& [job, path] : config.job_paths)
+    if (("/" + model).ends_with("/model." + job + ".safetensors")) return path;
+  return config.data_path;
+}
+
 Result<FollowSetup> setup_of(const FollowOptions& options) {
   const auto config = config_of(options);
   if (!config) return config.error();
@@ -58,7 +65,8 @@ Result<FollowSetup> setup_of(const FollowOptions& options) {
   FollowSetup setup{options.predict, machine_io(), *broker, ""};
   setup.io.files.renamed = config->renamed;
   if (setup.broker && !options.once) setup.board = board_of(options, *config);
-  if (!options.once) setup.options.data = options.path.value_or(config->data_path);
+  if (!options.once)
+    setup.options.data = options.path.value_or(data_of_model(*config, options.predict.model));
   if (setup.options.data.empty())
     return Error{ErrorKind::Missing,
                  "data.path: is not set; give --follow PATH, or set path in [data] of " +

@@ -90,6 +90,7 @@ Keys make_keys() {
        "as --data. Relative to the folder of this file.",
        "\"/var/lib/signet-agent/data\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
+  add_job_paths_key(keys);
   keys.text(
       {"data.shard", "Shard of the data to use, if several boards have the same data set.",
        "\"0/4\""},

@@ -71,7 +71,14 @@ struct AgentConfig {
   /// Columns of this board's tables, with the names that the job has for them.
   std::map<std::string, std::string> renamed = {};
   PrivacyRules privacy = {};
+  std::map<std::string, std::string> job_paths = {};  ///< in place of data_path, by the job's name
 
+  /// The training data for a job; "" if there are none.
+  const std::string& data_path_of(const std::string& job) const {
+    const auto own = job_paths.find(job);
+    return own == job_paths.end() ? data_path : own->second;
+  }
+  bool has_data() const { return !data_path.empty() || !job_paths.empty(); }
   bool operator==(const AgentConfig&) const = default;
 };
 

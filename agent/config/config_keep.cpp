@@ -66,8 +66,7 @@ std::string keep_text(const AgentConfig& config) {
 
 void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
   config::KeyInfo info{"data.keep",
-                       "Use only recent samples of growing tables: a maximum age or number. "
-                       "Includes files that logrotate has renamed.",
+                       "Use only recent samples of growing tables: a maximum age or number.",
                        "\"90 days\""};
   info.type = "text or integer";
   info.allowed = "an age in hours, days or weeks, or 1 to 4000000000 samples";

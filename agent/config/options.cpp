@@ -286,7 +286,7 @@ Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptio
   AgentConfig merged = file;
   if (const auto valid = agent_options_detail::apply(options, merged); !valid) return valid.error();
   const bool trained_elsewhere = !options.trainer_command.empty() || !merged.trainer_socket.empty();
-  if (merged.data_path.empty() && !trained_elsewhere)
+  if (!merged.has_data() && !trained_elsewhere)
     return make_error(ErrorKind::Missing, "data.path: is not set",
                       options.config_file
                           ? "give --data DIR or set path in [data] of the configuration file"

@@ -408,6 +408,10 @@ void AgentDaemon::perform_one(Exit& action) {
 }
 
 void AgentDaemon::report_status() {
+  if (const Exit why = session_.declined().value_or(Exit()); why.text != declined_) {
+    declined_ = why.text;
+    tell_decline_(exit_code_of(why.ending), declined_);
+  }
   if (service_.listens(steady_now())) service_.say(steady_now(), session_.status_line());
   if (steady_now() < next_status_) return;
   next_status_ = steady_now() + kStatusEvery;

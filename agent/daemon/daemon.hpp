@@ -32,6 +32,10 @@ class AgentDaemon {
 
   /// Sets the action for SIGHUP, if that does not end the process.
   void on_reload(std::function<void()> reload) { reload_ = std::move(reload); }
+  /// Called with the exit code and reason of each declined job, and with Done and "" when the board
+  /// takes part again.
+  using Decline = std::function<void(ExitCode, const std::string&)>;
+  void on_decline(Decline tell) { tell_decline_ = std::move(tell); }
   /// Finds addresses of the coordinator. Called repeatedly while there is no connection, on a
   /// thread that may block.
   using Find = std::function<Result<std::vector<std::string>>()>;
@@ -105,6 +109,8 @@ class AgentDaemon {
   std::uint64_t handshakes_failed_ = 0;  // since the last established connection
   ServiceManager service_;
   std::function<void()> reload_ = [] {};
+  Decline tell_decline_ = [](ExitCode, const std::string&) {};
+  std::string declined_;  // the last reason for tell_decline_
   std::optional<ExitCode> ended_;
   std::atomic<bool> measures_ = true;  // false tells the worker that the session has ended
   std::string exit_reason_;

@@ -110,11 +110,11 @@ Finding look_at_kernels() {
           ExitCode::Other};
 }
 
-Finding look_at_own_data(const CheckContext& context) {
+Finding look_at_own_data(const CheckContext& context, const std::string& path) {
   bool denied = false;
   const auto watched = [&denied](const auto& read) {
-    return [&denied, read](const std::string& path) {
-      auto got = read(path);
+    return [&denied, read](const std::string& file) {
+      auto got = read(file);
       denied = denied || (!got && got.error().kind == ErrorKind::Denied);
       return got;
     };
@@ -122,12 +122,19 @@ Finding look_at_own_data(const CheckContext& context) {
   const DataFiles machine = machine_files();
   DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
   files.renamed = context.config.renamed;
-  Finding finding = look_at_data(context.config.data_path, files, context.config.keep.any());
-  if (!denied && finding.level == Level::Problem && !exists(context.config.data_path) &&
-      !stands_for_files(context.config.data_path, list_folder))
-    finding.text = context.config.data_path + " does not exist";
+  Finding finding = look_at_data(path, files, context.config.keep.any());
+  if (!denied && finding.level == Level::Problem && !exists(path) &&
+      !stands_for_files(path, list_folder))
+    finding.text = path + " does not exist";
   if (!denied || !context.limited) return finding;
-  return {"data", Level::Unseen, context.config.data_path + " is not readable by this user"};
+  return {"data", Level::Unseen, path + " is not readable by this user"};
+}
+
+void look_at_all_data(const CheckContext& context, Findings& findings) {
+  const AgentConfig& config = context.config;
+  if (!config.data_path.empty()) findings.push_back(look_at_own_data(context, config.data_path));
+  for (const auto& [job, path] : config.job_paths)
+    findings.emplace_back(look_at_own_data(context, path)).text.insert(0, "job " + job + ": ");
 }
 
 Finding look_at_disk(const CheckContext& context) {
@@ -172,6 +179,8 @@ Finding look_at_service(const AgentConfig& config) {
        "signet-agent.service"},
       kSystemctl);
   if (!shown) return {"service", Level::Warning, shown.error().message};
+  for (const auto& [job, path] : config.job_paths)
+    if (Finding hidden = judge_service(*shown, path); hidden.level == Level::Problem) return hidden;
   return judge_service(*shown, config.data_path);
 }
 
@@ -189,7 +198,7 @@ Findings examine(const DoctorOptions& options, bool limited) {
     // First, so that an unusable key is not mistaken for a refusal by the coordinator.
     const Finding keys = look_at_keys(context);
     findings.push_back(keys);
-    if (!context.config.data_path.empty()) findings.push_back(look_at_own_data(context));
+    look_at_all_data(context, findings);
     if (auto budget = look_at_budget(context.config.privacy, kServiceFolder, limited))
       findings.push_back(*std::move(budget));
     if (keys.level != Level::Problem)

@@ -77,7 +77,7 @@ Status start_service() {
 /// Errors of the service do not affect the enrolment.
 ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) {
   const std::string by_hand = "signet-agent run --config " + options.config_file;
-  if (config.data_path.empty() && config.trainer_socket.empty()) {
+  if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
         "set path in [data] of {} to this board's training data, then start the agent: {}. For a "
         "model of your own, add --trainer COMMAND instead",
@@ -161,7 +161,7 @@ ExitCode join_with_file(JoinOptions& options) {
   if (!file) return join_failed(ExitCode::Usage, file.error());
   auto config = config_before(options.config_file);
   if (!config) return join_failed(ExitCode::Configuration, config.error());
-  if (!options.data_path && config->data_path.empty() && config->trainer_socket.empty())
+  if (!options.data_path && !config->has_data() && config->trainer_socket.empty())
     options.data_path = kServiceData;
   const auto token = read_token_file(*file);
   // The file of a board that has joined may have been overwritten already.

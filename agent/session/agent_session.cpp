@@ -259,7 +259,7 @@ void AgentSession::train_or_vote(Instant now) {
   // depending on when the end of the run arrives.
   if (round.value >= job_->stop.rounds && has_local_layers(job_->model)) return;
   if (rests(now)) return abstain_for_now(now, round);
-  training_ = learner_used_ = true;
+  training_ = true;
   training_since_ = now;
   out_.add(Train{round, terms_, agent_, run_});
 }
@@ -418,7 +418,7 @@ void AgentSession::on_message(Instant now, const Goodbye& goodbye) {
       // This agent was not part of the run, and is not needed any more.
       const bool idle =
           loading_ == Loading::Nothing || (joining_.joined() && loading_ == Loading::Done);
-      if (idle && !replica_) end_.decline(goodbye.run);
+      if (idle && !replica_ && !declined()) end_.decline(goodbye.run);
       return;
     }
     end_.announce(goodbye);
@@ -461,6 +461,7 @@ void AgentSession::on_message(Instant /*now*/, const T& /*message*/) {
 std::string AgentSession::status_line() const {
   const std::string at_rest = allowance_.pace == Pace::Full ? "" : ", " + why_at_rest();
   if (joining_.waits_for_run()) return "waiting for a run" + at_rest;
+  if (!joining_.joined() && declined()) return "declined the job: " + declined()->text;
   if (!joining_.joined()) return "looking for the coordinator" + at_rest;
   if (download_.active()) return "fetching the backbone, " + download_.progress() + at_rest;
   if (loading_ == Loading::UnderWay) return "loading data" + at_rest;

@@ -9,6 +9,7 @@
 
 #include "agent/session/broadcast_watch.hpp"
 #include "agent/session/catch_up.hpp"
+#include "agent/session/declined_job.hpp"
 #include "agent/session/events.hpp"
 #include "agent/session/file_download.hpp"
 #include "agent/session/holdout_evaluation.hpp"
@@ -54,6 +55,8 @@ class AgentSession {
   std::uint64_t votes() const { return votes_; }
   std::uint64_t resyncs() const { return resyncs_; }
   bool ended() const { return end_.ended(); }
+  /// Why the board has declined the last job; none if it has taken part in a run since.
+  const std::optional<Exit>& declined() const { return declined_.why(); }
   /// Sets the number of bytes so far, which the coordinator gets at the end of the run.
   void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.
@@ -100,6 +103,11 @@ class AgentSession {
   void rejoin_after_silence(Instant now);
   void rejoin(Instant now, const std::string& why);
   void send_hello(Instant now);
+  void give_up(Instant now, Ending ending, const Error& error);
+  void refuse_job(Instant now, const std::string& why);
+  void decline(Instant now, Exit why, std::string public_reason);
+  void stay_out(Instant now);
+  void wait_for_run(Instant now);
   void forget_replica();
   void load_data();
   Status check_classes(const std::vector<std::string>& of_run);
@@ -145,6 +153,10 @@ class AgentSession {
 
   // Job and data:
   Loading loading_ = Loading::Nothing;
+  RunId offered_;                    // by the last welcome; 0 for a job with open sizes
+  std::optional<RunId> loaded_for_;  // none if the data have to be loaded again
+  bool serving_ = false;             // Welcome::serving
+  DeclinedJob declined_;
   std::string job_text_;
   std::optional<Job> job_;
   FileDownload download_{out_};     // of the backbone; part of Loading::UnderWay
@@ -168,7 +180,6 @@ class AgentSession {
   VoteTerms terms_;  // the last ones that the coordinator has said
   AgentId agent_;
   bool training_ = false;
-  bool learner_used_ = false;  // it has computed a gradient since its data were loaded
   /// The answer to a round: a vote, or an abstention.
   struct OwnVote {
     std::optional<RoundId> round;

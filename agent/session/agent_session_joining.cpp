@@ -20,11 +20,11 @@ void AgentSession::send_hello(Instant now) {
     hello.digest = replica_->digest();
   }
   // Not before a welcome, because only that shows that the data were loaded for the current job.
-  if (joining_.joined() && loading_ == Loading::Done) {
+  if (joining_.joined() && loading_ == Loading::Done && loaded_for_ == offered_) {
     if (sizes_) {
       joining_.announce(*sizes_, hello);
     } else if (auto filled = joining_.announce(*job_, summary_, hello); !filled) {
-      return end_.fail(run_, Ending::BadData, filled.error());
+      return give_up(now, Ending::BadData, filled.error());
     }
   }
   joining_.send_hello(now, std::move(hello));
@@ -59,6 +59,7 @@ void AgentSession::hello_again(Instant now) {
 
 // A new connection: sends a hello immediately instead of waiting for the next interval.
 void AgentSession::on(Instant now, const Connected& /*event*/) {
+  declined_.expire();  // the coordinator closes all connections before each run
   hello_again(now);
 }
 
@@ -73,6 +74,9 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                                           std::to_string(welcome.protocol) + ", this agent " +
                                           std::to_string(kProtocolOldest) + " to " +
                                           std::to_string(kProtocol) + "; update the older one");
+  serving_ = welcome.serving;
+  offered_ = welcome.run;
+  if (serving_ && declined_.holds(now, welcome.run)) return stay_out(now);
   const bool renamed = !welcome.name.empty() && welcome.name != joining_.name();
   const std::optional<double> holdout =
       welcome.holdout > 0 ? std::optional(welcome.holdout) : std::nullopt;
@@ -85,17 +89,19 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   if (loading_ == Loading::UnderWay && anew) return;  // repeated after loading
   if (anew) {
     auto job = parse_job(welcome.job, "job");
-    if (!job)
-      return end_.exit(Ending::BadJob,
-                       "the coordinator's job cannot be read: " + job.error().message);
+    if (!job) {
+      const std::string why = "the coordinator's job cannot be read: " + job.error().message;
+      if (!serving_) return end_.exit(Ending::BadJob, why);
+      return decline(now, {Ending::BadJob, why}, "cannot read the job: " + job.error().message);
+    }
     if (joining_.needs_privacy() && !job->privacy.enabled())
-      return end_.refuse_job(welcome.run,
-                             "this board has privacy.epsilon_max, and refuses jobs without "
-                             "privacy; set privacy.epsilon in the job");
+      return refuse_job(now,
+                        "this board has privacy.epsilon_max, and refuses jobs without "
+                        "privacy; set privacy.epsilon in the job");
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
-      return end_.refuse_job(welcome.run,
-                             "the job is private, but asks boards for the sizes of their data or "
-                             "for held-out results");
+      return refuse_job(now,
+                        "the job is private, but asks boards for the sizes of their data or "
+                        "for held-out results");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     job->training.adapt = welcome.adapt;
@@ -116,16 +122,51 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     out_.note(NoteLevel::Info, run + " job '" + job_->name + "'" +
                                    (renamed ? ", as '" + joining_.name() + "'" : ""));
   }
-  // The loaded data have only the classes of the last run, and a new run gathers them again.
-  if (job_->data.gathers_classes && normalised_ && welcome.run != run_) {
-    if (training_) return;
+  // Each run gets the present sizes, classes and statistics of the data, and a new learner. A
+  // request for sizes has no number, so each one counts as new.
+  if (loading_ == Loading::UnderWay) loaded_for_ = welcome.run;
+  if (!training_ && (loaded_for_ != welcome.run || (sizes_ && !joining_.joined()))) {
     forget_replica();
     load_data();
   }
   if (joining_.accept(welcome)) next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
-  if (loading_ != Loading::Done) return;
+  // During a gradient of the last run, the data are loaded at a later welcome.
+  if (loading_ != Loading::Done || loaded_for_ != welcome.run) return;
   if (!joining_.announced()) return send_hello(now);
   if (welcome.begun && !sizes_) begin(now, welcome);
+}
+
+void AgentSession::give_up(Instant now, Ending ending, const Error& error) {
+  if (!serving_) return end_.fail(run_, ending, error);
+  decline(now, {ending, error.message}, end_.public_text(error));
+}
+
+void AgentSession::refuse_job(Instant now, const std::string& why) {
+  if (!serving_) return end_.refuse_job(offered_, why);
+  decline(now, {Ending::BadJob, why}, why);
+}
+
+/// Keeps the replica, which a gradient may still be using.
+void AgentSession::decline(Instant now, Exit why, std::string public_reason) {
+  if (declined_.add(now, offered_, std::move(why), std::move(public_reason)))
+    out_.note(NoteLevel::Warning, "this board declines the job: " + declined()->text);
+  loaded_for_.reset();
+  stay_out(now);
+}
+
+void AgentSession::stay_out(Instant now) {
+  end_.leave_job(offered_, declined_.public_reason());
+  leave_phase();
+  joining_.stay_out(now, declined_.take_hello_wait());
+}
+
+void AgentSession::wait_for_run(Instant now) {
+  if (joining_.joined()) return;
+  const bool stayed_out = declined() && !joining_.waits_for_run();
+  declined_.expire();
+  joining_.wait_for_run();
+  // The next run waits for this board only if the coordinator has heard of it.
+  if (stayed_out) send_hello(now);
 }
 
 void AgentSession::forget_replica() {
@@ -142,11 +183,11 @@ void AgentSession::forget_replica() {
 
 void AgentSession::load_data() {
   loading_ = Loading::UnderWay;
+  loaded_for_ = offered_;
   sizes_.reset();
   epsilon_.reset();
   private_problem_.clear();
   normalised_ = false;  // for the new learner
-  learner_used_ = false;
   out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {})});
 }
 
@@ -174,21 +215,14 @@ Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
 void AgentSession::begin(Instant now, const Welcome& welcome) {
   const auto fits = check_normalisation(summary_, welcome.normalisation, columns_count(*job_),
                                         summary_.target_mean.size());
-  if (!fits) return end_.fail(run_, Ending::BadData, fits.error());
+  if (!fits) return give_up(now, Ending::BadData, fits.error());
   if (auto known = check_classes(welcome.normalisation.classes); !known)
-    return end_.fail(run_, Ending::Refused, known.error());
+    return give_up(now, Ending::Refused, known.error());
   if (run_ != welcome.run) {
-    if (training_) return;  // the gradient is of the other run; another welcome follows
     run_ = welcome.run;
-    forget_replica();
     replica_bad_ = false;
-    end_.forget_announcement();
-    if (learner_used_ || initial_.empty()) {
-      // Momentum and parameters belong to the other run: load again, then report that the agent is
-      // ready.
-      return load_data();
-    }
   }
+  declined_.forget();
   if (auto joined = exchange_.join(welcome, *job_, out_.actions()); !joined)
     return end_.exit(Ending::BadJob, joined.error().message);
   if (!begun_) {  // a restarted coordinator may continue the run, and will report its end again
@@ -224,8 +258,10 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
   const std::string said = std::string(to_string(refuse.reason)) + ": " + refuse.text;
   switch (refuse.reason) {
     case RefusalReason::Protocol:
-    case RefusalReason::NameMismatch:
-    case RefusalReason::DataMismatch: return end_.exit(Ending::Refused, said);
+    case RefusalReason::DataMismatch:
+      if (refuse.serving) return decline(now, {Ending::Refused, said}, "");
+      return end_.exit(Ending::Refused, said);
+    case RefusalReason::NameMismatch: return end_.exit(Ending::Refused, said);
     case RefusalReason::NameTaken:
       if (joining_.name_taken(now, said)) end_.exit(Ending::Refused, said);
       return;
@@ -248,7 +284,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       out_.note(NoteLevel::Warning, said);
       return;
     case RefusalReason::RepeatedVote: return pace_.was_hasty();
-    case RefusalReason::NotBegun: return joining_.wait_for_run();
+    case RefusalReason::NotBegun: return wait_for_run(now);
   }
 }
 
@@ -294,8 +330,12 @@ void AgentSession::on(Instant now, const DataChanged& event) {
   joining_.expect_echo(begun_);
 }
 
-void AgentSession::on(Instant /*now*/, const DataFailed& event) {
-  end_.fail(run_, Ending::BadData, event.error);
+void AgentSession::on(Instant now, const DataFailed& event) {
+  loading_ = Loading::Nothing;
+  loaded_for_.reset();
+  // The coordinator may have another job by now.
+  if (serving_ && !joining_.joined()) return hello_again(now);
+  give_up(now, Ending::BadData, event.error);
 }
 
 void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {

@@ -50,6 +50,12 @@ class Joining {
   void leave();
   void reconnect(const std::string& why);
   void postpone_hello(Instant now) { next_hello_ = now + out_.jittered(hello_wait_); }
+  /// The coordinator has a run that this agent stays out of.
+  void stay_out(Instant now, Duration hello_wait) {
+    hello_open_ = no_run_ = false;
+    waiting_reason_.clear();
+    next_hello_ = now + out_.jittered(hello_wait);
+  }
   /// The coordinator has answered that it has no run. It is ignored after a welcome.
   void wait_for_run();
   bool waits_for_run() const { return no_run_; }

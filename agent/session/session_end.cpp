@@ -27,8 +27,7 @@ void SessionEnd::stop(RunId run, const std::optional<Replica>& replica) {
 }
 
 void SessionEnd::fail(RunId run, Ending ending, const Error& error) {
-  say_goodbye(run, GoodbyeReason::Failed,
-              hides_data_errors_ ? std::string(kHiddenDataError) : public_data_error(error));
+  say_goodbye(run, GoodbyeReason::Failed, public_text(error));
   exit(ending, error.message);
 }
 
@@ -40,6 +39,14 @@ void SessionEnd::fail(RunId run, const TrainerProblem& problem) {
 void SessionEnd::refuse_job(RunId run, const std::string& why) {
   say_goodbye(run, GoodbyeReason::Failed, why);
   exit(Ending::BadJob, why);
+}
+
+void SessionEnd::leave_job(RunId run, const std::string& reason) {
+  say_goodbye(run, GoodbyeReason::Declined, reason);
+}
+
+std::string SessionEnd::public_text(const Error& error) const {
+  return hides_data_errors_ ? std::string(kHiddenDataError) : public_data_error(error);
 }
 
 void SessionEnd::exit(Ending ending, std::string text) {

@@ -39,6 +39,10 @@ class SessionEnd {
   void fail(RunId run, const TrainerProblem& problem);
   /// Ends with BadJob. `why` is sent, and must not depend on the data.
   void refuse_job(RunId run, const std::string& why);
+  /// Leaves a run without ending the session. `reason` is sent.
+  void leave_job(RunId run, const std::string& reason);
+  /// The text that the coordinator may get for an error of the data.
+  std::string public_text(const Error& error) const;
   /// Keeps the place and kind of later data errors on the board.
   void hide_data_errors(bool hides) { hides_data_errors_ = hides; }
   /// Ends without a goodbye.

@@ -55,6 +55,7 @@ std::optional<ExitCode> open_with_sizes(Service& service, Run& run) {
     if (!failed) failed = open_run(run, port);
   });
   if (failed) return fail(*failed);
+  idle.hand_over(*run.machine);
   if (auto opened = service.transport().reconnect_agents(frame_max(run.network->dimension()));
       !opened)
     return fail({ExitCode::Network, opened.error()});

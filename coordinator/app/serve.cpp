@@ -228,8 +228,10 @@ void Server::conduct() {
     return finish(false, "");
   }
   Service::Outcome outcome;
+  std::vector<std::string> last_boards;
   if (run->machine) {
     list(entry_of(*run));
+    idle_->hand_over(*run->machine);
     // On a new connection, agents send their hello at once.
     const Status opened =
         service_.transport().reconnect_agents(frame_max(run->network->dimension()));
@@ -238,6 +240,7 @@ void Server::conduct() {
       return;
     }
     outcome = service_.train(*run, [] {});
+    last_boards = run->machine->last_boards(steady_now());
   }
   if (outcome.code == ExitCode::Network)
     failure_ = Failure{outcome.code,
@@ -246,6 +249,7 @@ void Server::conduct() {
   return_freed_memory();
   keep_freed_memory();
   finish(!outcome.over && !service_.stop_ordered(), outcome.problem);
+  idle_->expect_back(last_boards);
 }
 
 void Server::refuse(const Failure& failure) {

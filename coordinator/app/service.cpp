@@ -112,9 +112,9 @@ LoopParts Service::loop_parts() {
 }
 
 void Service::set_runs(std::vector<RunResult> runs) {
-  const auto shared = std::make_shared<const std::vector<RunResult>>(std::move(runs));
-  operators_->set_runs(shared);
-  if (page_) page_->feed->set_runs(shared);
+  runs_ = std::make_shared<const std::vector<RunResult>>(std::move(runs));
+  operators_->set_runs(runs_);
+  if (page_) page_->feed->set_runs(runs_);
 }
 
 /// Applies changed settings of the file if that is possible while the coordinator runs, and logs
@@ -141,6 +141,7 @@ Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready)
   auto saved = recover_results(*run.store);
   if (!saved) return {fail({ExitCode::State, saved.error()}), false, saved.error().message};
   if (saved->ending && !exists(saved->ending->model)) saved->ending->model.clear();
+  saved->earlier = earlier_samples(*runs_, entry_of(run).id, run.job.name);
   const ModelFile model_file(std::filesystem::absolute(export_path(run.config, run.job)), run.job,
                              run.machine->status(steady_now()).run, exports_onnx(run.config));
   CoordinatorDaemon daemon(

@@ -70,6 +70,7 @@ class Service {
   std::optional<OpenedFleet> fleet_;          // none without keys
   std::unique_ptr<CoordinatorTransport> transport_;
   std::optional<Operators> operators_;
+  SharedRuns runs_;
   std::unique_ptr<OpenedPage> page_;
   std::optional<MqttResults> mqtt_results_;
   std::unique_ptr<MqttLink> mqtt_;

@@ -34,6 +34,9 @@ inline constexpr std::size_t kAgentsPerAnswer = 256;
 /// Cost: O(agents).
 StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figures, Instant now);
 
+/// Adds the boards that a run waits for before it begins to `awaited` and `waiting`.
+void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer);
+
 /// The agents after the name `after`, at most kAgentsPerAnswer. With a `fleet`, includes enrolled
 /// agents that have not connected, and revoked ones; null without keys. `for_saving`: remarks
 /// name rounds in place of times, so that they stay true.

@@ -3,13 +3,15 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
+#include "coordinator/round/lobby.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
 
 namespace {
 
-AgentState state_of(const Member& m, const RoundStatus& status) {
+AgentState state_of(const Member& m, const RoundStatus& status, Instant now) {
+  if (!m.live && m.declined && now - m.last_heard < Lobby::kSilence) return AgentState::Declined;
   if (!m.live) return m.lost || m.peer.empty() ? AgentState::Lost : AgentState::Left;
   if (!m.ready) return AgentState::Loading;
   if (status.phase != RunPhase::Voting) return AgentState::Ready;
@@ -38,7 +40,8 @@ std::string cleaned(const std::string& text) {
 Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStatus& status,
                    const AgentAnswer& answer, Instant now) {
   Conduct conduct;
-  conduct.state = state_of(m, status);
+  conduct.state = state_of(m, status, now);
+  conduct.declined = m.declined;
   conduct.heard_s = answer.heard_s;
   conduct.heartbeat_s = seconds(status.heartbeat);
   if (m.votes + m.abstentions > 0) conduct.answered_s = seconds(now - m.last_answer);

@@ -30,6 +30,7 @@ void list_awaited(const Roster& roster, StatusAnswer& answer) {
 
 std::string waiting_for_agents(const StatusAnswer& a) {
   const std::uint64_t missing = a.agents_wanted - std::min(a.agents_wanted, a.agents_ready);
+  if (missing == 0) return "";
   std::string text = "waiting for " + counted(missing, "more agent");
   if (const std::uint64_t loading = a.agents_live - a.agents_ready; loading > 0)
     text += " (" + std::to_string(loading) +
@@ -37,17 +38,20 @@ std::string waiting_for_agents(const StatusAnswer& a) {
   return text;
 }
 
-std::string waiting_for_votes(const StatusAnswer& a) {
+/// Such as "a, b and c". `names` are the first of `count` names.
+std::string some_names(const std::vector<std::string>& names, std::uint64_t count) {
   constexpr std::size_t kNamesShown = 3;
-  std::string text =
-      a.awaited_count == 1 ? "waiting for the vote of " : "waiting for the votes of ";
-  const std::size_t shown = std::min(kNamesShown, a.awaited.size());
-  for (std::size_t i = 0; i < shown; ++i) {
-    const bool last = i + 1 == a.awaited_count;
-    text += (i == 0 ? "" : last ? " and " : ", ") + a.awaited[i];
-  }
-  if (a.awaited_count > shown) text += " and " + std::to_string(a.awaited_count - shown) + " more";
+  std::string text;
+  const std::size_t shown = std::min(kNamesShown, names.size());
+  for (std::size_t i = 0; i < shown; ++i)
+    text += (i == 0 ? "" : i + 1 == count ? " and " : ", ") + names[i];
+  if (count > shown) text += " and " + std::to_string(count - shown) + " more";
   return text;
+}
+
+std::string waiting_for_votes(const StatusAnswer& a) {
+  return (a.awaited_count == 1 ? "waiting for the vote of " : "waiting for the votes of ") +
+         some_names(a.awaited, a.awaited_count);
 }
 
 std::string waiting_of_open_round(const StatusAnswer& a, const RoundStatus& status, Instant now) {
@@ -141,6 +145,24 @@ void add_test_classes(const RoundMachine& machine, const ClassResults& tested,
 
 }  // namespace
 
+void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer) {
+  const auto add = [&answer](const std::string& text) {
+    answer.waiting += (answer.waiting.empty() ? "" : "; ") + text;
+  };
+  answer.awaited_count = boards.names().size();
+  for (const std::string& name : boards.names())
+    if (answer.awaited.size() < kAwaitedNamesMax) answer.awaited.push_back(name);
+  if (answer.awaited_count > 0)
+    add("waiting for the data of " + some_names(answer.awaited, answer.awaited_count) +
+        (boards.until() == kNever
+             ? ""
+             : ", for " + time_text(seconds(boards.until() - now)) + " at most"));
+  std::vector<std::string> failed;
+  for (const auto& [name, why] : boards.failures()) failed.push_back(name);
+  if (!failed.empty())
+    add(some_names(failed, failed.size()) + " cannot take part: see `signet agents` or the log");
+}
+
 StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figures, Instant now) {
   const RoundStatus status = machine.status(now);
   const Roster& roster = machine.roster();
@@ -182,6 +204,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.uptime_s = seconds(figures.uptime);
   answer.ended = status.why_ended;
   answer.waiting = waiting_of(answer, status, now);
+  if (status.phase == RunPhase::Gathering) add_awaited(machine.awaited_boards(), now, answer);
   return answer;
 }
 

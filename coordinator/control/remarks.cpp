@@ -15,7 +15,8 @@ std::string since(const Conduct& c, double seconds) {
 }
 
 std::string absence(const Conduct& c) {
-  if (!c.failure.empty()) return "gave up: " + c.failure;
+  if (!c.failure.empty()) return (c.declined ? "declined the job: " : "gave up: ") + c.failure;
+  if (c.declined) return "";
   if (c.state == AgentState::Lost && c.heard_s && c.quiet_from)
     return "lost in round " + std::to_string(*c.quiet_from);
   if (c.state == AgentState::Lost)
@@ -99,6 +100,7 @@ const char* to_string(AgentState state) {
     case AgentState::Left: return "left";
     case AgentState::Absent: return "absent";
     case AgentState::Idle: return "idle";
+    case AgentState::Declined: return "declined";
   }
   return "?";
 }

@@ -21,6 +21,7 @@ enum class AgentState {
   Left,        ///< left by itself or was removed
   Absent,      ///< has or had a key, and has not taken part in this run
   Idle,        ///< connected to a coordinator that has no open run
+  Declined,    ///< the job does not fit it, and it waits for another
 };
 const char* to_string(AgentState state);
 
@@ -58,6 +59,7 @@ inline constexpr std::uint64_t kFetchedInARow = 5;
 struct Conduct {
   AgentState state = AgentState::Voting;
   std::optional<double> heard_s;  ///< seconds since its last message
+  bool declined = false;          ///< its failure has not ended it
   /// The first round after its last vote or abstention. If set, remarks name it in place of times.
   std::optional<std::uint64_t> quiet_from;
   double heartbeat_s = 1;            ///< of the job

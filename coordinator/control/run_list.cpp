@@ -38,6 +38,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("targets", r.targets);
   visit.later("verdict", r.verdict);
   visit.later("outcome", r.outcome);
+  visit.later("warnings", r.warnings);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -140,6 +141,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.trivial = status.quality.trivial;
   run.targets = status.quality.targets;
   run.verdict = to_string(verdict_of(status.quality));
+  run.warnings = status.quality.warnings;
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;
   run.model = status.model;

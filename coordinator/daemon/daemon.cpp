@@ -154,7 +154,7 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
     for (PeerId& peer : parts_.transport.publish(publish->frames, publish->peers))
       gone_.push_back(std::move(peer));
   } else if (auto* agent = std::get_if<SaveAgent>(&action)) {
-    unsaved_agents_.push_back({std::move(agent->name), agent->id, agent->samples});
+    unsaved_agents_.push_back({agent->name, agent->id, agent->samples});
   } else if (auto* renamed = std::get_if<RenameSavedAgent>(&action)) {
     return saved(save(parts_.store, *renamed));
   } else if (auto* normalisation = std::get_if<SaveNormalisation>(&action)) {

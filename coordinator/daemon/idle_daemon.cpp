@@ -22,9 +22,10 @@ AgentAnswer connected_agent(AgentState state, Duration since_heard) {
   return agent;
 }
 
-AgentAnswer failed_agent(const std::string& error) {
+AgentAnswer failed_agent(const std::string& error, bool declined) {
   Conduct conduct;
-  conduct.state = AgentState::Left;
+  conduct.state = declined ? AgentState::Declined : AgentState::Left;
+  conduct.declined = declined;
   conduct.failure = printable(error);
   AgentAnswer agent;
   agent.state = to_string(conduct.state);
@@ -111,11 +112,20 @@ std::optional<Result<Job>> IdleDaemon::gather_sizes(const Job& job, DataSizes te
   // On a new connection, agents send their hello at once.
   if (auto opened = parts_.transport.reconnect_agents(frame_max(0)); !opened)
     failure_ = opened.error();
-  lobby_ = Lobby(job, std::move(test));
+  const Instant now = steady_now();
+  lobby_ = Lobby(job, std::move(test), lobby_.boards_to_await(now), parts_.serving, now);
   while (lobby_.has_job() && !parts_.must_stop() && !failure_) turn();
   auto result = lobby_.result();
   if (!result) lobby_ = {};
   return result;
+}
+
+void IdleDaemon::hand_over(RoundMachine& machine) const {
+  machine.await_boards(lobby_.boards_to_await(steady_now()), parts_.serving, steady_now());
+}
+
+void IdleDaemon::expect_back(const std::vector<std::string>& names) {
+  lobby_.expect_back(names, steady_now());
 }
 
 void IdleDaemon::resume() {
@@ -156,8 +166,9 @@ StatusAnswer IdleDaemon::status(Instant now) const {
   if (!lobby_.has_job()) return answer;
   answer.agents_known = answer.agents_live;
   answer.agents_ready = lobby_.answered();
-  answer.waiting = lobby_.missing() > 0 ? "waiting for " + counted(lobby_.missing(), "more agent")
-                                        : "waiting for agents to read their data";
+  if (lobby_.missing() > 0)
+    answer.waiting = "waiting for " + counted(lobby_.missing(), "more agent");
+  add_awaited(lobby_.awaited(), now, answer);
   return answer;
 }
 
@@ -167,13 +178,15 @@ std::vector<AgentAnswer> IdleDaemon::heard_agents(std::string_view after, Instan
     const std::size_t most = agents.size() + kAgentsPerAnswer;
     for (auto at = by_name.upper_bound(std::string(after));
          at != by_name.end() && agents.size() <= most; ++at)
-      agents.emplace_back(answer_of(at->second)).name = at->first;
+      agents.emplace_back(answer_of(at->first, at->second)).name = at->first;
   };
-  add(lobby_.boards(), [&](const Lobby::Board& board) {
+  add(lobby_.boards(), [&](const std::string& /*name*/, const Lobby::Board& board) {
     const AgentState with_job = board.sizes ? AgentState::Ready : AgentState::Loading;
     return connected_agent(lobby_.has_job() ? with_job : AgentState::Idle, now - board.last_heard);
   });
-  add(lobby_.failures(), failed_agent);
+  add(lobby_.failures(), [&](const std::string& name, const std::string& error) {
+    return failed_agent(error, lobby_.has_declined(name));
+  });
   std::ranges::sort(agents, {}, &AgentAnswer::name);
   return agents;
 }

@@ -28,6 +28,11 @@ class IdleDaemon final : public RunView {
   /// after a stop or failure(). `id` is that of the run.
   std::optional<Result<Job>> gather_sizes(const Job& job, DataSizes test, const std::string& id);
 
+  /// Makes a run that was just opened wait for the connected boards.
+  void hand_over(RoundMachine& machine) const;
+  /// See Lobby::expect_back(). Call it after resume().
+  void expect_back(const std::vector<std::string>& names);
+
   /// Forgets the connections, after another loop has had them.
   void resume();
   void set_last_run(std::optional<SavedRun> run);

@@ -107,7 +107,8 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
 std::optional<double> is_up(const AgentAnswer& agent) {
   if (agent.key == "revoked") return std::nullopt;
   if (agent.failed) return 0.0;
-  if (agent.state == "left" || agent.state == "absent") return std::nullopt;
+  if (agent.state == "left" || agent.state == "absent" || agent.state == "declined")
+    return std::nullopt;
   return agent.state == "lost" ? 0.0 : 1.0;
 }
 

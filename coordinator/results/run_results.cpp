@@ -1,5 +1,6 @@
 #include "coordinator/results/run_results.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -26,12 +27,16 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
     : machine_(machine),
       setup_(std::move(setup)),
       watch_(machine.job()),
+      samples_(std::move(saved.earlier)),
+      samples_logged_(machine.begun()),
       exports_(setup_.best ? setup_.best->score : ModelScore(),
                machine.job().rate.horizon == Horizon::Open, setup_.bytes_per_day, now),
       comparable_(saved.quality.comparable),
       error_counts_(std::move(saved.quality.error_counts)),
       model_path_(saved.ending ? saved.ending->model : "") {
   watch_.restore(std::move(saved.quality.quality), saved.evaluations);
+  for (const auto& [name, member] : machine.roster().members())
+    samples_.add(name, member.data.samples);
   if (saved.ending && saved.ending->how == StoredEnding::How::Done)
     done_before_ = saved.ending->next_round;
   ending_.model = model_path_;
@@ -51,6 +56,13 @@ void RunResults::follow(Instant now, const CoordinatorAction& action) {
     on_judgement(*judged);
   } else if (const auto* snapshot = std::get_if<SaveSnapshot>(&action)) {
     on_snapshot(now, *snapshot);
+  } else if (const auto* agent = std::get_if<SaveAgent>(&action)) {
+    if (samples_.add(agent->name, agent->samples) && samples_logged_)
+      actions_.emplace_back(Note{NoteLevel::Warning, samples_.warning_of(agent->name)});
+  } else if (std::holds_alternative<SaveNormalisation>(action)) {
+    samples_logged_ = true;
+    for (std::string& text : samples_.warnings())
+      actions_.emplace_back(Note{NoteLevel::Warning, std::move(text)});
   } else if (const auto* finish = std::get_if<FinishRun>(&action)) {
     on_finish(finish->summary);
   }
@@ -242,7 +254,7 @@ StoredEnding RunResults::final_ending() const {
   using How = StoredEnding::How;
   const RunSummary summary = summary_.value_or(RunSummary());
   StoredEnding ending{How::Done, summary.why, summary.next_round, model_path_};
-  if (summary.diverged) {
+  if (summary.diverged || summary.declined) {
     ending.how = How::Failed;
   } else if (write_error_ && !summary.stopped && write_error_->cause == Cause::Diverged) {
     ending.how = How::Failed;
@@ -270,9 +282,18 @@ Quality RunResults::with_boards(Quality quality) const {
   return quality;
 }
 
+Quality RunResults::with_samples(Quality quality) const {
+  if (!machine_.begun()) return quality;
+  // Warnings from before a restart may have them already.
+  for (std::string& text : samples_.warnings())
+    if (std::ranges::count(quality.warnings, text) == 0)
+      quality.warnings.push_back(std::move(text));
+  return quality;
+}
+
 Quality RunResults::current_quality() const {
   const RoundId round = machine_.replica().next_round();
-  const Quality quality = watch_.quality_after(round);
+  const Quality quality = with_samples(watch_.quality_after(round));
   return machine_.held_out_round() == round ? with_boards(quality) : quality;
 }
 

@@ -12,6 +12,7 @@
 #include "coordinator/results/export_queue.hpp"
 #include "coordinator/results/exported_model.hpp"
 #include "coordinator/results/quality_watch.hpp"
+#include "coordinator/results/sample_watch.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
 
@@ -59,6 +60,7 @@ class RunResults {
     std::optional<StoredEnding> ending;
     SavedQuality quality;
     std::vector<Evaluated> evaluations;
+    EarlierSamples earlier = {};  ///< from the file of another run
   };
   /// `machine` must outlive this object.
   RunResults(const RoundMachine& machine, Setup setup, Saved saved, Instant now);
@@ -80,7 +82,7 @@ class RunResults {
   /// The result of the last evaluation.
   const ModelScore& score() const { return watch_.score(); }
   /// The last evaluation with the worst board, the adapted models and all warnings.
-  Quality quality() const { return with_boards(watch_.quality()); }
+  Quality quality() const { return with_boards(with_samples(watch_.quality())); }
   /// The same, but without the evaluation of another model than the current one.
   Quality current_quality() const;
   const ClassResults& tested_classes() const { return by_class_; }
@@ -116,10 +118,13 @@ class RunResults {
   std::optional<ExportedModel> final_model();
   StoredEnding final_ending() const;
   Quality with_boards(Quality quality) const;
+  Quality with_samples(Quality quality) const;
 
   const RoundMachine& machine_;
   Setup setup_;
   QualityWatch watch_;
+  SampleWatch samples_;
+  bool samples_logged_;  // those of the boards that the run began with
   ExportQueue exports_;
   std::deque<ResultAction> actions_;
   Stage stage_ = Stage::Training;

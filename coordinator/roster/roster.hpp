@@ -86,6 +86,7 @@ struct Member : Voter {
   RoundId quiet_from;                 ///< the round after it; 0 if there was none
   double lateness = 0;                ///< smoothed share of its votes that came too late
   std::string last_failure;           ///< error with which it left, if it could not continue
+  bool declined = false;              ///< the job does not fit it, and it waits for another
   std::string misfit;                 ///< why its data were last refused: "has other columns: ..."
   std::string outlying;               ///< how its data differed from the others' when the run began
   /// Its last evaluation of a model, on its held-out samples.

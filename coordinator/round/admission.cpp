@@ -1,5 +1,6 @@
 #include "coordinator/round/admission.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <vector>
 
@@ -7,6 +8,7 @@
 #include "coordinator/round/data_comparison.hpp"
 #include "coordinator/round/data_terms.hpp"
 #include "core/base/cause.hpp"
+#include "core/base/name.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
@@ -22,6 +24,7 @@ constexpr Duration kCheckEvery = std::chrono::milliseconds(100);
 // may be delayed messages.
 constexpr unsigned kReturnsOfTwo = 3;
 constexpr Duration kTwoFor = std::chrono::minutes(5);
+constexpr std::uint16_t kDeclinesSince = 4;  // Hello::job_version
 
 }  // namespace
 
@@ -48,11 +51,14 @@ std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& ke
                 {}};
 }
 
-bool Admission::check_hello(const PeerId& peer, const Hello& hello, const std::string& key_name) {
+bool Admission::check_hello(Instant now, const PeerId& peer, const Hello& hello,
+                            const std::string& key_name) {
   auto refusal = refusal_of_hello(hello, key_name, run_.job);
   if (!refusal) return true;
   if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
     run_.out.note(NoteLevel::Warning, refusal->text);
+  if (const std::string& name = key_name.empty() ? hello.name : key_name; is_name(name))
+    note_failure(now, name, refusal->text);
   run_.out.refuse(peer, *std::move(refusal));
   return false;
 }
@@ -88,6 +94,7 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
   (*joined)->one_connection = hello.one_connection;
   (*joined)->sends_tensors = hello.sends_tensors;
   (*joined)->carries = hello.carries;
+  if (awaited_.has(name)) awaited_.add(name);
   return *joined;
 }
 
@@ -146,7 +153,7 @@ void Admission::check_holder(Instant now, const std::string& name) {
   run_.out.send(holder.peer, heartbeat_for(holder));
 }
 
-bool Admission::accept_data(Member& member, const Hello& hello,
+bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
                             const std::optional<Normalisation>& begun_with) {
   const auto others = begun_with ? std::vector<const DataSummary*>() : ready_data_.others(member);
   auto data = fit_to_run(hello.data, data_terms(run_.job, begun_with, others));
@@ -157,9 +164,12 @@ bool Admission::accept_data(Member& member, const Hello& hello,
       why +=
           "; the run takes its columns from the first boards that join, unless the job lists them "
           "in data.features";
-    refuse_data(member, std::move(why));
+    member.declined = run_.out.serving() && hello.job_version >= kDeclinesSince;
+    refuse_data(now, member, std::move(why));
     return false;
   }
+  awaited_.accept(member.name);
+  member.declined = false;
   member.misfit.clear();
   const bool was_ready = member.ready;
   member.last_failure.clear();
@@ -189,7 +199,67 @@ bool Admission::accept_data(Member& member, const Hello& hello,
   return true;
 }
 
-void Admission::refuse_data(Member& member, std::string why) {
+bool Admission::defer_data(Member& member, const Hello& hello) {
+  if (deferred_.erase(member.name) == 0 && !awaited_.has(member.name)) return false;
+  const auto fit = fit_to_run(hello.data, data_terms(run_.job, {}, ready_data_.others(member)));
+  if (fit || fit.error().cause != Cause::OtherColumns ||
+      !fit_to_run(hello.data, data_terms(run_.job, {}, {})))
+    return false;
+  awaited_.remove(member.name);
+  deferred_[member.name] = hello;
+  return true;
+}
+
+void Admission::decide_columns(Instant now) {
+  using Group = std::vector<Member*>;
+  const auto hellos = std::exchange(deferred_, {});
+  std::map<std::vector<std::string>, Group> by_columns;
+  for (const auto& [name, hello] : hellos) {
+    std::vector<std::string> columns = hello.data.columns;
+    for (std::string& column : columns) column = lower_case(column);
+    std::ranges::sort(columns);
+    if (Member* member = run_.roster.find_name(name); member != nullptr && member->live)
+      by_columns[columns].push_back(member);
+  }
+  const auto accept = [&](Group& group) {
+    for (Member* member : std::exchange(group, {}))
+      accept_data(now, *member, hellos.at(member->name), std::nullopt);
+  };
+  const auto most = std::ranges::max_element(by_columns, {},
+                                             [](const auto& group) { return group.second.size(); });
+  if (most != by_columns.end() && most->second.size() > run_.roster.ready_count()) {
+    const Group ready(run_.roster.participants().begin(), run_.roster.participants().end());
+    for (Member* member : ready) {
+      const std::string own = names_text(std::exchange(member->data, {}).columns);
+      save_agent(*member);
+      refuse_data(
+          now, *member,
+          "has other columns: " + own + ", while most boards have " + names_text(most->first));
+    }
+    accept(most->second);
+  }
+  for (auto& [columns, group] : by_columns) accept(group);
+}
+
+bool Admission::is_complete(Instant now) {
+  const std::size_t wanted = run_.job.round.agents;
+  awaited_.update(now, run_.roster.ready_count() + deferred_.size() >= wanted, run_.out);
+  if (!awaited_.names().empty()) return false;
+  if (!deferred_.empty()) decide_columns(now);
+  return run_.roster.ready_count() >= wanted;
+}
+
+void Admission::stop_waiting(const std::string& name) {
+  awaited_.remove(name);
+  deferred_.erase(name);
+}
+
+void Admission::note_failure(Instant now, const std::string& name, const std::string& why) {
+  if (run_.phase == RunPhase::Gathering) awaited_.fail(now, name, why);
+}
+
+void Admission::refuse_data(Instant now, Member& member, std::string why) {
+  note_failure(now, member.name, "it " + why);
   const std::uint64_t count =
       ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
   const std::string text = "agent '" + member.name + "' " + why;
@@ -237,6 +307,7 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.update_port = member.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
   welcome.adapt = run_.job.training.adapt;
+  welcome.serving = run_.out.serving();
   welcome.omit_moments = run_.job.normalise == Normalise::Board;
   welcome.omit_class_samples = !welcome.begun && (run_.job.distribution != Distribution::Auto ||
                                                   run_.job.distribution_follows);
@@ -254,14 +325,21 @@ Heartbeat Admission::heartbeat_for(const Member& member) const {
   return {run_.id, run_.replica.next_round(), activity, member.answered && !member.paused};
 }
 
-void Admission::note_goodbye(Member& member, const Goodbye& goodbye) {
-  const bool failed = goodbye.reason == GoodbyeReason::Failed;
+void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye) {
+  stop_waiting(member.name);
+  member.declined = goodbye.reason == GoodbyeReason::Declined;
+  // An agent repeats that it declines, as long as it is connected.
+  if (member.declined && (goodbye.text.empty() || goodbye.text == member.last_failure)) return;
+  const bool failed = member.declined || goodbye.reason == GoodbyeReason::Failed;
+  if (failed) note_failure(now, member.name, printable(goodbye.text));
   // New errors are logged, because somebody may be repairing the board.
   const bool news = failed && goodbye.text != member.last_failure;
   if (std::has_single_bit(++member.goodbyes) || (news && member.goodbyes < kFailuresLogged))
     run_.out.note_on_agent(failed ? AgentTopic::Failed : AgentTopic::Left,
                            failed ? NoteLevel::Warning : NoteLevel::Info,
-                           "agent " + member.name + " left: " + goodbye.text);
+                           "agent " + member.name +
+                               (member.declined ? " declined the job: " : " left: ") +
+                               goodbye.text);
   if (failed) member.last_failure = goodbye.text;
 }
 

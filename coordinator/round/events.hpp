@@ -97,6 +97,7 @@ struct RunSummary {
   std::size_t agents = 0;     ///< live at the end of the run
   std::size_t confirmed = 0;  ///< agents that reported the same digest
   std::size_t different = 0;  ///< agents that reported another digest
+  bool declined = false;      ///< no board could take part
 };
 
 // Actions for the caller, to be performed in this order.

@@ -33,8 +33,27 @@ Refuse no_run() {
 
 }  // namespace
 
-Lobby::Lobby(Job job, DataSizes test)
-    : job_(std::move(job)), job_text_(text_for_agents(*job_)), test_(std::move(test)) {}
+Lobby::Lobby(Job job, DataSizes test, const std::vector<std::string>& names, bool serving,
+             Instant now)
+    : job_(std::move(job)),
+      job_text_(text_for_agents(*job_)),
+      test_(std::move(test)),
+      awaited_(names, job_->round, serving, now) {
+  out_.set_serving(serving);
+}
+
+void Lobby::expect_back(const std::vector<std::string>& names, Instant now) {
+  returning_ = {names.begin(), names.end()};
+  returning_until_ = now + kReturnTime;
+}
+
+std::vector<std::string> Lobby::boards_to_await(Instant now) const {
+  if (result_) return boards_of_job_;
+  std::vector<std::string> names;
+  if (now < returning_until_) names.assign(returning_.begin(), returning_.end());
+  for (const auto& [name, board] : boards_) names.push_back(name);
+  return names;
+}
 
 std::size_t Lobby::missing() const {
   return job_ ? job_->round.agents - std::min(answered_, job_->round.agents) : 0;
@@ -50,7 +69,7 @@ void Lobby::step(Instant now, const CoordinatorEvent& event, CoordinatorActions&
   if (const auto* revoked = std::get_if<AgentRevoked>(&event)) remove(revoked->name);
   if (const auto* renamed = std::get_if<AgentRenamed>(&event)) rename(*renamed);
   if (now >= next_check_) check_boards(now);
-  if (job_ && missing() == 0 && answered_ == boards_.size()) complete_job();
+  if (job_) try_complete(now);
   out_.end_step();
 }
 
@@ -61,7 +80,7 @@ void Lobby::receive(Instant now, const PeerMessage& event) {
   const auto known = names_.find(event.peer);
   const bool joined = known != names_.end() && (event.name.empty() || event.name == known->second);
   const auto* goodbye = std::get_if<Goodbye>(&event.message);
-  if (goodbye != nullptr && joined) leave(known->second, *goodbye, !event.name.empty());
+  if (goodbye != nullptr && joined) leave(now, known->second, *goodbye, !event.name.empty());
   if (goodbye != nullptr) return;
   // Agents of the last run may still send. That is no reason for a line in the log.
   if (!job_) return out_.send(event.peer, hello_needed());
@@ -90,6 +109,7 @@ void Lobby::ask_for_sizes(Instant now, const PeerId& peer, const Hello& hello,
   if (const auto refusal = refusal_of_hello(hello, key_name, *job_)) {
     if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
       out_.note(NoteLevel::Warning, refusal->text);
+    if (is_name(name)) awaited_.fail(now, name, refusal->text);
     return out_.refuse(peer, *refusal);
   }
   if (!is_name(name))
@@ -109,6 +129,7 @@ void Lobby::ask_for_sizes(Instant now, const PeerId& peer, const Hello& hello,
                               {}});
   const bool had_answered = holder != boards_.end() && holder->second.sizes.has_value();
   put(name, {peer, now, hello.sizes});
+  hello.sizes ? awaited_.accept(name) : awaited_.add(name);
   if (hello.sizes && !had_answered)
     out_.note_on_agent(AgentTopic::Measured, NoteLevel::Info,
                        "agent " + name + " has samples of the shape " +
@@ -119,19 +140,25 @@ void Lobby::ask_for_sizes(Instant now, const PeerId& peer, const Hello& hello,
   Welcome welcome;
   welcome.job = job_text_;
   welcome.name = key_name;
+  welcome.serving = out_.serving();
   out_.send(peer, welcome);
 }
 
-void Lobby::leave(std::string name, const Goodbye& goodbye, bool has_key) {
+void Lobby::leave(Instant now, std::string name, const Goodbye& goodbye, bool has_key) {
+  const PeerId peer = boards_.at(name).peer;
   remove(name);
   if (!job_) return;
-  const bool failed = goodbye.reason == GoodbyeReason::Failed;
-  if (++goodbyes_ <= kSizingFailuresLogged || std::has_single_bit(goodbyes_))
+  const bool declined = goodbye.reason == GoodbyeReason::Declined;
+  const bool failed = declined || goodbye.reason == GoodbyeReason::Failed;
+  // An agent repeats that it declines, as long as it is connected.
+  const bool repeated = failed && !awaited_.fail(now, name, printable(goodbye.text)) && declined;
+  if (!repeated && (++goodbyes_ <= kSizingFailuresLogged || std::has_single_bit(goodbyes_)))
     out_.note(failed ? NoteLevel::Warning : NoteLevel::Info,
-              "agent " + name + " left: " + goodbye.text);
+              "agent " + name + (declined ? " declined the job: " : " left: ") + goodbye.text);
   // Without keys, anybody can invent names.
-  if (failed && (has_key || failures_.size() < kUnreadyMax))
-    failures_[std::move(name)] = goodbye.text;
+  if (!failed || (!has_key && failures_.size() >= kUnreadyMax)) return;
+  if (declined) declined_[name] = peer;
+  failures_[std::move(name)] = goodbye.text;
 }
 
 void Lobby::rename(const AgentRenamed& event) {
@@ -165,6 +192,9 @@ void Lobby::put(const std::string& name, Board board) {
 
 void Lobby::remove(const std::string& name) {
   failures_.erase(name);
+  declined_.erase(name);
+  awaited_.remove(name);
+  returning_.erase(name);
   const auto board = boards_.find(name);  // `name` may be an entry of names_
   if (board == boards_.end()) return;
   answered_ -= board->second.sizes ? 1U : 0U;
@@ -172,22 +202,45 @@ void Lobby::remove(const std::string& name) {
   boards_.erase(board);
 }
 
+void Lobby::try_complete(Instant now) {
+  awaited_.update(now, missing() == 0, out_);
+  if (missing() == 0 && awaited_.names().empty()) return complete_job();
+  if (!boards_.empty()) return;
+  if (auto why = awaited_.failure()) {
+    result_ = Error{ErrorKind::Mismatch, *std::move(why)};
+    close_job();
+  }
+}
+
 void Lobby::complete_job() {
   std::vector<DataSizes> all;
-  for (const auto& [name, board] : boards_) all.push_back(board.sizes.value_or(DataSizes{}));
+  for (const auto& [name, board] : boards_) {
+    if (!board.sizes) continue;
+    all.push_back(*board.sizes);
+    boards_of_job_.push_back(name);
+  }
   note_other_shapes(most_usual(all));
   result_ = with_sizes(*job_, all, test_);
-  if (*result_) {
+  if (*result_)
     out_.note(NoteLevel::Info, "the boards' data give the model the input " +
                                    shape_text((*result_)->model.input) + " and " +
                                    counted((*result_)->model.outputs, "output"));
-    for (const auto& [name, board] : boards_) out_.send(board.peer, hello_needed());
+  close_job();
+}
+
+void Lobby::close_job() {
+  for (const auto& [name, board] : boards_) out_.send(board.peer, hello_needed());
+  for (const auto& [name, peer] : declined_) {
+    out_.send(peer, no_run());
+    boards_of_job_.push_back(name);
   }
   out_.summarise();
   job_.reset();
   boards_.clear();
   names_.clear();
   failures_.clear();
+  declined_.clear();
+  awaited_ = {};
   answered_ = 0;
 }
 

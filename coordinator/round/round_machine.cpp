@@ -71,6 +71,7 @@ void RoundMachine::step(Instant now, const CoordinatorEvent& event, CoordinatorA
   // First, so that events never occur between publishing and completing a round.
   complete_round(now);
   std::visit([this, now](const auto& e) { on(now, e); }, event);
+  try_begin(now);
   if (phase_ != Phase::Done && !admission_.expected().waits(now))
     merger_.try_close(now, roster_, actions);
   end_.set_training(now, rounds_can_close(now));
@@ -83,6 +84,7 @@ Instant RoundMachine::deadline() const {
   Instant next = std::min(roster_.next_silence(), out_.summaries_due());
   // The open round does not close before these agents are back or given up.
   next = std::min(next, admission_.expected().until());
+  if (phase_ == Phase::Gathering) next = std::min(next, admission_.awaited().due());
   const bool held = held_until_ != Instant::min();
   if (phase_ == Phase::Voting && admission_.expected().count() == 0)
     next = std::min(next, held ? held_until_ : round_.deadline);
@@ -118,10 +120,12 @@ void RoundMachine::on(Instant now, const PeerGarbage& event) {
 }
 
 void RoundMachine::on(Instant now, const TimePassed& /*event*/) {
-  for (Member* lost : roster_.lose_silent(now))
+  for (Member* lost : roster_.lose_silent(now)) {
+    admission_.stop_waiting(lost->name);
     out_.note_on_agent(AgentTopic::Lost, NoteLevel::Warning,
                        "agent " + lost->name + " is lost: silent for " +
                            std::to_string(static_cast<int>(seconds(job_.round.silence))) + " s");
+  }
   admission_.expire(now);
   if (now >= held_until_) held_until_ = Instant::min();
   if (phase_ == Phase::Voting && now >= evaluations_.due() && evaluations_.close()) check_stop(now);
@@ -202,6 +206,9 @@ void RoundMachine::finish() {
   if (phase_ == Phase::Finishing) evaluations_.close();
   phase_ = Phase::Done;
   catch_up_ = CatchUpServer(run_);  // releases memory for writing the model
+  for (const auto& [name, member] : roster_.members())
+    if (member.declined)
+      out_.send(member.peer, Refuse{RefusalReason::NotBegun, "the run is over", {}});
   out_.summarise();
   out_.add(FinishRun{end_.summary()});
 }

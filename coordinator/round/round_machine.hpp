@@ -69,6 +69,13 @@ class RoundMachine {
   RoundMachine(const RoundMachine&) = delete;  // its parts refer to it
   RoundMachine& operator=(const RoundMachine&) = delete;
 
+  /// Makes a run that has not begun wait for these boards; see AwaitedBoards. With `serving`,
+  /// agents may decline the job. Call it before the first step().
+  void await_boards(const std::vector<std::string>& names, bool serving, Instant now);
+  const AwaitedBoards& awaited_boards() const { return admission_.awaited(); }
+  /// The boards that were there at the end of the run, and will probably wait for the next one.
+  std::vector<std::string> last_boards(Instant now) const;
+
   /// Processes an event. Appends actions, which the caller must perform in this order.
   void step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions);
   /// Time of the next event TimePassed.
@@ -141,6 +148,7 @@ class RoundMachine {
   void wait_no_longer(Instant now, Member& member);
   void note_late(Instant now, Member& member, RoundId voted);
 
+  void try_begin(Instant now);
   void begin(Instant now);
   void decide_distribution();
   void use_rules_of_job();

@@ -7,9 +7,36 @@
 
 namespace signet {
 
+void RoundMachine::await_boards(const std::vector<std::string>& names, bool serving, Instant now) {
+  out_.set_serving(serving);
+  if (!begun()) admission_.awaited() = AwaitedBoards(names, job_.round, serving, now);
+}
+
+std::vector<std::string> RoundMachine::last_boards(Instant now) const {
+  std::vector<std::string> names;
+  for (const auto& [name, member] : roster_.members()) {
+    const bool failed = !member.last_failure.empty() || !member.misfit.empty();
+    const bool recent = end_.has_left(name) ||
+                        (!member.peer.empty() && now - member.last_heard < job_.round.silence);
+    if (!member.lost && recent && (member.declined || !failed)) names.push_back(name);
+  }
+  return names;
+}
+
+void RoundMachine::try_begin(Instant now) {
+  if (phase_ != Phase::Gathering) return;
+  if (admission_.is_complete(now)) return begin(now);
+  if (roster_.live_count() > 0) return;
+  if (auto why = admission_.awaited().failure()) {
+    out_.note(NoteLevel::Warning, *why);
+    end_.give_up(now, *std::move(why));
+    finish();
+  }
+}
+
 void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello,
                         const std::string& key_name) {
-  if (!admission_.check_hello(peer, hello, key_name)) return;
+  if (!admission_.check_hello(now, peer, hello, key_name)) return;
   const bool has_replica = hello.run == run_;
   const bool too_late = phase_ == Phase::Finishing && !hello.ready && !has_replica;
   // This agent was started again after it had exited at the end. It waits for the next run, because
@@ -45,14 +72,18 @@ void RoundMachine::on(Instant /*now*/, const PeerGone& event) {
 
 void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello) {
   const bool was_ready = member.ready;
-  if (!admission_.accept_data(member, hello, normalisation_)) return wait_for_fewer(now);
+  if (admission_.defer_data(member, hello)) return;
+  if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
   if (!was_ready) member.last_answer = now;  // its absence is no delay of a vote
   if (admission_.expected().remove(member.name)) {
     roster_.await(member);
     // The agent has to catch up before it votes, so the deadline starts again.
     round_.deadline = std::max(round_.deadline, now + deadline_length_);
   }
-  if (phase_ == Phase::Gathering && roster_.ready_count() >= job_.round.agents) return begin(now);
+  if (phase_ == Phase::Gathering) {
+    try_begin(now);
+    if (phase_ != Phase::Gathering || !member.live) return;
+  }
   out_.send(member.peer, welcome_for(member));
   if (phase_ != Phase::Finishing) return;
   if (!was_ready && hello.run != run_) end_.add_agent();  // others were counted when they joined
@@ -69,6 +100,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
 
 void RoundMachine::on(Instant now, const AgentRevoked& event) {
   admission_.expected().remove(event.name);
+  admission_.stop_waiting(event.name);
   rule_->forget(event.name);  // a later agent with this name is another one
   first_votes_.forget(event.name);
   evaluations_.forget(event.name);
@@ -78,6 +110,7 @@ void RoundMachine::on(Instant now, const AgentRevoked& event) {
 }
 
 void RoundMachine::on(Instant /*now*/, const AgentRenamed& event) {
+  admission_.awaited().rename(event.from, event.to);
   Member* member = roster_.rename(event.from, event.to);
   if (member == nullptr) return;
   out_.note(NoteLevel::Info, "agent " + event.from + " is called " + event.to + " from now on");
@@ -128,7 +161,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbe
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Goodbye& goodbye) {
   Member* member = roster_.find(peer);
   if (member == nullptr) return;
-  if (!end_.confirm(member->name, goodbye)) admission_.note_goodbye(*member, goodbye);
+  if (!end_.confirm(member->name, goodbye)) admission_.note_goodbye(now, *member, goodbye);
   roster_.leave(*member);
   wait_for_fewer(now);
 }

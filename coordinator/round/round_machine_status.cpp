@@ -4,6 +4,7 @@
 
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/short_number.hpp"
+#include "core/data/names.hpp"
 
 namespace signet {
 
@@ -65,6 +66,8 @@ std::string RoundMachine::class_name(std::size_t label) const {
 std::string RoundMachine::status_line() const {
   std::string text = "round " + std::to_string(replica_.next_round().value) + " of " +
                      std::to_string(job_.stop.rounds);
+  if (const auto& names = awaited_boards().names(); !names.empty())
+    return "waiting for the data of " + names_text({names.begin(), names.end()});
   if (phase_ == Phase::Gathering)
     return "waiting for agents: " + std::to_string(roster_.ready_count()) + " of " +
            std::to_string(job_.round.agents) + " are ready";

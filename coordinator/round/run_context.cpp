@@ -18,6 +18,7 @@ void RunOutbox::send(const PeerId& peer, const Message& message) {
 
 void RunOutbox::refuse(const PeerId& peer, Refuse refusal) {
   ++refused_[refusal.reason];
+  refusal.serving = serving_;
   note(NoteLevel::Debug,
        std::string("refused: ") + to_string(refusal.reason) + ": " + refusal.text);
   send(peer, refusal);

@@ -22,6 +22,9 @@ class RunOutbox {
   void add(CoordinatorAction action) { out_->push_back(std::move(action)); }
   void send(const PeerId& peer, const Message& message);
   void refuse(const PeerId& peer, Refuse refusal);
+  /// Sets Refuse::serving for all later refusals.
+  void set_serving(bool serving) { serving_ = serving; }
+  bool serving() const { return serving_; }
   void count_garbage(const std::string& why);
   void note(NoteLevel level, std::string text);
   void note_all(std::vector<Note> notes);
@@ -40,6 +43,7 @@ class RunOutbox {
   AgentNotes agent_notes_;
   std::map<RefusalReason, std::uint64_t> refused_;
   std::uint64_t garbage_ = 0;
+  bool serving_ = false;
 };
 
 /// The state that the round machine shares with its parts. Only the machine changes job, replica

@@ -49,6 +49,11 @@ void RunEnd::interrupt(Instant now) {
   begin(now, "stopped");
 }
 
+void RunEnd::give_up(Instant now, std::string why) {
+  summary_.declined = true;
+  begin(now, std::move(why));
+}
+
 void RunEnd::begin(Instant now, std::string why) {
   since_ = now;
   summary_.why = std::move(why);

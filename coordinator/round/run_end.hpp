@@ -28,6 +28,8 @@ class RunEnd {
   bool begin_if_due(Instant now, const BestEvaluation& best);
   /// The coordinator is stopped before that.
   void interrupt(Instant now);
+  /// No board can take part.
+  void give_up(Instant now, std::string why);
   Goodbye goodbye() const;
   /// An agent has joined after the end began.
   void add_agent() { ++summary_.agents; }

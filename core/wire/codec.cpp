@@ -102,7 +102,7 @@ Bytes header_of(const Welcome& m) {
       deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
       m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
       m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
-      m.terms.samples_full, units, m.adapt);
+      m.terms.samples_full, units, m.adapt, m.serving);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -110,7 +110,7 @@ Bytes header_of(const Refuse& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
   const auto body = fb::CreateRefuse(b, static_cast<std::uint8_t>(m.reason), text, m.round.value,
-                                     m.protocol_min, m.protocol_max);
+                                     m.protocol_min, m.protocol_max, m.serving);
   return wrap<fb::Join>(b, fb::JoinBody::Refuse, body.Union(), fb::JoinIdentifier());
 }
 
@@ -367,14 +367,19 @@ Result<Message> read(const fb::Welcome& t) {
   m.omit_moments = t.omit_moments();
   m.omit_class_samples = t.omit_class_samples();
   m.adapt = t.adapt();
+  m.serving = t.serving();
   return Message{std::move(m)};
 }
 
 Result<Message> read(const fb::Refuse& t) {
   const auto reason = meaning(t.reason(), RefusalReason::Protocol, RefusalReason::NameMismatch);
   if (!reason) return malformed("refuse: unknown reason " + std::to_string(t.reason()));
-  return Message{
-      Refuse{*reason, short_text_of(t.text()), {t.round()}, t.protocol_min(), t.protocol_max()}};
+  return Message{Refuse{*reason,
+                        short_text_of(t.text()),
+                        {t.round()},
+                        t.protocol_min(),
+                        t.protocol_max(),
+                        t.serving()}};
 }
 
 Result<Message> read(const fb::Vote& t) {
@@ -476,7 +481,7 @@ Result<Message> read(const fb::Heartbeat& t) {
 }
 
 Result<Message> read(const fb::Goodbye& t) {
-  const auto reason = meaning(t.reason(), GoodbyeReason::Finished, GoodbyeReason::Failed);
+  const auto reason = meaning(t.reason(), GoodbyeReason::Finished, GoodbyeReason::Declined);
   if (!reason) return malformed("goodbye: unknown reason " + std::to_string(t.reason()));
   return Message{Goodbye{{t.run()},
                          *reason,

@@ -59,6 +59,9 @@ enum class GoodbyeReason : std::uint8_t {
   Finished = 1,  ///< the run is over; the sender's replica is final
   Stopped = 2,   ///< the sender was stopped
   Failed = 3,    ///< the sender cannot continue; `text` has the reason
+  /// The agent cannot train this job, and waits for another. Only for a coordinator that is
+  /// `serving`. Without a text, the reason is the coordinator's own refusal.
+  Declined = 4,
 };
 
 /// The settings of a round's votes that are not in the job.
@@ -117,7 +120,8 @@ struct Welcome {
   std::optional<ExternalTensors> tensors = {};  ///< of an external model
   /// Parts of a summary that this run does not use.
   bool omit_moments = false, omit_class_samples = false;
-  bool adapt = false;  ///< training.adapt: older agents ignore it, and keep the shared model
+  bool adapt = false;    ///< training.adapt: older agents ignore it, and keep the shared model
+  bool serving = false;  ///< further runs follow, so an agent that the job does not fit stays
 };
 
 struct Refuse {
@@ -125,6 +129,7 @@ struct Refuse {
   std::string text;
   RoundId round;
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
+  bool serving = false;  ///< as in Welcome
 };
 
 /// Signs are views: of the received frame after decoding, of the sender's vectors for encoding.

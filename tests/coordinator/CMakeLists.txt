@@ -11,7 +11,7 @@ add_subdirectory(runs)
 add_subdirectory(store)
 signet_add_tests(roster SOURCES roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
-  SOURCES round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
+  SOURCES round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
           round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp
           round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/one_port_test.cpp round/pausing_test.cpp round/restart_test.cpp round/smoothness_test.cpp

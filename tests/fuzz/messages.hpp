@@ -79,7 +79,7 @@ inline Message fuzz_message(FuzzInput& input, const FuzzScene& scene, Bytes& mem
     case 7: return Heartbeat{run, round, static_cast<Activity>(input.byte() % 6), input.flag()};
     default:
       return Goodbye{
-          run, static_cast<GoodbyeReason>(1 + input.byte() % 3), "fuzz", round, digest, 1, 1};
+          run, static_cast<GoodbyeReason>(1 + input.byte() % 4), "fuzz", round, digest, 1, 1};
   }
 }
 

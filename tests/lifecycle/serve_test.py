@@ -214,21 +214,68 @@ class Serve(unittest.TestCase):
         self.served.finish()
         self.assertIn("model.input = [2]\n", self.served.command("runs", "2", "--job").stdout)
 
-    def test_a_board_that_cannot_give_its_sizes_is_shown_with_its_error(self) -> None:
+    def test_a_board_declines_a_job_and_takes_part_in_the_next_run(self) -> None:
         attic = self.fleet.boards[0]
-        log = os.path.join(attic.folder, "logs", "log.csv")
+        log = attic.logger.path("log.csv")
         shutil.move(log, log + "-saved")
         write_text(log, "a,b\n1,2\n")
-        self.served.start_text(without_sizes(JOB))
-        wait_for("the board to fail", lambda: self.states() == {"attic": "left", "cellar": "ready"}, 0.2)
-        failed, other = self.served.ask("agents")["agents"]
-        self.assertEqual((failed["failed"], failed["key"], other["failed"]), (True, "enrolled", False))
-        self.assertRegex(self.served.command("agents").stdout, "attic +left .* gave up: .*not in the header")
-        self.assertEqual(attic.agent.process.wait(60), DATA)
+        for text in (without_sizes(JOB), JOB.text(len(BOARDS))):
+            self.served.start_text(text)
+            wait_for("the board to decline", lambda: self.states() == {"attic": "declined", "cellar": "ready"}, 0.2)
+            failed, other = self.served.ask("agents")["agents"]
+            self.assertEqual((failed["failed"], failed["key"], other["failed"]), (True, "enrolled", False))
+            self.assertRegex(failed["remark"], "declined the job: .*not in the header")
+            self.assertIn("attic cannot take part", self.served.ask("status")["waiting"])
+            self.served.ask("stop")
         shutil.move(log + "-saved", log)
-        self.fleet.start_board(attic)
+        self.served.start(JOB)
         self.served.await_rounds()
         self.assertFalse(any(agent["failed"] for agent in self.served.ask("agents")["agents"]))
+        self.assertEqual(len(self.fleet.daemons), 1 + len(BOARDS))
+
+    def test_a_job_that_fits_no_board_fails_until_one_has_a_path_for_it(self) -> None:
+        attic, job = self.fleet.boards[0], replace(JOB, name="second")
+        self.served.await_idle("idle")
+        texts = [text.replace('"state"', '"mood"') for text in (without_sizes(job), job.text(1))]
+        for text in texts:
+            number = self.served.start_text(text, "--agents", "1")
+            ended = self.served.await_status("the failure", id=number, state="failed")["ended"]
+            self.assertRegex(ended, "no board can take part. 'attic', 'cellar': .*not in the header")
+        attic.agent.end(signal.SIGTERM)
+        write_text(os.path.join(attic.folder, "moods.csv"), attic.logger.files["log.csv"].text.replace("state", "mood"))
+        with open(os.path.join(attic.folder, "agent.toml"), encoding="utf-8") as file:
+            config = file.read()
+        write_text(file.name, config.replace("[data]\n", '[data]\npaths.second = "moods.csv"\n'))
+        self.served.await_idle("failed")
+        number = self.served.start_text(texts[0], "--agents", "1", "--rounds", "3")
+        self.served.await_status("the end", id=number, state="done")
+        boards = self.served.ask("runs", number)["runs"][0]["boards"]
+        self.assertEqual([(board["samples"] > 0, "declined" in board["remark"]) for board in boards],
+                         [(True, False), (False, True)])
+
+    def test_a_run_has_all_boards_and_rotated_rows_and_tells_if_rows_are_lost(self) -> None:
+        def train() -> tuple[list[int], list[str]]:
+            number = self.served.start(replace(JOB, evaluation="none"), "--agents", "1", "--rounds", "3")
+            status = self.served.await_idle("done")
+            (run,) = self.served.ask("runs", number)["runs"]
+            self.assertEqual(run["warnings"], status["quality"]["warnings"])
+            return [board["samples"] for board in run["boards"]], run["warnings"]
+
+        logger = self.fleet.boards[0].logger
+        logger.rotate(is_old=False)
+        logger.append(12, with_header=False)
+        self.served.await_idle("idle")
+        self.assertEqual(train(), ([172, 160], []))
+        logger.rotate(is_old=False)
+        logger.append(20)
+        for name in ("log.csv-20240501", "log.csv-20240502"):
+            os.remove(logger.path(name))
+        samples, (warning,) = train()
+        self.assertEqual(samples, [20, 160])
+        self.assertIn("attic has far fewer samples than in run 1: 20 instead of 172", warning)
+        self.assertIn(warning, self.fleet.coordinator.text())
+        self.served.restart(signal.SIGKILL)
+        self.assertIn("far fewer samples", self.served.command("status").stdout)
 
     def test_run_gathers_open_sizes_and_obeys_stop(self) -> None:
         self.fleet.end_coordinator(signal.SIGTERM)

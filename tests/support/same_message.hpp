@@ -19,13 +19,13 @@ inline auto fields_of(const Hello& m) {
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
-               terms, tensors, moments, counts, adapt] = m;
+               terms, tensors, moments, counts, adapt, serving] = m;
   return std::tie(protocol, agent, run, job, begun, round, port, normalisation, name, digest,
-                  holdout, terms, tensors, moments, counts, adapt);
+                  holdout, terms, tensors, moments, counts, adapt, serving);
 }
 inline auto fields_of(const Refuse& m) {
-  const auto& [reason, text, round, low, high] = m;
-  return std::tie(reason, text, round, low, high);
+  const auto& [reason, text, round, low, high, serving] = m;
+  return std::tie(reason, text, round, low, high, serving);
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,

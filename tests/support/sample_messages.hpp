@@ -121,6 +121,9 @@ inline std::vector<Message> sample_messages() {
       FileChunk{"0123abcd", 3, 9, chunk},
       Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0.1, {}, {}, false, false, true},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}, true},
+      Welcome{1, {7}, run, "", false, {}, 0, {}, "", 0, 0, {}, {}, false, false, false, true},
+      Refuse{RefusalReason::DataMismatch, "other columns", {}, 1, 1, true},
+      Goodbye{run, GoodbyeReason::Declined, "no data", {}, 0, 1000, 2000},
   };
 }
 

@@ -1,4 +1,5 @@
 #include "agent/config/config.hpp"
+#include "agent/config/config_paths.hpp"
 #include "agent/config/options.hpp"
 #include "tests/support/catch.hpp"
 
@@ -42,6 +43,29 @@ TEST_CASE("data.rename gives columns the names of the job", "[agent][config]") {
                                       {R"(["a"])", "a table such as"},
                                       {R"({ a = "" })", "1 to 256 bytes"}}) {
     const auto refused = parse_agent_config("data.rename = " + std::string(wrong), "a.toml");
+    REQUIRE_FALSE(refused);
+    CHECK(refused.error().message.find(remedy) != std::string::npos);
+  }
+}
+
+TEST_CASE("data.paths gives single jobs their own data", "[agent][config]") {
+  auto config =
+      parse_agent_config("[data.paths]\nsounds = \"wav\"\n\"room.2\" = \"/log\"", "a.toml");
+  REQUIRE(config);
+  const auto again = parse_agent_config(agent_config_text(*config), "again");
+  CHECK((again && *again == *config));
+  CHECK(merge_agent_config(*config, {}));
+  config->data_path = "/all";
+  const AgentConfig placed =
+      with_paths_of(*config, "/etc/a.toml", [](const std::string&) { return false; });
+  CHECK(placed.data_path_of("sounds") == "/etc/wav");
+  CHECK(placed.data_path_of("room.2") == "/log");
+  CHECK(placed.data_path_of("room") == "/all");
+  for (const auto& [wrong, remedy] : {std::pair{R"({ room.2 = "a" })", "quote names"},
+                                      {R"("a")", "a table such as"},
+                                      {R"({ "a b" = "a" })", "not the name of a job"},
+                                      {R"({ a = "" })", "1 to 4000 bytes"}}) {
+    const auto refused = parse_agent_config("data.paths = " + std::string(wrong), "a.toml");
     REQUIRE_FALSE(refused);
     CHECK(refused.error().message.find(remedy) != std::string::npos);
   }

@@ -91,6 +91,7 @@ class SessionFixture {
   std::optional<RoundId> training;
   double holdout = 0;                     ///< share that the coordinator tells
   bool adapt = false;                     ///< training.adapt, as the coordinator tells it
+  bool serving = false;                   ///< the coordinator has further runs
   std::optional<std::uint64_t> held_out;  ///< samples that the board keeps
   std::optional<Measure> portion;         ///< that is being judged
   SharedTensors tensors;                  ///< that the trainer has
@@ -139,6 +140,7 @@ class SessionFixture {
     message.name = told_name;
     message.holdout = holdout;
     message.adapt = adapt;
+    message.serving = serving;
     message.begun = begun;
     if (begun) {
       message.round = RoundId{round};
@@ -148,7 +150,7 @@ class SessionFixture {
     hear(message);
   }
   void refuse(RefusalReason reason, std::uint64_t round = 0, const std::string& text = "no") {
-    hear(Refuse{reason, text, RoundId{round}});
+    hear(Refuse{reason, text, RoundId{round}, kProtocolOldest, kProtocol, serving});
   }
   void update(std::uint64_t round) { update_of(other, round); }
   void update_of(OtherSide& side, std::uint64_t round, std::uint64_t digest_flip = 0) {

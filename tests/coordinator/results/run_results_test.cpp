@@ -91,6 +91,39 @@ TEST_CASE("a best model is written before its evaluation is saved", "[coordinato
   CHECK(run.stored.ending == StoredEnding{How::Done, "8 rounds done", RoundId{8}, "m.safetensors"});
 }
 
+TEST_CASE("a run is compared with the last one of its job that has trained",
+          "[coordinator][results]") {
+  std::vector<RunResult> runs{{"1", "room"}, {"2", "room"}, {"3", "other"},
+                              {"4", "room"}, {"5", "room"}, {"6", "room"}};
+  for (RunResult& run : runs) run.round = run.id == "4" ? 0 : 9;
+  runs[1].boards = {{"ada", 100, 0, {}, ""}, {"bob", 300, 0, {}, ""}};
+  CHECK(earlier_samples(runs, "1", "room").id.empty());
+  SampleWatch watch(earlier_samples(runs, "5", "room"));
+  CHECK_FALSE(watch.add("ada", 0));
+  CHECK(watch.warnings().empty());
+  CHECK_FALSE(watch.add("ada", 50));
+  CHECK(watch.warnings().at(0).starts_with(
+      "This run has far fewer samples than run 2: 50 instead of 400."));
+  CHECK_FALSE(watch.add("bob", 150));
+  CHECK(watch.warnings().empty());
+  CHECK_FALSE(watch.add("new", 5));
+  CHECK(watch.add("ada", 49));
+  CHECK(watch.warnings() == Words{"Board ada has far fewer samples than in run 2: 49 instead of "
+                                  "100. Check its data files with signet-agent doctor."});
+}
+
+TEST_CASE("the warnings about few samples are saved with the result", "[coordinator][results]") {
+  RunResults::Saved saved;
+  saved.earlier = {"7", {{"ada", 21}}};
+  TestedRun run(tested_job(2), saved);
+  run.train(0.5);
+  run.finish();
+  const Words& warnings = run.stored.quality.quality.warnings;
+  REQUIRE(warnings.size() == 2);
+  for (const std::string& warning : warnings)
+    CHECK(warning.find("run 7: 10 instead of 21") != std::string::npos);
+}
+
 TEST_CASE("a run whose final model is not written is not done", "[coordinator][results]") {
   TestedRun run(tested_job(2));
   run.train(0.5);

@@ -151,6 +151,67 @@ TEST_CASE("Lobby waits for an agent that still reads, until it answers, leaves o
   CHECK((*fleet.lobby.result())->model.outputs == classes);
 }
 
+TEST_CASE("Lobby waits a limited time for the boards that were connected at the start",
+          "[coordinator][round]") {
+  Fleet fleet;
+  fleet.lobby = Lobby(open_job(), {}, {"ada", "bob", "cy"}, true, fleet.now);
+  const auto pass = [&](Duration time, bool with_cy) {
+    for (const Instant end = fleet.now + time; fleet.now <= end && fleet.lobby.has_job();
+         fleet.now += std::chrono::seconds(1)) {
+      if (with_cy) fleet.step(PeerMessage{"cy", Heartbeat{}});
+      for (const char* name : {"ada", "bob"}) fleet.step(PeerMessage{name, Heartbeat{}});
+    }
+  };
+  fleet.hello("ada", DataSizes{{3}, {"off"}});
+  fleet.hello("bob", DataSizes{{3}, {"on"}});
+  CHECK(std::get<Welcome>(fleet.sent.at(0).second).serving);
+  REQUIRE_FALSE(fleet.lobby.result());
+  std::vector<std::string> answered{"ada", "bob"};
+  SECTION("it answers late") {
+    fleet.hello("cy");
+    pass(open_job().round.deadline_max / 2, true);
+    fleet.hello("cy", DataSizes{{3}, {"idle"}});
+    answered.emplace_back("cy");
+  }
+  SECTION("it does not come") {
+    pass(open_job().round.silence, false);
+  }
+  SECTION("it reads for ever") {
+    fleet.hello("cy");
+    pass(open_job().round.deadline_max, true);
+  }
+  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
+  CHECK((*fleet.lobby.result())->model.outputs == answered.size());
+  CHECK(fleet.lobby.boards_to_await(fleet.now) == answered);
+}
+
+TEST_CASE("Lobby fails if all boards decline", "[coordinator][round]") {
+  Fleet fleet;
+  fleet.lobby = Lobby(open_job(), {}, {"ada", "bob"}, true, fleet.now);
+  for (const char* name : {"ada", "ada", "bob"}) {
+    fleet.hello(name);
+    fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Declined, "no data", {}}});
+  }
+  CHECK(fleet.log == "agent ada declined the job: no data\nagent bob declined the job: no data\n");
+  fleet.now += std::chrono::seconds(1);
+  fleet.step(TimePassed{});
+  REQUIRE((fleet.lobby.result() && !*fleet.lobby.result()));
+  CHECK(fleet.lobby.result()->error().message == "no board can take part. 'ada', 'bob': no data");
+  CHECK(fleet.refusal() == RefusalReason::NotBegun);
+}
+
+TEST_CASE("the boards of a run that has just ended count as connected", "[coordinator][round]") {
+  Fleet fleet;
+  fleet.lobby = {};
+  fleet.lobby.expect_back({"ada", "bob", "cy"}, fleet.now);
+  fleet.hello("ada");
+  fleet.hello("cy");
+  fleet.step(PeerGone{"cy"});
+  CHECK(fleet.lobby.boards_to_await(fleet.now) == std::vector<std::string>{"bob", "ada"});
+  CHECK(fleet.lobby.boards_to_await(fleet.now + Lobby::kReturnTime) ==
+        std::vector<std::string>{"ada"});
+}
+
 TEST_CASE("Lobby keeps the error of an agent until it returns, is revoked or is renamed",
           "[coordinator][round]") {
   Fleet fleet;

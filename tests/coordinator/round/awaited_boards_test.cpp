@@ -1,0 +1,124 @@
+// A run waits for the boards that were connected at its start.
+#include <chrono>
+
+#include "tests/coordinator/round/round_fixture.hpp"
+
+namespace signet {
+namespace awaited_boards_test {
+
+using namespace test;
+using Names = std::vector<std::string>;
+
+/// Three boards were connected, and the job needs one.
+struct Started : RoundFixture {
+  explicit Started(bool serving = true) : RoundFixture(round_job(1)) {
+    machine().await_boards({"ada", "bob", "cy"}, serving, now);
+  }
+  void greet(const std::string& name) { tell(peer_of(name), hello_of(name, false)); }
+  void decline(const std::string& name, const std::string& why) {
+    greet(name);
+    tell(peer_of(name), Goodbye{kRoundRun, GoodbyeReason::Declined, why, {}});
+  }
+  void join_with(const std::string& name, Names columns, double mean = 1) {
+    Hello hello = hello_of(name, true);
+    hello.data.columns = std::move(columns);
+    hello.data.mean = {mean, mean};
+    tell(peer_of(name), hello);
+  }
+  /// Time passes, with heartbeats of these boards.
+  void keep(const Names& names, Duration time) {
+    for (const Instant end = now + time; now < end; pass(std::chrono::seconds(1)))
+      for (const std::string& name : names) beat(name);
+  }
+};
+
+TEST_CASE("a slow board has its part in the normalisation", "[coordinator][round]") {
+  Started f;
+  f.join_with("ada", {}, 1);
+  f.join_with("bob", {}, 2);
+  f.greet("cy");
+  f.keep({"ada", "bob", "cy"}, f.job().round.deadline_max - std::chrono::seconds(1));
+  CHECK(f.machine().status_line() == "waiting for the data of 'cy'");
+  f.join_with("cy", {}, 3);
+  REQUIRE(f.machine().begun());
+  CHECK(f.machine().normalisation().mean == std::vector<float>{2, 2});
+}
+
+TEST_CASE("no awaited board blocks a run", "[coordinator][round]") {
+  Started f;
+  f.join_all({"ada", "bob"});
+  REQUIRE_FALSE(f.machine().begun());
+  SECTION("it does not connect again") {
+    f.keep({"ada", "bob"}, f.job().round.silence);
+    CHECK(f.warned("no longer waiting for 'cy': not connected"));
+  }
+  SECTION("it dies") {
+    f.greet("cy");
+    f.keep({"ada", "bob"}, f.job().round.silence);
+  }
+  SECTION("it loads for ever") {
+    f.greet("cy");
+    f.keep({"ada", "bob", "cy"}, f.job().round.deadline_max);
+    CHECK(f.warned("raise round.deadline_max_s"));
+  }
+  SECTION("it leaves") {
+    f.greet("cy");
+    f.tell(f.peer_of("cy"), leaving("stopped"));
+  }
+  SECTION("it declines") {
+    f.decline("cy", "no data");
+    CHECK(f.warned("agent cy declined the job: no data"));
+  }
+  SECTION("it is revoked") {
+    f.step(AgentRevoked{"cy"});
+  }
+  SECTION("it is renamed") {
+    f.step(AgentRenamed{"cy", "di"});
+    f.join("di");
+  }
+  SECTION("its version is refused") {
+    Hello hello = f.hello_of("cy", false);
+    hello.protocol_min = hello.protocol_max = kProtocol + 2;
+    f.tell(f.peer_of("cy"), hello);
+    CHECK(f.last_to<Refuse>("cy")->serving);
+  }
+  CHECK(f.machine().begun());
+}
+
+TEST_CASE("a run has the columns of most boards, in each order of joining",
+          "[coordinator][round]") {
+  Names order{"ada", "bob", "cy"};
+  do {
+    Started f;
+    for (const std::string& name : order)
+      f.join_with(name, name == "bob" ? Names{"u", "w"} : Names{"u", "v"});
+    REQUIRE(f.machine().begun());
+    CHECK(f.machine().normalisation().columns == Names{"u", "v"});
+    CHECK(f.machine().roster().ready_count() == 2);
+    CHECK(f.last_to<Refuse>("bob")->reason == RefusalReason::DataMismatch);
+  } while (std::ranges::next_permutation(order).found);
+}
+
+TEST_CASE("a run fails with the reasons if all boards decline, unless it is the only one",
+          "[coordinator][round]") {
+  for (const bool serving : {true, false}) {
+    Started f(serving);
+    f.decline("ada", "no data");
+    f.decline("bob", "other columns");
+    f.pass(std::chrono::seconds(5));
+    f.decline("cy", "no data");
+    f.decline("ada", "no data");
+    CHECK(f.warnings.size() == 3);
+    f.pass(std::chrono::seconds(1));
+    REQUIRE(f.machine().finished() == serving);
+    if (!serving) continue;
+    CHECK(f.summaries.at(0).declined);
+    CHECK(f.summaries.at(0).why ==
+          "no board can take part. 'ada', 'cy': no data. 'bob': other columns");
+    CHECK(f.last_to<Refuse>("bob")->reason == RefusalReason::NotBegun);
+    CHECK(f.machine().last_boards(f.now) == Names{"ada", "bob", "cy"});
+  }
+}
+
+}  // namespace awaited_boards_test
+}  // namespace signet
