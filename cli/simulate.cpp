@@ -9,6 +9,7 @@
 #include "cli/report.hpp"
 #include "cli/simulate_data.hpp"
 #include "cli/simulate_export.hpp"
+#include "cli/simulate_plot.hpp"
 #include "cli/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
@@ -115,7 +116,8 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
 }
 
 bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
-  return !command.trainer && (command.compare || command.export_path || job.training.adapt);
+  return !command.trainer &&
+         (command.compare || command.export_path || command.plot_path || job.training.adapt);
 }
 
 void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
@@ -139,8 +141,8 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
   return {};
 }
 
-/// Writes the model first, which a long comparison should not delay. The figures are shown even if
-/// that fails.
+/// Writes the model and the picture first, which a long comparison should not delay. The figures
+/// are shown even if that fails.
 ExitCode finish_run(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
                     SimulationData data, SimulateReport report) {
   ReadyFleet fleet;
@@ -150,11 +152,15 @@ ExitCode finish_run(const SimulateCommand& command, const Job& job, const Simula
   Result<ExportedFiles> written = ExportedFiles();
   if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);
   if (written) report.files = *written;
+  Status plotted;
+  if (command.plot_path) plotted = plot_simulation(command, job, report.trace, fleet, data);
   if (command.compare && !fleet.boards.empty())
     if (auto added = add_comparison(job, options, fleet, std::move(data.test), report); !added)
       return end_with(ExitCode::Data, added.error());
   const ExitCode told = tell(command, report);
-  return written ? told : end_with(ExitCode::Other, written.error());
+  if (!plotted) log_error_lines(plotted.error().message);
+  if (!written) return end_with(ExitCode::Other, written.error());
+  return plotted ? told : ExitCode::Other;
 }
 
 ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job& job,
@@ -170,8 +176,9 @@ ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job
   options.start_tensors = start->tensors;
   options.start_terms = start->terms;
   const bool held_out = !data.test && job.evaluate.holdout;
-  auto trace = simulate(job, data.boards,
-                        command.compare ? data.test : std::exchange(data.test, {}), options);
+  const bool keeps_test = command.compare || command.plot_path;
+  auto trace =
+      simulate(job, data.boards, keeps_test ? data.test : std::exchange(data.test, {}), options);
   watcher.clear();
   if (!trace) return end_with(ExitCode::Data, trace.error());
 
@@ -211,6 +218,8 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
                                  ? "give --test"
                                  : "give --test, or set evaluate.holdout = 0.1 in the job";
   if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
+  if (command.plot_path && job.model.loss != LossKind::Reconstruction)
+    return Error{ErrorKind::Missing, "--plot needs test data: " + remedy};
   if (job.stop.target_accuracy || job.stop.patience)
     return Error{ErrorKind::Mismatch,
                  "stop.target_accuracy and stop.patience need test data: " + remedy};
@@ -317,8 +326,8 @@ ExitCode run_simulate(const SimulateCommand& command) {
     if (!made) return end_with(ExitCode::Configuration, about_job(command, made.error()));
     network = *std::move(made);
   }
-  if (command.json_file)
-    if (auto done = check_writable(*command.json_file); !done)
+  for (const auto& path : {command.json_file, command.plot_path})
+    if (auto done = path ? check_writable(*path) : Status(); !done)
       return end_with(ExitCode::Configuration, done.error());
   if (command.export_path)
     if (auto done = check_export(*command.export_path, job); !done)

@@ -209,7 +209,7 @@ Result<SimulationData> load_simulation_data(const SimulateCommand& command, cons
         return data;
       });
   if (!test) return test.error();
-  return SimulationData{*std::move(boards), *std::move(test)};
+  return SimulationData{*std::move(boards), *std::move(test), paths};
 }
 
 }  // namespace signet

@@ -47,6 +47,7 @@ Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
 struct SimulationData {
   SimulatedBoards boards;
   std::optional<Dataset> test;
+  std::vector<BoardPath> paths = {};  ///< see training_paths()
 };
 
 /// Loads the data of `paths` and the test data, and logs what was read.

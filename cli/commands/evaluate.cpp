@@ -2,6 +2,7 @@
 #include "cli/commands/shared_options.hpp"
 #include "cli/evaluation_text.hpp"
 #include "cli/outcome.hpp"
+#include "cli/plot/plot.hpp"
 #include "core/base/error.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
@@ -25,34 +26,38 @@ struct EvaluateCommand {
   std::string model, data;
   std::optional<std::string> job;
   bool json = false;
-  std::optional<std::string> labels = {};
+  std::optional<std::string> labels = {}, plot = {};
   PredictOptions alarms = {};  ///< the options for the threshold and the coverage
 };
 
-/// None if the model has no threshold, or reads no tables.
-Result<std::optional<Alarms>> alarms_of(const EvaluateCommand& command, Predictor& predictor) {
+/// None if the model has no threshold.
+Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
   const PredictIo io{
       machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
   PredictOptions options = command.alarms;
   options.model = command.model;
-  const auto threshold = find_threshold(options, io, predictor);
-  if (!threshold) return threshold.error();
-  std::optional<Alarms> alarms;
-  if (*threshold && predictor.card().data.format == "csv")
-    alarms.emplace().use(predictor.card(), *threshold, options.fixed_threshold);
-  if (alarms || !command.labels) return alarms;
+  auto threshold = find_threshold(options, io, predictor);
+  if (!threshold || !command.labels || (*threshold && predictor.card().data.format == "csv"))
+    return threshold;
   return Error{ErrorKind::Mismatch,
                "--labels: needs a model that finds anomalies in tables, and has a threshold"};
 }
 
 /// With the checks of `predict`.
-Result<Dataset> load_checked(const ModelCard& card, const std::string& path) {
+Result<Dataset> load_checked(const ModelCard& card, const Sources& sources) {
   const DataSpec spec = input_settings(card);
-  auto sources = find_sources(spec, {path}, Part::Any, machine_files().list);
-  if (!sources) return sources.error();
   const auto trained = trained_inputs(card);
   Reading reading{.spec = spec, .files = machine_files(), .trained = trained ? &*trained : nullptr};
-  return load_dataset(reading, *std::move(sources), Part::Any, {});
+  return load_dataset(reading, sources, Part::Any, {});
+}
+
+ExitCode write_plot(const EvaluateCommand& command, const PlotInput& input) {
+  const auto plot = make_plot(input.predictor.card());
+  if (auto added = plot->add(input); !added) return failed_with(ExitCode::Data, added.error());
+  const std::string svg =
+      plot->svg(command.model + " on " + command.data, input.evaluation.quality);
+  const Status written = write_file_atomically(*command.plot, view_bytes(svg));
+  return written ? ExitCode::Done : failed_with(ExitCode::Other, written.error());
 }
 
 ExitCode run_evaluate(const EvaluateCommand& command) {
@@ -63,32 +68,46 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
           coverage ? check_coverage(model->card, *coverage, command.model) : Status();
       !usable)
     return failed_with(ExitCode::Configuration, usable.error());
-  const auto data = load_checked(model->card, command.data);
+  if (const Status writable = command.plot ? check_writable(*command.plot) : Status(); !writable)
+    return failed_with(ExitCode::Configuration, writable.error());
+  const auto sources =
+      find_sources(input_settings(model->card), {command.data}, Part::Any, machine_files().list);
+  const auto data = sources ? load_checked(model->card, *sources) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   Predictor predictor(std::move(*model));
-  auto alarms = alarms_of(command, predictor);
-  if (!alarms) return failed_with(ExitCode::Data, alarms.error());
+  const auto threshold = threshold_of(command, predictor);
+  if (!threshold) return failed_with(ExitCode::Data, threshold.error());
   const ModelCard& card = predictor.card();
   auto evaluation = evaluate(predictor, *data);
   if (!evaluation)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", evaluation.error()));
   evaluation->worst = find_worst_part(predictor, command.data, machine_files());
   // The standard input cannot be read again.
-  if (*alarms && command.data != "-") {
+  if (*threshold && card.data.format == "csv" && command.data != "-") {
+    Alarms alarms;
+    alarms.use(card, *threshold, command.alarms.fixed_threshold);
     const auto counts =
-        count_alarms(predictor, std::move(**alarms), command.data, command.labels, machine_files());
+        count_alarms(predictor, std::move(alarms), *sources, command.labels, machine_files());
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     evaluation->alarms = *counts;
   }
   if (coverage) {
-    const auto counts =
-        count_inside(predictor, *evaluation, *coverage, *data, command.data, machine_files());
+    const auto counts = count_inside(predictor, *coverage, *data, *sources, machine_files());
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     evaluation->intervals = *counts;
   }
-  return show_answer(command.json ? evaluation_json(card, *evaluation)
-                                  : evaluation_table(card, *evaluation));
+  const ExitCode shown = show_answer(command.json ? evaluation_json(card, *evaluation)
+                                                  : evaluation_table(card, *evaluation));
+  if (!command.plot || shown != ExitCode::Done) return shown;
+  return write_plot(command, {.predictor = predictor,
+                              .samples = *data,
+                              .evaluation = *evaluation,
+                              .sources = *sources,
+                              .coverage = coverage,
+                              .threshold = *threshold,
+                              .fixed_threshold = command.alarms.fixed_threshold,
+                              .labels = command.labels});
 }
 
 }  // namespace
@@ -100,6 +119,7 @@ void add_evaluate_command(CommandLine& line) {
   command.required("data", options->data, "DATA",
                    "A file, a pattern or a folder; in a folder, only the test files are used");
   command.flag("--json", options->json, "Print the metrics as JSON");
+  command.option("--plot", options->plot, "FILE", kPlotHelp);
   const auto threshold = std::make_shared<PredictArguments>();
   command.option("--coverage", threshold->coverage, "SHARE",
                  "Count the true values within the intervals of predict --coverage");
@@ -109,7 +129,7 @@ void add_evaluate_command(CommandLine& line) {
   command.option("--false-alarms", threshold->false_alarms, "SHARE", kFalseAlarmsHelp);
   command.flag("--fixed-threshold", threshold->options.fixed_threshold, kFixedThresholdHelp);
   command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
-  command.examples({"signet evaluate model.safetensors test.csv",
+  command.examples({"signet evaluate model.safetensors test.csv --plot result.svg",
                     "signet evaluate anomalies.pump.safetensors june.csv --labels fault"});
   command.on_parsed([options, threshold](std::string& errors) {
     const auto alarms = checked(*threshold);
@@ -119,6 +139,9 @@ void add_evaluate_command(CommandLine& line) {
       append_line(errors, "--labels: needs files instead of the standard input");
     if (threshold->coverage && options->data == "-")
       append_line(errors, "--coverage: needs files instead of the standard input");
+    if (options->plot && options->data == "-")
+      append_line(errors, "--plot: needs files instead of the standard input");
+    check_plot_option(options->plot, errors);
     return Call(run_evaluate, *options);
   });
 }

@@ -4,6 +4,7 @@
 
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
+#include "cli/plot/plot.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/nearest.hpp"
@@ -38,6 +39,7 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
   command.flag(
       "--compare", into.compare,
       "Compare with baselines: the trivial answer, each board alone, and Adam on the pooled data");
+  command.option("--plot", into.plot_path, "FILE", kPlotHelp);
   command.option("--data", into.data_path, "DIR",
                  "Folder, file or pattern of the data to split among the boards; default for "
                  "format idx: Debian's Fashion-MNIST");
@@ -176,6 +178,9 @@ void check_board_options(const SimulateArguments& raw, std::string& errors) {
          "--boards", "cannot be combined with --data, --split and --agents", errors);
   refuse(command.trainer && (command.boards_folder || command.test_path || command.compare),
          "--trainer", "cannot be combined with --boards, --test and --compare", errors);
+  refuse(command.trainer && command.plot_path, "--plot",
+         "cannot be combined with --trainer, whose command has the data", errors);
+  check_plot_option(command.plot_path, errors);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
          "is " + quoted_text(file) + "; allowed: a file that ends in .safetensors or .onnx",

@@ -55,8 +55,11 @@ Result<Labels> read_labels_of(DataSpec spec, const std::string& column, const So
 
 class Counter final : public SampleSink {
  public:
-  Counter(Predictor& predictor, Alarms alarms, Labels labels)
-      : predictor_(predictor), alarms_(std::move(alarms)), labels_(std::move(labels)) {}
+  Counter(Predictor& predictor, Alarms alarms, Labels labels, const JudgedSampleVisitor& visit)
+      : predictor_(predictor),
+        alarms_(std::move(alarms)),
+        labels_(std::move(labels)),
+        visit_(visit) {}
 
   const AlarmCounts& counts() const { return counts_; }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
@@ -72,8 +75,10 @@ class Counter final : public SampleSink {
       if (places[i].begins_series) group = {};
       if (found.alarms[i].phase == AlarmPhase::Start) group.alarm = Alarm::Unlabelled;
       const auto label = labels.find(places[i].line);
+      const bool is_fault = label != labels.end() && label->second;
       if (label != labels.end() || !counts_.has_labels)
-        count(group, found.alarms[i].is_anomaly, label != labels.end() && label->second);
+        count(group, found.alarms[i].is_anomaly, is_fault);
+      if (visit_) visit_({file, places[i], found.errors[i], found.alarms[i], is_fault});
     }
     return {};
   }
@@ -111,22 +116,22 @@ class Counter final : public SampleSink {
   std::optional<TrainedInputs> trained_ = trained_inputs(predictor_.card());
   Alarms alarms_;
   Labels labels_;
+  const JudgedSampleVisitor& visit_;
   std::map<std::string, Group> groups_;
   AlarmCounts counts_{.has_labels = !labels_.empty()};
 };
 
 }  // namespace alarm_counts_detail
 
-Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const std::string& path,
-                                 const std::optional<std::string>& labels, const DataFiles& files) {
+Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const Sources& sources,
+                                 const std::optional<std::string>& labels, const DataFiles& files,
+                                 const JudgedSampleVisitor& visit) {
   using namespace alarm_counts_detail;
   const DataSpec spec = input_settings(predictor.card());
-  const auto sources = find_sources(spec, {path}, Part::Any, files.list);
-  if (!sources) return sources.error();
-  auto truth = labels ? read_labels_of(spec, *labels, *sources, files) : Result(Labels());
+  auto truth = labels ? read_labels_of(spec, *labels, sources, files) : Result(Labels());
   if (!truth) return truth.error();
-  Counter counter(predictor, std::move(alarms), *std::move(truth));
-  if (auto read = stream_samples(spec, *sources, files, counter); !read) return read.error();
+  Counter counter(predictor, std::move(alarms), *std::move(truth), visit);
+  if (auto read = stream_samples(spec, sources, files, counter); !read) return read.error();
   return counter.counts();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -18,10 +19,21 @@ struct AlarmCounts {
   std::uint64_t events = 0, events_found = 0;  ///< and those with an anomaly
 };
 
-/// Predicts the tables at `path` like the command `predict`. The column `labels` has 0 for a normal
+/// One sample of count_alarms().
+struct JudgedSample {
+  const std::string& file;
+  const SamplePlace& place;
+  double score;
+  const AlarmState& alarm;
+  bool is_fault;
+};
+using JudgedSampleVisitor = std::function<void(const JudgedSample&)>;
+
+/// Predicts the tables like the command `predict`. The column `labels` has 0 for a normal
 /// row and another number for a fault. Fails like stream_samples(), and with Mismatch or Malformed
 /// if the column is an input of the model, or has words or no labels.
-Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const std::string& path,
-                                 const std::optional<std::string>& labels, const DataFiles& files);
+Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const Sources& sources,
+                                 const std::optional<std::string>& labels, const DataFiles& files,
+                                 const JudgedSampleVisitor& visit = {});
 
 }  // namespace signet

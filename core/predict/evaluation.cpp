@@ -90,7 +90,6 @@ class Judge {
                            (found.last_values.empty() ? 0 : double{found.last_values[at]});
       const double away = std::abs(static_cast<double>(found.outputs[at]) - value);
       result_.outputs[output].mean += away / static_cast<double>(data_.size());
-      result_.outputs[output].true_mean += value / static_cast<double>(data_.size());
       TargetErrors& target = result_.targets[t];
       if (away > target.worst) {
         target.worst = away;

@@ -31,7 +31,6 @@ struct TargetErrors {
 struct OutputErrors {
   double mean = 0, trivial_mean = 0;
   TrivialRule::Kind trivial = TrivialRule::Kind::Mean;
-  double true_mean = 0;  ///< the answer of that Kind::Mean
 };
 
 /// Of the true values that had an interval, those within it.
