@@ -39,6 +39,8 @@ test  mosquitto-clients        publishes and reads its messages
 test  openssl                  makes its certificates
 test  python3                  runs the tests of the studies
 test  python3-numpy            runs the example of a trainer
+test  python3-jinja2           runs the templates for Home Assistant
+test  python3-yaml             reads them
 readers python3-numpy          compares what other programs make of exported models
 readers python3-onnx           checks exported models
 readers python3-opencv         applies exported models
