@@ -87,9 +87,11 @@ void Intervals::use(const ModelCard& card, std::optional<double> coverage) {
   coverage_ = coverage;
   if (!coverage_) return;
   const std::string before = std::exchange(outputs_, outputs_key(card.data));
-  const PastErrors earlier =
-      before == outputs_ && card.forecasts_changes() ? errors() : PastErrors();
-  groups_.clear();
+  const bool continues = before == outputs_ && card.forecasts_changes();
+  const PastErrors earlier = continues ? errors() : PastErrors();
+  // The open forecasts stay, because a pipe cannot be predicted again.
+  if (!continues || series_ != card.data.series) groups_.clear();
+  for (auto& [key, group] : groups_) group.rows.clear();
   series_ = card.data.series;
   main_ = main_outputs(series_, card.model.outputs);
   trained_until_ms_ = card.trained_until_ms;

@@ -64,6 +64,16 @@ TEST_CASE("intervals start from held-out errors, ignore trained rows, and outlas
   CHECK(answer(intervals, card, 0, 0).high[0] == 100);
 }
 
+TEST_CASE("a forecast of the previous model still gets its error", "[core][predict][curves]") {
+  const ModelCard card = curve_card("2h");
+  Intervals intervals;
+  for (int hour = 0; hour < 3; ++hour) {
+    intervals.use(card, 0.8);
+    answer(intervals, card, hour, 7);
+  }
+  CHECK(intervals.errors().at(group_key("")).at(0).errors == std::vector<float>{7});
+}
+
 TEST_CASE("invalid past errors are refused", "[core][predict][curves]") {
   CHECK(parse_past_errors(R"({"7":[[null,1,null]]})", 2));
   for (const char* text : {"[]", R"({"x":[]})", R"({"7":[[1,2]]})", R"({"7":[[1,2,"3"]]})",
