@@ -152,6 +152,17 @@ class Forecasts(Plots):
         [panel] = self.simulated().panels
         self.check(panel, panel.points("truth"), rows[-held:])
 
+    def test_a_private_job_is_drawn_on_its_test_data(self) -> None:
+        log = wave(range(301))
+        for name in ("boards/a.csv", "test.csv"):
+            self.write_table(name, ["time", "other", "kw"], ((time, 1, kw) for time, kw in log))
+        self.write("job.toml", REGRESSION + 'data.targets = ["kw"]\ndata.features = ["other"]\ndata.ahead = 1\n'
+                   "data.window = { rows = 2, step = 3 }\nprivacy.epsilon = 3\n"
+                   "privacy.ranges = { kw = [0, 9], other = [0, 2] }\n")
+        self.simulate("--boards", "boards", "--test", "test.csv", "--rounds", "5", "--plot", "simulated.svg")
+        [panel] = self.simulated().panels
+        self.check(panel, panel.points("truth"), timed(log[1::3]))
+
     def test_headings_say_if_a_forecast_is_not_the_usual_one(self) -> None:
         log = [(time, kw, "night" if hour % 24 < 6 else "day") for hour, (time, kw) in enumerate(wave(range(700)))]
         header = ["time", "kw", "tariff"]
