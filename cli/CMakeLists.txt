@@ -1,5 +1,5 @@
 # What the commands of `signet` share, and their reports.
-add_library(signet_cli STATIC asking.cpp orders.cpp qr_code.cpp watch.cpp
+add_library(signet_cli STATIC asking.cpp board_models.cpp orders.cpp qr_code.cpp run_waiting.cpp watch.cpp
   evaluation_text.cpp report.cpp runs_tables.cpp watch_tables.cpp
   simulate.cpp simulate_comparison.cpp simulate_data.cpp simulate_export.cpp simulate_plot.cpp simulate_trainers.cpp)
 add_library(signet::cli ALIAS signet_cli)

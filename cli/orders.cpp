@@ -17,13 +17,10 @@ ExitCode give_order(const FleetCommand& command, const std::string& done) {
   return show_answer(command.asked.json ? "{}\n" : done + "\n");
 }
 
-ExitCode give_run_order(const CoordinatorLink& coordinator, const RunOrder& order, const char* verb,
-                        bool json) {
-  const auto number = coordinator.ask(run_order_text(order), read_number);
-  if (!number) return not_done(number.error());
+ExitCode show_run_number(std::uint64_t number, const char* verb, bool json) {
   return show_answer(
-      json ? fmt::format("{{\"id\": \"{}\"}}\n", *number)
-           : fmt::format("run {} is {}; `signet status` shows its progress\n", *number, verb));
+      json ? fmt::format("{{\"id\": \"{}\"}}\n", number)
+           : fmt::format("run {} is {}; `signet status` shows its progress\n", number, verb));
 }
 
 }  // namespace signet

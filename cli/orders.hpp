@@ -27,8 +27,7 @@ ExitCode not_done(const Error& error);
 /// Sends an order whose answer is only a confirmation, and then prints `done`.
 ExitCode give_order(const FleetCommand& command, const std::string& done);
 
-/// Sends an order that starts or resumes a run, and prints the run's number with `verb`.
-ExitCode give_run_order(const CoordinatorLink& coordinator, const RunOrder& order, const char* verb,
-                        bool json);
+/// Prints the number of a run that was started or resumed, with that `verb`.
+ExitCode show_run_number(std::uint64_t number, const char* verb, bool json);
 
 }  // namespace signet

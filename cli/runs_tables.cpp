@@ -21,15 +21,6 @@ std::string or_dash(const std::string& text) {
   return text.empty() ? "-" : text;
 }
 
-std::string date_text(std::int64_t time) {
-  if (time == 0) return "-";
-  const auto when = static_cast<std::time_t>(time);
-  std::tm parts{};
-  ::localtime_r(&when, &parts);
-  std::array<char, 32> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
-}
-
 std::string worst_text(const RunResult& run) {
   if (run.worst_board.empty()) return "-";
   return run.worst_board + ": " + score_figure(run.worst, run.targets);
@@ -83,6 +74,15 @@ void add_settings(const RunResult& run, std::size_t column, Section& settings) {
 
 }  // namespace runs_tables_detail
 
+std::string date_text(std::int64_t time) {
+  if (time == 0) return "-";
+  const auto when = static_cast<std::time_t>(time);
+  std::tm parts{};
+  ::localtime_r(&when, &parts);
+  std::array<char, 32> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+}
+
 std::string runs_table(std::span<const RunResult> runs) {
   namespace detail = runs_tables_detail;
   if (runs.empty()) return "no runs yet\n";
@@ -90,8 +90,8 @@ std::string runs_table(std::span<const RunResult> runs) {
                               "TRIVIAL", "WORST BOARD", "MODEL"}};
   std::string errors;
   for (const RunResult& run : runs) {
-    rows.push_back({run.id, detail::or_dash(run.job), detail::date_text(run.time),
-                    detail::state_text(run), std::to_string(run.round), std::to_string(run.agents),
+    rows.push_back({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
+                    std::to_string(run.round), std::to_string(run.agents),
                     score_text(run.score, run.targets), score_figure(run.trivial, run.targets),
                     detail::worst_text(run), detail::or_dash(run.model)});
     if (run.state == "unreadable" || run.state == "failed")
@@ -111,7 +111,7 @@ std::string comparison_table(std::span<const RunResult> runs) {
   using R = RunResult;
   add("run", [](const R& r) { return r.id; });
   add("job", [](const R& r) { return r.job; });
-  add("trained", [](const R& r) { return detail::date_text(r.time); });
+  add("trained", [](const R& r) { return date_text(r.time); });
   add("state", detail::state_text);
   add("rounds", [](const R& r) { return fmt::format("{} of {}", r.round, r.rounds); });
   add("training time", [](const R& r) { return human_time(r.training_s); });

@@ -7,6 +7,9 @@
 
 namespace signet {
 
+/// Local date and time of seconds since 1970; "-" for 0.
+std::string date_text(std::int64_t time);
+
 /// A header, and a line for each run.
 std::string runs_table(std::span<const RunResult> runs);
 /// A column for each run, with its results by board and class, and the keys in which the jobs

@@ -7,6 +7,7 @@
 
 #include "agent/model/own_model.hpp"
 #include "coordinator/results/model_file.hpp"
+#include "coordinator/runs/run_offer.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/export/model_files.hpp"
@@ -132,12 +133,13 @@ class Exporter {
   }
 
   Status write_board(std::size_t i) {
-    ModelCard card = card_of(final_);
+    const bool takes_best = trace_.best && may_offer_earlier_model(job_);
+    ModelCard card = card_of(takes_best ? *trace_.best : final_);
     card.scales_on_boards = card.shared_layers_only = false;
     add_data(boards_[i].normalisation, card);
     const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
     list(files, onnx_);
-    const auto x = trace_.model.parameters_of(i);
+    const auto x = takes_best ? trace_.best->parameters : trace_.model.parameters_of(i);
     const Dataset& data = *boards_[i].data;
     const TrainedModel shared = own_model(std::move(card), {x.begin(), x.end()}, &data);
     if (!job_.training.adapt || !check_adaptation(job_, data)) return files.write(shared, {});

@@ -65,8 +65,10 @@ endfunction()
 
 signet_service_package(agent signet-agent agent signet-trainer.service signet-join.service)
 signet_service_package(coordinator signet-coordinator coordinator signet-serve.service)
-install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service DESTINATION lib/systemd/system
-        COMPONENT coordinator)
+install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service
+              ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-retrain@.service
+              ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-retrain@.timer
+        DESTINATION lib/systemd/system COMPONENT coordinator)
 signet_package(cli signet cli)
 install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service ${PROJECT_SOURCE_DIR}/agent/deploy/signet-record@.service
         DESTINATION lib/systemd/system COMPONENT agent)

@@ -131,6 +131,14 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
   };
 }
 
+/// Reads the data as a run of the job does.
+LoadSamples sample_loader(const AgentConfig& config, std::shared_ptr<const BoardData> kept) {
+  return [config, kept = std::move(kept)](const Job& job) {
+    return kept->load_beside(config.data_path_of(job.name),
+                             job.privacy.enabled() ? private_data_spec(job) : job.data);
+  };
+}
+
 /// Adds to `make` that the name which the coordinator gives to a board with a key is saved.
 TrainerFactory saving_name(TrainerFactory make, const AgentConfig& config, std::string public_key) {
   if (public_key.empty()) return make;
@@ -189,7 +197,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   AgentDaemon daemon(config, **transport, waker, signals,
                      saving_name(trainer_factory(config, options.trainer_command, data,
                                                  *std::move(privacy), waker),
-                                 config, public_key));
+                                 config, public_key),
+                     sample_loader(config, data));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
   daemon.prepare_by({keep_backbone, [data, &config](const Job& job) {

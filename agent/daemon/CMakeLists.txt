@@ -2,5 +2,6 @@
 add_library(signet_agent_daemon STATIC daemon.cpp data_watch.cpp)
 add_library(signet::agent_daemon ALIAS signet_agent_daemon)
 target_link_libraries(signet_agent_daemon
-  PUBLIC signet::agent_board signet::agent_config signet::agent_model signet::agent_session signet::platform
+  PUBLIC signet::agent_board signet::agent_config signet::agent_model signet::agent_offers
+         signet::agent_session signet::platform
   PRIVATE signet::warnings)

@@ -32,6 +32,7 @@ constexpr Duration kFindEvery = std::chrono::seconds(15);
 constexpr Duration kBrief = std::chrono::milliseconds(2);
 // Half of the time that the service has to stop.
 constexpr Duration kWaitForWorker = std::chrono::seconds(10);
+constexpr Duration kOfferWait = std::chrono::milliseconds(100);
 constexpr std::uint64_t kRoundsOfDivergence = 10;
 
 ExitCode exit_code_of(Ending ending) {
@@ -51,21 +52,28 @@ ExitCode exit_code_of(Ending ending) {
 }  // namespace
 
 AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, Waker& waker,
-                         const StopSignals& signals, TrainerFactory make_trainer)
+                         const StopSignals& signals, TrainerFactory make_trainer,
+                         const LoadSamples& load)
     : config_(config),
       transport_(transport),
       waker_(waker),
       signals_(signals),
       make_trainer_(std::move(make_trainer)),
-      session_({config.name, software(), mix(hash_text(config.name), hash_text(host_name())),
-                config.privacy.epsilon_max.has_value()},
-               steady_now()),
+      session_(
+          {config.name, software(), mix(hash_text(config.name), hash_text(host_name())),
+           config.privacy.epsilon_max.has_value(), load && config.model.every > Duration::zero()},
+          steady_now()),
       next_status_(steady_now() + kStatusEvery),
       board_(config.guest, config.board_root, waker),
-      model_(config.model),
+      model_(config.model, load),
+      offers_(config_, transport, waker, model_.queue(), load),
       worker_(waker) {
   // Chosen before the data are loaded: the questions that kernels are tested with take memory.
   best_kernels();
+  // The board may have missed the end of the run, and its local layers are needed.
+  offers_.before_offer([this](RunId run) {
+    if (!ended_ && run == session_.run()) model_.store(current_model(), worker_);
+  });
 }
 
 void AgentDaemon::find_by(Find find) {
@@ -86,8 +94,9 @@ ExitCode AgentDaemon::run() {
   while (!ended_) {
     const Instant now = steady_now();
     service_.alive(now);
-    const Instant due = std::min({session_.deadline(), next_status_, service_.due(), next_find_,
-                                  board_.due(), model_.due(), trainer_ ? data_.due() : kNever});
+    const Instant due =
+        std::min({session_.deadline(), next_status_, service_.due(), next_find_, board_.due(),
+                  model_.due(), std::max(offers_.due(), now), trainer_ ? data_.due() : kNever});
     transport_.wait(waker_, std::clamp<Duration>(due - now, Duration::zero(), kLongestWait));
     waker_.drain();
     look_at_signals();
@@ -99,10 +108,14 @@ ExitCode AgentDaemon::run() {
     look_for_coordinator();
     if (!ended_ && steady_now() >= session_.deadline()) step(TimePassed{});
     if (!ended_) model_.look(steady_now(), current_model(), worker_);
+    if (!ended_) offers_.turn(steady_now());
     look_at_data();
     report_status();
   }
+  if (finished_) offers_.leave(steady_now(), session_.run());
   store_last_model();
+  if (finished_) take_last_offers();
+  offers_.close(steady_now());
   return *ended_;
 }
 
@@ -119,14 +132,35 @@ ModelKeeper::Current AgentDaemon::current_model() const {
 void AgentDaemon::store_last_model() {
   measures_ = false;
   const ModelKeeper::Current current = current_model();
-  model_.store(current, worker_);
+  model_.store(current, worker_, finished_ && !offers_.coordinator_offers());
   const Instant until = steady_now() + kWaitForWorker;
   const bool external = trainer_ && trainer_->external();
   model_.finish([&] {
     service_.alive(steady_now());
+    if (finished_) serve_offers();
     return !external &&
            (steady_now() < until || (model_.needs_worker() && signals_.received() == 0));
   });
+}
+
+/// The coordinator offers the model of a run after the agents have confirmed its end.
+void AgentDaemon::take_last_offers() {
+  for (serve_offers(); signals_.received() == 0 && offers_.waits(steady_now()); serve_offers()) {
+    service_.alive(steady_now());
+    transport_.wait(waker_, kOfferWait);
+    waker_.drain();
+  }
+}
+
+/// A turn of the loop after the session has ended.
+void AgentDaemon::serve_offers() {
+  // The coordinator only knows a connection that has sent a hello.
+  if (transport_.connections() != connections_) offers_.connected();
+  Received received;
+  for (int n = 0; n < kFramesPerTurn && transport_.receive(received); ++n)
+    if (const ByteView frame = received.frames.front()->bytes(); is_model_frame(frame))
+      offers_.receive(steady_now(), frame);
+  offers_.turn(steady_now());
 }
 
 void AgentDaemon::look_at_signals() {
@@ -174,6 +208,10 @@ void AgentDaemon::receive() {
   for (int n = 0; n < kFramesPerTurn && !ended_ && transport_.receive(received); ++n) {
     std::vector<ByteView> frames;
     for (const auto& frame : received.frames) frames.push_back(frame->bytes());
+    if (is_model_frame(frames.front())) {
+      offers_.receive(steady_now(), frames.front());
+      continue;
+    }
     auto message = decode(frames);
     if (message) {
       step(Arrived{std::move(*message), received.broadcast});
@@ -187,6 +225,7 @@ void AgentDaemon::look_at_connection() {
   const std::uint64_t connections = transport_.connections();
   if (std::exchange(connections_, connections) == connections || ended_) return;
   handshakes_failed_ = 0;
+  offers_.connected();
   step(Connected{});
 }
 
@@ -399,6 +438,7 @@ void AgentDaemon::perform_one(Note& action) {
 
 void AgentDaemon::perform_one(Exit& action) {
   ended_ = exit_code_of(action.ending);
+  finished_ = action.ending == Ending::Finished;
   exit_reason_ = action.text;
   if (*ended_ == ExitCode::Done) {
     log_info("{}", action.text);

@@ -10,6 +10,7 @@
 #include "agent/config/config.hpp"
 #include "agent/daemon/data_watch.hpp"
 #include "agent/model/model_keeper.hpp"
+#include "agent/offers/model_taker.hpp"
 #include "agent/session/agent_session.hpp"
 #include "agent/trainer/trainer.hpp"
 #include "core/config/exit_code.hpp"
@@ -26,9 +27,11 @@ namespace signet {
 class AgentDaemon {
  public:
   /// `config.name` must not be empty if there are no keys. All references must outlive the object.
-  /// `make_trainer` is called on the worker's thread.
+  /// `make_trainer` is called on the worker's thread. Without `load`, the agent takes no offers of
+  /// models.
   AgentDaemon(const AgentConfig& config, AgentTransport& transport, Waker& waker,
-              const StopSignals& signals, TrainerFactory make_trainer);
+              const StopSignals& signals, TrainerFactory make_trainer,
+              const LoadSamples& load = {});
 
   /// Sets the action for SIGHUP, if that does not end the process.
   void on_reload(std::function<void()> reload) { reload_ = std::move(reload); }
@@ -59,8 +62,8 @@ class AgentDaemon {
   ExitCode run();
   /// The last message of the session, after run().
   const std::string& exit_reason() const { return exit_reason_; }
-  /// False while a gradient or search runs whose result is no longer needed.
-  bool idle() const { return worker_.idle() && (!finder_ || finder_->idle()); }
+  /// False while a gradient, search or adaptation runs whose result is no longer needed.
+  bool idle() const { return worker_.idle() && offers_.idle() && (!finder_ || finder_->idle()); }
 
  private:
   void step(const AgentEvent& event);
@@ -88,6 +91,8 @@ class AgentDaemon {
   void report_status();
   ModelKeeper::Current current_model() const;
   void store_last_model();
+  void take_last_offers();
+  void serve_offers();
   void look_at_signals();
   void look_at_board();
   void look_at_data();
@@ -121,6 +126,8 @@ class AgentDaemon {
   Allowance allowance_;  // of the board, without the trainer
   std::optional<TrainerProblem> trainer_problem_;
   ModelKeeper model_;
+  ModelTaker offers_;
+  bool finished_ = false;  // the session has seen the end of its run
   DataWatch data_;
   std::unique_ptr<Worker> finder_;  // null without find_
   Worker worker_;  // last, because its thread uses the trainer and the session's replica

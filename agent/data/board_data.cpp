@@ -59,6 +59,12 @@ void log_growth(const std::string& path, std::size_t before, std::size_t now) {
   log_debug("{}: {} samples now, {} before", path, now, before);
 }
 
+Error no_data_path() {
+  return make_error(
+      ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
+      "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
+}
+
 /// Parsing needs much more memory than its result.
 void give_back_freed() {
   return_freed_memory();
@@ -122,16 +128,32 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   if (data->in_file())
     log_info("the data need more than {} MB and are kept in a file",
              storage_.memory_max / 1'000'000);
-  data_ = std::make_shared<const Dataset>(std::move(*data));
-  give_back_freed();
+  use(*std::move(data));
   return data_;
 }
 
+void BoardData::use(Dataset data) {
+  data_ = std::make_shared<const Dataset>(std::move(data));
+  give_back_freed();
+  const std::lock_guard lock(shared_mutex_);
+  shared_ = {path_, spec_, data_};
+}
+
+Result<std::shared_ptr<const Dataset>> BoardData::load_beside(const std::string& path,
+                                                              const DataSpec& spec) const {
+  if (path.empty()) return no_data_path();
+  {
+    const std::lock_guard lock(shared_mutex_);
+    if (auto data = shared_.data.lock(); data && shared_.path == path && shared_.spec == spec)
+      return data;
+  }
+  BoardData other(path, shard_, keep_, storage_.memory_max, machine_.renamed);
+  other.owns_saved_copy_ = false;
+  return other.load(spec);
+}
+
 Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
-  if (path_.empty())
-    return make_error(
-        ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
-        "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
+  if (path_.empty()) return no_data_path();
   return measure_data(spec, path_, machine_);
 }
 
@@ -147,8 +169,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::renew() {
   if (const auto lines = reservations(data->notes());
       lines.size() > reservations(data_->notes()).size())
     for (const std::string& line : lines) log_warning("{}", line);
-  data_ = std::make_shared<const Dataset>(std::move(*data));
-  give_back_freed();
+  use(*std::move(data));
   log_growth(path_, before, data_->size());
   if (data_->size() < before / 2 && !keep_.any())
     log_warning(
@@ -259,7 +280,7 @@ Result<std::shared_ptr<DataFile>> BoardData::new_file() {
 Result<Dataset> BoardData::restore(const std::string& key) const {
   const std::string path = kept_data_file();
   if (path.empty()) return Error{ErrorKind::Missing, "only services save their data"};
-  remove_unfinished_data_files(folder_of(path));
+  if (owns_saved_copy_) remove_unfinished_data_files(folder_of(path));
   const auto file = DataFile::open(path);
   if (!file) return file.error();
   const auto length = (*file)->size();
@@ -269,6 +290,7 @@ Result<Dataset> BoardData::restore(const std::string& key) const {
     if (auto moved = data->move_to_storage(storage_); !moved) return moved.error();
     return data;
   }
+  if (!owns_saved_copy_) return data;
   // The copy is outdated or damaged, and the next one needs the space.
   if (auto removed = remove_file(path); !removed) log_warning("{}", removed.error().message);
   return data;
@@ -281,7 +303,7 @@ void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const std::shared_ptr<DataFile> own = std::exchange(file_, nullptr);
   const bool pixels = format_->supports("backbone") && !spec_.media.has_backbone();
   const bool large = (format_->file_is_sample || format_->has_columns()) && data.in_file();
-  if (path.empty() || !(pixels || large)) return;
+  if (path.empty() || !owns_saved_copy_ || !(pixels || large)) return;
   if (spec_.series.windows() || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();
   Status kept = file ? Status() : Status(file.error());

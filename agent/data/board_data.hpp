@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -19,7 +20,7 @@
 namespace signet {
 
 /// The data of this board, for successive runs. They are read again only if the job has other data
-/// settings, or if a file has changed. Not thread-safe.
+/// settings, or if a file has changed. Only load_beside() is thread-safe.
 ///
 /// Features that need more than `memory` bytes are kept in a file (see DataFile). A service saves
 /// pictures and large tables in a file, and uses it after a restart if the sources have not
@@ -40,6 +41,11 @@ class BoardData {
   /// load_dataset().
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
 
+  /// The data at `path`, without a change of this object or of its files: those of the last load()
+  /// or renew() if they have the same settings, else a new copy. Fails like load().
+  Result<std::shared_ptr<const Dataset>> load_beside(const std::string& path,
+                                                     const DataSpec& spec) const;
+
   /// The sizes of the data, for a job that leaves them open. Fails like measure_data().
   Result<DataSizes> measure(const DataSpec& spec) const;
 
@@ -54,6 +60,14 @@ class BoardData {
   void confirm(std::size_t samples);
 
  private:
+  /// The current data, for other threads.
+  struct Shared {
+    std::string path;
+    DataSpec spec;
+    std::weak_ptr<const Dataset> data;
+  };
+
+  void use(Dataset data);
   bool unchanged() const;
   bool ages() const;
   bool allows_deleting(Sources& sources) const;
@@ -81,6 +95,9 @@ class BoardData {
   std::map<std::string, FileStamp> first_stamps_;
   std::chrono::steady_clock::time_point read_at_;
   std::shared_ptr<const Dataset> data_;
+  bool owns_saved_copy_ = true;  // it may replace and delete the service's file
+  mutable std::mutex shared_mutex_;
+  Shared shared_;
 };
 
 }  // namespace signet

@@ -5,9 +5,9 @@ target_link_libraries(signet_own_model
   PUBLIC signet::agent_trainer signet::export PRIVATE signet::predict signet::warnings)
 
 # The model files of the board.
-add_library(signet_agent_model STATIC board_models.cpp local_layers.cpp model_keeper.cpp
-  unfinished_model.cpp write_queue.cpp)
+add_library(signet_agent_model STATIC board_labels.cpp board_models.cpp comparison.cpp local_layers.cpp
+  model_choice.cpp model_keeper.cpp own_candidate.cpp unfinished_model.cpp write_queue.cpp)
 add_library(signet::agent_model ALIAS signet_agent_model)
 target_link_libraries(signet_agent_model
   PUBLIC signet::agent_config signet::agent_session signet::export signet::own_model signet::platform
-  PRIVATE signet::warnings)
+  PRIVATE signet::predict signet::warnings)

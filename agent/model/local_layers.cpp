@@ -18,11 +18,15 @@ namespace signet {
 
 namespace {
 
-/// The values of the local layers, or of all others.
-std::vector<float> part_of(ModelSpec model, std::span<const float> parameters, bool local) {
+/// Selects the local layers, or all others.
+FrozenPart selection_of(ModelSpec model, bool local) {
   for (LayerSpec& layer : model.layers) layer.trainable = layer.local == local;
+  return frozen_part(model);
+}
+
+std::vector<float> part_of(const ModelSpec& model, std::span<const float> parameters, bool local) {
   std::vector<float> scratch;
-  const auto part = frozen_part(model).trained_of(parameters, scratch);
+  const auto part = selection_of(model, local).trained_of(parameters, scratch);
   return {part.begin(), part.end()};
 }
 
@@ -100,6 +104,10 @@ std::vector<float> nearest_of(const std::vector<ModelLabels>& files,
 std::string local_start_digest(const ModelSpec& model, std::span<const float> replica) {
   const std::vector<float> local = part_of(model, replica, true);
   return to_hex(digest(std::span<const float>(local)));
+}
+
+void copy_local_layers(const ModelSpec& model, std::span<const float> from, std::span<float> to) {
+  selection_of(model, true).put_trained(part_of(model, from, true), to);
 }
 
 std::vector<float> find_local_layers(const LocalLayersSearch& search) {

@@ -15,6 +15,9 @@ namespace signet {
 inline constexpr const char* kLocalStartKey = "local_start";
 std::string local_start_digest(const ModelSpec& model, std::span<const float> replica);
 
+/// Both have all parameters of `model`.
+void copy_local_layers(const ModelSpec& model, std::span<const float> from, std::span<float> to);
+
 /// A search for the layers that this board has trained for itself (trainable = "local").
 struct LocalLayersSearch {
   std::vector<std::string> files;

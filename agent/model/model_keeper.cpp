@@ -26,9 +26,8 @@ void complete_adaptation(const BoardModels& files, const ModelLabels& file,
     return log_warning("{}: keeps the shared model for now: {}", file.path, model.error().message);
   // The parameters include the board's local layers, and the card of a file marks no layer as
   // local.
-  WriteQueue::Order order{files, std::move(model->shared.card), std::move(model->shared.parameters),
-                          std::move(model->trainer)};
-  order.adapts = std::move(model->job);
+  WriteQueue::Order order{files, std::move(model->job), std::move(model->shared.card),
+                          std::move(model->shared.parameters), std::move(model->trainer)};
   if (const std::string start = file.text(kLocalStartKey); !start.empty())
     order.about.more = {{kLocalStartKey, start}};
   queue.add(std::move(order));
@@ -41,9 +40,14 @@ void ModelKeeper::resume(const std::string& agent_name, TrainerFactory make_trai
                          Worker& worker) {
   if (rules_.every == Duration::zero()) return;
   const BoardModels files(rules_, agent_name);
+  const auto is_finished = [](const ModelLabels& file) {
+    return file.text(kJobToAdaptKey).empty();
+  };
   std::vector<ModelLabels> unfinished = files.in_use();
-  std::erase_if(unfinished,
-                [](const ModelLabels& file) { return file.text(kJobToAdaptKey).empty(); });
+  std::erase_if(unfinished, is_finished);
+  // The process may have ended between the job's file and its copy.
+  if (auto copy = files.newest(); unfinished.empty() && copy && !is_finished(*copy))
+    unfinished.push_back(*std::move(copy));
   if (unfinished.empty()) return;
   const auto done = std::make_shared<std::promise<void>>();
   resumed_ = done->get_future();
@@ -60,8 +64,7 @@ void ModelKeeper::resume(const std::string& agent_name, TrainerFactory make_trai
 void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
   card_ = model_card(job);
   privacy_ = privacy_plan(job);
-  adapts_ = job.training.adapt ? std::optional(job) : std::nullopt;
-  seed_ = job.seed;
+  job_ = job;
   normalised_ = false;
   written_.reset();
   due_ = kNever;
@@ -70,7 +73,7 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
       log_warning(
           "the model is not saved, so the local layers of this board will be lost: set "
           "model.every_s above 0");
-    if (adapts_)
+    if (job_.training.adapt)
       log_warning("the model is not saved, so it is not adapted either: set model.every_s above 0");
     return;
   }
@@ -84,7 +87,7 @@ bool ModelKeeper::has_local_layers() const {
 }
 
 bool ModelKeeper::needs_worker() const {
-  return has_local_layers() || adapts_ || resumed_.valid() ||
+  return has_local_layers() || job_.training.adapt || resumed_.valid() ||
          (card_ && card_->has_running_inputs());
 }
 
@@ -102,13 +105,13 @@ std::function<std::vector<float>()> ModelKeeper::own_layers(const Replica& repli
   std::vector<BoardModels> places = former_files_;
   places.push_back(*files_);
   const auto x = replica.parameters();
-  return
-      [places = std::move(places),
-       search = LocalLayersSearch{{}, *card_, {x.begin(), x.end()}, given_start, seed_}]() mutable {
-        for (const BoardModels& place : places)
-          for (std::string& path : place.list()) search.files.push_back(std::move(path));
-        return find_local_layers(search);
-      };
+  return [places = std::move(places),
+          search = LocalLayersSearch{
+              {}, *card_, {x.begin(), x.end()}, given_start, job_.seed}]() mutable {
+    for (const BoardModels& place : places)
+      for (std::string& path : place.list()) search.files.push_back(std::move(path));
+    return find_local_layers(search);
+  };
 }
 
 void ModelKeeper::look(Instant now, const Current& current, Worker& worker) {
@@ -117,24 +120,28 @@ void ModelKeeper::look(Instant now, const Current& current, Worker& worker) {
   const bool starts = due_ == Instant();
   due_ = now + std::min(rules_.every, kFirstModel);
   if (starts) return;
-  enqueue(current, false, worker);
+  enqueue(current, false, false, worker);
   if (written_) due_ = now + rules_.every;
 }
 
-void ModelKeeper::store(const Current& current, Worker& worker) {
-  enqueue(current, true, worker);
+void ModelKeeper::store(const Current& current, Worker& worker, bool is_final) {
+  enqueue(current, true, is_final, worker);
 }
 
-void ModelKeeper::enqueue(const Current& current, bool is_last, Worker& worker) {
+void ModelKeeper::enqueue(const Current& current, bool is_last, bool is_final, Worker& worker) {
+  using Claim = WriteQueue::Claim;
   const Replica* replica = current.replica;
   if (!files_ || !card_ || !normalised_ || replica == nullptr) return;
   // Before the first round, the model is random and must not replace a trained one.
-  if (replica->next_round() == RoundId{0} || written_ == replica->next_round()) return;
+  if (replica->next_round() == RoundId{0} || (written_ == replica->next_round() && !is_final))
+    return;
   written_ = replica->next_round();
   const auto x = replica->parameters();
-  WriteQueue::Order order{*files_, *card_, {x.begin(), x.end()}, current.trainer};
+  WriteQueue::Order order{*files_, job_, *card_, {x.begin(), x.end()}, current.trainer};
   order.about.diverged = current.diverged;
-  order.adapts = adapts_;
+  order.claim = is_final                             ? Claim::Final
+                : job_.rate.horizon == Horizon::Open ? Claim::Renewal
+                                                     : Claim::None;
   order.is_last = is_last;
   add_rounds(replica->next_round().value, privacy_, order.card);
   order.card.tensors = current.tensors;

@@ -19,9 +19,9 @@
 
 namespace signet {
 
-/// Decides when a board stores the current model, so that it can be used during training and
-/// without the coordinator. Used by the daemon's loop; its worker writes the files, because only
-/// that may use the trainer.
+/// Decides when a board stores the model of the current run: the first model of a job can be used
+/// during training, and a run without a planned end renews the model in use. Used by the daemon's
+/// loop; its worker writes the files, because only that may use the trainer.
 ///
 /// Memory: two more copies of the parameters while a file is written, and see adapt().
 class ModelKeeper {
@@ -34,7 +34,11 @@ class ModelKeeper {
     bool diverged = false;  ///< the trainer has shown it
   };
 
-  explicit ModelKeeper(ModelRules rules) : rules_(std::move(rules)) {}
+  /// `load` is for comparisons with the model in use.
+  explicit ModelKeeper(ModelRules rules, LoadSamples load = {})
+      : rules_(std::move(rules)), queue_(std::make_shared<WriteQueue>(std::move(load))) {}
+
+  const std::shared_ptr<WriteQueue>& queue() const { return queue_; }
 
   /// At the start of the process: has the worker complete the adaptations that an earlier process
   /// has left unfinished.
@@ -51,8 +55,8 @@ class ModelKeeper {
   /// Stores the model if that is due.
   void look(Instant now, const Current& current, Worker& worker);
   /// Has the last model of a run or process written after the worker's other tasks, if it has
-  /// changed since the last file.
-  void store(const Current& current, Worker& worker);
+  /// changed since the last file. `is_final`: the run is over, and no offer will follow.
+  void store(const Current& current, Worker& worker, bool is_final = false);
   /// Before the process ends: waits for the worker to write all models, as long as `waits` says so,
   /// which is called several times a second. Then writes them without the trainer.
   void finish(const std::function<bool()>& waits);
@@ -62,7 +66,7 @@ class ModelKeeper {
 
  private:
   bool has_local_layers() const;
-  void enqueue(const Current& current, bool is_last, Worker& worker);
+  void enqueue(const Current& current, bool is_last, bool is_final, Worker& worker);
 
   ModelRules rules_;
   std::optional<BoardModels> files_;       // none if no model is stored
@@ -70,13 +74,12 @@ class ModelKeeper {
   std::string agent_name_;
   std::optional<PrivacyPlan> privacy_;
   std::optional<ModelCard> card_;
-  std::optional<Job> adapts_;  // the job, if it has training.adapt
+  Job job_;
   std::future<void> resumed_;  // valid if resume() has found a file
-  std::uint64_t seed_ = 0;
   bool normalised_ = false;
   Instant due_ = kNever;
   std::optional<RoundId> written_;  // round of the stored model
-  std::shared_ptr<WriteQueue> queue_ = std::make_shared<WriteQueue>();
+  std::shared_ptr<WriteQueue> queue_;
 };
 
 }  // namespace signet

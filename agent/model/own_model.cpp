@@ -21,7 +21,8 @@ TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Data
 }
 
 Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, const Dataset& data,
-                                   const Cancelled& cancelled) {
+                                   const Cancelled& cancelled,
+                                   const std::vector<float>* reference) {
   if (has_diverged(shared)) return Error{ErrorKind::Corrupt, "the shared model has diverged"};
   const Normalisation normalisation = normalisation_of(shared.card);
   auto parameters = adapt(job, shared.parameters, {data, normalisation}, cancelled);
@@ -34,7 +35,9 @@ Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, c
   if (copy.card.held_out_errors.empty()) return copy;
   // The copy has trained on the held-out samples, so another one gives their errors.
   const auto other =
-      adapt_without_held_out(job, shared.parameters, {data, normalisation}, cancelled);
+      reference != nullptr
+          ? *reference
+          : adapt_without_held_out(job, shared.parameters, {data, normalisation}, cancelled);
   if (!other && other.error().kind == ErrorKind::Unavailable) return other.error();
   copy.card.held_out_errors =
       own_model(copy.card, other ? *other : shared.parameters, &data).card.held_out_errors;

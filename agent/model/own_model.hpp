@@ -15,8 +15,10 @@ TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Data
 
 /// A copy of `shared`, a model of `job`, after adapt() on `data`, which must have its order of
 /// columns and classes. The copy is marked as adapted, and states no epsilon. Fails like adapt(),
-/// and with Corrupt if either model has diverged.
+/// and with Corrupt if either model has diverged. `reference` is the result of
+/// adapt_without_held_out(), if the caller has it.
 Result<TrainedModel> adapted_model(const Job& job, const TrainedModel& shared, const Dataset& data,
-                                   const Cancelled& cancelled = {});
+                                   const Cancelled& cancelled = {},
+                                   const std::vector<float>* reference = nullptr);
 
 }  // namespace signet

@@ -11,20 +11,21 @@ namespace signet {
 
 namespace {
 
-bool is_model_of(const Job& job, const ModelCard& card) {
-  const ModelLabels wanted{"", to_metadata(model_card(job))}, stored{"", to_metadata(card)};
-  for (const char* key : {"job", "input", "layers", "loss", "outputs"})
-    if (wanted.text(key) != stored.text(key)) return false;
-  return job.training.adapt;
-}
-
 bool has_sample_of(const Dataset& data, const std::vector<std::string>& classes) {
   return std::ranges::any_of(data.labels(), [&](std::int32_t label) {
     return std::ranges::count(classes, data.notes().classes[static_cast<std::size_t>(label)]) > 0;
   });
 }
 
-/// The board's data may have changed since the run.
+}  // namespace
+
+bool is_model_of(const Job& job, const ModelCard& card) {
+  const ModelLabels wanted{"", to_metadata(model_card(job))}, stored{"", to_metadata(card)};
+  for (const char* key : {"job", "input", "layers", "loss", "outputs"})
+    if (wanted.text(key) != stored.text(key)) return false;
+  return true;
+}
+
 Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer) {
   const Normalisation scales = normalisation_of(card);
   const DataSummary summary = trainer.summary();
@@ -39,8 +40,6 @@ Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer) {
   return {};
 }
 
-}  // namespace
-
 Result<UnfinishedModel> load_unfinished(const std::string& path, const std::string& job_text,
                                         const std::string& agent_name,
                                         const TrainerFactory& make_trainer) {
@@ -49,7 +48,7 @@ Result<UnfinishedModel> load_unfinished(const std::string& path, const std::stri
   const auto bytes = read_file(path);
   auto shared = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
   if (!shared) return shared.error();
-  if (!is_model_of(*job, shared->card))
+  if (!job->training.adapt || !is_model_of(*job, shared->card))
     return Error{ErrorKind::Mismatch, "the job in the file does not fit its model"};
   job->data.media.backbone_file = shared->card.data.media.backbone_file;
   auto trainer = make_trainer(*job, agent_name);

@@ -14,6 +14,13 @@ namespace signet {
 /// coordinator.
 inline constexpr const char* kJobToAdaptKey = "job_to_adapt";
 
+/// True if a run of `job` gives such a model.
+bool is_model_of(const Job& job, const ModelCard& card);
+
+/// Gives the trainer the model's normalisation, and its order of columns and classes. Fails with
+/// Mismatch if the board's data do not fit; they may have changed since the run.
+Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer);
+
 /// A file with that key, and all that its adaptation needs.
 struct UnfinishedModel {
   Job job;

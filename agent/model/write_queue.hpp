@@ -5,10 +5,11 @@
 #include <deque>
 #include <memory>
 #include <mutex>
-#include <optional>
+#include <utility>
 #include <vector>
 
 #include "agent/model/board_models.hpp"
+#include "agent/model/model_choice.hpp"
 #include "agent/trainer/trainer.hpp"
 #include "core/base/time.hpp"
 
@@ -18,16 +19,26 @@ namespace signet {
 /// process must end during a long gradient. Thread-safe.
 class WriteQueue {
  public:
+  /// Whether the model of a run may replace the model in use.
+  enum class Claim {
+    None,     ///< no, but the job's first model goes into use
+    Renewal,  ///< the run has no planned end: yes, after a comparison
+    Final,    ///< the same at the end of a run whose coordinator offers no models
+  };
+
   struct Order {
     BoardModels files;
+    Job job;
     ModelCard card;
     std::vector<float> parameters;           ///< of the replica
     std::shared_ptr<const Trainer> trainer;  ///< may be null
     ModelFiles::About about = {};
-    std::optional<Job> adapts = {};  ///< the job, if it has training.adapt
+    Claim claim = Claim::None;
     /// No later file will follow, so that the shared model is written before it is adapted.
     bool is_last = false;
   };
+
+  explicit WriteQueue(LoadSamples load) : load_(std::move(load)) {}
 
   void add(Order order);
   /// Writes the oldest model, if there is one, with the trainer's data figures and local layers,
@@ -38,10 +49,13 @@ class WriteQueue {
   /// Interrupts an adaptation, waits for the file that is being written, and writes all others
   /// without their trainers.
   void write_rest();
+  /// No model is written while the result exists.
+  std::unique_lock<std::mutex> hold() { return std::unique_lock(writing_); }
 
  private:
   void write_oldest(bool with_trainer);
 
+  LoadSamples load_;
   std::atomic<bool> ending_ = false;  // since write_rest()
   std::mutex writing_;                // held during a write, which add() must not wait for
   std::mutex mutex_;                  // for the members below

@@ -38,6 +38,12 @@ std::string ledger_path(const PrivacyRules& rules, const std::string& state_fold
                                                        : state_folder + "/privacy.ledger";
 }
 
+DataSpec private_data_spec(const Job& job) {
+  DataSpec spec = job.data;
+  spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
+  return spec;
+}
+
 Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
   const std::string path = ledger_path(rules, service_state_folder());
   if (path.empty() && rules.epsilon_max)
@@ -56,9 +62,7 @@ Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
 
 Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& name,
                                            const Load& load) const {
-  DataSpec spec = job.data;
-  spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
-  auto data = load(spec);
+  auto data = load(private_data_spec(job));
   auto learner = data ? Learner::create(job, name, *std::move(data)) : data.error();
   if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
     log_error_lines(learner.error().message);

@@ -13,6 +13,9 @@ namespace signet {
 /// privacy.ledger.
 std::string ledger_path(const PrivacyRules& rules, const std::string& state_folder);
 
+/// The settings with which a board reads the data of a private job.
+DataSpec private_data_spec(const Job& job);
+
 /// Makes the learners of private jobs, with the budget and the ledger of this board.
 class BoardPrivacy {
  public:

@@ -29,6 +29,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.name = identity_.name;
   hello.software = identity_.software;
   hello.one_connection = hello.sends_tensors = hello.carries = true;
+  hello.takes_models = identity_.takes_models;
   hello.job_version = kJobVersion;
   for (const DataKey& key : data_keys()) hello.job_version = std::max(hello.job_version, key.since);
   out_.send(hello);

@@ -17,6 +17,7 @@ class Joining {
     std::string software;           ///< name and version, for the coordinator's log
     std::uint64_t jitter_seed = 0;  ///< random waits, so that agents do not retry together
     bool needs_privacy = false;     ///< the board refuses jobs without privacy
+    bool takes_models = false;      ///< see Hello
   };
 
   Joining(SessionOutbox& out, Identity identity, Instant now)

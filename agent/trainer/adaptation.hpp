@@ -36,13 +36,13 @@ Status check_adaptation(const Job& job, const Dataset& data);
 Result<std::vector<float>> adapt(const Job& job, std::span<const float> shared,
                                  const OwnSamples& samples, const Cancelled& cancelled = {});
 
-/// adapt() without the samples that the job holds out.
+/// Like adapt(), without the samples that the job holds out.
 Result<std::vector<float>> adapt_without_held_out(const Job& job, std::span<const float> shared,
                                                   const OwnSamples& samples,
                                                   const Cancelled& cancelled = {});
 
-/// Estimates the result of adapt() on new samples: trains a copy without the samples that the job
-/// holds out, and judges it on `held`, which must be among those. Has no samples if that fails.
+/// Estimates the result of adapt() on new samples: judges the copy of adapt_without_held_out() on
+/// `held`, which must be among the held-out samples. Has no samples if that fails.
 HoldoutSums measure_adaptation(const Job& job, std::span<const float> shared,
                                const OwnSamples& samples, std::span<const std::uint32_t> held,
                                const Cancelled& cancelled = {});

@@ -15,7 +15,9 @@ struct ResumeCommand {
 ExitCode run_resume(const ResumeCommand& command) {
   const auto coordinator = connect_to(command.asked);
   if (!coordinator) return asking_failed(coordinator.error());
-  return give_run_order(*coordinator, command.order, "resumed", command.asked.json);
+  const auto number = coordinator->ask(run_order_text(command.order), read_number);
+  return number ? show_run_number(*number, "resumed", command.asked.json)
+                : not_done(number.error());
 }
 
 struct ResumeOptions {

@@ -1,11 +1,17 @@
 #include <algorithm>
 #include <filesystem>
+#include <span>
+#include <thread>
+#include <utility>
 
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/orders.hpp"
+#include "cli/run_waiting.hpp"
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
+#include "core/base/random.hpp"
+#include "core/platform/clock.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 
@@ -17,11 +23,14 @@ struct StartCommand {
   std::string job_file;
   std::optional<std::string> data;  ///< see RunRequest::data
   JobOverrides overrides;
+  bool wait = false;
   Asked asked;
 };
 
 // Limits the search in a folder whose symbolic links form a circle.
 constexpr int kFolderDepthMax = 16;
+constexpr std::uint64_t kRetryFirstMs = 100, kRetryLongestMs = 5000;
+constexpr Duration kRestartWait = std::chrono::minutes(1);
 
 /// A file to send, and the name of its copy.
 struct Upload {
@@ -69,20 +78,73 @@ Status add_data(const Upload& data, int depth, std::vector<Upload>& uploads) {
   return {};
 }
 
-Status send_file(const CoordinatorLink& coordinator, std::uint64_t upload, const Upload& file) {
-  const auto opened = machine_files().open(file.path);
-  if (!opened) return opened.error();
-  UploadPart part{upload, file.name, 0};
-  for (;;) {
-    const auto piece = opened->next();
-    if (!piece) return piece.error();
-    if (piece->empty())
-      return part.offset == 0 ? coordinator.ask(run_order_text(part), read_done) : Status();
-    for (ByteView rest = *piece; !rest.empty(); rest = rest.subspan(part.content.size())) {
-      part.content = to_text(rest.first(std::min(rest.size(), kUploadPartMax)));
-      if (auto sent = coordinator.ask(run_order_text(part), read_done); !sent) return sent;
-      part.offset += part.content.size();
+/// Sends the orders of one attempt to start a run.
+class Starter {
+ public:
+  explicit Starter(CoordinatorLink coordinator) : coordinator_(std::move(coordinator)) {}
+
+  /// Returns the number of the run.
+  Result<std::uint64_t> start(const RunRequest& request, std::span<const Upload> uploads) {
+    const auto upload = order(BeginUpload{}, read_number);
+    if (!upload) return upload.error();
+    for (const Upload& file : uploads)
+      if (auto sent = send_file(*upload, file); !sent) return sent.error();
+    return order(StartRun{*upload, request}, read_number);
+  }
+  /// True if start() has failed because of another run or upload.
+  bool was_busy() const { return busy_; }
+
+ private:
+  template <typename Read>
+  auto order(const RunOrder& order, Read read) -> decltype(read(std::string())) {
+    const auto answer = coordinator_.ask(run_order_text(order));
+    if (!answer) return answer.error();
+    busy_ = is_busy_answer(*answer);
+    return read(*answer);
+  }
+
+  Status send_file(std::uint64_t upload, const Upload& file) {
+    const auto opened = machine_files().open(file.path);
+    if (!opened) return opened.error();
+    UploadPart part{upload, file.name, 0};
+    for (;;) {
+      const auto piece = opened->next();
+      if (!piece) return piece.error();
+      if (piece->empty()) return part.offset == 0 ? order(part, read_done) : Status();
+      for (ByteView rest = *piece; !rest.empty(); rest = rest.subspan(part.content.size())) {
+        part.content = to_text(rest.first(std::min(rest.size(), kUploadPartMax)));
+        if (auto sent = order(part, read_done); !sent) return sent;
+        part.offset += part.content.size();
+      }
     }
+  }
+
+  CoordinatorLink coordinator_;
+  bool busy_ = false;
+};
+
+/// Repeats the start while the coordinator is busy, also if it is restarted meanwhile. The waits
+/// are random and grow, so that two commands do not interrupt each other's uploads for ever.
+ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
+                        std::span<const Upload> uploads) {
+  Rng random(static_cast<std::uint64_t>(steady_now().time_since_epoch().count()));
+  std::optional<Instant> busy_at;
+  for (std::uint64_t wait_ms = kRetryFirstMs;;
+       wait_ms = std::min(wait_ms + wait_ms / 4, kRetryLongestMs)) {
+    const bool may_restart = busy_at && steady_now() - *busy_at < kRestartWait;
+    const auto coordinator = connect_to(asked);
+    if (!coordinator && !may_restart) return asking_failed(coordinator.error());
+    if (coordinator) {
+      Starter starter(*coordinator);
+      const auto number = starter.start(request, uploads);
+      if (number) {
+        log_info("run {} is started; waiting for its end", *number);
+        return wait_for_run(asked, *number);
+      }
+      if (!starter.was_busy()) return not_done(number.error());
+      if (!std::exchange(busy_at, steady_now())) log_info("waiting for another run to end");
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(wait_ms + random.below(wait_ms)));
   }
 }
 
@@ -98,13 +160,12 @@ ExitCode run_start(const StartCommand& command) {
     if (uploads.size() == request->files.size())
       return failed_with(ExitCode::Data, {ErrorKind::Missing, "--data: " + data + " has no files"});
   }
+  if (command.wait) return start_and_wait(command.asked, *request, uploads);
   const auto coordinator = connect_to(command.asked);
   if (!coordinator) return asking_failed(coordinator.error());
-  const auto upload = coordinator->ask(run_order_text(BeginUpload{}), read_number);
-  if (!upload) return not_done(upload.error());
-  for (const Upload& file : uploads)
-    if (auto sent = send_file(*coordinator, *upload, file); !sent) return not_done(sent.error());
-  return give_run_order(*coordinator, StartRun{*upload, *request}, "started", command.asked.json);
+  const auto number = Starter(*coordinator).start(*request, uploads);
+  return number ? show_run_number(*number, "started", command.asked.json)
+                : not_done(number.error());
 }
 
 struct StartOptions {
@@ -128,9 +189,12 @@ void add_start_command(CommandLine& line) {
   command.option(
       "--data", options->command.data, "PATH",
       "File or folder of the test data, or \"\" for none; default: the coordinator's setting");
+  command.flag("--wait", options->command.wait,
+               "Wait for another run first, and end with this one; the exit code is 0 only if it "
+               "has a useful model");
   options->overrides.add_to(command);
   options->asking.add_to(command, kRunOrderTimeout);
-  command.examples({"sudo signet start job.toml --agents 3"});
+  command.examples({"sudo signet start job.toml --agents 3", "sudo signet start job.toml --wait"});
   command.on_parsed(
       [options](std::string& errors) { return Call(run_start, options->checked(errors)); });
 }

@@ -3,7 +3,9 @@
 
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/idle_daemon.hpp"
+#include "coordinator/runs/run_offer.hpp"
 #include "core/base/error.hpp"
+#include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/wire/codec.hpp"
 
@@ -16,7 +18,7 @@ std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) 
     return order_failed(
         {ErrorKind::Denied,
          "this coordinator was started with `run`, and trains only that job; `signet-coordinator "
-         "serve` takes one job after another"});
+         "serve` takes one job after another, and deploys their models"});
   log_info("stopping the run on request; the same command continues it");
   service.order_stop(true);
   return std::nullopt;
@@ -62,6 +64,22 @@ std::optional<ExitCode> open_with_sizes(Service& service, Run& run) {
   return std::nullopt;
 }
 
+/// Offers the model of a good run, and waits until its agents have fetched it.
+void offer_model(Service& service, const Run& run) {
+  auto saved = read_saved_run(state_path(run.config, run.job));
+  if (saved && !is_good_run(saved->status)) return;
+  auto offer = saved ? offer_of(*saved) : saved.error();
+  const Status offered = offer ? service.models().offer(*std::move(offer)) : offer.error();
+  if (!offered) return log_warning("the model is not offered: {}", offered.error().message);
+  service.models().close_run();
+  LoopParts parts = service.loop_parts();
+  parts.page = nullptr;  // It keeps the last state of the run.
+  IdleDaemon idle(parts);
+  idle.set_last_run(*std::move(saved));
+  while (service.models().boards_fetch(steady_now()) && !parts.must_stop() && !idle.failure())
+    idle.turn();
+}
+
 }  // namespace
 
 ExitCode run_once(Run& run, Waker& waker, const StopSignals& signals) {
@@ -87,6 +105,8 @@ ExitCode run_once(Run& run, Waker& waker, const StopSignals& signals) {
       ended ? Service::Outcome{*ended} : service.train(run, [&start] { start.reset(); });
   // After `signet stop`, the next command may open the state file at once.
   run.store.reset();
+  if (outcome.over && service.models().boards_fetch(steady_now())) offer_model(service, run);
+  service.models().close_run();
   service.operators().answer_waiting(order_done());
   service.close(outcome.over);
   return outcome.code;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/app/served_models.hpp"
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/idle_daemon.hpp"
 #include "coordinator/runs/run_folders.hpp"
@@ -16,6 +17,7 @@ namespace signet {
 namespace {
 
 constexpr Duration kRetryAfter = std::chrono::minutes(1);
+constexpr Duration kReturnWaitMax = std::chrono::minutes(10);
 constexpr Duration kLookForDeletedEvery = std::chrono::seconds(2);
 
 std::string refusal(const std::string& why) {
@@ -51,6 +53,7 @@ class Server {
   std::optional<Failure> begin();
   void continue_active_run();
   void conduct();
+  void wait_for_busy_boards(const Run& run);
   std::optional<Failure> open(Run& run);
   std::optional<Failure> complete(Run& run);
   void point_to(Run& run, const std::string& folder) const;
@@ -61,6 +64,7 @@ class Server {
   void show_saved(std::uint64_t number, bool has_problem = false);
   void show_last_run();
   void forget_deleted_runs();
+  void delete_old_runs();
 
   std::optional<std::string> obey(const RunOrder& order);
   std::optional<std::string> carry_out(const BeginUpload& order);
@@ -68,12 +72,14 @@ class Server {
   std::optional<std::string> carry_out(const StartRun& order);
   std::optional<std::string> carry_out(const StopRun& order);
   std::optional<std::string> carry_out(const ResumeRun& order);
+  std::optional<std::string> carry_out(const DeployRun& order);
 
   Service& service_;
   const StopSignals& signals_;
   RunFolders folders_;
   std::optional<IdleDaemon> idle_;
   std::vector<RunResult> runs_;
+  std::vector<std::string> last_boards_;  // those of the last run
   std::optional<Task> task_;
   std::uint64_t uploads_ = 0, upload_ = 0;  // their count, and the current one or 0
   Instant retry_at_ = Instant::min();       // of the active run
@@ -107,6 +113,8 @@ std::optional<Failure> Server::begin() {
   // For runs of a release that did not record them. The coordinator also starts on a full disk.
   if (auto reserved = folders_.reserve_numbers(); !reserved)
     log_warning("{}", reserved.error().message);
+  if (auto loaded = service_.models().keep_in(service_.folder()); !loaded)
+    return Failure{ExitCode::State, loaded.error()};
   auto runs = list_runs(service_.folder(), WhichRuns::All);
   if (!runs) return Failure{ExitCode::State, runs.error()};
   runs_ = std::move(*runs);
@@ -203,6 +211,22 @@ std::optional<Failure> Server::complete(Run& run) {
   return failed;
 }
 
+/// The agents of the last run take its model, end, and are started again. A run that follows at
+/// once would begin without them.
+void Server::wait_for_busy_boards(const Run& run) {
+  if (!service_.models().boards_are_busy(steady_now())) return;
+  StatusAnswer starting;
+  starting.id = std::to_string(task_->number);
+  starting.job = run.job.name;
+  idle_->set_starting(std::move(starting));
+  const Instant until = steady_now() + kReturnWaitMax;
+  const LoopParts parts = service_.loop_parts();
+  while (service_.models().boards_are_busy(steady_now()) && steady_now() < until &&
+         !parts.must_stop() && !idle_->failure())
+    idle_->turn();
+  idle_->expect_back(last_boards_);
+}
+
 void Server::conduct() {
   std::optional<Run> run(std::in_place);
   if (task_->number != 0) {
@@ -220,6 +244,7 @@ void Server::conduct() {
   list(entry_of(*run));
   if (std::exchange(task_->ordered, false))
     service_.operators().answer_waiting(number_answer(number));
+  wait_for_busy_boards(*run);
   if (const auto failed = run->machine ? std::nullopt : complete(*run)) {
     log_error_lines(failed->error.message);
     run.reset();
@@ -228,7 +253,7 @@ void Server::conduct() {
     return finish(false, "");
   }
   Service::Outcome outcome;
-  std::vector<std::string> last_boards;
+  last_boards_.clear();
   if (run->machine) {
     list(entry_of(*run));
     idle_->hand_over(*run->machine);
@@ -240,7 +265,7 @@ void Server::conduct() {
       return;
     }
     outcome = service_.train(*run, [] {});
-    last_boards = run->machine->last_boards(steady_now());
+    last_boards_ = run->machine->last_boards(steady_now());
   }
   if (outcome.code == ExitCode::Network)
     failure_ = Failure{outcome.code,
@@ -248,8 +273,16 @@ void Server::conduct() {
   run.reset();
   return_freed_memory();
   keep_freed_memory();
+  // Before the run stops being the active one, so that a crash does not lose the offer.
+  if (const Status offered =
+          outcome.over ? offer_if_good(folders_, number, service_.models()) : Status();
+      !offered) {
+    outcome = {ExitCode::State, false, "its model was not offered: " + offered.error().message};
+    log_error("{}: {}", run_name(number), outcome.problem);
+  }
+  service_.models().close_run();
   finish(!outcome.over && !service_.stop_ordered(), outcome.problem);
-  idle_->expect_back(last_boards);
+  idle_->expect_back(last_boards_);
 }
 
 void Server::refuse(const Failure& failure) {
@@ -278,6 +311,7 @@ void Server::finish(bool may_continue, const std::string& problem) {
   idle_->set_starting(std::nullopt);
   idle_->set_problem(retries ? problem : "");
   show_saved(number, !problem.empty());
+  delete_old_runs();
   idle_->resume();
   service_.operators().answer_waiting(order_done());
 }
@@ -326,6 +360,7 @@ void Server::show_last_run() {
 
 void Server::forget_deleted_runs() {
   next_look_ = steady_now() + kLookForDeletedEvery;
+  service_.models().drop_missing_files();
   const auto is_gone = [this](const RunResult& run) {
     return run.state_file.empty() ? folders_.number_of(run) == 0 && run.state != "unreadable"
                                   : !exists(run.state_file);
@@ -335,13 +370,25 @@ void Server::forget_deleted_runs() {
   if (idle_->last_run() && is_gone(idle_->last_run()->result)) show_last_run();
 }
 
+void Server::delete_old_runs() {
+  const auto old =
+      runs_to_delete(runs_, folders_, service_.config().keep_runs, service_.models().deployments());
+  for (const std::uint64_t number : old) {
+    log_info("deleting {}, because of keep_runs", run_name(number));
+    if (auto gone = folders_.remove(number); !gone) log_warning("{}", gone.error().message);
+  }
+  if (!old.empty()) forget_deleted_runs();
+}
+
 std::optional<std::string> Server::obey(const RunOrder& order) {
+  if (const auto* deploy = std::get_if<DeployRun>(&order)) return carry_out(*deploy);
   if (task_ && task_->ordered)
-    return refusal("another run is being opened; `signet status` shows when that is done");
+    return busy_answer("another run is being opened; `signet status` shows when that is done");
   if (task_ && !std::holds_alternative<StopRun>(order))
-    return refusal(run_name(task_->number) +
-                   " is in progress, and only one run is possible at a time; wait for it to end, "
-                   "or stop it with `signet stop`");
+    return busy_answer(
+        run_name(task_->number) +
+        " is in progress, and only one run is possible at a time; wait for it to end, "
+        "or stop it with `signet stop`");
   return std::visit([this](const auto& one) { return carry_out(one); }, order);
 }
 
@@ -355,7 +402,7 @@ std::optional<std::string> Server::carry_out(const BeginUpload& /*order*/) {
 constexpr const char* kOtherUpload = "another `signet start` is in progress; try again";
 
 std::optional<std::string> Server::carry_out(const UploadPart& order) {
-  if (upload_ == 0 || order.upload != upload_) return refusal(kOtherUpload);
+  if (upload_ == 0 || order.upload != upload_) return busy_answer(kOtherUpload);
   const Status received = folders_.receive(order);
   if (received) return order_done();
   upload_ = 0;
@@ -366,7 +413,7 @@ std::optional<std::string> Server::carry_out(const UploadPart& order) {
 }
 
 std::optional<std::string> Server::carry_out(const StartRun& order) {
-  if (upload_ == 0 || order.upload != upload_) return refusal(kOtherUpload);
+  if (upload_ == 0 || order.upload != upload_) return busy_answer(kOtherUpload);
   upload_ = 0;
   task_ = Task{0, order.request};
   return std::nullopt;
@@ -407,6 +454,13 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
   if (order.rounds) request->overrides.rounds = order.rounds;
   task_ = Task{number, std::move(*request)};
   return std::nullopt;
+}
+
+std::optional<std::string> Server::carry_out(const DeployRun& order) {
+  if (task_ && task_->number == order.number && order.number != 0)
+    return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
+  const Status offered = deploy(folders_, order, service_.models());
+  return offered ? order_done() : order_failed(offered.error());
 }
 
 }  // namespace

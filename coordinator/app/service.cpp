@@ -71,8 +71,9 @@ std::optional<Failure> Service::open_ports(std::size_t dimension, Operators::Run
       {config_.listen, config_.listen_updates, frame_max(dimension), 64, std::move(encryption)});
   if (!transport) return Failure{ExitCode::Network, transport.error()};
   transport_ = std::move(*transport);
-  operators_.emplace(*transport_, fleet_ ? fleet_->registrar.get() : nullptr,
-                     std::move(run_orders));
+  Registrar* registrar = fleet_ ? fleet_->registrar.get() : nullptr;
+  models_.emplace(*transport_, registrar != nullptr ? &registrar->fleet() : nullptr);
+  operators_.emplace(*transport_, registrar, *models_, std::move(run_orders));
   if (!fleet_) warn_of_plain_network(config_);
   return std::nullopt;
 }
@@ -89,6 +90,8 @@ void Service::open_page() {
   page_ = signet::open_page(config_, fleet_path(config_, {}), waker_);
   if (!page_) return;
   operators_->set_page_links(page_->links);
+  page_->feed->set_models(
+      [this] { return operators_->models("", kAgentsMax, steady_now()).boards; });
   const auto addresses = operators_->addresses_for_boards();
   page_->feed->set_address(addresses.empty() ? transport_->agent_endpoint() : addresses.front());
 }
@@ -102,6 +105,7 @@ void Service::open_mqtt(MqttResults results) {
 LoopParts Service::loop_parts() {
   return {*transport_,
           *operators_,
+          *models_,
           waker_,
           signals_,
           page_ ? page_->feed.get() : nullptr,
@@ -149,6 +153,7 @@ Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready)
       {loop_parts(), *run.machine, *run.store, progress, model_file, budget_, disk_writes_,
        std::move(run.evaluator), id_of_run(state_path(run.config, run.job))},
       *std::move(saved));
+  models_->open_run(run.machine->status(steady_now()).run);
   on_ready();
   const ExitCode code = daemon.run();
   if (!daemon.summary()) return {code, false, daemon.problem()};
@@ -159,6 +164,7 @@ Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready)
 }
 
 void Service::close(bool over) {
+  if (models_) models_->save_reports(steady_now(), true);
   if (mqtt_) mqtt_->close(over);
   if (page_ && over) page_->wait_for_viewers();
 }

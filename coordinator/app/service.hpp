@@ -36,6 +36,7 @@ class Service {
 
   CoordinatorTransport& transport() { return *transport_; }
   Operators& operators() { return *operators_; }
+  ModelServer& models() { return *models_; }
   const OpenedPage* page() const { return page_.get(); }
   LoopParts loop_parts();
   void set_runs(std::vector<RunResult> runs);
@@ -50,7 +51,7 @@ class Service {
     std::string problem = {};  ///< why it could not be saved
   };
   /// Trains an open run until it ends or is stopped, and reports the end. Calls `on_ready` before
-  /// the event loop begins.
+  /// the event loop begins. The run's agents stay until ModelServer::close_run().
   Outcome train(Run& run, const std::function<void()>& on_ready);
   /// Sends the last state to the broker and to open pages. `over`: the result is final.
   void close(bool over);
@@ -69,6 +70,7 @@ class Service {
   std::optional<NoCoreDumps> no_core_dumps_;  // none without a secret
   std::optional<OpenedFleet> fleet_;          // none without keys
   std::unique_ptr<CoordinatorTransport> transport_;
+  std::optional<ModelServer> models_;
   std::optional<Operators> operators_;
   SharedRuns runs_;
   std::unique_ptr<OpenedPage> page_;

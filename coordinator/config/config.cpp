@@ -97,6 +97,13 @@ Keys make_keys() {
        "begin_anew starts a new run and keeps the old one under a dated name."},
       {{"refuse", ChangedJob::Refuse}, {"begin_anew", ChangedJob::BeginAnew}},
       [](auto& c) -> auto& { return c.changed_job; });
+  keys.integer(
+      {"keep_runs",
+       "Number of runs of each job that `serve` keeps. It deletes older ones, unless their model "
+       "is "
+       "offered or in use on a board. 0 keeps all.",
+       "30"},
+      {0, 1'000'000, "runs"}, [](auto& c) -> auto& { return c.keep_runs; });
   keys.number(
       {"writes_gb_per_day",
        "Limit of disk writes in 24 hours; when it is reached, rounds wait. By default 20 if the "

@@ -39,6 +39,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("verdict", r.verdict);
   visit.later("outcome", r.outcome);
   visit.later("warnings", r.warnings);
+  visit.later("good", r.good);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -126,6 +127,11 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
   }
 }
 
+bool is_good_run(const StatusAnswer& status) {
+  return (status.state == "done" || status.outcome == "done") && !status.model.empty() &&
+         is_useful(status.quality, status.best);
+}
+
 RunResult with_figures(RunResult run, const StatusAnswer& status,
                        std::span<const AgentAnswer> agents) {
   run.job = status.job;
@@ -142,6 +148,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.targets = status.quality.targets;
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
+  run.good = is_good_run(status);
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;
   run.model = status.model;

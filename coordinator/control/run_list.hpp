@@ -47,6 +47,7 @@ struct RunResult {
   ModelScore score = {}, trivial = {};
   std::vector<std::string> targets = {};  ///< see Quality
   std::string verdict = {};               ///< to_string(Verdict)
+  bool good = false;                      ///< see is_good_run()
   std::string worst_board = {};
   ModelScore worst = {};
   std::string model = {}, state_file = {};
@@ -58,6 +59,10 @@ struct RunResult {
 };
 /// The oldest first.
 using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
+
+/// True if the run is done, and has a model that is_useful(). Only such a model is offered to the
+/// boards without `signet deploy`.
+bool is_good_run(const StatusAnswer& status);
 
 /// `run` with the figures of `status` and `agents`.
 RunResult with_figures(RunResult run, const StatusAnswer& status,

@@ -47,6 +47,13 @@ std::string text_of(const ResumeRun& order) {
   json["rounds"] = to_json_value(order.rounds);
   return written(json);
 }
+std::string text_of(const DeployRun& order) {
+  Json json = head("deploy");
+  json["number"] = order.number;
+  json["boards"] = order.boards;
+  json["force"] = order.force;
+  return written(json);
+}
 
 Result<RunOrder> checked(const FieldReader& reader, const RunOrder& order) {
   if (reader.wrong.empty()) return order;
@@ -88,6 +95,15 @@ Result<RunOrder> read_resume(const Json& json) {
   reader.later("number", resume.number);
   reader.later("rounds", resume.rounds);
   return checked(reader, resume);
+}
+
+Result<RunOrder> read_deploy(const Json& json) {
+  DeployRun deploy;
+  FieldReader reader{json, ""};
+  reader("number", deploy.number);
+  reader.later("boards", deploy.boards);
+  reader.later("force", deploy.force);
+  return checked(reader, std::move(deploy));
 }
 
 std::string file_name(const std::string& path) {
@@ -135,7 +151,19 @@ std::optional<Result<RunOrder>> read_run_order(std::string_view question) {
   if (ask == "start") return run_orders_detail::read_start(json);
   if (ask == "stop") return Result<RunOrder>(RunOrder{StopRun{}});
   if (ask == "resume") return run_orders_detail::read_resume(json);
+  if (ask == "deploy") return run_orders_detail::read_deploy(json);
   return std::nullopt;
+}
+
+std::string busy_answer(const std::string& why) {
+  return written(Json{{"version", kControlProtocol}, {"error", why}, {"busy", true}});
+}
+
+bool is_busy_answer(std::string_view answer) {
+  const Json json = Json::parse(answer, nullptr, false);
+  bool busy = false;
+  FieldReader{json, ""}.later("busy", busy);
+  return busy;
 }
 
 std::string number_answer(std::uint64_t number) {

@@ -20,6 +20,7 @@ namespace signet {
 //    "agents": null, "seed": null, "rounds": null}      answered with {"number": RUN}
 //   {"version": 1, "ask": "stop"}                       answered with {} when the run has stopped
 //   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
+//   {"version": 1, "ask": "deploy", "number": 3, "boards": [], "force": false}   answered with {}
 
 /// The arguments of `signet start`, which are kept with the run. Paths are those of the operator.
 struct RunRequest {
@@ -59,11 +60,21 @@ struct ResumeRun {
   std::uint64_t number = 0;                 ///< 0: the last run
   std::optional<std::int64_t> rounds = {};  ///< replaces stop.rounds
 };
-using RunOrder = std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun>;
+/// Offers the model of a run again.
+struct DeployRun {
+  std::uint64_t number = 0;
+  std::vector<std::string> boards = {};  ///< empty: all
+  bool force = false;                    ///< the boards do not compare it
+};
+using RunOrder = std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun>;
 
 std::string run_order_text(const RunOrder& order);
 /// Returns nothing if the text is no such order. Fails with Malformed if the order is invalid.
 std::optional<Result<RunOrder>> read_run_order(std::string_view question);
+
+/// A refusal that holds only until another run or upload has ended. It has "busy": true.
+std::string busy_answer(const std::string& why);
+bool is_busy_answer(std::string_view answer);
 
 /// The number of an upload or run. read_number() fails like read_status().
 std::string number_answer(std::uint64_t number);

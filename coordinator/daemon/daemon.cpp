@@ -55,6 +55,7 @@ ExitCode CoordinatorDaemon::run() {
     if (parts_.machine.deadline() != Instant::min()) {
       parts_.operators.answer_question(*this);
       parts_.operators.enrol_board();
+      parts_.models.save_reports(steady_now());
       if (!failed_ && results_changed_ && steady_now() >= next_results_) save_board_results();
     }
     if (!summary_ && !failed_) guard_memory();
@@ -119,7 +120,10 @@ void CoordinatorDaemon::step(const CoordinatorEvent& event) {
     results_.follow(step_begun_, action);
   }
   advance_results();
-  for (PeerId& peer : std::exchange(gone_, {})) step(PeerGone{std::move(peer)});
+  for (PeerId& peer : std::exchange(gone_, {})) {
+    parts_.models.connection_closed(peer);
+    step(PeerGone{std::move(peer)});
+  }
 }
 
 bool CoordinatorDaemon::saved(const Status& status) {

@@ -53,6 +53,7 @@ void IdleDaemon::turn() {
   parts_.operators.answer_question(*this);
   parts_.operators.enrol_board();
   const Instant now = steady_now();
+  parts_.models.save_reports(now);
   // Loading test data may take any amount of memory.
   if (!working_ && guard_.due(now))
     if (auto guarded =
@@ -81,7 +82,10 @@ void IdleDaemon::step(const CoordinatorEvent& event) {
       if (parts_.transport.deliver(to->peer, to->frames) == Sent::NoPeer) gone.push_back(to->peer);
     if (const auto* note = std::get_if<Note>(&action)) log_note(*note);
   }
-  for (PeerId& peer : gone) step(PeerGone{std::move(peer)});
+  for (PeerId& peer : gone) {
+    parts_.models.connection_closed(peer);
+    step(PeerGone{std::move(peer)});
+  }
 }
 
 void IdleDaemon::work_off(const std::function<void()>& work) {

@@ -39,7 +39,13 @@ void LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step
     }
     std::vector<ByteView> frames;
     for (const auto& frame : received.frames) frames.push_back(frame->bytes());
+    if (is_model_frame(frames.front())) {
+      const Status taken = models.receive(steady_now(), received.peer, name, frames.front());
+      if (taken || step(PeerGarbage{received.peer, taken.error().message})) continue;
+      return;
+    }
     auto message = decode(frames);
+    if (message) models.note(steady_now(), received.peer, name, *message);
     const bool more = message
                           ? step(PeerMessage{received.peer, std::move(*message), std::move(name)})
                           : step(PeerGarbage{received.peer, message.error().message});
@@ -48,9 +54,9 @@ void LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step
 }
 
 void LoopParts::drop_messages() const {
-  Received unread;
-  for (int n = 0; n < kFramesPerTurn && transport.receive(unread); ++n) continue;
+  receive([](const CoordinatorEvent& /*event*/) { return true; });
   if (operators.fleet() == nullptr) return;
+  Received unread;
   for (int n = 0; n < kFramesPerTurn && transport.receive_enrolment(unread); ++n) continue;
 }
 

@@ -14,6 +14,7 @@ namespace signet {
 struct LoopParts {
   CoordinatorTransport& transport;
   Operators& operators;
+  ModelServer& models;
   Waker& waker;
   const StopSignals& signals;
   PageFeed* page = nullptr;            ///< null without a page for browsers
@@ -27,8 +28,9 @@ struct LoopParts {
   std::size_t enrolled() const;
   void reload_if_asked(const ServiceManager& service) const;
   /// Passes the agents' messages to `step`, until it returns false or one turn has had enough.
+  /// Those about models go to `models`.
   void receive(const std::function<bool(const CoordinatorEvent&)>& step) const;
-  /// Unread messages would end each wait immediately.
+  /// Only answers messages about models. Unread messages would end each wait immediately.
   void drop_messages() const;
 };
 

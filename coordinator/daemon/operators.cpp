@@ -51,6 +51,12 @@ std::vector<std::string> Operators::addresses_for_boards() const {
   return addresses;
 }
 
+ModelsAnswer Operators::models(std::string_view after, std::size_t count_max, Instant now) const {
+  ModelsAnswer answer = models_.answer(after, count_max, now);
+  name_runs(*runs_, answer.boards);
+  return answer;
+}
+
 void Operators::answer_question(RunView& view) {
   Received question;
   if (!transport_.receive_control(question)) return;
@@ -81,6 +87,8 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
     return rows ? rounds_answer(*rows) : rounds_failed(rows.error());
   }
   const Instant now = steady_now();
+  if (const auto after = read_models_question(question))
+    return models_answer(models(*after, kAgentsPerAnswer, now));
   const AgentPages agents = [&](std::string_view after) { return view.agents(after, now); };
   if (const auto id = read_runs_question(question))
     return runs_answer(select_runs(*runs_, *id, view.status(now), all_agents(agents)),
@@ -128,6 +136,7 @@ std::string Operators::carry_out(const RevokeAgent& order, RunView& view) {
   if (!key) return order_failed(key.error());
   transport_.cut_off(*key);
   log_info("agent {} was revoked", order.name);
+  models_.forget(order.name);
   view.fleet_changed(AgentRevoked{order.name});
   return order_done();
 }
@@ -139,6 +148,7 @@ std::string Operators::carry_out(const RenameAgent& order, RunView& view) {
                                                 "name"});
   if (auto renamed = registrar_->rename(order.name, order.to); !renamed)
     return order_failed(renamed.error());
+  models_.rename(order.name, order.to);
   view.fleet_changed(AgentRenamed{order.name, order.to});
   return order_done();
 }

@@ -11,6 +11,7 @@
 #include "coordinator/control/round_rows.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/run_orders.hpp"
+#include "coordinator/daemon/model_server.hpp"
 #include "coordinator/enrolment/registrar.hpp"
 #include "core/platform/net/transport.hpp"
 
@@ -38,14 +39,20 @@ class Operators {
   using RunOrders = std::function<std::optional<std::string>(const RunOrder&)>;
 
   /// `registrar` is null without keys: anybody may take part.
-  Operators(CoordinatorTransport& transport, Registrar* registrar, RunOrders run_orders)
-      : transport_(transport), registrar_(registrar), run_orders_(std::move(run_orders)) {}
+  Operators(CoordinatorTransport& transport, Registrar* registrar, ModelServer& models,
+            RunOrders run_orders)
+      : transport_(transport),
+        registrar_(registrar),
+        models_(models),
+        run_orders_(std::move(run_orders)) {}
 
   const Enrolment* fleet() const { return registrar_ != nullptr ? &registrar_->fleet() : nullptr; }
   /// Addresses at which boards can probably reach this coordinator.
   std::vector<std::string> addresses_for_boards() const;
   void set_page_links(std::vector<std::string> links) { page_links_ = std::move(links); }
   void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
+  /// See ModelServer::answer().
+  ModelsAnswer models(std::string_view after, std::size_t count_max, Instant now) const;
 
   /// Each handles at most one request.
   void answer_question(RunView& view);
@@ -64,6 +71,7 @@ class Operators {
 
   CoordinatorTransport& transport_;
   Registrar* registrar_;
+  ModelServer& models_;
   RunOrders run_orders_;
   std::vector<std::string> page_links_;
   SharedRuns runs_ = std::make_shared<const std::vector<RunResult>>();

@@ -73,6 +73,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->status = std::move(status);
   made->agents = std::move(agents);
   made->runs = runs_;
+  if (models_) made->models = models_();
   made->address = address_;
   made->points = history_.points();
   made->newest = history_.newest();

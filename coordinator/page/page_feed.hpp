@@ -32,6 +32,10 @@ class PageFeed {
   /// Forgets the rounds and evaluations, for another run.
   void begin_run(std::uint64_t dimension, Instant start);
   void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
+  /// `models` is called for each snapshot.
+  void set_models(std::function<std::vector<BoardModelsAnswer>()> models) {
+    models_ = std::move(models);
+  }
   /// See PageSnapshot.
   void set_address(std::string address) { address_ = std::move(address); }
   /// The next request gets a new snapshot, also after show_last().
@@ -80,6 +84,7 @@ class PageFeed {
   std::uint64_t evaluation_span_ = 1;  // of rounds, with at most one evaluation besides the last
   SavedResults saved_;
   SharedRuns runs_;
+  std::function<std::vector<BoardModelsAnswer>()> models_;
   std::string address_;
   StripSampler sampler_;
   std::uint64_t dimension_, rounds_ = 0, votes_ = 0, updates_ = 0;

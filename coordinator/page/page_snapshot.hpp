@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/page/answer_strips.hpp"
 #include "coordinator/page/learning.hpp"
@@ -16,10 +17,11 @@ namespace signet {
 struct PageSnapshot {
   std::uint64_t number = 0;  ///< increasing number
   StatusAnswer status;
-  std::vector<AgentAnswer> agents;  ///< sorted by name
-  SharedRuns runs;                  ///< null: not known
-  bool has_keys = false;            ///< boards need a token to join
-  std::string address;              ///< at which boards without keys connect
+  std::vector<AgentAnswer> agents;        ///< sorted by name
+  SharedRuns runs;                        ///< null: not known
+  std::vector<BoardModelsAnswer> models;  ///< all boards, also those that are away
+  bool has_keys = false;                  ///< boards need a token to join
+  std::string address;                    ///< at which boards without keys connect
   LearningVerdict learning;
   std::vector<HistoryPoint> points, newest;
   std::vector<Evaluated> evaluations;

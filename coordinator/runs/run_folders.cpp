@@ -139,7 +139,11 @@ Result<std::uint64_t> RunFolders::accept(const RunRequest& request) const {
 }
 
 Status RunFolders::remove(std::uint64_t number) const {
-  return run_folders_detail::remove_folder(folder(number));
+  // A crash must not leave half a run.
+  const std::string deleted = root_ + "/deleted";
+  Status done = run_folders_detail::remove_folder(deleted);
+  if (done && exists(folder(number))) done = rename_file(folder(number), deleted);
+  return done ? run_folders_detail::remove_folder(deleted) : done;
 }
 
 Result<RunRequest> RunFolders::request(std::uint64_t number) const {

@@ -12,7 +12,8 @@ namespace signet {
 
 /// The runs of `signet-coordinator serve`, in runs/ below the coordinator's folder:
 ///
-///     N/          job.toml, files/ and data/ as they were sent; request.json; state file; model
+///     N/          job.toml, files/ and data/ as they were sent; request.json; state file; model;
+///                 `offered`, the copy of the model that boards fetch
 ///     incoming/   an upload that was not accepted yet
 ///     active      the number of the run to continue after a restart
 ///     last        the highest number that a run has had
@@ -24,6 +25,7 @@ class RunFolders {
 
   static bool is_run_folder(const std::string& path);
   std::string folder(std::uint64_t number) const { return root_ + "/" + std::to_string(number); }
+  std::string offered_file(std::uint64_t number) const { return folder(number) + "/offered"; }
   std::string incoming() const { return root_ + "/incoming"; }
   /// 0 unless `run` is one of these runs, and still there.
   std::uint64_t number_of(const RunResult& run) const;

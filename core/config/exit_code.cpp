@@ -7,7 +7,7 @@
 namespace signet {
 
 std::span<const ExitCodeRow> exit_codes() {
-  static constexpr std::array<ExitCodeRow, 12> rows = {{
+  static constexpr std::array<ExitCodeRow, 13> rows = {{
       {ExitCode::Done, "done", "done, or stopped by a signal"},
       {ExitCode::Other, "other", "any other error"},
       {ExitCode::Usage, "usage", "the command line is wrong"},
@@ -22,9 +22,11 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::RunDone, "run done",
        "signet status and agents: no coordinator is running, and the run has finished"},
       {ExitCode::RunStopped, "run stopped",
-       "signet status and agents: the coordinator was stopped; the run can be resumed"},
+       "signet status, agents and start --wait: the run was stopped, and can be resumed"},
       {ExitCode::RunKilled, "run killed",
        "signet status and agents: the coordinator was killed; the run can be resumed"},
+      {ExitCode::RunUseless, "run useless",
+       "signet start --wait: the run has no model that is clearly better than the trivial answer"},
   }};
   return rows;
 }

@@ -21,6 +21,7 @@ enum class ExitCode : int {
   RunDone = 9,
   RunStopped = 10,
   RunKilled = 11,
+  RunUseless = 12,  ///< of `signet start --wait`
 };
 
 struct ExitCodeRow {

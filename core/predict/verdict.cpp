@@ -93,6 +93,17 @@ Verdict verdict_of(const Quality& quality) {
   return Verdict::Unknown;
 }
 
+bool is_useful(const Quality& quality, const ModelScore& best) {
+  const Verdict verdict = verdict_of(quality);
+  if (verdict != Verdict::NoBetter && verdict != Verdict::HardlyBetter) return true;
+  Quality earlier = quality;
+  earlier.score = best;
+  earlier.rare_classes.clear();
+  // The best of many guesses is often lucky, so that it has to be further from the trivial answer.
+  earlier.samples = (quality.samples + 3) / 4;
+  return verdict_of(earlier) == Verdict::Better || verdict_detail::adapted_are_better(quality);
+}
+
 const char* to_string(Verdict verdict) {
   switch (verdict) {
     case Verdict::Unknown: return "";

@@ -19,6 +19,9 @@ enum class Verdict {
 
 /// Compares the accuracy, or else the mean error, or else the loss.
 Verdict verdict_of(const Quality& quality);
+/// True unless a run's model is known to be no better, or hardly better, than the trivial answer.
+/// The boards' adapted models count as well, and so does `best`, an earlier model of the run.
+bool is_useful(const Quality& quality, const ModelScore& best = {});
 /// The word in JSON, such as "no_better"; "" for Unknown.
 const char* to_string(Verdict verdict);
 

@@ -77,7 +77,7 @@ Bytes header_of(const Hello& m) {
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
       m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes,
-      m.data.row_interval_ms);
+      m.data.row_interval_ms, m.takes_models);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -301,6 +301,7 @@ Result<Message> read(const fb::Hello& t) {
   m.one_connection = t.updates_here();
   m.sends_tensors = t.sends_tensors();
   m.job_version = t.job_version();
+  m.takes_models = t.takes_models();
   m.data.row_interval_ms = std::max<std::int64_t>(0, t.row_interval_ms());
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);

@@ -100,6 +100,7 @@ struct Hello {
   bool carries = false;           ///< knows votes with a carry
   /// The answer to a job with open sizes; `ready` is false then.
   std::optional<DataSizes> sizes = {};
+  bool takes_models = false;  ///< see model_messages.hpp
 };
 
 struct Welcome {

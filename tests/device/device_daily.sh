@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2016  # the shell in the container expands these
-# The part of ./dev device-test that follows a fleet in daily use, in a new container: a coordinator that stays, two jobs, and
-# predictions at a broker. Sourced by ./dev, which sets root.
+# The part of ./dev device-test that follows a fleet in daily use, in a new container: a coordinator that stays, two jobs, retraining,
+# and predictions at a broker. Sourced by ./dev, which sets root.
 : "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}"
 
 readonly daily_log=/srv/room/log.csv daily_topic=signet/board/room/prediction
@@ -10,7 +10,7 @@ room_rows() { # FIRST COUNT
   awk -v first="$1" -v count="$2" 'BEGIN { srand(first)
     for (i = first; i < first + count; i++) {
       occupied = int(i / 20) % 2
-      printf "%d,%.2f,%.0f,%s\n", 1750000000 + 60 * i, 19 + 2 * occupied + 2 * rand(), 450 + 400 * occupied + 200 * rand(),
+      printf "%d,%.2f,%.0f,%s\n", 1750000000 + 60 * i, 19 + occupied + 2 * rand(), 450 + 400 * occupied + 200 * rand(),
         occupied ? "occupied" : "empty"
     } }'
 }
@@ -93,12 +93,55 @@ step_record() {
   end_step
 }
 
+uses_run() { inside signet models | grep -E "^room +board +$1 .* $2" >/dev/null; } # RUN STATE
+
+last_run() { inside signet status --json | sed -nE 's/^  "id": "([0-9]+)".*/\1/p'; }
+
+# The job's features decide how good it can be: the temperature alone is better than a guess, and worse than with the CO2.
+retrain() { # TEXT FEATURES
+  in_home "$1" "sed -e '/^features = /d' -e 's/^\[data\]\$/&\nfeatures = $2/' room.toml >/etc/signet/room.toml
+    systemctl start signet-retrain@room"
+}
+
+step_retraining() {
+  local weak good
+  begin_step "the timer retrains; a worse model is declined, a better one taken; the way back; a late board"
+  in_home "the job cannot be changed" "sed -i -E 's/^agents = .*/agents = 1/; s/^rounds = .*/rounds = 200/' room.toml"
+  run_guide timer "$root" docs/retraining.md
+  in_home "the timer cannot be changed" 'mkdir /etc/systemd/system/signet-retrain@room.timer.d
+    printf "[Timer]\nOnActiveSec=1\nAccuracySec=1\n" >/etc/systemd/system/signet-retrain@room.timer.d/soon.conf
+    systemctl daemon-reload
+    systemctl restart signet-retrain@room.timer'
+  expect_soon "the timer trains no model" 120 uses_run 3 current
+  expect_soon "the timer's service does not end well" 30 inside sh -c 'journalctl -u signet-retrain@room | grep -q "in use on board"'
+  inside rm -r /etc/systemd/system/signet-retrain@room.timer.d
+
+  retrain "the worse run fails" '[\"temperature\"]'
+  weak=$(last_run)
+  expect "the worse model is not declined" uses_run 3 "declined run $weak"
+  inside signet deploy "$weak" --force >/dev/null
+  expect_soon "the forced model is not used" 30 uses_run "$weak" current
+  retrain "the better run fails" '[\"temperature\", \"co2\"]'
+  good=$(last_run)
+  expect "the better model is not taken" uses_run "$good" current
+
+  inside systemctl stop signet-agent
+  inside signet deploy 3 --force >/dev/null
+  expect "the board that is off has answered" uses_run "$good" "run 3 is offered"
+  expect_prediction 2025 occupied
+  inside systemctl start signet-agent
+  expect_soon "the late board does not go back" 60 uses_run 3 current
+  expect_prediction 2030 occupied
+  end_step
+}
+
 step_daily_reboot() {
   begin_step "reboot: the runs are kept, and the first model answers"
   stop_serving
   leave_device reboot
   boot_device
-  expect_soon "the coordinator does not know its last run" 30 run_is odd 'done'
+  expect_soon "the coordinator does not know its last run" 30 run_is room 'done'
+  expect_soon "the coordinator does not know the board's model" 30 uses_run 3 current
   expect "the first run is lost" inside sh -c 'signet runs | grep -qw room'
   expect_prediction 2040 empty
   inside mv $daily_log $daily_log.1
@@ -110,7 +153,7 @@ step_daily_purge() {
   begin_step "purge ends the predictions"
   run_guide purge
   expect "a service for predictions or recording still runs" [ -z "$(inside pgrep -x signet-agent || true)" ]
-  expect "purge left a service enabled" [ -z "$(find "$device_disk/etc/systemd/system" -name 'signet*.service')" ]
+  expect "purge left a service enabled" [ -z "$(find "$device_disk/etc/systemd/system" -name 'signet*.service' -o -name 'signet*.timer')" ]
   expect "the sensors are still available" broker_has signet/board/room/availability offline
   end_step
 }
@@ -123,6 +166,7 @@ test_daily_use() {
   step_first_job
   step_second_job
   step_record
+  step_retraining
   step_daily_reboot
   step_daily_purge
   step_first_boot

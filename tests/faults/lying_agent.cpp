@@ -3,7 +3,8 @@
 //   lying_agent LIE NAME tcp://HOST:PORT DATA INDEX/COUNT
 //
 // LIE: none; shape (64 signs more than the model has parameters); nan and huge (statistics and loss
-// are NaN, or 1e30); samples (4294967295 of them); throw (the 20th gradient throws std::bad_alloc).
+// are NaN, or 1e30); samples (4294967295 of them); throw (the 20th gradient throws std::bad_alloc);
+// reverse (the opposite signs, except for the pattern that votes with a carry are checked for).
 
 #include <cstdio>
 #include <limits>
@@ -17,6 +18,7 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/signs/carry.hpp"
 
 namespace signet {
 namespace {
@@ -24,6 +26,13 @@ namespace {
 constexpr std::size_t kFrameLimit = std::size_t{64} << 20;
 constexpr std::size_t kSamplesMost = std::numeric_limits<std::uint32_t>::max();
 constexpr int kThrowsAt = 20;
+
+void reverse(SignVector& signs) {
+  for (Word& word : signs.words()) word = ~word;
+  for (const std::size_t group : pattern_groups(signs.dimension()))
+    signs.words()[group] = ~signs.words()[group];
+  signs.mask_padding();
+}
 
 class LyingTrainer final : public Trainer {
  public:
@@ -46,6 +55,7 @@ class LyingTrainer final : public Trainer {
     if (lie_ == "throw" && ++gradients_ == kThrowsAt) throw std::bad_alloc();
     told_ = honest_.learn(round, parameters);
     if (lie_ == "shape") told_.signs.signs = SignVector(parameters.size() + 64);
+    if (lie_ == "reverse" && told_.finite) reverse(told_.signs.signs);
     if (lie_ == "nan")
       told_.local = told_.cross = told_.loss = std::numeric_limits<double>::quiet_NaN();
     if (lie_ == "huge") told_.local = told_.cross = told_.loss = 1e30;

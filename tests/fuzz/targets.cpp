@@ -28,6 +28,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"saved-memory", fuzz_saved_memory, saved_memory_seeds},
       {"control", fuzz_control, control_seeds},
       {"enrolment", fuzz_enrolment, enrolment_seeds},
+      {"offers", fuzz_offers, offers_seeds},
       {"mqtt", fuzz_mqtt, mqtt_seeds, 4096},
   };
   return kAll;

@@ -75,6 +75,8 @@ void fuzz_control(ByteView input);
 std::vector<Bytes> control_seeds();
 void fuzz_enrolment(ByteView input);
 std::vector<Bytes> enrolment_seeds();
+void fuzz_offers(ByteView input);
+std::vector<Bytes> offers_seeds();
 void fuzz_mqtt(ByteView input);
 std::vector<Bytes> mqtt_seeds();
 

@@ -24,6 +24,7 @@ class Model:
     round: int
     score: float | None
     content: bytes
+    is_offered: bool
 
 
 def read_model(path: str) -> Model:
@@ -31,7 +32,7 @@ def read_model(path: str) -> Model:
         content = file.read()
     labels = json.loads(content[8:8 + int.from_bytes(content[:8], "little")]).get("__metadata__", {})
     return Model(path, labels.get("run", ""), int(labels.get("round", 0)),
-                 score_of(labels.get("test_accuracy"), labels.get("test_loss")), content)
+                 score_of(labels.get("test_accuracy"), labels.get("test_loss")), content, "offered_digest" in labels)
 
 
 def models_in(folder: str) -> dict[str, Model]:

@@ -1,6 +1,7 @@
 """What has to hold after every event."""
 
 import os
+import sys
 
 from fleet import Board, Fleet
 from model_files import Model, models_in, score_of
@@ -45,14 +46,14 @@ def check_best_models(fleet: Fleet) -> None:
 
 
 def check_no_run_is_lost(fleet: Fleet, folder: str) -> None:
-    """Each run that had a model in this folder still has one, of the same or a later round."""
+    """Each run that had a model in this folder still has one, of the same or a later round, or its best one."""
     rounds: dict[tuple[str, str], int] = {}
     for model in models_in(folder).values():
-        rounds[folder, model.run] = max(model.round, rounds.get((folder, model.run), 0))
+        rounds[folder, model.run] = max(sys.maxsize if model.is_offered else model.round, rounds.get((folder, model.run), 0))
     for (place, run), before in fleet.stored.items():
         require(place != folder or rounds.get((place, run), -1) >= before,
                 f"{folder} has lost the model of round {before} of run {run}")
-    fleet.stored |= rounds
+    fleet.stored |= {key: 0 if last == sys.maxsize else last for key, last in rounds.items()}
 
 
 def check_data_files(board: Board) -> None:
@@ -80,14 +81,16 @@ def model_of(board: Board, run: str) -> Model:
 
 
 def check_stopped_board(fleet: Fleet, board: Board) -> None:
-    """It has a usable model of its run, also under the name that programs know."""
+    """It has a usable model of its run, and a usable one under the name that programs know."""
     if not has_model(fleet, board):
         return
     model = model_of(board, board.run)
-    if board.newest:
-        model = models_in(board.folder)[board.newest]
-        require(model.run == board.run, f"{model.path} is not the newest model")
     require(len(fleet.signet("predict", model.path, fleet.test_table).splitlines()) > 50, f"{model.path} is of no use")
+    if board.newest:
+        models = models_in(board.folder)
+        newest = models[board.newest]
+        require(any(other.content == newest.content for name, other in models.items() if name != board.newest),
+                f"{newest.path} is not the copy of a job's model")
 
 
 def check_stopped_coordinator(fleet: Fleet) -> None:

@@ -13,9 +13,9 @@ namespace signet::test {
 // what follows.
 inline auto fields_of(const Hello& m) {
   const auto& [low, high, name, software, run, round, digest, ready, data, one_connection, tensors,
-               late, job_version, carries, sizes] = m;
+               late, job_version, carries, sizes, takes_models] = m;
   return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
-                  tensors, late, job_version, carries, sizes);
+                  tensors, late, job_version, carries, sizes, takes_models);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,

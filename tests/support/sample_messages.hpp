@@ -78,6 +78,7 @@ inline std::vector<Message> sample_messages() {
           run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {.loss = 1.25, .mean_error = 0.75}, {}, 1.5}},
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, kJobVersion},
       Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true, {}, true},
       Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, carry},
       Vote{run,
            {42},

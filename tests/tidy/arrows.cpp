@@ -136,6 +136,7 @@ const std::set<std::string>& users_of_platform() {
                                              "agent/follow",
                                              "agent/join",
                                              "agent/model",
+                                             "agent/offers",
                                              "agent/privacy",
                                              "agent/record",
                                              "cli",

@@ -124,7 +124,7 @@ check_contents() { # NAME UNPACKED
     signet-*) wanted+=("usr/lib/systemd/system/$1.service" "usr/lib/sysusers.d/$1.conf"
       "usr/share/$1/${1#signet-}.toml") ;;
   esac
-  if [[ $1 == signet-coordinator ]]; then wanted+=(usr/lib/systemd/system/signet-serve.service); fi
+  if [[ $1 == signet-coordinator ]]; then wanted+=(usr/lib/systemd/system/signet-{serve.service,retrain@.{service,timer}}); fi
   if [[ $1 == signet-agent ]]; then
     wanted+=(usr/lib/systemd/system/signet-{trainer,predict@,record@}.service usr/lib/python3/dist-packages/signet.py)
   fi

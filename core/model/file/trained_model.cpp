@@ -19,6 +19,35 @@ Bytes model_file_with(const Metadata& metadata, const ModelCard& card,
   return to_safetensors(blocks, parameters, metadata, *media.backbone_file);
 }
 
+Result<TrainedModel> with_parameters(ModelCard card, ByteView file) {
+  auto network = Network::create(card.model);
+  if (!network) return network.error();
+  if (external_parameters(card.model) > 0) {
+    auto external = read_external_file(file, network->dimension());
+    if (!external) return external.error();
+    return TrainedModel{std::move(card), std::move(*network), std::move(external->parameters)};
+  }
+  MediaSpec& media = card.data.media;
+  ByteView backbone;
+  auto parameters = parameters_from_safetensors(file, network->blocks(),
+                                                media.has_backbone() ? &backbone : nullptr);
+  if (!parameters) return parameters.error();
+  if (media.has_backbone()) {
+    if (digest_of_backbone(backbone) != media.backbone_digest)
+      return Error{
+          ErrorKind::Malformed,
+          "its backbone does not have the stated digest; the file is damaged, copy it again"};
+    media.backbone_file = std::make_shared<const Bytes>(to_bytes(backbone));
+  }
+  const auto odd = std::find_if_not(parameters->begin(), parameters->end(),
+                                    [](float value) { return std::isfinite(value); });
+  if (odd != parameters->end())
+    return Error{ErrorKind::Malformed,
+                 "parameter " + std::to_string(odd - parameters->begin()) +
+                     " is not finite: the training failed or the file is damaged"};
+  return TrainedModel{std::move(card), std::move(*network), std::move(*parameters)};
+}
+
 }  // namespace
 
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
@@ -44,32 +73,14 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
         ErrorKind::Mismatch,
         "the file only has the layers that all boards share; each board stores its complete "
         "model, as /var/lib/signet-agent/model.safetensors"};
-  auto network = Network::create(card->model);
-  if (!network) return network.error();
-  if (external_parameters(card->model) > 0) {
-    auto external = read_external_file(file, network->dimension());
-    if (!external) return external.error();
-    return TrainedModel{std::move(*card), std::move(*network), std::move(external->parameters)};
-  }
-  MediaSpec& media = card->data.media;
-  ByteView backbone;
-  auto parameters = parameters_from_safetensors(file, network->blocks(),
-                                                media.has_backbone() ? &backbone : nullptr);
-  if (!parameters) return parameters.error();
-  if (media.has_backbone()) {
-    if (digest_of_backbone(backbone) != media.backbone_digest)
-      return Error{
-          ErrorKind::Malformed,
-          "its backbone does not have the stated digest; the file is damaged, copy it again"};
-    media.backbone_file = std::make_shared<const Bytes>(to_bytes(backbone));
-  }
-  const auto odd = std::find_if_not(parameters->begin(), parameters->end(),
-                                    [](float value) { return std::isfinite(value); });
-  if (odd != parameters->end())
-    return Error{ErrorKind::Malformed,
-                 "parameter " + std::to_string(odd - parameters->begin()) +
-                     " is not finite: the training failed or the file is damaged"};
-  return TrainedModel{std::move(*card), std::move(*network), std::move(*parameters)};
+  return with_parameters(*std::move(card), file);
+}
+
+Result<TrainedModel> read_shared_model(ByteView file) {
+  const auto metadata = metadata_from_safetensors(file);
+  auto card = metadata ? card_from_metadata(*metadata, nullptr) : metadata.error();
+  if (!card) return card.error();
+  return with_parameters(*std::move(card), file);
 }
 
 }  // namespace signet

@@ -28,5 +28,8 @@ Bytes to_model_file(const TrainedModel& model, const Metadata& metadata);
 /// Missing like metadata_from_safetensors(), card_from_metadata(), Network::create() and
 /// parameters_from_safetensors(), or if a parameter is not finite.
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known = nullptr);
+/// The same, also for a coordinator's file that lacks the local layers or the normalisation of a
+/// board.
+Result<TrainedModel> read_shared_model(ByteView file);
 
 }  // namespace signet

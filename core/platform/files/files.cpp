@@ -120,6 +120,32 @@ Result<Bytes> read_file(const std::string& path) {
   return read_file_start(path, std::numeric_limits<std::size_t>::max());
 }
 
+Result<Bytes> read_file_part(const std::string& path, std::uint64_t offset, std::size_t bytes_max) {
+  const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file) return system_error(errno, path, "cannot be opened for reading");
+  Bytes part(bytes_max);
+  std::size_t size = 0;
+  while (size < bytes_max) {
+    const auto got = repeat_when_interrupted([&] {
+      return ::pread(file.fd(), &part[size], bytes_max - size, static_cast<off_t>(offset + size));
+    });
+    if (got < 0) return system_error(errno, path, "cannot be read");
+    if (got == 0) break;
+    size += static_cast<std::size_t>(got);
+  }
+  part.resize(size);
+  return part;
+}
+
+void remove_unfinished_writes(const std::string& path) {
+  const std::string start = path.substr(path.rfind('/') + 1) + ".new-";
+  if (const auto names = names_in(folder_of(path), ""))
+    for (const std::string& name : *names)
+      if (name.starts_with(start) &&
+          name.find_first_not_of("0123456789-", start.size()) == std::string::npos)
+        ::unlink((folder_of(path) + "/" + name).c_str());
+}
+
 Result<Bytes> read_file_start(const std::string& path, std::size_t bytes_max) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file) return system_error(errno, path, "cannot be opened for reading");

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,8 @@ Result<Bytes> read_file(const std::string& path);
 
 /// Reads at most the first `bytes_max` bytes. Fails like read_file().
 Result<Bytes> read_file_start(const std::string& path, std::size_t bytes_max);
+/// Reads at most `bytes_max` bytes from byte `offset` on. Fails like read_file().
+Result<Bytes> read_file_part(const std::string& path, std::uint64_t offset, std::size_t bytes_max);
 
 /// Replaces a file atomically: after a crash or power cut at any time, it has either the old or the
 /// new content. A new file in the same folder is written, synchronised and renamed, then the folder
@@ -29,6 +32,9 @@ Status write_file_atomically(const std::string& path, ByteView content,
                              unsigned permissions = 0644);
 /// Like write_file_atomically(), readable for all users regardless of the umask.
 Status write_public_file(const std::string& path, ByteView content);
+/// Deletes the new files that a crash has left while `path` was being replaced. No other process or
+/// thread may be writing it.
+void remove_unfinished_writes(const std::string& path);
 
 /// Writes `text` completely to the standard output. Fails like writing a file.
 Status write_to_stdout(const std::string& text);

@@ -164,18 +164,20 @@ class Board : public TemporaryFolder {
   }
 };
 
-TEST_CASE("a board keeps the model of each job and run", "[agent][model]") {
+TEST_CASE("a run replaces no model of another run, but keeps its local layers", "[agent][model]") {
   const Board board;
   board.train({"doors", 1}, 10);
   board.train({"doors", 1}, 11);
   board.train({"pumps", 2}, 20);
-  CHECK(board.own_in("m") == 20);
+  CHECK(board.own_in("m") == 11);
   CHECK(board.own_in("m.doors") == 11);
   CHECK(board.own_in("m.pumps") == 20);
   CHECK(board.files() == 3);
   board.train({"doors", 3}, 30);
-  CHECK(board.own_in("m.doors") == 30);
+  CHECK(board.own_in("m.doors") == 11);
+  CHECK(board.own_in("m.doors.training") == 30);
   CHECK(board.files() == 4);
+  CHECK(board.finds({"doors", 3}, false) == 30);
   CHECK(board.finds({"doors", 1}, false) == 11);
   CHECK(board.finds({"pumps", 2}, false) == 20);
   CHECK(board.finds({"doors", 4}, false) == 0);

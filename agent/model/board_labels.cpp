@@ -1,0 +1,54 @@
+#include "agent/model/board_labels.hpp"
+
+#include <charconv>
+#include <string>
+#include <string_view>
+
+#include "core/config/text.hpp"
+
+namespace signet {
+namespace board_labels_detail {
+
+constexpr const char* kHoldoutKey = "board_holdout";
+constexpr const char* kPrivateKey = "private_job";
+constexpr std::string_view kRunPrefix = "run_";
+
+}  // namespace board_labels_detail
+
+Metadata board_labels(const Job& job) {
+  Metadata labels{
+      {board_labels_detail::kHoldoutKey, config::toml_number(job.evaluate.holdout.value_or(0))}};
+  if (job.privacy.enabled()) labels.emplace_back(board_labels_detail::kPrivateKey, "yes");
+  return labels;
+}
+
+std::optional<double> holdout_of(const ModelLabels& file) {
+  const std::string text = file.text(board_labels_detail::kHoldoutKey);
+  double share = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), share).ec != std::errc())
+    return std::nullopt;
+  return share;
+}
+
+bool is_of_private_job(const ModelLabels& file) {
+  return !file.text(board_labels_detail::kPrivateKey).empty() ||
+         !file.text("privacy_epsilon").empty();
+}
+
+void add_run_score(const ModelScore& score, Metadata& metadata) {
+  Metadata plain;
+  add_score(score, plain);
+  for (const auto& [key, value] : plain)
+    metadata.emplace_back(std::string(board_labels_detail::kRunPrefix) + key, value);
+}
+
+ModelScore run_score_of(const ModelLabels& file) {
+  using board_labels_detail::kRunPrefix;
+  ModelLabels plain;
+  for (const auto& [key, value] : file.metadata)
+    if (key.starts_with(kRunPrefix))
+      plain.metadata.emplace_back(key.substr(kRunPrefix.size()), value);
+  return plain.score();
+}
+
+}  // namespace signet

@@ -1,0 +1,53 @@
+// Decides whether a model replaces the one that a board uses; docs/retraining.md has the rules.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "agent/model/board_models.hpp"
+#include "agent/trainer/adaptation.hpp"
+#include "core/wire/model_messages.hpp"
+
+namespace signet {
+
+/// Reads the board's data for a job, without disturbing a run. Any thread may call it. If it is
+/// empty, the board has no data.
+using LoadSamples = std::function<Result<std::shared_ptr<const Dataset>>(const Job&)>;
+
+/// A shared model, with the board's local layers if it has any.
+struct Candidate {
+  Job job;
+  ModelCard card;  ///< with scales_on_boards, the board adds its own normalisation
+  std::vector<float> parameters;
+  Metadata labels = {};       ///< further keys for the file, including board_labels()
+  ModelScore run_score = {};  ///< its result in the run
+  bool forced = false;        ///< it is not compared
+  bool renews = false;        ///< it is also compared with an earlier model of its own run
+};
+
+struct Choice {
+  OfferOutcome outcome = OfferOutcome::Taken;  ///< or Declined, or Failed
+  /// Why, with the figures of the comparison. It may be sent to the coordinator of a job without
+  /// privacy, and never quotes data.
+  std::string reason = {};
+  ModelScore score = {};  ///< of the model that is in use afterwards, on held-out samples
+};
+
+/// Adapts the candidate if its job says so, compares it with the job's model in use, and replaces
+/// that unless the candidate is clearly worse. After Failed, the model in use is still whole.
+///
+/// Costs two adaptations, and predictions for 20,000 samples at most with each model.
+Choice choose_model(Candidate candidate, const BoardModels& files, const LoadSamples& load,
+                    const Cancelled& cancelled);
+
+/// True if the board wrote this file during `run`, as the first model of its job.
+bool is_unchecked(const ModelLabels& file, const std::string& run);
+
+/// `name` is such as "the model of run 3".
+void log_choice(const std::string& name, const Choice& choice);
+/// Logs that the board keeps the shared model.
+void log_no_adaptation(const Error& why);
+
+}  // namespace signet

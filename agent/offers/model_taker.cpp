@@ -1,0 +1,241 @@
+#include "agent/offers/model_taker.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "agent/board/wall_clock.hpp"
+#include "agent/follow/live_error.hpp"
+#include "agent/model/board_labels.hpp"
+#include "core/base/digest.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace model_taker_detail {
+
+// The decisions are saved as the bytes of a ModelReport.
+constexpr const char* kDecisionsSuffix = ".offers";
+constexpr std::int64_t kLiveAgeMaxS = std::int64_t{7} * 86'400;
+constexpr Duration kReportEvery = std::chrono::minutes(5);
+constexpr Duration kLeavingReportEvery = std::chrono::seconds(1);
+// A chunk may take half a minute on a slow link.
+constexpr Duration kSilenceMax = std::chrono::seconds(10),
+                   kFetchSilenceMax = std::chrono::minutes(1);
+
+std::int64_t last_change(const std::string& path) {
+  std::error_code failed;
+  const auto time = std::filesystem::last_write_time(path, failed);
+  if (failed) return 0;
+  return std::chrono::duration_cast<std::chrono::seconds>(
+             std::chrono::file_clock::to_sys(time).time_since_epoch())
+      .count();
+}
+
+/// A lost decision is made again.
+OfferClient::Decisions read_decisions(const BoardModels& files) {
+  const auto bytes = read_file(files.path_with(kDecisionsSuffix));
+  const auto saved = bytes ? decode_model_message(*bytes) : bytes.error();
+  OfferClient::Decisions decisions;
+  if (const auto* report = saved ? std::get_if<ModelReport>(&*saved) : nullptr)
+    for (const BoardModel& model : report->models)
+      if (files.current(model.job)) decisions[model.job] = model;
+  return decisions;
+}
+
+/// Figures of a service that has stopped are left out.
+void add_live_error(const ModelLabels& file, BoardModel& model) {
+  const auto live = read_live_error(file.path, model.job);
+  const std::int64_t age =
+      wall_clock().utc_ms / 1000 - last_change(live_error_path(file.path, model.job));
+  if (!live || live->count < kGroupMin || age > kLiveAgeMaxS) return;
+  model.live_error = live->error;
+  model.live_trivial_error = live->trivial_error;
+  model.live_forecasts = live->count;
+}
+
+void add_file(const ModelLabels& file, BoardModel& model) {
+  if (model.run != parse_run_id(file.run())) {
+    model.run_name.clear();
+    model.score = {};
+  }
+  model.run = parse_run_id(file.run());
+  model.since = last_change(file.path);
+  model.unchecked = file.text(kOfferedKey).empty();
+  add_live_error(file, model);
+}
+
+}  // namespace model_taker_detail
+
+ModelTaker::ModelTaker(const AgentConfig& config, AgentTransport& transport, Waker& waker,
+                       std::shared_ptr<WriteQueue> queue, LoadSamples load)
+    : config_(config),
+      transport_(transport),
+      waker_(waker),
+      queue_(std::move(queue)),
+      load_(std::move(load)) {}
+
+void ModelTaker::receive(Instant now, ByteView frame) {
+  auto message = decode_model_message(frame);
+  if (!message)
+    return log_warning("unreadable message from the coordinator: {}", message.error().message);
+  heard_ = now;
+  if (auto* offers = std::get_if<ModelOffers>(&*message)) take_offers(now, std::move(*offers));
+  if (const auto* chunk = std::get_if<ModelChunk>(&*message)) {
+    const auto failures = client_.failures();
+    client_.add_chunk(now, *chunk);
+    if (client_.failures() == failures) return;
+    for (const BoardModel& failure : client_.failures())
+      if (failure.offer == chunk->offer)
+        log_choice("the offered model of job '" + failure.job + "'",
+                   {failure.outcome, failure.reason});
+    next_report_ = now;
+  }
+}
+
+void ModelTaker::take_offers(Instant now, ModelOffers offers) {
+  coordinator_offers_ = true;
+  use_name(offers.name);
+  open_run_ = offers.open_run;
+  reported_ = offers.report_digest;
+  client_.set_offers(std::move(offers.offers));
+  // The coordinator answers each report of a leaving agent.
+  if (!left_run_) next_report_ = now;
+}
+
+void ModelTaker::use_name(const std::string& name) {
+  if (files_ && (name == name_ || client_.decides())) return;
+  name_ = name;
+  client_ = OfferClient(model_taker_detail::read_decisions(files_.emplace(config_.model, name)));
+}
+
+Instant ModelTaker::due() const {
+  return coordinator_offers_ ? std::min(client_.due(), next_report_) : kNever;
+}
+
+void ModelTaker::turn(Instant now) {
+  if (worker_) worker_->complete();
+  if (auto fetched = client_.take_fetched()) consider(*std::move(fetched));
+  if (!coordinator_offers_) return;
+  if (now >= next_report_) report(now, stage(now));
+  if (const auto request = client_.next_request(now))
+    transport_.send({encode_model_message(*request)});
+}
+
+void ModelTaker::consider(OfferClient::Fetched fetched) {
+  SIGNET_CHECK(files_, "the offers have named the agent");
+  prepare_(fetched.offer.run);
+  if (left_run_) next_report_ = Instant::min();
+  if (!worker_) worker_ = std::make_unique<Worker>(waker_);
+  worker_->post(
+      [this, fetched = std::move(fetched), cancelled = cancelled_,
+       board = OfferedTo{*files_, queue_, load_,
+                         config_.privacy.epsilon_max.has_value()}]() -> Worker::Completion {
+        return [this, offer = fetched.offer, result = consider_offer(fetched, board, [&] {
+                                               return cancelled->load();
+                                             })] { decided(offer, result); };
+      });
+}
+
+void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
+  if (result.needs_backbone) return client_.fetch_backbone();
+  const Choice& choice = result.choice;
+  log_choice("the model of run " + offer.run_name, choice);
+  next_report_ = Instant::min();
+  if (choice.outcome == OfferOutcome::Failed && !result.is_private)
+    return client_.fail(steady_now(), choice.reason);
+  const auto earlier = client_.decisions().find(offer.job);
+  BoardModel decision =
+      earlier == client_.decisions().end() ? BoardModel{offer.job} : earlier->second;
+  if (choice.outcome == OfferOutcome::Taken) {
+    if (decision.run != offer.run) decision.score = {};
+    decision.run = offer.run;
+    decision.run_name = offer.run_name;
+  }
+  if (choice.score != ModelScore()) decision.score = choice.score;
+  decision.offer = offer.id;
+  decision.outcome = choice.outcome;
+  decision.reason = choice.reason;
+  client_.decide(result.is_private ? BoardModel{offer.job, offer.id, OfferOutcome::Private}
+                                   : std::move(decision));
+  save_decisions();
+}
+
+void ModelTaker::save_decisions() const {
+  SIGNET_CHECK(files_, "the offers have named the agent");
+  ModelReport saved;
+  for (const auto& [job, decision] : client_.decisions())
+    if (saved.models.size() < kOfferedJobsMax) saved.models.push_back(decision);
+  const std::string path = files_->path_with(model_taker_detail::kDecisionsSuffix);
+  remove_unfinished_writes(path);
+  if (auto written = write_file_atomically(path, encode_model_message(saved)); !written)
+    log_warning("the offer will be considered again after a restart: {}", written.error().message);
+}
+
+/// Whether a board uses a model depends on its data. A board with a privacy limit therefore reports
+/// no file, and no board reports that of a private job.
+std::vector<BoardModel> ModelTaker::models() {
+  SIGNET_CHECK(files_, "the offers have named the agent");
+  const std::vector<ModelLabels> files = files_->in_use();
+  OfferClient::Decisions jobs = client_.decisions();
+  std::erase_if(jobs, [&](const auto& entry) {
+    const bool is_gone =
+        entry.second.outcome == OfferOutcome::Taken && !files_->current(entry.first);
+    if (is_gone) client_.forget(entry.first);
+    return is_gone;
+  });
+  for (const ModelLabels& file : files) {
+    const std::string job = file.text("job");
+    const auto known = jobs.find(job);
+    if (config_.privacy.epsilon_max || is_of_private_job(file) ||
+        (known != jobs.end() && known->second.outcome == OfferOutcome::Private))
+      continue;
+    model_taker_detail::add_file(file, jobs.try_emplace(job, BoardModel{job}).first->second);
+  }
+  for (const BoardModel& failure : client_.failures()) {
+    BoardModel& model = jobs.try_emplace(failure.job, failure).first->second;
+    model.offer = failure.offer;
+    model.outcome = failure.outcome;
+    model.reason = failure.reason;
+  }
+  std::vector<BoardModel> models;
+  for (auto& [job, model] : jobs)
+    if (models.size() < kOfferedJobsMax) models.push_back(std::move(model));
+  return models;
+}
+
+void ModelTaker::report(Instant now, AgentStage stage) {
+  using namespace model_taker_detail;
+  next_report_ = now + (left_run_ ? kLeavingReportEvery : kReportEvery);
+  ModelReport report{AgentStage::Staying, 0, models()};
+  report.digest = digest(ByteView(encode_model_message(report))) | 1U;
+  report.stage = stage;
+  if (stage == AgentStage::Staying && report.digest == reported_) return;
+  if (transport_.send({encode_model_message(report)})) reported_ = report.digest;
+}
+
+void ModelTaker::leave(Instant now, RunId run) {
+  left_run_ = run;
+  next_report_ = heard_ = now;
+}
+
+AgentStage ModelTaker::stage(Instant now) const {
+  if (!left_run_) return AgentStage::Staying;
+  const bool offer_follows = open_run_ != RunId{} && open_run_ == *left_run_;
+  return offer_follows || client_.fetches(now) ? AgentStage::Fetching : AgentStage::Deciding;
+}
+
+bool ModelTaker::waits(Instant now) const {
+  using namespace model_taker_detail;
+  if (client_.decides()) return true;
+  return coordinator_offers_ && stage(now) == AgentStage::Fetching && transport_.connected() &&
+         now - heard_ < (client_.fetches(now) ? kFetchSilenceMax : kSilenceMax);
+}
+
+void ModelTaker::close(Instant now) {
+  cancel();
+  if (left_run_ && coordinator_offers_ && transport_.connected()) report(now, AgentStage::Gone);
+}
+
+}  // namespace signet

@@ -1,0 +1,78 @@
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "agent/config/config.hpp"
+#include "agent/offers/offer_client.hpp"
+#include "agent/offers/offered_model.hpp"
+#include "core/platform/net/transport.hpp"
+#include "core/platform/threads/worker.hpp"
+
+namespace signet {
+
+/// Connects OfferClient to the agent's event loop: sends its requests, has fetched models
+/// considered on a thread of their own, saves the decisions, and reports the models in use.
+class ModelTaker {
+ public:
+  /// The references must outlive the object.
+  ModelTaker(const AgentConfig& config, AgentTransport& transport, Waker& waker,
+             std::shared_ptr<WriteQueue> queue, LoadSamples load);
+  ~ModelTaker() { cancel(); }
+  ModelTaker(const ModelTaker&) = delete;
+  ModelTaker& operator=(const ModelTaker&) = delete;
+
+  /// Sets a function that is called before the model of a run is considered.
+  void before_offer(std::function<void(RunId)> prepare) { prepare_ = std::move(prepare); }
+
+  /// Takes a frame for which is_model_frame() is true.
+  void receive(Instant now, ByteView frame);
+  /// The coordinator of a new connection may be an older one.
+  void connected() { coordinator_offers_ = false; }
+  bool coordinator_offers() const { return coordinator_offers_; }
+  /// Call it in each turn of the loop, and at due().
+  void turn(Instant now);
+  Instant due() const;
+
+  /// The agent's part in `run` is over. It should stay as long as waits() is true.
+  void leave(Instant now, RunId run);
+  bool waits(Instant now) const;
+  /// Sends the last report, and interrupts an adaptation.
+  void close(Instant now);
+  /// False while a model is being considered.
+  bool idle() const { return !worker_ || worker_->idle(); }
+
+ private:
+  void take_offers(Instant now, ModelOffers offers);
+  void use_name(const std::string& name);
+  void consider(OfferClient::Fetched fetched);
+  void decided(const ModelOffer& offer, const OfferResult& result);
+  void save_decisions() const;
+  std::vector<BoardModel> models();
+  AgentStage stage(Instant now) const;
+  void report(Instant now, AgentStage stage);
+  void cancel() { cancelled_->store(true); }
+
+  const AgentConfig& config_;
+  AgentTransport& transport_;
+  Waker& waker_;
+  std::shared_ptr<WriteQueue> queue_;
+  LoadSamples load_;
+  std::function<void(RunId)> prepare_ = [](RunId) {};
+  std::string name_;
+  std::optional<BoardModels> files_;  // none until the coordinator has named the agent
+  OfferClient client_;
+  bool coordinator_offers_ = false;
+  RunId open_run_;
+  std::optional<RunId> left_run_;
+  Instant heard_{}, next_report_ = kNever;
+  std::uint64_t reported_ = 0;  // the digest of the report that the coordinator has
+  std::shared_ptr<std::atomic<bool>> cancelled_ = std::make_shared<std::atomic<bool>>(false);
+  std::unique_ptr<Worker> worker_;  // null until the first offer
+};
+
+}  // namespace signet

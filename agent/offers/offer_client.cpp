@@ -1,0 +1,129 @@
+#include "agent/offers/offer_client.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/check.hpp"
+
+namespace signet {
+namespace offer_client_detail {
+
+constexpr Duration kChunkWaitFirst = std::chrono::seconds(2);
+constexpr Duration kChunkWaitLongest = std::chrono::seconds(30);
+constexpr Duration kRetryFirst = std::chrono::seconds(2);
+constexpr Duration kRetryLongest = std::chrono::hours(1);
+
+}  // namespace offer_client_detail
+
+void OfferClient::set_offers(std::vector<ModelOffer> offers) {
+  offers_ = std::move(offers);
+  const auto is_gone = [this](std::uint64_t id) {
+    return std::ranges::count(offers_, id, &ModelOffer::id) == 0;
+  };
+  std::erase_if(failures_, [&](const auto& failure) { return is_gone(failure.first); });
+  if (active_ && active_->stage != Stage::Deciding && is_gone(active_->offer.id)) active_.reset();
+}
+
+// An earlier offer is only for a board that has missed it. The newest one counts even with a lower
+// id, which another coordinator may have given it.
+bool OfferClient::is_wanted(const ModelOffer& offer) const {
+  const auto decision = decisions_.find(offer.job);
+  if (decision == decisions_.end()) return true;
+  const bool is_newest = std::ranges::none_of(offers_, [&offer](const ModelOffer& other) {
+    return other.job == offer.job && other.id > offer.id;
+  });
+  return is_newest ? offer.id != decision->second.offer : offer.id > decision->second.offer;
+}
+
+Instant OfferClient::ready_at(const ModelOffer& offer) const {
+  if (!is_wanted(offer)) return kNever;
+  const auto failure = failures_.find(offer.id);
+  return failure == failures_.end() ? Instant::min() : failure->second.retry_at;
+}
+
+const ModelOffer* OfferClient::next_offer(Instant now) const {
+  const auto found =
+      std::ranges::find_if(offers_, [&](const ModelOffer& one) { return ready_at(one) <= now; });
+  return found == offers_.end() ? nullptr : &*found;
+}
+
+bool OfferClient::fetches(Instant now) const {
+  if (!active_) return next_offer(now) != nullptr;
+  return active_->stage == Stage::Fetching || active_->end < active_->offer.bytes ||
+         std::ranges::any_of(offers_, [&](const ModelOffer& one) {
+           return one.id != active_->offer.id && ready_at(one) <= now;
+         });
+}
+
+Instant OfferClient::due() const {
+  if (active_) return active_->stage == Stage::Fetching ? active_->request_at : kNever;
+  Instant next = kNever;
+  for (const ModelOffer& offer : offers_) next = std::min(next, ready_at(offer));
+  return next;
+}
+
+std::optional<ModelRequest> OfferClient::next_request(Instant now) {
+  using namespace offer_client_detail;
+  if (const ModelOffer* offer = active_ ? nullptr : next_offer(now)) {
+    active_ = Download{*offer, offer->bytes - offer->backbone_bytes};
+    active_->wait = kChunkWaitFirst;
+  }
+  if (!active_ || active_->stage != Stage::Fetching || now < active_->request_at)
+    return std::nullopt;
+  // The wait is not shortened again, so that a slow link does not carry each chunk twice.
+  if (active_->request_at != Instant::min())
+    active_->wait = std::min(2 * active_->wait, kChunkWaitLongest);
+  active_->request_at = now + active_->wait;
+  return ModelRequest{active_->offer.id, active_->file->size()};
+}
+
+void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
+  if (!active_ || active_->stage != Stage::Fetching || chunk.offer != active_->offer.id ||
+      chunk.offset != active_->file->size())
+    return;
+  if (chunk.data.empty() || chunk.offset + chunk.data.size() > active_->end)
+    return fail(now, "the coordinator's file of the model is cut off, or has changed");
+  if (chunk.offset == 0) active_->job_text = chunk.job_text;
+  active_->file->insert(active_->file->end(), chunk.data.begin(), chunk.data.end());
+  active_->request_at = Instant::min();
+  if (active_->file->size() == active_->end) active_->stage = Stage::Fetched;
+}
+
+std::optional<OfferClient::Fetched> OfferClient::take_fetched() {
+  if (!active_ || active_->stage != Stage::Fetched) return std::nullopt;
+  active_->stage = Stage::Deciding;
+  return Fetched{active_->offer, active_->job_text, active_->file};
+}
+
+void OfferClient::fetch_backbone() {
+  SIGNET_CHECK(active_ && active_->end < active_->offer.bytes, "the backbone is missing");
+  active_->end = active_->offer.bytes;
+  active_->stage = Stage::Fetching;
+}
+
+void OfferClient::decide(BoardModel decision) {
+  failures_.erase(decision.offer);
+  const std::string job = decision.job;
+  decisions_[job] = std::move(decision);
+  active_.reset();
+}
+
+void OfferClient::fail(Instant now, std::string reason) {
+  using namespace offer_client_detail;
+  SIGNET_CHECK(active_, "an offer was being fetched");
+  Failure& failure = failures_[active_->offer.id];
+  failure.reason = std::move(reason);
+  failure.retry_at = now + failure.wait;
+  failure.wait = std::clamp(2 * failure.wait, kRetryFirst, kRetryLongest);
+  active_.reset();
+}
+
+std::vector<BoardModel> OfferClient::failures() const {
+  std::vector<BoardModel> failed;
+  for (const ModelOffer& offer : offers_)
+    if (const auto found = failures_.find(offer.id); found != failures_.end() && is_wanted(offer))
+      failed.push_back({offer.job, offer.id, OfferOutcome::Failed, found->second.reason});
+  return failed;
+}
+
+}  // namespace signet

@@ -1,0 +1,85 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/wire/model_messages.hpp"
+
+namespace signet {
+
+/// The agent's side of offers, as a state machine without I/O or clock: chooses the next offer,
+/// fetches its file a chunk at a time, and remembers the decisions.
+class OfferClient {
+ public:
+  /// The last decision of each job, by its name.
+  using Decisions = std::map<std::string, BoardModel>;
+
+  /// An offer whose file has arrived, except perhaps its backbone.
+  struct Fetched {
+    ModelOffer offer;
+    std::string job_text;
+    std::shared_ptr<const Bytes> file;
+  };
+
+  explicit OfferClient(Decisions decisions = {}) : decisions_(std::move(decisions)) {}
+
+  /// Replaces the offers. A download ends if its offer is not among them.
+  void set_offers(std::vector<ModelOffer> offers);
+  void add_chunk(Instant now, const ModelChunk& chunk);
+  /// The request to send now, if one is due.
+  std::optional<ModelRequest> next_request(Instant now);
+  /// The time of the next request; kNever if there is none to make.
+  Instant due() const;
+
+  /// Returns each fetched offer once. One of the next three functions must follow.
+  std::optional<Fetched> take_fetched();
+  /// Continues the download with the backbone.
+  void fetch_backbone();
+  /// `decision` has the id of the offer. The offer is not fetched again.
+  void decide(BoardModel decision);
+  /// The offer is fetched again: the first time at once, then after waits that grow to an hour.
+  void fail(Instant now, std::string reason);
+  /// The job's newest offer is fetched again, because its model is gone.
+  void forget(const std::string& job) { decisions_.erase(job); }
+
+  const Decisions& decisions() const { return decisions_; }
+  /// The failed offers that will be tried again, with the outcome Failed.
+  std::vector<BoardModel> failures() const;
+  /// True if a download is in progress, or should begin by `now`.
+  bool fetches(Instant now) const;
+  bool decides() const { return active_ && active_->stage != Stage::Fetching; }
+
+ private:
+  enum class Stage { Fetching, Fetched, Deciding };
+  struct Download {
+    ModelOffer offer;
+    std::uint64_t end = 0;  // of the bytes that are needed
+    std::shared_ptr<Bytes> file = std::make_shared<Bytes>();
+    std::string job_text = {};
+    Stage stage = Stage::Fetching;
+    Instant request_at = Instant::min();
+    Duration wait{};
+  };
+  struct Failure {
+    std::string reason;
+    Instant retry_at;
+    Duration wait{};
+  };
+
+  bool is_wanted(const ModelOffer& offer) const;
+  Instant ready_at(const ModelOffer& offer) const;
+  /// The first wanted offer that is ready; null if there is none.
+  const ModelOffer* next_offer(Instant now) const;
+
+  Decisions decisions_;
+  std::vector<ModelOffer> offers_;
+  std::map<std::uint64_t, Failure> failures_;  // by the id of the offer
+  std::optional<Download> active_;
+};
+
+}  // namespace signet

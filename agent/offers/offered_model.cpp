@@ -1,0 +1,103 @@
+#include "agent/offers/offered_model.hpp"
+
+#include <utility>
+
+#include "agent/data/backbone_store.hpp"
+#include "agent/model/board_labels.hpp"
+#include "agent/model/local_layers.hpp"
+#include "agent/model/unfinished_model.hpp"
+#include "core/base/digest.hpp"
+#include "core/job/job_card.hpp"
+#include "core/model/file/external_file.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace offered_model_detail {
+
+constexpr Duration kQueueWait = std::chrono::milliseconds(100);
+
+OfferResult result_of(OfferOutcome outcome, std::string reason) {
+  return {{outcome, std::move(reason)}};
+}
+
+Result<Candidate> read_candidate(ByteView file, Job job) {
+  auto model = read_shared_model(file);
+  if (!model) return model.error();
+  ModelCard& card = model->card;
+  if (!is_model_of(job, card)) return Error{ErrorKind::Mismatch, "it is not a model of its job"};
+  if (external_parameters(card.model) > 0) {
+    auto external = read_external_file(file, model->parameters.size());
+    if (!external) return external.error();
+    card.tensors = std::make_shared<const ExternalTensors>(std::move(external->tensors));
+  }
+  card.shared_layers_only = false;
+  card.holdout = model_card(job).holdout;
+  job.data.media.backbone_file = card.data.media.backbone_file;
+  Candidate candidate{std::move(job), std::move(card), std::move(model->parameters)};
+  candidate.labels = board_labels(candidate.job);
+  if (auto metadata = metadata_from_safetensors(file))
+    candidate.run_score = ModelLabels{"", *std::move(metadata)}.score();
+  return candidate;
+}
+
+/// Returns false if the board has not trained local layers in the candidate's run.
+bool add_local_layers(Candidate& candidate, const BoardModels& files) {
+  const ModelSpec& model = candidate.job.model;
+  const std::vector<float> own =
+      find_local_layers({files.list(), candidate.card, candidate.parameters});
+  if (own.empty()) return false;
+  candidate.labels.emplace_back(kLocalStartKey, local_start_digest(model, candidate.parameters));
+  copy_local_layers(model, own, candidate.parameters);
+  return true;
+}
+
+/// A private board cannot ask for a model again after its choice, so it tests its disk before.
+bool has_room_for(ByteView file, const BoardModels& files) {
+  const std::string path = files.path_with(".offered");
+  const Status written = write_file_atomically(path, file);
+  if (!written) log_warning("{}", written.error().message);
+  return written && remove_file(path);
+}
+
+}  // namespace offered_model_detail
+
+OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo& board,
+                           const Cancelled& cancelled) {
+  using namespace offered_model_detail;
+  const ModelOffer& offer = fetched.offer;
+  auto job = parse_job(fetched.job_text, "job");
+  if (!job || job->name != offer.job)
+    return result_of(OfferOutcome::Failed, "the agent cannot read the model's job; update it");
+  ByteView file = *fetched.file;
+  Bytes with_backbone;
+  if (file.size() < offer.bytes) {
+    MediaSpec media = job->data.media;
+    if (!keep_backbone(media)) return {.needs_backbone = true};
+    with_backbone = *fetched.file;
+    with_backbone.insert(with_backbone.end(), media.backbone_file->begin(),
+                         media.backbone_file->end());
+    file = with_backbone;
+  }
+  if (digest(file) != offer.digest)
+    return result_of(OfferOutcome::Failed,
+                     "the file is damaged: it has another digest than offered");
+  const bool is_private = board.has_privacy_limit || job->privacy.enabled();
+  auto candidate = read_candidate(file, *std::move(job));
+  if (!candidate)
+    return result_of(OfferOutcome::Failed, "the file cannot be read: " + candidate.error().message);
+  candidate->forced = offer.forced;
+  if (is_private && !has_room_for(file, board.files))
+    return result_of(OfferOutcome::Failed, "the board cannot write its model file; see its log");
+
+  const bool has_own_layers = has_local_layers(candidate->job.model);
+  while (has_own_layers && !cancelled() && !board.queue->wait_until_empty(kQueueWait)) continue;
+  const auto writing = board.queue->hold();
+  if (has_own_layers && !add_local_layers(*candidate, board.files))
+    return {{OfferOutcome::Declined, "the board has not trained its local layers in that run"},
+            is_private};
+  return {choose_model(*std::move(candidate), board.files, board.load, cancelled), is_private};
+}
+
+}  // namespace signet

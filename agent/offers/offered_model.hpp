@@ -1,0 +1,28 @@
+#pragma once
+
+#include "agent/model/model_choice.hpp"
+#include "agent/model/write_queue.hpp"
+#include "agent/offers/offer_client.hpp"
+
+namespace signet {
+
+/// The parts of a board that an offer needs.
+struct OfferedTo {
+  BoardModels files;
+  std::shared_ptr<WriteQueue> queue;  ///< of the models of the board's runs
+  LoadSamples load;
+  bool has_privacy_limit = false;
+};
+
+struct OfferResult {
+  Choice choice = {};
+  /// The coordinator must not learn the choice, not even from a second download.
+  bool is_private = false;
+  bool needs_backbone = false;  ///< nothing was decided
+};
+
+/// Checks the digest of the file, and calls choose_model(). Takes long: not for the event loop.
+OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo& board,
+                           const Cancelled& cancelled);
+
+}  // namespace signet

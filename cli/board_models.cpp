@@ -1,0 +1,113 @@
+#include "cli/board_models.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "cli/runs_tables.hpp"
+#include "cli/watch_tables.hpp"
+#include "core/base/short_number.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+namespace board_models_detail {
+
+std::string result_text(const ModelScore& score) {
+  if (score.accuracy) return fmt::format("{:.1f} %", 100 * *score.accuracy);
+  if (score.mean_error) return "error " + short_number(*score.mean_error);
+  return score.loss ? "loss " + short_number(*score.loss) : "-";
+}
+
+std::string live_text(const ModelAnswer& model) {
+  if (!model.live_error || !model.live_trivial_error) return "-";
+  return short_number(*model.live_error) + " (trivial " + short_number(*model.live_trivial_error) +
+         ")";
+}
+
+std::string state_text(const ModelAnswer& model) {
+  if (model.state == "pending") return "run " + model.offered + " is offered";
+  if (model.state == "declined") return "declined run " + model.offered;
+  if (model.state == "failed") return "failed to take run " + model.offered;
+  if (model.state == "older_agent") return "older agent";
+  if (model.state == "no_files") return "saves no models";
+  return model.state;
+}
+
+std::string contact_text(const BoardModelsAnswer& board) {
+  if (board.connected) return "connected";
+  return board.heard ? date_text(*board.heard) : "never";
+}
+
+TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model) {
+  const std::string& run = model.id.empty() ? model.run : model.id;
+  return {model.job,
+          board.name,
+          run.empty() ? "-" : run,
+          date_text(model.since.value_or(0)),
+          result_text(model.score),
+          live_text(model),
+          state_text(model),
+          contact_text(board)};
+}
+
+}  // namespace board_models_detail
+
+Result<std::vector<BoardModelsAnswer>> ask_for_models(const CoordinatorLink& coordinator) {
+  std::vector<BoardModelsAnswer> boards;
+  for (bool more = true; more;) {
+    auto part =
+        coordinator.ask(models_question(boards.empty() ? "" : boards.back().name), read_models);
+    if (!part) return part.error();
+    std::ranges::move(part->boards, std::back_inserter(boards));
+    more = part->more;
+  }
+  return boards;
+}
+
+std::string models_table(std::span<const BoardModelsAnswer> boards) {
+  using namespace board_models_detail;
+  if (boards.empty()) return "no boards yet\n";
+  std::vector<TableRow> rows;
+  std::string reasons;
+  bool has_live_errors = false;
+  for (const BoardModelsAnswer& board : boards) {
+    if (board.models.empty()) rows.push_back(row_of(board, {"-", "no model"}));
+    for (const ModelAnswer& model : board.models) {
+      rows.push_back(row_of(board, model));
+      has_live_errors = has_live_errors || model.live_error;
+      if (model.state != "current" && !model.reason.empty())
+        reasons += fmt::format("{}, run {}: {}\n", board.name, model.offered, model.reason);
+    }
+  }
+  std::ranges::stable_sort(rows, {}, [](const TableRow& row) { return row.front(); });
+  rows.insert(rows.begin(), TableRow{"JOB", "BOARD", "RUN", "SINCE", "RESULT", "LIVE ERROR",
+                                     "STATE", "LAST CONTACT"});
+  constexpr std::ptrdiff_t kLiveColumn = 5;
+  if (!has_live_errors)
+    for (TableRow& row : rows) row.erase(row.begin() + kLiveColumn);
+  return laid_out(rows) + (reasons.empty() ? "" : "\n" + reasons);
+}
+
+std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::string& id) {
+  const std::map<std::string, std::string> labels{
+      {"current", "in use on"},
+      {"unchecked", "in use on"},
+      {"declined", "declined by"},
+      {"failed", "not yet taken by"},
+      {"pending", "still offered to"},
+      {"private", "received by"},
+      {"older_agent", "not offered to the older agents of"}};
+  std::map<std::string, std::vector<std::string>> names;
+  for (const BoardModelsAnswer& board : boards)
+    for (const ModelAnswer& model : board.models)
+      if (model.offered == id && labels.contains(model.state))
+        names[labels.at(model.state)].push_back(board.name);
+  std::string text;
+  for (const auto& [label, of_label] : names)
+    text += fmt::format("its model is {} {}\n", label, names_text(of_label));
+  return text;
+}
+
+}  // namespace signet

@@ -1,0 +1,60 @@
+#include <fmt/format.h>
+
+#include "cli/commands/commands.hpp"
+#include "cli/commands/shared_options.hpp"
+#include "cli/orders.hpp"
+#include "core/config/command_line.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+
+namespace {
+
+struct DeployCommand {
+  Asked asked;
+  DeployRun order;
+};
+
+ExitCode run_deploy(const DeployCommand& command) {
+  const DeployRun& order = command.order;
+  const auto coordinator = connect_to(command.asked);
+  if (!coordinator) return asking_failed(coordinator.error());
+  if (auto offered = coordinator->ask(run_order_text(order), read_done); !offered)
+    return not_done(offered.error());
+  if (command.asked.json) return show_answer(fmt::format("{{\"id\": \"{}\"}}\n", order.number));
+  return show_answer(fmt::format(
+      "the model of run {} is offered to {}{}; `signet models` shows which boards use it\n",
+      order.number, order.boards.empty() ? "all boards" : names_text(order.boards),
+      order.force ? ", without a comparison" : ""));
+}
+
+struct DeployOptions {
+  std::string run;
+  DeployRun order;
+  AskingOptions asking;
+
+  DeployCommand checked(std::string& errors) {
+    std::optional<std::int64_t> number;
+    parse_integer("run", std::optional(run), number, errors);
+    if (number && *number < 1) append_line(errors, "run: must be 1 or more");
+    order.number = static_cast<std::uint64_t>(number.value_or(0));
+    return {asking.checked(errors), order};
+  }
+};
+
+}  // namespace
+
+void add_deploy_command(CommandLine& line) {
+  const auto options = std::make_shared<DeployOptions>();
+  Command command(line, "deploy", "Offer the model of a run to the boards again.");
+  command.required("run", options->run, "N", "Run number, as listed by `signet runs`");
+  command.list("boards", options->order.boards, "BOARD", "Boards to offer it to; default: all");
+  command.flag("--force", options->order.force,
+               "Use it without a comparison with the model in use; this is also the way back");
+  options->asking.add_to(command, kRunOrderTimeout);
+  command.examples({"sudo signet deploy 3", "sudo signet deploy 2 attic cellar --force"});
+  command.on_parsed(
+      [options](std::string& errors) { return Call(run_deploy, options->checked(errors)); });
+}
+
+}  // namespace signet

@@ -1,0 +1,129 @@
+#include "cli/run_waiting.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "cli/board_models.hpp"
+#include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/protocol.hpp"
+#include "core/platform/clock.hpp"
+
+namespace signet {
+namespace run_waiting_detail {
+
+constexpr Duration kLookFirst = std::chrono::milliseconds(20),
+                   kLookLongest = std::chrono::seconds(1);
+constexpr Duration kRestartMax = std::chrono::minutes(1), kBoardsWaitMax = std::chrono::minutes(1);
+
+/// Sleeps a little longer each time, so that a short run is noticed soon.
+class Pause {
+ public:
+  void operator()() {
+    std::this_thread::sleep_for(length_);
+    length_ = std::min(length_ + length_ / 8, kLookLongest);
+  }
+
+ private:
+  Duration length_ = kLookFirst;
+};
+
+struct EndedRun {
+  RunResult result;
+  std::string problem;  ///< see StatusAnswer
+};
+
+/// Nothing while the run goes on. Fails with Missing if it is not listed.
+Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, const std::string& id) {
+  const auto status = coordinator.ask(status_question(), read_status);
+  if (!status) return status.error();
+  const bool is_shown = status->id == id;
+  if (is_shown && (status->state == "starting" || is_open_state(status->state)))
+    return std::optional<EndedRun>();
+  auto runs = coordinator.ask(runs_question(id), read_runs);
+  if (!runs) return runs.error();
+  if (runs->empty()) return Error{ErrorKind::Missing, "run " + id + " was deleted"};
+  return std::optional(EndedRun{std::move(runs->front()), is_shown ? status->problem : ""});
+}
+
+Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
+  Pause pause;
+  auto coordinator = connect_to(asked);
+  for (Instant answered = steady_now();; pause()) {
+    auto ended = coordinator ? look_at(*coordinator, id) : coordinator.error();
+    if (ended && *ended) return **std::move(ended);
+    if (ended) {
+      answered = steady_now();
+      continue;
+    }
+    if (coordinator && ended.error().kind != ErrorKind::Unavailable) return ended.error();
+    if (steady_now() - answered > kRestartMax)
+      return Error{ErrorKind::Unavailable, "the coordinator has not answered for a minute; run " +
+                                               id + " continues when it is started again"};
+    coordinator = connect_to(asked);
+  }
+}
+
+bool is_awaited(const BoardModelsAnswer& board, const std::string& id) {
+  return board.connected && std::ranges::any_of(board.models, [&id](const ModelAnswer& model) {
+           return model.offered == id && model.state == "pending";
+         });
+}
+
+/// "" if the coordinator does not answer any more, which does not change the run's result.
+std::string await_boards(const Asked& asked, const std::string& id) {
+  const auto coordinator = connect_to(asked);
+  const Instant until = steady_now() + kBoardsWaitMax;
+  for (Pause pause; coordinator; pause()) {
+    const auto boards = ask_for_models(*coordinator);
+    if (!boards) break;
+    if (steady_now() >= until ||
+        std::ranges::none_of(*boards, [&id](const auto& board) { return is_awaited(board, id); }))
+      return offer_summary(*boards, id);
+  }
+  return "";
+}
+
+ExitCode code_of(const EndedRun& run) {
+  if (!run.problem.empty()) return ExitCode::State;
+  if (run.result.state == "failed") return ExitCode::TrainingFailed;
+  if (run.result.state != "done") return ExitCode::RunStopped;
+  return run.result.good ? ExitCode::Done : ExitCode::RunUseless;
+}
+
+std::string ending_text(const EndedRun& ended) {
+  const RunResult& run = ended.result;
+  if (!ended.problem.empty()) return "cannot continue: " + ended.problem;
+  if (run.state == "failed") return "has failed: " + run.ended;
+  if (run.state != "done") return "was stopped";
+  if (run.model.empty()) return "is done, but has no model: " + run.ended;
+  const std::string result = run.score.known() ? ": " + score_text(run.score, run.targets) : "";
+  if (run.good) return "is done" + result;
+  return "is done, but not clearly better than the trivial answer" + result + " against " +
+         score_figure(run.trivial, run.targets);
+}
+
+}  // namespace run_waiting_detail
+
+ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
+  using namespace run_waiting_detail;
+  Asked briefly = asked;
+  briefly.timeout = std::min<Duration>(asked.timeout, kAnswerTimeout);
+  const std::string id = std::to_string(number);
+  const auto ended = await_end(briefly, id);
+  if (!ended) return answer_failed(ended.error());
+  const ExitCode code = code_of(*ended);
+  const std::string boards =
+      code == ExitCode::Done ? await_boards(briefly, id) : "the boards keep their models\n";
+  const ExitCode shown =
+      show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
+                                           id, ended->result.state, code == ExitCode::Done)
+                             : fmt::format("run {} {}\n{}", id, ending_text(*ended), boards));
+  return code == ExitCode::Done ? shown : code;
+}
+
+}  // namespace signet

@@ -1,0 +1,25 @@
+// The models of the runs of `serve`: their offers, and the runs that are kept for them.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "coordinator/daemon/model_server.hpp"
+#include "coordinator/runs/run_folders.hpp"
+
+namespace signet {
+
+/// Offers the model of a finished run to all boards if is_good_run(), and logs it.
+Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models);
+
+/// Fails with Missing if there is no such run, model or board.
+Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models);
+
+/// The numbered runs that are not among the newest `keep` of their job, and whose models no board
+/// needs. None if `keep` is 0.
+std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
+                                          const RunFolders& folders, std::size_t keep,
+                                          const Deployments& deployments);
+
+}  // namespace signet

@@ -1,0 +1,167 @@
+#include "coordinator/control/model_answers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "coordinator/control/envelope.hpp"
+#include "coordinator/control/protocol.hpp"
+#include "core/base/digest.hpp"
+
+namespace signet {
+namespace model_answers_detail {
+
+template <typename Model, typename Visit>
+void each_model_field(Model& m, Visit&& visit) {
+  visit("job", m.job);
+  visit("state", m.state);
+  visit("reason", m.reason);
+  visit("offered", m.offered);
+  visit("id", m.id);
+  visit("run", m.run);
+  visit("since", m.since);
+  visit("accuracy", m.score.accuracy);
+  visit("loss", m.score.loss);
+  visit("mean_error", m.score.mean_error);
+  visit("live_error", m.live_error);
+  visit("live_trivial_error", m.live_trivial_error);
+  visit("live_forecasts", m.live_forecasts);
+}
+
+template <typename Board, typename Visit>
+void each_board_field(Board& b, Visit&& visit) {
+  visit("name", b.name);
+  visit("software", b.software);
+  visit("heard", b.heard);
+  visit("connected", b.connected);
+}
+
+Json list_of(std::span<const BoardModelsAnswer> boards) {
+  Json list = Json::array();
+  for (const BoardModelsAnswer& board : boards) {
+    Json& one = list.emplace_back(Json::object());
+    each_board_field(board, FieldWriter{one});
+    Json models = Json::array();
+    for (const ModelAnswer& model : board.models)
+      each_model_field(model, FieldWriter{models.emplace_back(Json::object())});
+    one["models"] = std::move(models);
+  }
+  return list;
+}
+
+bool read_board(const Json& json, BoardModelsAnswer& board) {
+  FieldReader reader{json, ""};
+  each_board_field(board, reader);
+  const auto models = json.find("models");
+  if (!reader.wrong.empty() || models == json.end() || !models->is_array()) return false;
+  return std::ranges::all_of(*models, [&board](const Json& one) {
+    FieldReader fields{one, ""};
+    each_model_field(board.models.emplace_back(), fields);
+    return fields.wrong.empty();
+  });
+}
+
+ModelAnswer in_use(const BoardModel& model) {
+  ModelAnswer answer{model.job, model.unchecked ? "unchecked" : "current"};
+  if (model.run == RunId{}) return answer;
+  answer.id = model.run_name;
+  answer.run = to_hex(model.run.value);
+  answer.since = model.since;
+  answer.score = model.score;
+  answer.live_error = model.live_error;
+  answer.live_trivial_error = model.live_trivial_error;
+  answer.live_forecasts = model.live_forecasts;
+  return answer;
+}
+
+void set_outcome(const BoardModel& model, ModelAnswer& answer) {
+  if (model.outcome == OfferOutcome::Declined) answer.state = "declined";
+  if (model.outcome == OfferOutcome::Failed) answer.state = "failed";
+  if (model.outcome == OfferOutcome::Private) answer.state = "private";
+  answer.reason = model.reason;
+}
+
+void set_unanswered(ModelSupport support, ModelAnswer& answer) {
+  answer.state = "pending";
+  if (support == ModelSupport::Older) {
+    answer.state = "older_agent";
+    answer.reason = "its agent uses the last model of each of its runs without a check; update it";
+  } else if (support == ModelSupport::NoFiles) {
+    answer.state = "no_files";
+    answer.reason = "its agent saves no models, because model.every_s is 0";
+  }
+}
+
+}  // namespace model_answers_detail
+
+BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board) {
+  using namespace model_answers_detail;
+  const auto& boards = deployments.record().boards;
+  const auto found = boards.find(board);
+  const BoardRecord known = found == boards.end() ? BoardRecord() : found->second;
+  BoardModelsAnswer answer{board, known.software};
+  if (known.heard != 0) answer.heard = known.heard;
+  std::map<std::string, ModelAnswer> jobs;
+  for (const BoardModel& model : known.models) {
+    if (model.run != RunId{}) jobs[model.job] = in_use(model);
+    if (model.outcome == OfferOutcome::Private) jobs[model.job] = {model.job, "private"};
+  }
+  for (const auto& [job, newest] : deployments.newest_for(board)) {
+    ModelAnswer& one = jobs.try_emplace(job, ModelAnswer{job, "pending"}).first->second;
+    one.offered = newest->offer.run_name;
+    const auto model = std::ranges::find(known.models, job, &BoardModel::job);
+    const bool answered = model != known.models.end() && model->offer == newest->offer.id;
+    answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
+  }
+  for (auto& [job, model] : jobs) answer.models.push_back(std::move(model));
+  return answer;
+}
+
+void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards) {
+  for (BoardModelsAnswer& board : boards)
+    for (ModelAnswer& model : board.models) {
+      if (model.run.empty() || !model.id.empty()) continue;
+      const auto found = std::ranges::find(runs, model.run, &RunResult::run);
+      if (found != runs.end()) model.id = found->id;
+    }
+}
+
+std::string models_question(std::string_view after) {
+  return written(
+      Json{{"version", kControlProtocol}, {"ask", "models"}, {"after", std::string(after)}});
+}
+
+std::optional<std::string> read_models_question(std::string_view question) {
+  const auto opened = open_question(question);
+  if (!opened || opened->first != "models") return std::nullopt;
+  std::string after;
+  FieldReader{opened->second, ""}.later("after", after);
+  return after;
+}
+
+std::string models_answer(const ModelsAnswer& answer) {
+  return enveloped("answer", Json{{"boards", model_answers_detail::list_of(answer.boards)},
+                                  {"more", answer.more}});
+}
+
+Result<ModelsAnswer> read_models(std::string_view answer) {
+  const auto json = open_answer(answer);
+  if (!json) return json.error();
+  ModelsAnswer models;
+  FieldReader reader{*json, ""};
+  reader("more", models.more);
+  const auto boards = json->find("boards");
+  if (!reader.wrong.empty() || boards == json->end() || !boards->is_array())
+    return no_answer(R"("boards" or "more" is missing or wrong)");
+  for (const Json& one : *boards)
+    if (!model_answers_detail::read_board(one, models.boards.emplace_back()))
+      return no_answer("a board is wrong");
+  if (models.more && models.boards.empty()) return no_answer("\"more\" is set without boards");
+  return models;
+}
+
+std::string models_json(std::span<const BoardModelsAnswer> boards) {
+  return written(Json{{"boards", model_answers_detail::list_of(boards)}}, 2) + "\n";
+}
+
+}  // namespace signet

@@ -1,0 +1,75 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "coordinator/control/run_list.hpp"
+#include "coordinator/deployment/deployments.hpp"
+#include "core/base/result.hpp"
+
+namespace signet {
+
+// Fields are the keys of `signet models --json`, which docs/json.md lists.
+
+/// The model of one job on one board.
+struct ModelAnswer {
+  std::string job;
+  /// - "current": the board has taken the newest offer, or there is none.
+  /// - "unchecked": it uses the job's first model, which it wrote during a run without an offer.
+  /// - "pending": it has not answered the newest offer yet.
+  /// - "declined": it keeps its model, or has none, for `reason`.
+  /// - "failed": it could not take the offer, for `reason`, and will try again.
+  /// - "private": it has received the offer, and does not say which model it uses.
+  /// - "older_agent", "no_files": the agent takes no offers; `reason` says why.
+  std::string state = {};
+  std::string reason = {};
+  std::string offered = {};  ///< the run of the newest offer, as in `signet runs`; "": none
+  // The model in use; "" and nullopt if there is none, or if it is not known:
+  std::string id = {};                     ///< its run, as in `signet runs`
+  std::string run = {};                    ///< 16 hexadecimal digits
+  std::optional<std::int64_t> since = {};  ///< seconds since 1970
+  ModelScore score = {};                   ///< on the board's held-out samples
+  std::optional<double> live_error = {}, live_trivial_error = {};  ///< see BoardModel
+  std::uint64_t live_forecasts = 0;
+
+  bool operator==(const ModelAnswer&) const = default;
+};
+
+struct BoardModelsAnswer {
+  std::string name;
+  std::string software = {};               ///< such as "signet 0.2.704"; "": never connected
+  std::optional<std::int64_t> heard = {};  ///< its last message, in seconds since 1970
+  bool connected = false;
+  std::vector<ModelAnswer> models = {};  ///< sorted by job
+
+  bool operator==(const BoardModelsAnswer&) const = default;
+};
+
+/// Boards sorted by name.
+struct ModelsAnswer {
+  std::vector<BoardModelsAnswer> boards = {};
+  bool more = false;  ///< request the next ones after the last name
+};
+
+/// The jobs that are offered to a board or that it has a model of. Does not set `connected`.
+BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board);
+/// Adds the ids that boards do not know, because their models were not offered to them.
+void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards);
+
+// {"version": 1, "ask": "models", "after": "NAME"} is answered with {"boards": [...], "more":
+// false}.
+std::string models_question(std::string_view after);
+/// For the coordinator: the name after which boards are listed; nothing for another question.
+std::optional<std::string> read_models_question(std::string_view question);
+std::string models_answer(const ModelsAnswer& answer);
+/// For clients. Fails like read_status().
+Result<ModelsAnswer> read_models(std::string_view answer);
+
+/// {"boards": [...]} with a final line break, for programs.
+std::string models_json(std::span<const BoardModelsAnswer> boards);
+
+}  // namespace signet

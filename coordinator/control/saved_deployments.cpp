@@ -1,0 +1,135 @@
+#include "coordinator/control/saved_deployments.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/control/envelope.hpp"
+#include "core/base/name.hpp"
+
+namespace signet {
+namespace saved_deployments_detail {
+
+constexpr std::uint64_t kVersion = 1;
+
+template <typename Offer, typename Visit>
+void each_offer_field(Offer& o, Visit&& visit) {
+  visit("id", o.offer.id);
+  visit("job", o.offer.job);
+  visit("run", o.offer.run.value);
+  visit("run_name", o.offer.run_name);
+  visit("digest", o.offer.digest);
+  visit("bytes", o.offer.bytes);
+  visit("backbone_bytes", o.offer.backbone_bytes);
+  visit("forced", o.offer.forced);
+  visit("automatic", o.automatic);
+  visit("boards", o.boards);
+  visit("path", o.path);
+  visit("job_text", o.job_text);
+}
+
+template <typename Model, typename Visit>
+void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
+  visit("job", m.job);
+  visit("offer", m.offer);
+  visit("outcome", outcome);
+  visit("reason", m.reason);
+  visit("run", m.run.value);
+  visit("run_name", m.run_name);
+  visit("since", m.since);
+  visit("unchecked", m.unchecked);
+  visit("accuracy", m.score.accuracy);
+  visit("loss", m.score.loss);
+  visit("mean_error", m.score.mean_error);
+  visit("live_error", m.live_error);
+  visit("live_trivial_error", m.live_trivial_error);
+  visit("live_forecasts", m.live_forecasts);
+}
+
+Json json_of(const std::string& name, const BoardRecord& board) {
+  Json models = Json::array();
+  for (const BoardModel& model : board.models) {
+    auto outcome = static_cast<unsigned>(model.outcome);
+    each_model_field(model, outcome, FieldWriter{models.emplace_back(Json::object())});
+  }
+  return {{"name", name},
+          {"software", board.software},
+          {"heard", board.heard},
+          {"support", static_cast<unsigned>(board.support)},
+          {"models", std::move(models)}};
+}
+
+/// Calls `read` for each entry of the list at `key`; false if there is none, or if `read` fails.
+template <typename Read>
+bool read_each(const Json& object, const char* key, Read read) {
+  const auto list = object.find(key);
+  return list != object.end() && list->is_array() && std::ranges::all_of(*list, read);
+}
+
+bool read_model(const Json& json, BoardModel& model) {
+  unsigned outcome = 0;
+  FieldReader reader{json, ""};
+  each_model_field(model, outcome, reader);
+  if (!reader.wrong.empty() || outcome > static_cast<unsigned>(OfferOutcome::Private)) return false;
+  model.outcome = static_cast<OfferOutcome>(outcome);
+  return true;
+}
+
+bool read_board(const Json& json, DeploymentRecord& record) {
+  std::string name;
+  BoardRecord board;
+  unsigned support = 0;
+  FieldReader reader{json, ""};
+  reader("name", name);
+  reader("software", board.software);
+  reader("heard", board.heard);
+  reader("support", support);
+  if (!reader.wrong.empty() || support > static_cast<unsigned>(ModelSupport::NoFiles)) return false;
+  board.support = static_cast<ModelSupport>(support);
+  auto& models = (record.boards[name] = std::move(board)).models;
+  return read_each(json, "models",
+                   [&](const Json& one) { return read_model(one, models.emplace_back()); });
+}
+
+bool read_offer(const Json& json, SavedOffer& saved) {
+  FieldReader reader{json, ""};
+  each_offer_field(saved, reader);
+  const ModelOffer& offer = saved.offer;
+  return reader.wrong.empty() && offer.id != 0 && is_name(offer.job) &&
+         offer.backbone_bytes < offer.bytes && offer.bytes <= kOfferedBytesMax;
+}
+
+}  // namespace saved_deployments_detail
+
+std::string deployments_text(const DeploymentRecord& record) {
+  using namespace saved_deployments_detail;
+  Json offers = Json::array(), boards = Json::array();
+  for (const SavedOffer& offer : record.offers)
+    each_offer_field(offer, FieldWriter{offers.emplace_back(Json::object())});
+  for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
+  return written(Json{{"version", saved_deployments_detail::kVersion},
+                      {"last_id", record.last_id},
+                      {"offers", std::move(offers)},
+                      {"boards", std::move(boards)}}) +
+         "\n";
+}
+
+Result<DeploymentRecord> read_deployments(std::string_view text) {
+  using namespace saved_deployments_detail;
+  const Json json = Json::parse(text, nullptr, false);
+  DeploymentRecord record;
+  std::uint64_t version = 0;
+  FieldReader reader{json, ""};
+  reader("version", version);
+  if (version > saved_deployments_detail::kVersion)
+    return Error{ErrorKind::Mismatch, "was written by a later release; update Signet"};
+  reader("last_id", record.last_id);
+  const bool whole =
+      reader.wrong.empty() &&
+      read_each(json, "offers",
+                [&](const Json& one) { return read_offer(one, record.offers.emplace_back()); }) &&
+      read_each(json, "boards", [&](const Json& one) { return read_board(one, record); });
+  if (whole) return record;
+  return Error{ErrorKind::Corrupt, "is damaged"};
+}
+
+}  // namespace signet

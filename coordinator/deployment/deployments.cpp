@@ -1,0 +1,177 @@
+#include "coordinator/deployment/deployments.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace signet {
+namespace deployments_detail {
+
+std::vector<BoardModel> without_live_errors(std::vector<BoardModel> models) {
+  for (BoardModel& model : models) {
+    model.live_error = model.live_trivial_error = std::nullopt;
+    model.live_forecasts = 0;
+  }
+  return models;
+}
+
+}  // namespace deployments_detail
+
+bool SavedOffer::is_for(const std::string& board) const {
+  return boards.empty() || std::ranges::count(boards, board) > 0;
+}
+
+Deployments::Deployments(DeploymentRecord record) : record_(std::move(record)) {
+  for (const auto& [name, board] : record_.boards) count(board, true);
+}
+
+bool Deployments::add(SavedOffer offer, std::int64_t now) {
+  const ModelOffer& added = offer.offer;
+  const auto is_same_file = [&](const SavedOffer& other) {
+    return other.offer.run == added.run && other.offer.digest == added.digest;
+  };
+  if (offer.automatic && std::ranges::any_of(record_.offers, is_same_file)) return false;
+  // A run has one file, which changes if the run is trained further.
+  std::erase_if(record_.offers, [&](const SavedOffer& other) {
+    return other.offer.run == added.run && !is_same_file(other);
+  });
+  // The time keeps ids increasing after the record was lost, or restored from a backup.
+  record_.last_id = std::max(record_.last_id + 1,
+                             static_cast<std::uint64_t>(std::max<std::int64_t>(now, 0)) * 1000);
+  offer.offer.id = record_.last_id;
+  record_.offers.push_back(std::move(offer));
+  drop_superseded();
+  return true;
+}
+
+/// An offer stays while it is the newest of its job for some board, or the newest of a model that
+/// is in use.
+void Deployments::drop_superseded() {
+  struct Later {
+    bool for_all = false;
+    std::set<std::string> boards;
+    std::set<std::uint64_t> runs_for_all;
+  };
+  std::map<std::string, Later> jobs;
+  std::vector<SavedOffer> kept;
+  for (auto at = record_.offers.rbegin(); at != record_.offers.rend(); ++at) {
+    if (!jobs.contains(at->offer.job) && jobs.size() == kOfferedJobsMax) continue;
+    Later& later = jobs[at->offer.job];
+    const RunId run = at->offer.run;
+    const bool is_newest =
+        !later.for_all &&
+        (at->boards.empty() || std::ranges::any_of(at->boards, [&](const std::string& board) {
+           return !later.boards.contains(board);
+         }));
+    const bool is_used =
+        at->boards.empty() && later.runs_for_all.insert(run.value).second && users(run) > 0;
+    later.for_all = later.for_all || at->boards.empty();
+    later.boards.insert(at->boards.begin(), at->boards.end());
+    if (is_newest || is_used) kept.push_back(std::move(*at));
+  }
+  std::ranges::reverse(kept);
+  record_.offers = std::move(kept);
+}
+
+bool Deployments::withdraw(const std::string& run_name) {
+  return std::erase_if(record_.offers,
+                       [&](const SavedOffer& one) { return one.offer.run_name == run_name; }) > 0;
+}
+
+const SavedOffer* Deployments::find(std::uint64_t id) const {
+  const auto found =
+      std::ranges::find(record_.offers, id, [](const SavedOffer& one) { return one.offer.id; });
+  return found == record_.offers.end() ? nullptr : &*found;
+}
+
+std::map<std::string, const SavedOffer*> Deployments::newest_for(const std::string& board) const {
+  std::map<std::string, const SavedOffer*> newest;
+  for (const SavedOffer& one : record_.offers)
+    if (one.is_for(board)) newest[one.offer.job] = &one;
+  return newest;
+}
+
+std::vector<ModelOffer> Deployments::offers_for(const std::string& board) const {
+  std::vector<ModelOffer> offers;
+  for (const auto& [job, newest] : newest_for(board)) {
+    const SavedOffer* usual = newest;
+    for (const SavedOffer& one : record_.offers)
+      if (one.offer.job == job && one.is_for(board) &&
+          users(one.offer.run) > users(usual->offer.run))
+        usual = &one;
+    if (usual != newest && !newest->offer.forced) offers.push_back(usual->offer);
+    offers.push_back(newest->offer);
+  }
+  std::ranges::sort(offers, {}, &ModelOffer::id);
+  return offers;
+}
+
+bool Deployments::needs(RunId run) const {
+  return users(run) > 0 || std::ranges::any_of(record_.offers, [run](const SavedOffer& one) {
+           return one.offer.run == run;
+         });
+}
+
+std::size_t Deployments::users(RunId run) const {
+  const auto found = users_.find(run.value);
+  return found == users_.end() ? 0 : found->second;
+}
+
+void Deployments::count(const BoardRecord& board, bool added) {
+  for (const BoardModel& model : board.models) {
+    if (model.run == RunId{}) continue;
+    std::size_t& boards = users_[model.run.value];
+    boards = added ? boards + 1 : boards - 1;
+    if (boards == 0) users_.erase(model.run.value);
+  }
+}
+
+bool Deployments::hello(const std::string& board, const BoardRecord& news, bool has_key) {
+  auto& boards = record_.boards;
+  const bool is_new = !boards.contains(board);
+  if (is_new && !has_key && boards.size() >= kKeylessBoardsMax)
+    forget(std::string(std::ranges::min_element(boards, {}, [](const auto& entry) {
+                         return entry.second.heard;
+                       })->first));
+  if (news.support != ModelSupport::Offers) report(board, {});
+  BoardRecord& known = boards[board];
+  const bool changed = is_new || known.software != news.software || known.support != news.support;
+  known.software = news.software;
+  known.support = news.support;
+  known.heard = news.heard;
+  return changed;
+}
+
+bool Deployments::report(const std::string& board, std::vector<BoardModel> models) {
+  using deployments_detail::without_live_errors;
+  const auto found = record_.boards.find(board);
+  if (found == record_.boards.end()) return false;
+  BoardRecord& known = found->second;
+  const bool changed = without_live_errors(models) != without_live_errors(known.models);
+  count(known, false);
+  known.models = std::move(models);
+  count(known, true);
+  return changed;
+}
+
+void Deployments::heard(const std::string& board, std::int64_t now) {
+  if (const auto found = record_.boards.find(board); found != record_.boards.end())
+    found->second.heard = now;
+}
+
+void Deployments::rename(const std::string& from, const std::string& to) {
+  forget(to);
+  if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
+  for (SavedOffer& one : record_.offers) std::ranges::replace(one.boards, from, to);
+}
+
+void Deployments::forget(const std::string& board) {
+  report(board, {});
+  record_.boards.erase(board);
+  // An empty list would mean all boards.
+  std::erase_if(record_.offers,
+                [&](const SavedOffer& one) { return one.boards == std::vector{board}; });
+  for (SavedOffer& one : record_.offers) std::erase(one.boards, board);
+}
+
+}  // namespace signet

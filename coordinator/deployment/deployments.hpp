@@ -1,0 +1,93 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/wire/model_messages.hpp"
+
+namespace signet {
+
+/// An offer, and where its model is.
+struct SavedOffer {
+  ModelOffer offer;
+  std::string path = {};                 ///< of the file; relative to the coordinator's folder
+  std::string job_text = {};             ///< canonical_text()
+  std::vector<std::string> boards = {};  ///< empty: all, also those that join later
+  bool automatic = false;                ///< made at the end of its run, not by `signet deploy`
+
+  bool is_for(const std::string& board) const;
+  bool operator==(const SavedOffer&) const = default;
+};
+
+enum class ModelSupport {
+  Offers,   ///< the agent takes offers, and reports its models
+  Older,    ///< it writes the last model of each run that it takes part in
+  NoFiles,  ///< its configuration disables model files
+};
+
+/// The last news from a board.
+struct BoardRecord {
+  std::string software = {};
+  std::int64_t heard = 0;  ///< seconds since 1970
+  ModelSupport support = ModelSupport::Offers;
+  std::vector<BoardModel> models = {};
+
+  bool operator==(const BoardRecord&) const = default;
+};
+
+/// All that has to be saved.
+struct DeploymentRecord {
+  std::vector<SavedOffer> offers = {};  ///< the oldest first
+  std::map<std::string, BoardRecord> boards = {};
+  std::uint64_t last_id = 0;
+
+  bool operator==(const DeploymentRecord&) const = default;
+};
+
+/// Knows which models are offered to which boards, and which ones the boards use. No I/O or clock:
+/// times are seconds since 1970.
+class Deployments {
+ public:
+  /// Without keys, anybody can invent names. Beyond this number of boards, the one that has been
+  /// silent for longest is forgotten.
+  static constexpr std::size_t kKeylessBoardsMax = 1024;
+
+  explicit Deployments(DeploymentRecord record = {});
+
+  const DeploymentRecord& record() const { return record_; }
+
+  /// Gives the offer its id, and forgets those that no board needs any more. Returns false, without
+  /// a change, for an automatic offer of a file that is offered already.
+  bool add(SavedOffer offer, std::int64_t now);
+  /// Returns false if the run has no offer.
+  bool withdraw(const std::string& run_name);
+
+  /// Null if there is none.
+  const SavedOffer* find(std::uint64_t id) const;
+  /// The newest offer of each job for this board, by the names of the jobs.
+  std::map<std::string, const SavedOffer*> newest_for(const std::string& board) const;
+  /// These offers, the oldest first. If more boards use an earlier model of a job than its newest
+  /// one, that is offered too, so that a late board does not get only a model that others declined.
+  std::vector<ModelOffer> offers_for(const std::string& board) const;
+  /// True if the run's model is offered, or in use on a board.
+  bool needs(RunId run) const;
+
+  // These return true after a change other than of a time of contact or of a live error.
+  bool hello(const std::string& board, const BoardRecord& news, bool has_key);
+  bool report(const std::string& board, std::vector<BoardModel> models);
+  void heard(const std::string& board, std::int64_t now);
+  void rename(const std::string& from, const std::string& to);
+  void forget(const std::string& board);
+
+ private:
+  std::size_t users(RunId run) const;
+  void count(const BoardRecord& board, bool added);
+  void drop_superseded();
+
+  DeploymentRecord record_;
+  std::map<std::uint64_t, std::size_t> users_;  // boards that use the model of a run
+};
+
+}  // namespace signet

@@ -1,0 +1,49 @@
+#include "coordinator/runs/run_offer.hpp"
+
+#include "coordinator/control/saved_deployments.hpp"
+#include "core/base/digest.hpp"
+#include "core/base/error.hpp"
+#include "core/model/file/safetensors.hpp"
+#include "core/platform/files/files.hpp"
+
+namespace signet {
+
+bool may_offer_earlier_model(const Job& job) {
+  return job.rate.horizon != Horizon::Open && !has_local_layers(job.model);
+}
+
+Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
+  const StatusAnswer& status = run.status;
+  if (status.model.empty() && status.best_model.empty())
+    return Error{ErrorKind::Missing, "run " + status.id + " has no model file"};
+  const auto job = parse_job(run.result.settings, run.result.state_file);
+  if (!job) return job.error();
+  const bool takes_best =
+      status.model.empty() || (!status.best_model.empty() && may_offer_earlier_model(*job));
+  const std::string& path = takes_best ? status.best_model : status.model;
+  const auto file = read_file(path);
+  if (!file) return file.error();
+  if (file->size() > kOfferedBytesMax)
+    return Error{ErrorKind::Full, path + ": is larger than 1 GiB; copy it to the boards by hand"};
+  const auto tensors = tensors_in_safetensors(*file);
+  if (!tensors) return with_prefix(path + ": ", tensors.error());
+  ModelOffer offer{
+      0, job->name, parse_run_id(status.run), status.id, digest(ByteView(*file)), file->size()};
+  for (const TensorView& tensor : *tensors)
+    if (tensor.name == kBackboneTensor) offer.backbone_bytes = tensor.data.size();
+  if (const Status copied = copy.empty() ? Status() : write_file_atomically(copy, *file); !copied)
+    return copied.error();
+  return SavedOffer{offer, copy.empty() ? path : copy, run.result.settings};
+}
+
+Result<DeploymentRecord> load_deployments(const std::string& folder) {
+  const std::string path = folder + "/" + kDeploymentsFile;
+  if (!exists(path)) return DeploymentRecord();
+  const auto text = read_file(path);
+  if (!text) return text.error();
+  auto record = read_deployments(to_text(*text));
+  if (!record) return with_prefix(path + ": ", record.error());
+  return record;
+}
+
+}  // namespace signet

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <string>
+
+#include "coordinator/deployment/deployments.hpp"
+#include "coordinator/runs/saved_runs.hpp"
+
+namespace signet {
+
+/// False if boards get the last model of a run, not its best one: with an open horizon, an earlier
+/// model may be of other data, and local layers fit only the last one.
+bool may_offer_earlier_model(const Job& job);
+
+/// An offer of the run's best model to all boards, without an id.
+///
+/// With `copy`, the model is written to this path, where later runs and further rounds do not
+/// change it. Fails with Missing if the run has no model, or like reading and writing the files.
+Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy = "");
+
+/// Reads the deployments in the folder of `serve`; none if it has no such file. Fails like
+/// read_file() and read_deployments(), naming the file.
+Result<DeploymentRecord> load_deployments(const std::string& folder);
+
+}  // namespace signet

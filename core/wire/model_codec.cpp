@@ -1,0 +1,152 @@
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
+#include "core/base/name.hpp"
+#include "core/base/text.hpp"
+#include "core/wire/aligned_header.hpp"
+#include "core/wire/codec.hpp"
+#include "core/wire/model_messages.hpp"
+#include "schemas/models_generated.h"
+
+namespace signet {
+namespace model_codec_detail {
+
+using Builder = flatbuffers::FlatBufferBuilder;
+using Body = std::pair<fb::ModelsBody, flatbuffers::Offset<void>>;
+
+constexpr std::size_t kLineMax = 400;
+
+flatbuffers::Optional<double> stored(const std::optional<double>& number) {
+  return number ? flatbuffers::Optional<double>(*number) : flatbuffers::nullopt;
+}
+
+Body body_of(Builder& b, const ModelOffers& m) {
+  std::vector<flatbuffers::Offset<fb::ModelOffer>> offers;
+  for (const ModelOffer& one : m.offers)
+    offers.push_back(fb::CreateModelOfferDirect(b, one.id, one.job.c_str(), one.run.value,
+                                                one.run_name.c_str(), one.digest, one.bytes,
+                                                one.backbone_bytes, one.forced));
+  return {fb::ModelsBody::ModelOffers,
+          fb::CreateModelOffersDirect(b, m.name.c_str(), m.open_run.value, m.report_digest, &offers)
+              .Union()};
+}
+
+Body body_of(Builder& b, const ModelRequest& m) {
+  return {fb::ModelsBody::ModelRequest, fb::CreateModelRequest(b, m.offer, m.offset).Union()};
+}
+
+Body body_of(Builder& b, const ModelChunk& m) {
+  const auto data =
+      b.CreateVector(reinterpret_cast<const std::uint8_t*>(m.data.data()), m.data.size());
+  const auto job_text = b.CreateString(m.job_text);
+  return {fb::ModelsBody::ModelChunk,
+          fb::CreateModelChunk(b, m.offer, m.offset, data, job_text).Union()};
+}
+
+Body body_of(Builder& b, const ModelReport& m) {
+  std::vector<flatbuffers::Offset<fb::BoardModel>> models;
+  for (const BoardModel& one : m.models)
+    models.push_back(fb::CreateBoardModelDirect(
+        b, one.job.c_str(), one.offer, static_cast<std::uint8_t>(one.outcome), one.reason.c_str(),
+        one.run.value, one.run_name.c_str(), one.since, one.unchecked, stored(one.score.accuracy),
+        stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
+        stored(one.live_trivial_error), one.live_forecasts));
+  return {fb::ModelsBody::ModelReport,
+          fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models)
+              .Union()};
+}
+
+Error invalid(const std::string& what) {
+  return {ErrorKind::Malformed, "message about models: " + what};
+}
+
+std::string line_of(const flatbuffers::String* text) {
+  if (text == nullptr) return "";
+  std::string line(first_characters({text->c_str(), text->size()}, kLineMax));
+  std::ranges::replace_if(line, is_control, '?');
+  return line;
+}
+
+std::optional<double> finite(flatbuffers::Optional<double> number) {
+  return number && std::isfinite(*number) ? std::optional(*number) : std::nullopt;
+}
+
+Result<ModelMessage> read(const fb::ModelOffers& t) {
+  ModelOffers m{line_of(t.name()), {t.open_run()}, t.report_digest()};
+  if (t.offers() == nullptr) return ModelMessage{m};
+  if (t.offers()->size() > 2 * kOfferedJobsMax) return invalid("too many offers");
+  for (const fb::ModelOffer* one : *t.offers()) {
+    m.offers.push_back({one->id(), line_of(one->job()), RunId{one->run()}, line_of(one->run_name()),
+                        one->digest(), one->bytes(), one->backbone_bytes(), one->forced()});
+    const ModelOffer& offer = m.offers.back();
+    if (offer.id == 0 || !is_name(offer.job) || offer.bytes > kOfferedBytesMax ||
+        offer.backbone_bytes >= offer.bytes)
+      return invalid("an offer has an invalid number, job or size");
+  }
+  return ModelMessage{std::move(m)};
+}
+
+Result<ModelMessage> read(const fb::ModelChunk& t) {
+  if (t.data()->size() > kChunkBytes) return invalid("a chunk is too large");
+  return ModelMessage{ModelChunk{
+      t.offer(), t.offset(), to_bytes(std::as_bytes(std::span(t.data()->data(), t.data()->size()))),
+      t.job_text() != nullptr ? t.job_text()->str() : ""}};
+}
+
+Result<ModelMessage> read(const fb::ModelReport& t) {
+  if (t.stage() > static_cast<std::uint8_t>(AgentStage::Gone)) return invalid("unknown stage");
+  ModelReport m{static_cast<AgentStage>(t.stage()), t.digest()};
+  if (t.models() == nullptr) return ModelMessage{m};
+  if (t.models()->size() > kOfferedJobsMax) return invalid("too many models");
+  for (const fb::BoardModel* one : *t.models()) {
+    if (!is_name(line_of(one->job())) ||
+        one->outcome() > static_cast<std::uint8_t>(OfferOutcome::Private))
+      return invalid("a model has an invalid job or outcome");
+    m.models.push_back(
+        {line_of(one->job()), one->offer(), static_cast<OfferOutcome>(one->outcome()),
+         line_of(one->reason()), RunId{one->run()}, line_of(one->run_name()), one->since(),
+         one->unchecked(),
+         ModelScore{finite(one->accuracy()), finite(one->loss()), finite(one->mean_error())},
+         finite(one->live_error()), finite(one->live_trivial_error()), one->live_forecasts()});
+  }
+  return ModelMessage{std::move(m)};
+}
+
+}  // namespace model_codec_detail
+
+RunId parse_run_id(std::string_view text) {
+  RunId run;
+  std::from_chars(text.data(), text.data() + text.size(), run.value, 16);
+  return run;
+}
+
+Bytes encode_model_message(const ModelMessage& message) {
+  flatbuffers::FlatBufferBuilder builder;
+  const auto [type, body] = std::visit(
+      [&builder](const auto& one) { return model_codec_detail::body_of(builder, one); }, message);
+  builder.Finish(fb::CreateModels(builder, type, body), fb::ModelsIdentifier());
+  return finish_frame(builder);
+}
+
+bool is_model_frame(ByteView frame) {
+  return frame.size() >= 8 && to_text(frame.subspan(4, 4)) == fb::ModelsIdentifier();
+}
+
+Result<ModelMessage> decode_model_message(ByteView frame) {
+  using model_codec_detail::invalid;
+  if (frame.size() > kHeaderMax) return invalid("it is too large");
+  const AlignedHeader header(frame);
+  const auto* root = is_model_frame(frame)
+                         ? header.open<fb::Models>(fb::ModelsIdentifier(), 4 * kOfferedJobsMax)
+                         : nullptr;
+  if (root == nullptr) return invalid("invalid FlatBuffers data");
+  if (const auto* t = root->body_as_ModelOffers()) return model_codec_detail::read(*t);
+  if (const auto* t = root->body_as_ModelRequest())
+    return ModelMessage{ModelRequest{t->offer(), t->offset()}};
+  if (const auto* t = root->body_as_ModelChunk()) return model_codec_detail::read(*t);
+  if (const auto* t = root->body_as_ModelReport()) return model_codec_detail::read(*t);
+  return invalid("unknown kind");
+}
+
+}  // namespace signet

@@ -1,0 +1,120 @@
+// The messages of schemas/models.fbs. They do not belong to a run, so both programs handle them
+// beside their state machines for rounds.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/bytes.hpp"
+#include "core/base/ids.hpp"
+#include "core/base/model_score.hpp"
+#include "core/base/result.hpp"
+
+namespace signet {
+
+/// Limit of the jobs in one message. Each job has two offers at most.
+inline constexpr std::size_t kOfferedJobsMax = 64;
+/// Limit of an offered file in bytes.
+inline constexpr std::uint64_t kOfferedBytesMax = std::uint64_t{1} << 30U;
+
+struct ModelOffer {
+  std::uint64_t id = 0;  ///< not 0; later offers have larger ones
+  std::string job = {};
+  RunId run = {};
+  std::string run_name = {};                    ///< as in `signet runs`
+  std::uint64_t digest = 0;                     ///< of the file
+  std::uint64_t bytes = 0, backbone_bytes = 0;  ///< the backbone is the end of the file
+  bool forced = false;                          ///< the board does not compare the model
+
+  bool operator==(const ModelOffer&) const = default;
+};
+
+struct ModelOffers {
+  std::string name;     ///< of the agent
+  RunId open_run = {};  ///< its model may still be offered
+  std::uint64_t report_digest = 0;
+  std::vector<ModelOffer> offers = {};  ///< the oldest first
+
+  bool operator==(const ModelOffers&) const = default;
+};
+
+struct ModelRequest {
+  std::uint64_t offer = 0, offset = 0;
+
+  bool operator==(const ModelRequest&) const = default;
+};
+
+struct ModelChunk {
+  std::uint64_t offer = 0, offset = 0;
+  Bytes data = {};            ///< at most kChunkBytes
+  std::string job_text = {};  ///< only at offset 0
+
+  bool operator==(const ModelChunk&) const = default;
+};
+
+/// The result of an offer. These numbers are part of the protocol and never change.
+enum class OfferOutcome : std::uint8_t {
+  None = 0,
+  Taken = 1,
+  Declined = 2,
+  Failed = 3,   ///< the board will try again
+  Private = 4,  ///< the board has received the model, and does not say what it did
+};
+
+/// The model of one job on a board.
+struct BoardModel {
+  std::string job;
+  std::uint64_t offer = 0;  ///< the last one that the board has considered
+  OfferOutcome outcome = OfferOutcome::None;
+  std::string reason = {};  ///< for people; it never quotes data
+  // The model in use:
+  RunId run = {};
+  std::string run_name = {};
+  std::int64_t since = 0;  ///< seconds since 1970
+  bool unchecked = false;  ///< the job's first model, which the board wrote during its run
+  ModelScore score = {};   ///< on the board's held-out samples
+  /// The mean absolute errors of its recent forecasts and of the trivial answer, and their number.
+  std::optional<double> live_error = {}, live_trivial_error = {};
+  std::uint64_t live_forecasts = 0;
+
+  bool operator==(const BoardModel&) const = default;
+};
+
+/// An agent ends after its run, but first takes that run's model. These numbers are part of the
+/// protocol and never change.
+enum class AgentStage : std::uint8_t {
+  Staying = 0,
+  Fetching = 1,  ///< its run is over; it waits for an offer or for its file
+  Deciding = 2,  ///< it needs nothing more from the coordinator
+  Gone = 3,
+};
+
+struct ModelReport {
+  AgentStage stage = AgentStage::Staying;
+  std::uint64_t digest = 0;  ///< of `models`, never 0
+  std::vector<BoardModel> models = {};
+
+  bool operator==(const ModelReport&) const = default;
+};
+
+using ModelMessage = std::variant<ModelOffers, ModelRequest, ModelChunk, ModelReport>;
+
+/// The run that model files and answers state as 16 hexadecimal digits; 0 for other texts.
+RunId parse_run_id(std::string_view text);
+
+/// The only frame of the message.
+Bytes encode_model_message(const ModelMessage& message);
+
+/// True if the frame has the identifier of these messages.
+bool is_model_frame(ByteView frame);
+
+/// Decodes untrusted bytes. Names of jobs are valid, other texts are short lines without control
+/// characters, and numbers are finite. Fails with Malformed.
+Result<ModelMessage> decode_model_message(ByteView frame);
+
+}  // namespace signet

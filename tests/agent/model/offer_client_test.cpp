@@ -1,0 +1,113 @@
+#include "agent/offers/offer_client.hpp"
+
+#include <algorithm>
+
+#include "core/base/random.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet::offer_client_test {
+
+using std::chrono::seconds;
+
+constexpr Instant kStart = Instant(seconds(1000));
+
+ModelOffer offer_of(std::uint64_t id, std::uint64_t bytes = 4, std::uint64_t backbone = 0) {
+  return {id, "room", RunId{id}, "", 0, bytes, backbone};
+}
+
+/// Fetches the next offer in one chunk, and returns its id; 0 if there is none.
+std::uint64_t fetch(OfferClient& client, Instant now = kStart) {
+  const auto request = client.next_request(now);
+  if (!request) return 0;
+  client.add_chunk(now, {request->offer, 0, Bytes(4)});
+  return client.take_fetched().value_or(OfferClient::Fetched()).offer.id;
+}
+
+void decline(OfferClient& client, std::uint64_t id) {
+  client.decide({"room", id, OfferOutcome::Declined});
+}
+
+TEST_CASE("a board considers each offer once, the older one first", "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5), offer_of(7)});
+  CHECK(fetch(client) == 5);
+  decline(client, 5);
+  CHECK(fetch(client) == 7);
+  decline(client, 7);
+  CHECK(fetch(client) == 0);
+  CHECK(client.due() == kNever);
+
+  OfferClient restarted(client.decisions());
+  restarted.set_offers({offer_of(5), offer_of(9)});
+  CHECK(fetch(restarted) == 9);
+  decline(restarted, 9);
+  restarted.set_offers({offer_of(2)});  // of another coordinator
+  CHECK(fetch(restarted) == 2);
+}
+
+TEST_CASE("a failed offer is fetched again after growing waits", "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5)});
+  Instant now = kStart;
+  for (const int wait : {0, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048, 3600, 3600}) {
+    REQUIRE(fetch(client, now) == 5);
+    client.fail(now, "full");
+    CHECK(client.due() == now + seconds(wait));
+    CHECK(client.fetches(now) == (wait == 0));
+    now = client.due();
+  }
+  CHECK((client.failures() == std::vector<BoardModel>{{"room", 5, OfferOutcome::Failed, "full"}}));
+  client.set_offers({offer_of(5), offer_of(6)});
+  CHECK(fetch(client, now - seconds(1)) == 6);
+  decline(client, 6);
+  CHECK(client.failures().empty());
+  CHECK(client.due() == kNever);
+}
+
+TEST_CASE("the backbone is only fetched if the board lacks it", "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5, 10, 6)});
+  CHECK(fetch(client) == 5);
+  client.fetch_backbone();
+  CHECK((client.next_request(kStart) == ModelRequest{5, 4}));
+  client.add_chunk(kStart, {5, 4, Bytes(6)});
+  const auto fetched = client.take_fetched();
+  CHECK((fetched && fetched->file->size() == 10));
+}
+
+TEST_CASE("a file that is cut off, or withdrawn, is not considered", "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5, 10)});
+  CHECK(fetch(client) == 0);
+  client.add_chunk(kStart, {5, 4, {}});
+  CHECK(client.failures().size() == 1);
+  CHECK(fetch(client) == 0);
+  client.set_offers({});
+  client.add_chunk(kStart, {5, 4, Bytes(6)});
+  CHECK_FALSE(client.take_fetched());
+  CHECK_FALSE(client.fetches(kStart));
+}
+
+TEST_CASE("a file arrives whole although chunks are lost, late or repeated", "[agent][offers]") {
+  Rng rng(GENERATE(range<std::uint64_t>(1, 30)));
+  Bytes file(100);
+  for (std::byte& byte : file) byte = static_cast<std::byte>(rng.below(256));
+  OfferClient client;
+  client.set_offers({offer_of(5, file.size())});
+  std::vector<ModelChunk> sent;
+  std::optional<OfferClient::Fetched> fetched;
+  for (Instant now = kStart; !fetched && now < kStart + seconds(3000); now += seconds(1)) {
+    if (const auto request = client.next_request(now); request && rng.below(3) != 0) {
+      const auto rest = ByteView(file).subspan(static_cast<std::size_t>(request->offset));
+      sent.push_back({5, request->offset,
+                      to_bytes(rest.first(std::min<std::size_t>(rest.size(), 16))),
+                      request->offset == 0 ? "job" : ""});
+    }
+    if (!sent.empty())
+      client.add_chunk(now, sent[static_cast<std::size_t>(rng.below(sent.size()))]);
+    fetched = client.take_fetched();
+  }
+  CHECK((fetched && *fetched->file == file && fetched->job_text == "job"));
+}
+
+}  // namespace signet::offer_client_test

@@ -1,0 +1,150 @@
+#include "coordinator/deployment/deployments.hpp"
+
+#include "coordinator/control/model_answers.hpp"
+#include "coordinator/control/run_orders.hpp"
+#include "coordinator/control/saved_deployments.hpp"
+#include "core/predict/verdict.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet::deployments_test {
+
+using Names = std::vector<std::string>;
+
+/// Boards and offers of the job "room". Run N has the id N.
+class Fleet : public Deployments {
+ public:
+  Fleet() {
+    for (const char* board : {"a", "b", "c"}) hello(board, {"signet 0.3", 100}, true);
+  }
+
+  bool offer(std::uint64_t run, Names boards = {}, bool forced = false, bool automatic = false) {
+    return add({{0, "room", RunId{run}, std::to_string(run), run, 10, 0, forced},
+                "offered",
+                "",
+                std::move(boards),
+                automatic},
+               100);
+  }
+  /// The board answers the newest offer, and uses the model of `run` afterwards.
+  void answer(const std::string& board, OfferOutcome outcome, std::uint64_t run) {
+    report(board, {{"room", offers_for(board).back().id, outcome, "why", RunId{run},
+                    std::to_string(run)}});
+  }
+  Names runs_for(const std::string& board) const {
+    Names runs;
+    for (const ModelOffer& one : offers_for(board)) runs.push_back(one.run_name);
+    return runs;
+  }
+  ModelAnswer model_of(const std::string& board) const {
+    return answer_models(*this, board).models.at(0);
+  }
+};
+
+TEST_CASE("a late board is offered the model that the others kept", "[deployments]") {
+  Fleet fleet;
+  fleet.offer(1);
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
+  fleet.offer(2);
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Declined, 1);
+  CHECK(fleet.runs_for("new") == Names{"1", "2"});
+  fleet.offer(3);
+  CHECK(fleet.runs_for("new") == Names{"1", "3"});
+  CHECK(fleet.needs(RunId{1}));
+  CHECK_FALSE(fleet.needs(RunId{2}));
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 3);
+  CHECK(fleet.runs_for("new") == Names{"3"});
+  fleet.offer(1, {}, true);
+  CHECK(fleet.runs_for("new") == Names{"1"});
+}
+
+TEST_CASE("an offer to named boards holds until the next one for them", "[deployments]") {
+  Fleet fleet;
+  fleet.offer(2);
+  fleet.offer(1, {"a", "b"}, true);
+  CHECK(fleet.runs_for("a") == Names{"1"});
+  CHECK(fleet.runs_for("c") == Names{"2"});
+  fleet.rename("a", "attic");
+  fleet.forget("b");
+  CHECK(fleet.runs_for("attic") == Names{"1"});
+  fleet.forget("attic");
+  CHECK(fleet.runs_for("c") == Names{"2"});
+  fleet.offer(1, {"c"});
+  fleet.offer(3);
+  CHECK(fleet.runs_for("c") == Names{"3"});
+  CHECK(fleet.record().offers.size() == 1);
+}
+
+TEST_CASE("the repeated end of a run does not offer its model again", "[deployments]") {
+  Fleet fleet;
+  CHECK(fleet.offer(1, {}, false, true));
+  const std::uint64_t id = fleet.offers_for("a").back().id;
+  CHECK_FALSE(fleet.offer(1, {}, false, true));
+  CHECK(fleet.offer(1));
+  CHECK(fleet.offers_for("a").back().id == id + 1);
+  CHECK(fleet.withdraw("1"));
+  CHECK(fleet.offers_for("a").empty());
+}
+
+TEST_CASE("the answer states what each board did with the newest offer", "[deployments]") {
+  Fleet fleet;
+  fleet.hello("old", {"signet 0.2.704", 100, ModelSupport::Older}, true);
+  fleet.offer(1);
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
+  fleet.offer(2);
+  fleet.answer("a", OfferOutcome::Declined, 1);
+  fleet.answer("c", OfferOutcome::Private, 0);
+  CHECK(fleet.model_of("a") ==
+        ModelAnswer{"room", "declined", "why", "2", "1", "0000000000000001", 0});
+  CHECK(fleet.model_of("b") == ModelAnswer{"room", "pending", "", "2", "1", "0000000000000001", 0});
+  CHECK(fleet.model_of("c") == ModelAnswer{"room", "private", "why", "2"});
+  CHECK(fleet.model_of("old").state == "older_agent");
+
+  const ModelsAnswer answer{{answer_models(fleet, "a"), answer_models(fleet, "never seen")}, true};
+  const auto read = read_models(models_answer(answer));
+  REQUIRE(read);
+  CHECK((read->boards == answer.boards && read->more));
+}
+
+TEST_CASE("offers and reports are saved whole", "[deployments]") {
+  Fleet fleet;
+  fleet.offer(~std::uint64_t{0}, {"a"}, true);
+  fleet.answer("a", OfferOutcome::Failed, 1);
+  const std::string text = deployments_text(fleet.record());
+  const auto read = read_deployments(text);
+  REQUIRE(read);
+  CHECK((*read == fleet.record()));
+  CHECK(read_deployments(text.substr(0, text.size() / 2)).error().kind == ErrorKind::Corrupt);
+  CHECK(read_deployments(R"({"version": 2})").error().kind == ErrorKind::Mismatch);
+}
+
+TEST_CASE("invented names do not fill the coordinator's memory", "[deployments]") {
+  Deployments deployments;
+  for (std::int64_t i = 0; i < 1100; ++i)
+    deployments.hello("b" + std::to_string(i), {"", 100 + i}, false);
+  CHECK(deployments.record().boards.size() == Deployments::kKeylessBoardsMax);
+  CHECK_FALSE(deployments.record().boards.contains("b75"));
+  CHECK(deployments.record().boards.contains("b76"));
+}
+
+TEST_CASE("only a refusal because of another run is busy", "[deployments]") {
+  CHECK(is_busy_answer(busy_answer("run 2 is in progress")));
+  CHECK(read_number(busy_answer("run 2 is in progress")).error().kind == ErrorKind::Denied);
+  CHECK_FALSE(is_busy_answer(number_answer(2)));
+  CHECK_FALSE(is_busy_answer("not JSON"));
+}
+
+TEST_CASE("a model is useful if it is clearly better than the trivial answer", "[deployments]") {
+  Quality quality;
+  CHECK(is_useful(quality));  // Nothing is known against it.
+  quality.samples = 400;      // The standard error is 0.025.
+  quality.classes = 2;
+  quality.trivial.accuracy = 0.5;
+  quality.score.accuracy = 0.55;
+  CHECK(is_useful(quality));
+  quality.score.accuracy = 0.53;
+  CHECK_FALSE(is_useful(quality));
+  CHECK_FALSE(is_useful(quality, {0.57}));
+  CHECK(is_useful(quality, {0.6}));
+}
+
+}  // namespace signet::deployments_test

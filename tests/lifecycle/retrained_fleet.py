@@ -1,0 +1,162 @@
+"""A coordinator that serves, and boards whose agents are started again after each run, as by systemd."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import threading
+from typing import Any
+
+from processes import LONG_S, Daemon, environment, require, wait_for
+
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "support"))
+from ports import free_ports  # noqa: E402
+
+
+def write(path: str, text: str) -> None:
+    """Atomically, because an agent may be reading the file."""
+    with open(path + "~", "w", encoding="utf-8") as file:
+        file.write(text)
+    os.replace(path + "~", path)
+
+
+def content(path: str) -> bytes:
+    with open(path, "rb") as file:
+        return file.read()
+
+
+def labels(path: str) -> dict[str, str]:
+    data = content(path)
+    found: dict[str, str] = json.loads(data[8:8 + int.from_bytes(data[:8], "little")])["__metadata__"]
+    return found
+
+
+class Service:
+    """Runs a program again whenever it ends. Each start has a log of its own."""
+
+    def __init__(self, command: list[str], folder: str, logs: str, **variables: str) -> None:
+        self.starts: list[Daemon] = []
+        self.codes: list[int] = []
+        self.stopped = threading.Event()
+        self.lock = threading.Lock()
+
+        def keep_running() -> None:
+            while True:
+                with self.lock:
+                    if self.stopped.is_set():
+                        return
+                    self.starts.append(Daemon(command, folder, f"{logs}.{len(self.starts)}.log", **variables))
+                self.codes.append(self.starts[-1].process.wait())
+                self.stopped.wait(0.05)
+
+        self.thread = threading.Thread(target=keep_running, daemon=True)
+        self.thread.start()
+        wait_for("the start of a program", lambda: self.starts)
+
+    def kill(self) -> None:
+        self.starts[-1].process.kill()
+
+    def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
+        with self.lock:
+            self.stopped.set()
+            self.starts[-1].process.send_signal(how)
+        self.thread.join(LONG_S)
+
+    def text(self) -> str:
+        return "".join(start.text() for start in self.starts)
+
+
+class RetrainedFleet:
+    """Each board has a folder with its state, and reads data/log.csv there."""
+
+    def __init__(self, programs: str, folder: str, configuration: str = "", keys: bool = False) -> None:
+        self.programs, self.folder, self.keys = programs, folder, keys
+        self.address = f"tcp://127.0.0.1:{free_ports()}"
+        self.agents: dict[str, Service] = {}
+        os.makedirs(self.path("logs"))
+        write(self.path("coordinator.toml"), f'{configuration}\nlisten = "{self.address}"\npage = ""\n'
+              f'encryption = "{"on" if keys else "auto"}"\n')
+        self.coordinator: Service | None = None
+
+    def path(self, *parts: str) -> str:
+        return os.path.join(self.folder, *parts)
+
+    def program(self, name: str) -> str:
+        return os.path.join(self.programs, name)
+
+    def serve(self) -> None:
+        command = [self.program("signet-coordinator"), "serve", "--config", "coordinator.toml", "--progress", "none"]
+        self.coordinator = Service(command, self.folder, self.path("logs", "coordinator"))
+        self.await_coordinator()
+
+    def await_coordinator(self) -> None:
+        wait_for("the coordinator", lambda: self.signet("status", "--timeout-s", "1").returncode == 0, 0.03)
+
+    def close(self) -> None:
+        for service in [*self.agents.values(), self.coordinator]:
+            if service is not None:
+                service.stop(signal.SIGKILL)
+
+    def begin(self, *arguments: str) -> "subprocess.Popen[str]":
+        return subprocess.Popen([self.program("signet"), *arguments], cwd=self.folder, env=environment(self.folder),
+                                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+
+    def signet(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+        with self.begin(*arguments) as process:
+            try:
+                out, errors = process.communicate(timeout=2 * LONG_S)
+            finally:
+                process.kill()
+        return subprocess.CompletedProcess(arguments, process.returncode, out, errors)
+
+    def ask(self, *arguments: str) -> Any:
+        done = self.signet(*arguments, "--json")
+        require(done.returncode == 0, f"signet {' '.join(arguments)} ended with {done.returncode}: {done.stderr}")
+        return json.loads(done.stdout)
+
+    def log(self, board: str) -> str:
+        os.makedirs(self.path(board, "data"), exist_ok=True)
+        return self.path(board, "data", "log.csv")
+
+    def model(self, board: str, job: str = "j") -> str:
+        return self.path(board, f"model.{job}.safetensors")
+
+    def agent_command(self, board: str, configuration: str = "") -> list[str]:
+        path, data = self.path(board, "agent.toml"), self.log(board)
+        if not os.path.exists(path) and self.keys:
+            token = self.ask("token", "--name", board, "--address", self.address)["token"]
+            subprocess.run([self.program("signet-agent"), "join", token, "--config", path, "--data", data],
+                           cwd=self.path(board), env=environment(self.folder), check=True, capture_output=True)
+        elif not os.path.exists(path):
+            write(path, f'name = "{board}"\ncoordinator = "{self.address}"\ndata.path = "{data}"\n{configuration}\n')
+        return [self.program("signet-agent"), "run", "--config", path]
+
+    def switch_on(self, board: str, configuration: str = "") -> None:
+        """`configuration` is for the first start of a board without a key."""
+        self.agents[board] = Service(self.agent_command(board, configuration), self.path(board),
+                                     self.path("logs", f"{board}-{len(os.listdir(self.path('logs')))}"),
+                                     STATE_DIRECTORY=self.path(board))
+
+    def switch_off(self, board: str) -> None:
+        self.agents.pop(board).stop()
+
+    def await_boards(self) -> None:
+        def are_idle() -> bool:
+            states = {agent["name"]: agent["state"] for agent in self.ask("agents")["agents"]}
+            return all(states.get(board) == "idle" for board in self.agents)
+
+        wait_for("the boards to be idle", are_idle, 0.03)
+
+    def models(self, job: str = "j") -> dict[str, Any]:
+        return {board["name"]: model for board in self.ask("models")["boards"]
+                for model in board["models"] if model["job"] == job}
+
+    def decisions(self, job: str = "j") -> dict[str, Any]:
+        """The models of the boards that are on, once none has an offer to consider."""
+        def decided() -> list[dict[str, Any]]:
+            models = {board: model for board, model in self.models(job).items() if board in self.agents}
+            pending = len(models) < len(self.agents) or any(one["state"] == "pending" for one in models.values())
+            return [] if pending else [models]
+
+        return wait_for("the boards' decisions", decided, 0.03)[0]

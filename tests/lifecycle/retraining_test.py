@@ -1,0 +1,347 @@
+#!/usr/bin/python3
+"""Offers of models, `signet models`, `deploy` and `start --wait`, with real processes.
+
+    tests/lifecycle/retraining_test.py build/dev"""
+
+import glob
+import os
+import random
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+
+from lifecycle_test import become_ordinary_user, copy_programs
+from processes import Daemon, wait_for
+from retrained_fleet import RetrainedFleet, content, labels, write
+
+REFUSED, FAILED, STOPPED, USELESS = 7, 8, 10, 12
+CLASSES = ["empty", "quiet", "busy", "party"]
+JOB = {"name": '"j"', "data.format": '"csv"', "data.label": '"state"', "round.agents": "1", "stop.rounds": "200",
+       "evaluate.holdout": "0.2", "state.durability": '"snapshot"',
+       "model.layers": '[{ type = "dense", units = 16 }, { type = "relu" }, { type = "dense" }]'}
+# A linear model cannot follow the rings, but finds the innermost or outermost one by the level.
+WEAK = {"model.layers": '[{ type = "dense" }]'}
+DEEP = '[{ type = "dense", units = 16 }, { type = "dense", units = 16 }, { type = "dense" }]'
+ENDLESS = {"stop.rounds": "100000000"}
+TOO_SLOW = {"rate.controller": '"fixed"', "rate.value": "1e-9"}
+
+
+def rows(count, seed, classes=3, extra=False, wrong=0.0):
+    """The class follows from |u|; `level` only hints at it."""
+    dice = random.Random(seed)
+    lines = ["u,level,state" + (",extra" if extra else "")]
+    for _ in range(count):
+        state = dice.randrange(classes)
+        u, level = dice.choice((-1, 1)) * (state + dice.random()), state + dice.gauss(0, 1)
+        label = dice.randrange(classes) if dice.random() < wrong else state
+        lines.append(f"{u:.4f},{level:.4f},{CLASSES[label]}" + (f",{u * u:.4f}" if extra else ""))
+    return "\n".join(lines) + "\n"
+
+
+class Retraining(unittest.TestCase):
+    folder = ""
+
+    def open(self, *boards, configuration="", keys=False, agent=""):
+        self.fleet = RetrainedFleet(self.folder, tempfile.mkdtemp(dir=self.folder), configuration, keys)
+        self.addCleanup(self.fleet.close)
+        self.fleet.serve()
+        for board in boards:
+            self.add(board, agent)
+
+    def add(self, board, agent="", text=None):
+        write(self.fleet.log(board), text or rows(1500, board))
+        self.fleet.switch_on(board, agent)
+
+    def write_job(self, *changes, file="job.toml"):
+        job = dict(JOB)
+        for change in changes:
+            job.update(change)
+        write(self.fleet.path(file), "".join(f"{key} = {value}\n" for key, value in job.items() if value))
+
+    def train(self, *changes, code=0, options=()):
+        self.write_job(*changes)
+        self.fleet.await_boards()
+        done = self.fleet.signet("start", "job.toml", "--wait", *options)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
+
+    def states(self, job="j"):
+        return {board: (model["state"], model["id"]) for board, model in self.fleet.decisions(job).items()}
+
+    def refuses(self, text, *arguments):
+        done = self.fleet.signet(*arguments)
+        self.assertEqual(done.returncode, REFUSED)
+        self.assertIn(text, done.stderr)
+
+    def await_state(self, board, state):
+        wait_for(f"{board} to be {state}", lambda: self.fleet.models().get(board, {}).get("state") == state, 0.05)
+        return self.fleet.models()[board]
+
+    def test_a_better_model_is_taken_a_worse_one_declined_and_there_is_a_way_back(self):
+        self.open("a", "b", keys=True)
+        adapts = {"training.adapt": '"yes"'}
+        self.assertIn("its model is in use on 'a', 'b'", self.train(WEAK, adapts))
+        weak = content(self.fleet.model("a"))
+        self.train(adapts)
+        self.assertEqual(self.states(), {"a": ("current", "2"), "b": ("current", "2")})
+        good = content(self.fleet.model("a"))
+        self.assertEqual(content(self.fleet.path("a", "model.safetensors")), good)
+        self.assertEqual(labels(self.fleet.model("a"))["adapted_from"], labels(self.fleet.path("runs/2/offered"))["digest"])
+
+        self.assertIn("its model is declined by 'a', 'b'", self.train(WEAK, adapts))
+        self.assertEqual(content(self.fleet.model("a")), good)
+        self.assertGreater(self.fleet.models()["a"]["accuracy"], 0.9)
+        table = self.fleet.signet("models").stdout
+        self.assertRegex(table, r"j +a +2 +\S+ \S+ +9\d\.\d % +declined run 3 +connected")
+        self.assertRegex(table, r"a, run 3: it is worse .* [4-7]\d\.\d % against 9\d\.\d % on \d+0 held-out samples")
+
+        self.add("late")
+        self.assertEqual(self.await_state("late", "declined")["id"], "2")
+        self.assertIn("adapted_from", labels(self.fleet.model("late")))
+
+        self.fleet.ask("deploy", "1")
+        self.assertEqual(self.states()["a"], ("declined", "2"))
+        write(self.fleet.log("a"), "the log is broken\n")
+        self.fleet.ask("deploy", "1", "a", "--force")
+        self.assertEqual(self.states(), {"a": ("current", "1"), "b": ("declined", "2"), "late": ("declined", "2")})
+        self.assertEqual(content(self.fleet.model("a")), weak)
+
+        before = self.fleet.models()
+        self.fleet.coordinator.stop()
+        self.assertEqual(self.fleet.models(), before)
+        self.fleet.serve()
+        self.fleet.await_boards()
+        self.assertEqual(self.fleet.models(), before)
+
+    def test_a_stopped_useless_or_failed_run_replaces_nothing(self):
+        self.open("a", agent="model.every_s = 0.1")
+        self.train()
+        newest = self.fleet.path("a", "model.safetensors")
+        good = content(newest)
+        for name in ('"j"', '"other"'):
+            self.write_job(ENDLESS, TOO_SLOW, {"name": name})
+            self.fleet.await_boards()
+            with self.fleet.begin("start", "job.toml", "--wait") as waiting:
+                wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting")
+                wait_for("rounds", lambda: self.fleet.ask("status")["training_s"] > 0.5)
+                self.fleet.ask("stop")
+                self.assertEqual(waiting.wait(), STOPPED)
+        self.assertTrue(os.path.exists(self.fleet.model("a", "other")))
+        write(self.fleet.log("a"), rows(1500, 1, wrong=1))
+        self.fleet.agents["a"].kill()
+        self.assertIn("not clearly better than the trivial answer", self.train(code=USELESS))
+        self.train({"rate.controller": '"fixed"', "rate.value": "1000", "data.normalise": '"feature"',
+                    "model.layers": DEEP}, code=FAILED)
+        self.fleet.await_boards()
+        self.assertEqual((content(self.fleet.model("a")), content(newest)), (good, good))
+        self.assertEqual(self.states(), {"a": ("current", "1")})
+        self.assertEqual([run["good"] for run in self.fleet.ask("runs")["runs"]], [True, False, False, False, False])
+
+    def test_run_gives_its_boards_the_best_model_and_compares_the_next(self):
+        fleet = self.fleet = RetrainedFleet(self.folder, tempfile.mkdtemp(dir=self.folder))
+        write(fleet.log("a"), rows(60, 1, wrong=0.5))
+        write(fleet.path("test.csv"), rows(1000, 2))
+
+        def run(*changes):
+            self.write_job({"evaluate.holdout": "", "evaluate.every": "20"}, *changes)
+            agent = Daemon(fleet.agent_command("a"), fleet.path("a"), fleet.path("logs/a"), STATE_DIRECTORY=fleet.path("a"))
+            Daemon([fleet.program("signet-coordinator"), "run", "job.toml", "--fresh", "--data", "test.csv", "--config",
+                    "coordinator.toml"], fleet.folder, fleet.path("logs/coordinator")).end()
+            agent.end()
+            return labels(fleet.model("a"))["digest"]
+
+        best = run({"stop.rounds": "1500", "training.weight_decay": "0",
+                    "model.layers": JOB["model.layers"].replace("16", "128")})
+        self.assertEqual(best, labels(fleet.path("j.best.safetensors"))["digest"])
+        self.assertEqual(run(WEAK), best)
+
+    def test_bad_input_leaves_the_model_in_use(self):
+        self.open("a")
+        self.train(WEAK)
+        self.fleet.switch_off("a")
+        self.add("b")
+        self.train()
+        offered = self.fleet.path("runs/2/offered")
+        whole, weak = content(offered), content(self.fleet.model("a"))
+        for damaged, reason in ((whole[:-1] + bytes([whole[-1] ^ 1]), "the file is damaged"), (whole[:-9], "is cut off")):
+            with open(offered, "wb") as file:
+                file.write(damaged)
+            self.fleet.switch_on("a")
+            wait_for(reason, lambda: reason in self.fleet.models()["a"]["reason"], 0.05)
+            self.assertIn(reason, self.fleet.agents["a"].text())
+            self.fleet.switch_off("a")
+        self.assertEqual(content(self.fleet.model("a")), weak)
+
+        self.fleet.ask("deploy", "2")
+        os.chmod(self.fleet.path("a"), 0o555)
+        self.fleet.switch_on("a")
+        self.assertIn("cannot write its model file", self.await_state("a", "failed")["reason"])
+        os.chmod(self.fleet.path("a"), 0o755)
+        self.assertEqual(self.await_state("a", "current")["id"], "2")
+
+        self.refuses("there is no board 'c'", "deploy", "2", "c")
+        shutil.rmtree(self.fleet.path("runs/1"))
+        self.refuses("there is no run 1", "deploy", "1", "--force")
+
+    def test_a_power_cut_during_the_swap_is_repaired(self):
+        self.open("a")
+        self.train(WEAK)
+        newest, decisions = self.fleet.path("a", "model.safetensors"), self.fleet.path("a", "model.offers")
+        before = {path: content(path) for path in (newest, decisions)}
+        self.train()
+        self.fleet.switch_off("a")
+        for path, data in {**before, newest + ".new-1-0": b"half a model"}.items():
+            with open(path, "wb") as file:
+                file.write(data)
+        self.fleet.switch_on("a")
+        wait_for("the copy", lambda: content(newest) == content(self.fleet.model("a")))
+        self.assertEqual(self.await_state("a", "current")["id"], "2")
+        self.train()
+        self.assertFalse(os.path.exists(newest + ".new-1-0"))
+
+        self.fleet.switch_off("a")
+        for path in glob.glob(self.fleet.path("a", "*.safetensors")):
+            os.remove(path)
+        self.fleet.switch_on("a")
+        wait_for("the model to come back", lambda: os.path.exists(newest))
+
+    def test_a_start_during_another_run_waits_even_across_a_restart(self):
+        self.open("a")
+        self.write_job(ENDLESS, file="long.toml")
+        self.write_job()
+        self.write_job({"name": '"k"'}, file="other.toml")
+        self.fleet.await_boards()
+        with self.fleet.begin("start", "long.toml", "--wait") as long:
+            wait_for("rounds", lambda: self.fleet.ask("status")["round"] > 0)
+            self.refuses("run 1 is in progress", "start", "job.toml")
+            with self.fleet.begin("start", "job.toml", "--wait", "--timeout-s", "2") as one, \
+                    self.fleet.begin("start", "other.toml", "--wait", "--timeout-s", "2") as other:
+                for waiting in (one, other):
+                    self.assertIn("waiting for another run", waiting.stderr.readline())
+                self.fleet.coordinator.kill()
+                wait_for("the restart", lambda: len(self.fleet.coordinator.starts) == 2)
+                self.fleet.await_coordinator()
+                self.fleet.ask("stop")
+                self.assertEqual([waiting.wait() for waiting in (long, one, other)], [STOPPED, 0, 0])
+        self.assertEqual({self.states(job)["a"] for job in "jk"}, {("current", "2"), ("current", "3")})
+
+    def test_runs_and_replaced_models_do_not_fill_the_disks(self):
+        self.open("a", "b", configuration="keep_runs = 2")
+        self.train(WEAK)
+        self.fleet.switch_off("b")
+        earlier = self.fleet.path("a", "model.j.2025-01-01-000000.safetensors")
+        shutil.copy(self.fleet.path("runs/1/offered"), earlier)
+        os.utime(earlier, (0, 0))
+        for _ in range(8):
+            self.train({"training.adapt": '"yes"'})
+        self.assertEqual([run["id"] for run in self.fleet.ask("runs")["runs"]], ["1", "8", "9"])
+        self.assertEqual(sorted(os.listdir(self.fleet.path("runs"))), ["1", "8", "9", "active", "last"])
+        self.assertEqual(len(glob.glob(self.fleet.path("a", "*.safetensors"))), 2 + 5 + 1)
+        self.assertLessEqual(len(glob.glob(self.fleet.path("a", "*.reference"))), 1 + 5)
+        self.assertTrue(os.path.exists(earlier))
+
+    def test_a_private_board_decides_and_does_not_tell(self):
+        self.open("a")
+        self.train()
+        self.add("private", "privacy.epsilon_max = 10")
+        self.await_state("private", "private")
+        self.train(WEAK)
+        hidden = self.fleet.decisions()["private"]
+        self.assertEqual({key: value for key, value in hidden.items() if value}, {"job": "j", "state": "private", "offered": "2"})
+        self.assertEqual(labels(self.fleet.model("private"))["run"], self.fleet.models()["a"]["run"])
+        self.assertIn("the model of run 2 is declined", self.fleet.agents["private"].text())
+
+    def test_an_endless_run_renews_the_model_after_a_comparison(self):
+        self.open("a", agent="model.every_s = 0.2")
+        self.train()
+        first = labels(self.fleet.model("a"))["run"]
+        self.write_job(ENDLESS, WEAK, {"rate.horizon": '"open"'})
+        self.fleet.ask("start", "job.toml")
+        wait_for("comparisons", lambda: self.fleet.agents["a"].text().count("is declined: it is worse") > 2, 0.05)
+        self.fleet.ask("stop")
+        self.assertEqual(labels(self.fleet.model("a"))["run"], first)
+        self.write_job(ENDLESS, {"rate.horizon": '"open"'})
+        self.fleet.ask("start", "job.toml")
+        wait_for("the new model", lambda: labels(self.fleet.model("a"))["run"] != first, 0.05)
+        taken = labels(self.fleet.model("a"))["round"]
+        wait_for("its renewal", lambda: labels(self.fleet.model("a"))["round"] != taken, 0.05)
+
+    def test_models_are_compared_without_a_holdout_and_with_other_columns(self):
+        self.open("a")
+        self.train({"evaluate.holdout": ""})
+        self.train({"evaluate.holdout": ""}, WEAK)
+        self.assertIn("on 1500 training samples", self.await_state("a", "declined")["reason"])
+        self.train()
+        self.assertEqual(self.states(), {"a": ("current", "3")})
+        self.train({"data.features": '["level"]'})
+        self.assertIn("held-out samples", self.await_state("a", "declined")["reason"])
+        write(self.fleet.log("a"), rows(1500, 2, extra=True))
+        self.train()
+        self.assertEqual(self.states(), {"a": ("current", "5")})
+        self.train({"data.label": "", "data.targets": '["extra"]', "data.ignore": '["state"]',
+                    "model.loss": '"mean_squared_error"'})
+        self.assertIn("another task", self.await_state("a", "current")["reason"])
+
+    def test_a_board_keeps_a_class_that_the_new_run_lacks(self):
+        self.open("a")
+        self.add("b", text=rows(1500, 1, classes=4))
+        self.train()
+        self.fleet.switch_off("b")
+        self.train()
+        self.fleet.switch_on("b")
+        self.assertEqual(self.await_state("b", "declined")["id"], "1")
+
+    def test_a_board_with_broken_labels_keeps_its_model(self):
+        self.open("a", "b", "c")
+        self.train()
+        write(self.fleet.log("c"), rows(1500, 1, wrong=1))
+        self.train({"training.adapt": '"yes"'})
+        self.assertEqual(self.states()["c"], ("declined", "1"))
+        self.assertIn("trivial answer", self.fleet.models()["c"]["reason"])
+
+    def test_a_board_without_labels_follows_the_results_of_the_runs(self):
+        self.open("a")
+        self.add("unlabelled", text="u,level\n1,2\n")
+        for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("declined", "2"))):
+            self.train(*changes)
+            self.assertEqual(self.states()["unlabelled"], state)
+
+    def test_each_board_completes_a_model_with_its_scale_or_its_layers(self):
+        self.open("a", "b")
+        write(self.fleet.path("test.csv"), rows(500, 9))
+        local = {"name": '"local"', "data.classes": '["empty", "quiet", "busy"]', "stop.rounds": "400",
+                 "model.layers": JOB["model.layers"].replace('"dense" }', '"dense", trainable = "local" }')}
+        for _ in range(2):
+            self.train(local, {"seed": "3"})
+            self.train({"data.normalise": '"board"'})
+        self.add("late")
+        self.assertEqual(self.states(), {board: ("current", "4") for board in ("a", "b", "late")})
+        self.assertEqual(self.states("local"), {"a": ("current", "3"), "b": ("current", "3"), "late": ("declined", "")})
+        for model in (self.fleet.model("late"), self.fleet.model("a", "local")):
+            self.assertGreater(self.fleet.ask("evaluate", model, "test.csv")["accuracy"], 0.85)
+
+    def test_a_damaged_file_of_offers_is_put_aside(self):
+        self.open("a")
+        self.train()
+        self.fleet.coordinator.stop(signal.SIGKILL)
+        write(self.fleet.path("signet.deployments"), "{")
+        self.fleet.serve()
+        self.assertIn("`signet deploy` offers one again", self.fleet.coordinator.text())
+        self.assertEqual(self.await_state("a", "current")["id"], "1")
+
+
+def main():
+    Retraining.folder = folder = tempfile.mkdtemp(prefix="signet-retraining-")
+    try:
+        copy_programs(sys.argv.pop(1), folder)
+        become_ordinary_user(folder)
+        return 0 if unittest.main(exit=False).result.wasSuccessful() else 1
+    finally:
+        if "SIGNET_KEEP" not in os.environ:
+            shutil.rmtree(folder)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
