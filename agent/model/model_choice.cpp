@@ -23,6 +23,7 @@
 namespace signet {
 namespace model_choice_detail {
 
+constexpr double kExplainedMin = 0.02;
 constexpr const char* kWorse = "it is worse than the model in use, with ";
 constexpr const char* kTrivial =
     "on this board's data, it is not clearly better than the trivial answer";
@@ -275,7 +276,10 @@ class Chooser {
     if (!result) return false;
     // Many boards ask this every night, so that the usual level of 5 % would often be wrong.
     result->quality.samples /= 2;
-    return !is_useful(result->quality);
+    // On noise, a constant has a lower absolute error than the last value, and often than the mean.
+    const auto is_explained = [](const TargetErrors& one) { return one.explained > kExplainedMin; };
+    return !is_useful(result->quality) ||
+           (!result->targets.empty() && std::ranges::none_of(result->targets, is_explained));
   }
 
   Candidate candidate_;

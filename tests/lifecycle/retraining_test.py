@@ -322,6 +322,19 @@ class Retraining(unittest.TestCase):
         for model in (self.fleet.model("late"), self.fleet.model("a", "local")):
             self.assertGreater(self.fleet.ask("evaluate", model, "test.csv")["accuracy"], 0.85)
 
+    def test_the_live_error_of_a_forecast_is_reported_unless_the_board_is_private(self):
+        self.open("a")
+        self.train()
+        self.fleet.switch_off("a")
+        for board, agent in (("a", ""), ("private", "privacy.epsilon_max = 10")):
+            os.makedirs(self.fleet.path(board, "live"))
+            write(self.fleet.path(board, "live", "model.j.error"),
+                  '{"error": 0.25, "trivial_error": 0.5, "count": 48, "until_s": 1}\n')
+            self.add(board, agent)
+        self.assertIsNone(self.await_state("private", "private")["live_error"])
+        wait_for("the live error", lambda: self.fleet.models()["a"]["live_forecasts"] == 48)
+        self.assertRegex(self.fleet.signet("models").stdout, r"j +a +1 .* 0\.25 \(trivial 0\.5\) +current")
+
     def test_a_damaged_file_of_offers_is_put_aside(self):
         self.open("a")
         self.train()
