@@ -11,6 +11,7 @@
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/own_addresses.hpp"
+#include "core/platform/process/environment.hpp"
 
 namespace signet {
 
@@ -54,20 +55,6 @@ Result<std::string> page_key(const std::string& path) {
   return key;
 }
 
-Status remember_rounds(Store& store, PageFeed& feed) {
-  auto remembered = store.figures_from(RoundId{0}, [&feed](const StoredRound& round) -> Status {
-    feed.remember(RoundFigures{round.round, double{round.rate}, round.train_loss,
-                               std::numeric_limits<double>::quiet_NaN(), round.elapsed_s,
-                               round.voters, round.abstained, round.refused});
-    return {};
-  });
-  if (!remembered) return remembered;
-  const auto evaluations = store.evaluations();
-  if (!evaluations) return evaluations.error();
-  for (const Evaluated& one : *evaluations) feed.remember(one);
-  return {};
-}
-
 /// Opens the server at the configured port, or at the next free one.
 Result<std::unique_ptr<PageServer>> open_server(PageServer::Setup setup, PageFeed& feed) {
   const std::uint16_t wanted = setup.address.port;
@@ -100,7 +87,8 @@ std::vector<std::string> links_of(const PageAddress& address, const std::string&
 
 Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_file,
                       OpenedPage& page) {
-  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), ""};
+  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), "",
+                          !service_state_folder().empty()};
   setup.own_hosts.push_back(host_name());
   if (!setup.address.is_loopback()) {
     auto key = page_key(page_key_path(fleet_file));

@@ -60,6 +60,8 @@ class Server {
   void refuse(const Failure& failure);
   void finish(bool may_continue, const std::string& problem);
 
+  /// Keeps the page from reading the run's state file, and thus from locking it.
+  std::optional<RunArchive::Reservation> reserve(std::uint64_t number) const;
   void list(RunResult run);
   void show_saved(std::uint64_t number, bool has_problem = false);
   void show_last_run();
@@ -228,6 +230,7 @@ void Server::wait_for_busy_boards(const Run& run) {
 }
 
 void Server::conduct() {
+  const auto reserved = reserve(task_->number);
   std::optional<Run> run(std::in_place);
   if (task_->number != 0) {
     StatusAnswer starting;
@@ -316,6 +319,13 @@ void Server::finish(bool may_continue, const std::string& problem) {
   service_.operators().answer_waiting(order_done());
 }
 
+std::optional<RunArchive::Reservation> Server::reserve(std::uint64_t number) const {
+  const OpenedPage* page = service_.page();
+  if (page == nullptr || page->server == nullptr) return std::nullopt;
+  return std::optional<RunArchive::Reservation>(std::in_place, page->server->archive(),
+                                                std::to_string(number));
+}
+
 void Server::list(RunResult run) {
   const auto listed = std::ranges::find(runs_, run.id, &RunResult::id);
   (listed == runs_.end() ? runs_.emplace_back() : *listed) = std::move(run);
@@ -351,6 +361,7 @@ void Server::show_last_run() {
       last = number;
       time = run.time;
     }
+  const auto reserved = reserve(last);
   last == 0 ? idle_->set_last_run(std::nullopt) : show_saved(last);
   if (service_.page() == nullptr) return;
   service_.page()->feed->begin_run(0, steady_now());
@@ -459,6 +470,7 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
 std::optional<std::string> Server::carry_out(const DeployRun& order) {
   if (task_ && task_->number == order.number && order.number != 0)
     return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
+  const auto reserved = reserve(order.number);
   const Status offered = deploy(folders_, order, service_.models());
   return offered ? order_done() : order_failed(offered.error());
 }

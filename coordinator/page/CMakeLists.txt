@@ -1,7 +1,7 @@
-# The page that shows a run in a browser, and its server. The page's files are compiled into the program.
+# The page that shows the fleet and its runs in a browser, and its server. Its files are compiled into the program.
 set(signet_page_folder ${CMAKE_CURRENT_SOURCE_DIR})
 set(signet_page_sources ${signet_page_folder}/web/index.html ${signet_page_folder}/web/page.css)
-foreach(script boards chart data dom page results runs standing words)  # made from web/src by ./dev page
+foreach(script boards chart data dom fleet page results runs standing words)  # made from web/src by ./dev page
   list(APPEND signet_page_sources ${signet_page_folder}/web/built/${script}.js)
 endforeach()
 set(signet_page_code ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
@@ -9,10 +9,10 @@ add_custom_command(OUTPUT ${signet_page_code}
   COMMAND ${CMAKE_COMMAND} -DOUT=${signet_page_code} "-DFILES=${signet_page_sources}" -P ${signet_page_folder}/embed.cmake
   DEPENDS ${signet_page_sources} ${signet_page_folder}/embed.cmake VERBATIM)
 
-add_library(signet_page STATIC ${signet_page_code} answer_strips.cpp compressed.cpp learning.cpp metrics.cpp
-  page_access.cpp page_feed.cpp page_json.cpp page_server.cpp round_history.cpp)
+add_library(signet_page STATIC ${signet_page_code} answer_strips.cpp compressed.cpp fleet_json.cpp learning.cpp
+  metrics.cpp page_access.cpp page_feed.cpp page_json.cpp page_server.cpp round_history.cpp run_archive.cpp)
 add_library(signet::page ALIAS signet_page)
 target_link_libraries(signet_page
-  PUBLIC signet::control signet::coordinator_config signet::round
+  PUBLIC signet::control signet::coordinator_config signet::round signet::runs
   PRIVATE signet::platform signet::warnings nlohmann_json::nlohmann_json Threads::Threads ZLIB::ZLIB ${CIVETWEB_LIBRARY})
 target_include_directories(signet_page SYSTEM PRIVATE ${CIVETWEB_INCLUDE})

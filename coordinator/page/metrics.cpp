@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -156,12 +157,67 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
                });
 }
 
+template <typename Number>
+void write_models(MetricsWriter& out, const PageSnapshot& snapshot, std::string_view name,
+                  std::string_view help, Number&& number) {
+  out.begin(name, "gauge", help);
+  for (const BoardModelsAnswer& board : snapshot.models)
+    for (const ModelAnswer& model : board.models)
+      if (const auto one = number(model))
+        out.value(static_cast<double>(*one), {{"board", board.name}, {"training", model.job}});
+}
+
+void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
+  out.begin("board_connected", "gauge", "1 if the board is connected, also between runs.");
+  for (const BoardModelsAnswer& board : snapshot.models)
+    out.value(board.connected ? 1.0 : 0.0, {{"board", board.name}});
+  out.begin("board_last_contact_timestamp_seconds", "gauge", "Time of the board's last message.");
+  for (const BoardModelsAnswer& board : snapshot.models)
+    if (board.heard) out.value(static_cast<double>(*board.heard), {{"board", board.name}});
+  out.begin("board_model_state", "gauge", "1 for the state of the board's model of a job.");
+  for (const BoardModelsAnswer& board : snapshot.models)
+    for (const ModelAnswer& model : board.models)
+      out.value(1.0, {{"board", board.name}, {"training", model.job}, {"state", model.state}});
+  using M = ModelAnswer;
+  write_models(out, snapshot, "board_model_since_timestamp_seconds",
+               "Time since which the board uses its model.", [](const M& m) { return m.since; });
+  write_models(out, snapshot, "board_model_live_error",
+               "Mean absolute error of the board's recent forecasts.",
+               [](const M& m) { return m.live_error; });
+  write_models(out, snapshot, "board_model_live_trivial_error",
+               "Mean absolute error of the trivial answer for the same forecasts.",
+               [](const M& m) { return m.live_trivial_error; });
+}
+
+/// Stopped and interrupted runs do not count, because they can continue.
+void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
+  if (snapshot.runs == nullptr) return;
+  std::map<std::string_view, const RunResult*> last, last_good;
+  for (const RunResult& run : *snapshot.runs) {
+    if (run.state != "done" && run.state != "failed") continue;
+    // A resumed run may have ended after one with a higher number.
+    const auto keep_newer = [&run](const RunResult*& kept) {
+      if (kept == nullptr || kept->time <= run.time) kept = &run;
+    };
+    keep_newer(last[run.job]);
+    if (run.good) keep_newer(last_good[run.job]);
+  }
+  out.begin("job_last_run_good", "gauge",
+            "1 if the job's last run was good, 0 if it failed or its model was useless.");
+  for (const auto& [job, run] : last) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
+  out.begin("job_last_good_run_timestamp_seconds", "gauge", "End of the job's last good run.");
+  for (const auto& [job, run] : last_good)
+    out.value(static_cast<double>(run->time), {{"training", job}});
+}
+
 }  // namespace
 
 std::string metrics_text(const PageSnapshot& snapshot) {
   MetricsWriter out;
   write_run(out, snapshot);
   write_boards(out, snapshot);
+  write_fleet(out, snapshot);
+  write_jobs(out, snapshot);
   return out.take();
 }
 

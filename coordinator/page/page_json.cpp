@@ -9,6 +9,7 @@
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/fields.hpp"
 #include "coordinator/control/json_fields.hpp"
+#include "coordinator/page/run_archive.hpp"
 
 namespace signet {
 
@@ -115,10 +116,15 @@ Json strip_of(const PageSnapshot& snapshot, std::string_view name) {
 
 }  // namespace
 
-std::string run_json(const PageSnapshot& s) {
+std::string run_json(const PageSnapshot& s, const PageContext& context) {
+  const auto download = model_download(s);
   Json status = Json::object();
   each_status_field(s.status, FieldWriter{status});
   return written({{"status", std::move(status)},
+                  {"good", is_good_run(s.status)},
+                  {"download", download ? download->path : std::string()},
+                  {"earlier", context.earlier},
+                  {"as_service", context.as_service},
                   {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
                   {"seconds_left", figure(s.seconds_left)},
                   {"dimension", s.dimension},

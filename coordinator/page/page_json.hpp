@@ -10,13 +10,20 @@ namespace signet {
 
 // Data for the page's script. Unknown numbers are null.
 
+struct PageContext {
+  bool earlier = false;     ///< the run is not the current one
+  bool as_service = false;  ///< the coordinator is a service, so that commands need sudo
+};
+
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys
 ///   status (of signet status --json), learning {state, text}, seconds_left, dimension, float32_up,
 ///   float32_down, agreement, has_keys, address, runs (their number), boards {name, state,
 ///   agreement, accuracy, loss, held_out, failed, remark}, rounds and newest {round, count, loss,
-///   rate, margin, voters, abstained, refused, elapsed_s}, evaluations {round, accuracy, loss}
+///   rate, margin, voters, abstained, refused, elapsed_s}, evaluations {round, accuracy, loss},
+///   good (see is_good_run()), download (the path of model_download(), or ""), and those of
+///   `context`
 /// Boards, rounds and evaluations are columns: arrays of equal length.
-std::string run_json(const PageSnapshot& snapshot);
+std::string run_json(const PageSnapshot& snapshot, const PageContext& context = {});
 
 /// As `signet runs --json`: all runs, or the one with this `id` and its details.
 std::string page_runs_json(const PageSnapshot& snapshot, std::string_view id);

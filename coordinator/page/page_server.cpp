@@ -3,14 +3,19 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <cstring>
+#include <fstream>
+#include <functional>
 #include <optional>
 #include <system_error>
 #include <utility>
 
 #include <civetweb.h>
+#include <pthread.h>
 
 #include "coordinator/page/compressed.hpp"
+#include "coordinator/page/fleet_json.hpp"
 #include "coordinator/page/metrics.hpp"
 #include "coordinator/page/page_files.hpp"
 #include "coordinator/page/page_json.hpp"
@@ -25,6 +30,8 @@ constexpr Duration kPatience = std::chrono::seconds(2);
 // A connection has a thread while it waits for its request. Browsers open six ahead of need.
 constexpr const char* kThreads = "16";
 constexpr const char* kRequestTimeoutMs = "2500";
+// Slow downloads must leave threads for the page and the metrics.
+constexpr int kDownloadsMax = 4;
 // Smaller answers are not compressed.
 constexpr std::size_t kCompressFrom = 1024;
 
@@ -54,15 +61,19 @@ bool reads_gzip(const mg_connection* connection) {
   return accepts_gzip(header(connection, "Accept-Encoding"));
 }
 
-void send_body(mg_connection* connection, const Reply& reply, std::string_view body, bool packs) {
+/// Returns false if the request is for the head alone.
+bool send_head(mg_connection* connection, const Reply& reply, std::uint64_t length, bool packs) {
   std::string head = "HTTP/1.1 " + std::to_string(reply.code) + " " + std::string(reply.reason) +
                      "\r\nContent-Type: " + std::string(reply.type) +
-                     "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n" +
+                     "\r\nContent-Length: " + std::to_string(length) + "\r\n" +
                      (packs ? "Content-Encoding: gzip\r\n" : "") + reply.more + kSafety + "\r\n";
   mg_write(connection, head.data(), head.size());
-  const bool asks_for_head =
-      std::strcmp(mg_get_request_info(connection)->request_method, "HEAD") == 0;
-  if (!asks_for_head) mg_write(connection, body.data(), body.size());
+  return std::strcmp(mg_get_request_info(connection)->request_method, "HEAD") != 0;
+}
+
+void send_body(mg_connection* connection, const Reply& reply, std::string_view body, bool packs) {
+  if (send_head(connection, reply, body.size(), packs))
+    mg_write(connection, body.data(), body.size());
 }
 
 void send(mg_connection* connection, const Reply& reply, std::string_view content) {
@@ -72,14 +83,61 @@ void send(mg_connection* connection, const Reply& reply, std::string_view conten
     send_body(connection, reply, content, false);
 }
 
+void send_error(mg_connection* connection, const Error& error) {
+  Reply reply{500, "Internal Server Error"};
+  if (error.kind == ErrorKind::Missing) reply = {404, "Not Found"};
+  if (error.kind == ErrorKind::Unavailable)
+    reply = {503, "Service Unavailable", reply.type, "Retry-After: 1\r\n"};
+  send(connection, reply, error.message + "\n");
+}
+
+/// Sends the file in parts, because a model may be larger than the free memory. A file that is
+/// replaced meanwhile is sent as it was.
+void send_download(mg_connection* connection, const ModelDownload& model) {
+  std::ifstream file(model.path, std::ios::binary | std::ios::ate);
+  const std::streamoff size = file.tellg();
+  if (size < 0 || !file.seekg(0))
+    return send_error(connection, {ErrorKind::Denied, model.path + " cannot be read"});
+  const Reply reply{200, "OK", "application/octet-stream",
+                    "Content-Disposition: attachment; filename=\"" + model.name + "\"\r\n"};
+  if (!send_head(connection, reply, static_cast<std::uint64_t>(size), false)) return;
+  std::vector<char> part(std::size_t{64} << 10U);
+  while (file) {
+    const std::streamsize count = file.read(part.data(), std::ssize(part)).gcount();
+    if (mg_write(connection, part.data(), static_cast<std::size_t>(count)) != count) return;
+  }
+}
+
+/// Runs `answer` in a new thread, and waits for it. The threads of civetweb may have stacks of only
+/// 100 KiB, which is too little for reading state files and models.
+void with_full_stack(mg_connection* connection, std::function<void()> answer) {
+  const auto call = [](void* function) -> void* {
+    (*static_cast<std::function<void()>*>(function))();
+    return nullptr;
+  };
+  pthread_t thread{};
+  if (::pthread_create(&thread, nullptr, call, &answer) != 0)
+    return send_error(connection, {ErrorKind::Unavailable, "the coordinator has too many threads"});
+  ::pthread_join(thread, nullptr);
+}
+
 /// The decoded value of a query field such as "name=a%20b"; nothing if there is none.
-std::optional<std::string> field(const mg_request_info& request, const char* name) {
+std::optional<std::string> field(const mg_connection* connection, const char* name) {
+  const mg_request_info& request = *mg_get_request_info(connection);
   if (request.query_string == nullptr) return std::nullopt;
   std::array<char, 512> value{};
   const int length = mg_get_var(request.query_string, std::strlen(request.query_string), name,
                                 value.data(), value.size());
   if (length < 0) return std::nullopt;
   return std::string(value.data(), static_cast<std::size_t>(length));
+}
+
+FleetSelection selection_of(const mg_connection* connection) {
+  FleetSelection selection{field(connection, "find").value_or(""),
+                           field(connection, "name").value_or("")};
+  const std::string count = field(connection, "count").value_or("");
+  std::from_chars(count.data(), count.data() + count.size(), selection.count_max);
+  return selection;
 }
 
 const PageFile* file_at(const std::string& path) {
@@ -100,7 +158,8 @@ struct PageServer::RunAnswer {
 PageServer::PageServer(Setup setup, PageFeed& feed)
     : address_(setup.address),
       access_(std::move(setup.address), std::move(setup.own_hosts), std::move(setup.key)),
-      feed_(feed) {}
+      feed_(feed),
+      as_service_(setup.as_service) {}
 
 Result<std::unique_ptr<PageServer>> PageServer::open(Setup setup, PageFeed& feed) {
   std::unique_ptr<PageServer> server(new PageServer(std::move(setup), feed));
@@ -179,7 +238,7 @@ std::shared_ptr<const PageServer::RunAnswer> PageServer::run_answer(
     const PageSnapshot& snapshot) const {
   const std::lock_guard lock(run_mutex_);  // The others wait for the same text.
   if (run_ == nullptr || run_->number != snapshot.number) {
-    std::string text = run_json(snapshot);
+    std::string text = run_json(snapshot, {false, as_service_});
     std::string packed = compressed(text);
     run_ = std::make_shared<const RunAnswer>(
         RunAnswer{snapshot.number, std::move(text), std::move(packed)});
@@ -187,32 +246,51 @@ std::shared_ptr<const PageServer::RunAnswer> PageServer::run_answer(
   return run_;
 }
 
+void PageServer::send_run(mg_connection* connection, const SharedPageSnapshot& now) const {
+  const Reply json{200, "OK", "application/json"};
+  const auto run = archive_.read(now, field(connection, "id").value_or(now->status.id));
+  if (!run) return send_error(connection, run.error());
+  if (*run != now) return send(connection, json, run_json(**run, {true, as_service_}));
+  const auto answer = run_answer(*now);
+  const bool packs = reads_gzip(connection);
+  send_body(connection, json, packs ? answer->packed : answer->text, packs);
+}
+
+void PageServer::send_model(mg_connection* connection, const SharedPageSnapshot& now) const {
+  const auto run = archive_.read(now, field(connection, "id").value_or(now->status.id));
+  const auto model = run ? model_download(**run) : run.error();
+  if (!model) return send_error(connection, model.error());
+  if (++downloads_ > kDownloadsMax)
+    send_error(connection, {ErrorKind::Unavailable, "other downloads are in progress; try again"});
+  else
+    send_download(connection, *model);
+  --downloads_;
+}
+
 void PageServer::answer_allowed(mg_connection* connection, const std::string& path) const {
   if (const PageFile* file = file_at(path))
     return send(connection, {200, "OK", file->type}, file->content);
-  const bool known =
-      path == "/data/run" || path == "/data/runs" || path == "/data/board" || path == "/metrics";
-  if (!known) return send(connection, {404, "Not Found"}, "not found; the page is at /\n");
+  constexpr std::array<std::string_view, 6> kRoutes{"/data/run",   "/data/runs",  "/data/board",
+                                                    "/data/fleet", "/data/model", "/metrics"};
+  if (std::ranges::count(kRoutes, path) == 0)
+    return send_error(connection, {ErrorKind::Missing, "not found; the page is at /"});
   const SharedPageSnapshot snapshot = feed_.snapshot(steady_now(), kPatience);
   if (snapshot == nullptr)
-    return send(connection,
-                {503, "Service Unavailable", "text/plain; charset=utf-8", "Retry-After: 1\r\n"},
-                "the coordinator is still starting\n");
+    return send_error(connection, {ErrorKind::Unavailable, "the coordinator is still starting"});
   if (path == "/metrics")
     return send(connection, {200, "OK", kMetricsType}, metrics_text(*snapshot));
+  if (path == "/data/run")
+    return with_full_stack(connection, [&] { send_run(connection, snapshot); });
+  if (path == "/data/model")
+    return with_full_stack(connection, [&] { send_model(connection, snapshot); });
   const Reply json{200, "OK", "application/json"};
-  if (path == "/data/run") {
-    const auto answer = run_answer(*snapshot);
-    const bool packs = reads_gzip(connection);
-    return send_body(connection, json, packs ? answer->packed : answer->text, packs);
-  }
   if (path == "/data/runs")
-    return send(
-        connection, json,
-        page_runs_json(*snapshot, field(*mg_get_request_info(connection), "id").value_or("")));
-  const auto name = field(*mg_get_request_info(connection), "name");
+    return send(connection, json, page_runs_json(*snapshot, field(connection, "id").value_or("")));
+  if (path == "/data/fleet")
+    return send(connection, json, fleet_json(*snapshot, selection_of(connection)));
+  const auto name = field(connection, "name");
   const auto board = name ? board_json(*snapshot, *name) : std::nullopt;
-  if (!board) return send(connection, {404, "Not Found"}, "no board has this name\n");
+  if (!board) return send_error(connection, {ErrorKind::Missing, "no board has this name"});
   send(connection, json, *board);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -7,6 +8,7 @@
 
 #include "coordinator/page/page_access.hpp"
 #include "coordinator/page/page_feed.hpp"
+#include "coordinator/page/run_archive.hpp"
 #include "core/base/result.hpp"
 
 // A type of civetweb, whose header is only included in page_server.cpp.
@@ -16,13 +18,14 @@ struct mg_context;
 namespace signet {
 
 /// The web server for browsers and Prometheus. It is read-only, and its threads only access the
-/// feed.
+/// feed and the files of runs that are over.
 class PageServer {
  public:
   struct Setup {
     PageAddress address;  ///< with port 0, the system selects one
     std::vector<std::string> own_hosts;
-    std::string key;  ///< see PageAccess
+    std::string key;          ///< see PageAccess
+    bool as_service = false;  ///< see PageContext
   };
   /// `feed` must outlive the server. Fails with Unavailable if the port is in use, or Denied if the
   /// system refuses the address; the message names it.
@@ -33,6 +36,7 @@ class PageServer {
   PageServer& operator=(const PageServer&) = delete;
 
   const PageAddress& address() const { return address_; }
+  RunArchive& archive() const { return archive_; }
 
  private:
   PageServer(Setup setup, PageFeed& feed);
@@ -40,13 +44,18 @@ class PageServer {
   static int on_log(const mg_connection* connection, const char* message);
   void answer(mg_connection* connection) const;
   void answer_allowed(mg_connection* connection, const std::string& path) const;
+  void send_run(mg_connection* connection, const SharedPageSnapshot& now) const;
+  void send_model(mg_connection* connection, const SharedPageSnapshot& now) const;
   struct RunAnswer;
   std::shared_ptr<const RunAnswer> run_answer(const PageSnapshot& snapshot) const;
 
   PageAddress address_;
   PageAccess access_;
   PageFeed& feed_;
-  std::string why_not_;  // messages of civetweb during its start
+  bool as_service_;
+  mutable RunArchive archive_;
+  mutable std::atomic<int> downloads_ = 0;  // in progress
+  std::string why_not_;                     // messages of civetweb during its start
   mg_context* context_ = nullptr;
   mutable std::mutex run_mutex_;
   mutable std::shared_ptr<const RunAnswer> run_;  // of the newest snapshot, created on request

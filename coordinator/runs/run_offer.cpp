@@ -12,15 +12,21 @@ bool may_offer_earlier_model(const Job& job) {
   return job.rate.horizon != Horizon::Open && !has_local_layers(job.model);
 }
 
-Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
-  const StatusAnswer& status = run.status;
+Result<std::string> best_model_file(const StatusAnswer& status, const RunResult& run) {
   if (status.model.empty() && status.best_model.empty())
     return Error{ErrorKind::Missing, "run " + status.id + " has no model file"};
-  const auto job = parse_job(run.result.settings, run.result.state_file);
+  const auto job = parse_job(run.settings, run.state_file);
   if (!job) return job.error();
   const bool takes_best =
       status.model.empty() || (!status.best_model.empty() && may_offer_earlier_model(*job));
-  const std::string& path = takes_best ? status.best_model : status.model;
+  return takes_best ? status.best_model : status.model;
+}
+
+Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
+  const StatusAnswer& status = run.status;
+  const auto best = best_model_file(status, run.result);
+  if (!best) return best.error();
+  const std::string& path = *best;
   const auto file = read_file(path);
   if (!file) return file.error();
   if (file->size() > kOfferedBytesMax)
@@ -28,7 +34,7 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
   const auto tensors = tensors_in_safetensors(*file);
   if (!tensors) return with_prefix(path + ": ", tensors.error());
   ModelOffer offer{
-      0, job->name, parse_run_id(status.run), status.id, digest(ByteView(*file)), file->size()};
+      0, status.job, parse_run_id(status.run), status.id, digest(ByteView(*file)), file->size()};
   for (const TensorView& tensor : *tensors)
     if (tensor.name == kBackboneTensor) offer.backbone_bytes = tensor.data.size();
   if (const Status copied = copy.empty() ? Status() : write_file_atomically(copy, *file); !copied)

@@ -11,6 +11,10 @@ namespace signet {
 /// model may be of other data, and local layers fit only the last one.
 bool may_offer_earlier_model(const Job& job);
 
+/// The path of the model that boards get of a run. Fails with Missing if it has none, or like
+/// parse_job().
+Result<std::string> best_model_file(const StatusAnswer& status, const RunResult& run);
+
 /// An offer of the run's best model to all boards, without an id.
 ///
 /// With `copy`, the model is written to this path, where later runs and further rounds do not

@@ -109,3 +109,40 @@ tests:
             exp_annotations:
               summary: "The coordinator does not answer"
               description: "Check its machine, and run systemctl status signet-coordinator."
+  - name: a model that stays untaken (cellar), is taken late (attic), or is for a board that is away (shed) or older (barn)
+    interval: 1m
+    input_series:
+      - { series: 'signet_board_model_state{board="cellar", training="room", state="pending"}', values: "1x20 stale" }
+      - { series: 'signet_board_model_state{board="cellar", training="room", state="failed"}', values: "_x21 1x60" }
+      - { series: 'signet_board_connected{board="cellar"}', values: "1x30 0 0 1x50" }
+      - { series: 'signet_board_model_state{board="attic", training="room", state="pending"}', values: "1x50 stale" }
+      - { series: 'signet_board_model_state{board="attic", training="room", state="current"}', values: "_x51 1x30" }
+      - { series: 'signet_board_connected{board="attic"}', values: "1x80" }
+      - { series: 'signet_board_model_state{board="shed", training="room", state="pending"}', values: "1x80" }
+      - { series: 'signet_board_connected{board="shed"}', values: "0x80" }
+      - { series: 'signet_board_model_state{board="barn", training="room", state="older_agent"}', values: "1x80" }
+      - { series: 'signet_board_connected{board="barn"}', values: "1x80" }
+    alert_rule_test:
+      - { eval_time: 59m, alertname: SignetModelNotTaken }
+      - eval_time: 61m
+        alertname: SignetModelNotTaken
+        exp_alerts:
+          - exp_labels: { severity: warning, board: cellar, training: room }
+            exp_annotations:
+              summary: "Board cellar has not taken the offered model of room for an hour"
+              description: "signet models shows why. The board keeps the model that it has."
+  - name: a run that is not good, until a good one of the same job follows
+    interval: 1m
+    input_series:
+      - { series: 'signet_job_last_run_good{training="room"}', values: "1x4 0x9 1x10" }
+      - { series: 'signet_job_last_run_good{training="sounds"}', values: "1x25" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: SignetRunNotGood }
+      - eval_time: 6m
+        alertname: SignetRunNotGood
+        exp_alerts:
+          - exp_labels: { severity: warning, training: room }
+            exp_annotations:
+              summary: "The last run of room has failed, or its model is useless"
+              description: "signet runs shows why. The boards keep their models."
+      - { eval_time: 16m, alertname: SignetRunNotGood }

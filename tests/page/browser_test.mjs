@@ -1,6 +1,7 @@
 // The page in a real browser, at the width of a phone, beside a real run.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -62,9 +63,11 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
     assert.match(await text(page, "#quality"), /Trivial answer\s+33\.3 % \(always '0'\)/);
     assert.ok(await fits(page), "the page is wider than a phone");
     assert.equal(await page.locator(".chart:visible").count(), 5);
+    assert.equal(await page.locator("#state.good, #waiting .good, #quality .good").count(), 0);
+    assert.ok((await page.locator("#charts").boundingBox()).y < 1.5 * phone.viewport.height, "the curves come late");
     await picture(page, "phone");
 
-    await page.getByRole("link", { name: /board-1/ }).click();
+    await page.locator("#boards").getByRole("link", { name: /board-1/ }).click();
     await page.waitForSelector("#board:not([hidden])");
     await soon("the board's view", async () => /is voting/.test(await text(page, "#board-state")));
     assert.match(await text(page, "#board-facts"), /300 samples/);
@@ -134,16 +137,16 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.phone;
     await shows(pages, "idle", "#join", new RegExp(`signet-agent run .*127.0.0.1:${fleet.port}`));
-    assert.match(await text(page, "#next"), /signet start/);
+    assert.match(await text(page, "#next"), /^signet start/m);
     const logs = { attic: { seed: 1 }, cellar: { seed: 2, colder: 5 }, kitchen: { seed: 3 }, shed: { seed: 4, co2: "<b>ppm</b>" } };
     for (const [name, log] of Object.entries(logs)) fleet.write(`${name}.csv`, roomLog(log));
     const startAgent = (name) => fleet.startAgent(name, "--data", `${name}.csv`);
     for (const name of ["attic", "kitchen", "shed"]) startAgent(name);
-    await shows(pages, "connected", "#taking-part", /3 boards connected/);
+    await shows(pages, "connected", "#fleet-summary", /3 boards connected/);
 
     fleet.write("room.toml", roomJob);
     await fleet.signet("start", "room.toml");
-    await soon("a failed board", async () => /shed\s+✕ has failed/.test(await text(page, "#boards li:first-child")));
+    await soon("a failed board", async () => /shed\s+✕ has declined the job/.test(await text(page, "#boards li:first-child")));
     await shows(pages, "waiting", "#waiting", /Waiting for 1 more board/);
     startAgent("cellar");
     await soon("rounds", async () => (await fleet.run()).status.round > 600);
@@ -170,6 +173,7 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
       await one.getByRole("checkbox", { name: /^2: room/ }).check();
     }
     await shows(pages, "compared", "#comparison", /cellar\s+\d+\.\d %\s+\d+\.\d %[^]*data\.distribution\s+"equal"\s+"auto"/);
+    assert.doesNotMatch(await text(page, "#comparison"), /training\.local_/);
     assert.ok(await page.locator("#comparison").evaluate((box) => box.scrollWidth <= box.clientWidth), "two runs do not fit a phone");
 
     await fleet.stop(fleet.coordinator, "SIGKILL");
@@ -179,6 +183,91 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     await shows({ phone: page }, "keys", "#join-with-token", /signet token/);
     assert.equal((await fleet.run()).rounds.round[0], 0);
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("the page shows the fleet's models, opens earlier runs, and downloads their models", async () => {
+  const fleet = new Fleet();
+  const states = ["empty", "quiet", "occupied", "crowded", "overcrowded"];
+  const writeLog = (name, seed) => {
+    // Each value of co2 occurs once in each class, so that it tells nothing about the class.
+    let row = 0;
+    fleet.write(`${name}.csv`, roomLog({ seed, states }).replace(/,\d+,/g, () => `,${400 + Math.floor(row++ / states.length)},`));
+  };
+  const train = (name, features, rounds = "300") => {
+    fleet.write("job.toml", `name = "${name}"
+data = { format = "csv", label = "state", classes = ${JSON.stringify(states)}, features = ["${features}"] }
+model = { layers = [{ type = "dense", units = 5 }], input = [1] }
+evaluate = { every = 50, holdout = 0.2 }
+round = { agents = 2, heartbeat_s = 0.2 }
+`);
+    return fleet.signet("start", "job.toml", "--rounds", rounds);
+  };
+  try {
+    await fleet.startCoordinator(["serve"]);
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const page = pages.phone;
+    const services = ["attic", "cellar", "kitchen"].map((name, i) => {
+      writeLog(name, i + 1);
+      return fleet.startService(name);
+    });
+    await shows(pages, "no-model", "#fleet-list", /(signet \d[^]*No model yet[^]*){3}/);
+
+    await train("room", "temperature");
+    await shows(pages, "good", "#in-use", /room\s+run 1\s+3\s+download/);
+    await shows(pages, "good", "#state.good", /finished/);
+    assert.match(await text(page, "#fleet-list"), /attic[^]*room: run 1 since .* · \d+\.\d %/);
+    assert.ok(await page.locator("#classes .table").evaluate((box) => box.scrollWidth <= box.clientWidth), "five classes do not fit a phone");
+    const result = await text(page, "#quality .word");
+    const matrix = await text(page, "#classes table");
+
+    await train("room", "co2", "50");
+    await shows(pages, "useless", "#waiting", /No useful model[^]*The boards keep their models/);
+    assert.equal(await page.locator("#state.good, #waiting .good, #quality .good, #run-list li:first-child .good").count(), 0);
+    assert.match(await text(page, "#model"), /To offer it anyway: signet deploy 2$/m);
+
+    await fleet.signet("deploy", "2", "cellar");
+    await shows(pages, "declined", "#fleet-list li:first-child", /cellar[^]*room: run 1[^]*Declined run 2: .*[^]*signet deploy 2 cellar --force/);
+    await services[2].stop();
+    await train("heat", "temperature");
+    await shows(pages, "two-jobs", "#in-use", /heat\s+run 3\s+2[^]*room\s+run 1\s+3/);
+    await shows(pages, "absent", "#fleet-summary", /2 of 3 boards need attention\s+1 is not connected, 1 has declined a model/);
+    assert.match(await text(page, "#fleet-list li:first-child"), /kitchen\s+– not connected[^]*last contact .*\d:\d\d[^]*Run 3 is offered/);
+    await page.locator("#fleet-list").getByRole("link", { name: "kitchen" }).click();
+    await shows({ phone: page }, "absent-board", "#board-models", /room: run 1/);
+
+    await page.locator("#board-models").getByRole("link", { name: "run 1" }).click();
+    await pages.laptop.locator("#run-list").getByRole("link", { name: "1: room" }).click();
+    await page.reload();
+    await shows(pages, "earlier", "#job", /Run 1: room/);
+    assert.equal(await text(page, "#quality .word"), result);
+    assert.equal(await text(page, "#classes table"), matrix);
+    assert.match(await page.locator("#charts .chart:visible svg").last().textContent(), /round 300/);
+    const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#model").getByRole("link", { name: "Download" }).click()]);
+    assert.equal(download.suggestedFilename(), "room-run-1.safetensors");
+    assert.ok(readFileSync(await download.path()).equals(readFileSync(join(fleet.folder, "runs/1/offered"))), "boards got another file");
+
+    const metrics = await (await fetch(`${fleet.address}/metrics`)).text();
+    assert.match(metrics, /^signet_job_last_run_good{training="room"} 0$/m);
+    assert.match(metrics, /^signet_board_model_state{board="cellar",training="room",state="declined"} 1$/m);
+
+    // A run can continue while a browser shows it.
+    await fleet.signet("resume", "1", "--rounds", "400");
+    await shows({ phone: page }, "resumed", "#progress-text", /^400 of 400/);
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+
+    await page.goto(`${fleet.address}/#run/2`);
+    await shows({ phone: page }, "earlier-useless", "#state", /no useful model/);
+    rmSync(join(fleet.folder, "runs/2"), { recursive: true });
+    await shows({ phone: page }, "deleted", "#trouble", /^There is no run '2'; it may have been deleted$/);
+    assert.ok(!(await page.locator("#run").isVisible()) && !existsSync(join(fleet.folder, "runs/2")));
+    await page.getByRole("link", { name: "Fleet" }).click();
+    await soon("the fleet", () => page.locator("#fleet-list").isVisible());
   } catch (error) {
     console.error(fleet.log());
     throw error;
@@ -295,11 +384,18 @@ test("a thousand boards and a million rounds are quick to load and to search", a
     const sizes = await page.evaluate(() => performance.getEntries().map((entry) => entry.transferSize ?? 0));
     const loaded = sizes.reduce((sum, size) => sum + size, 0);
     assert.ok(loaded > 10_000 && loaded < 200_000, `${loaded} bytes were loaded`);
-    await page.getByRole("searchbox").fill("board-1777");
+    assert.deepEqual((await page.locator("#fleet-list .name").allInnerTexts()).slice(0, 3), ["board-1900", "board-1800", "board-1000"]);
+    assert.match(await text(page, "#fleet-summary"), /2 of 1,000 boards need attention/);
+    assert.match(await text(page, "#fleet-list li:nth-child(1)"), /Could not take run 1: <b>the board's disk is full<\/b>/);
+    assert.match(await text(page, "#fleet-list li:nth-child(2) p.wait"), /Live error 31, trivial answer 20 \(96 forecasts\)/);
+    await picture(page, "many");
+    await page.locator("#fleet-more").click();
+    await soon("more boards", async () => (await page.locator("#fleet-list li").count()) === 112);
+    await page.locator("#fleet-find").fill("board-1777");
+    await soon("one board", async () => (await page.locator("#fleet-list li").count()) === 1);
+    await page.locator("#find").fill("board-1777");
     assert.equal(await page.locator("#boards li").count(), 1);
     assert.ok(await fits(page), "the page is wider than a phone");
-    await page.getByRole("searchbox").fill("");
-    await picture(page, "many");
     assert.deepEqual(page.errors, []);
   } finally {
     server.stdin.end();

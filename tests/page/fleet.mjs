@@ -67,13 +67,13 @@ round = { agents = ${boards}, quorum = 1, heartbeat_s = 0.2, silence_s = 2, rejo
 `;
 
 /** A room that is empty, quiet or busy, `colder` degrees below the others. */
-export function roomLog({ seed, colder = 0, co2 = "co2" }) {
+export function roomLog({ seed, colder = 0, co2 = "co2", states = ["empty", "quiet", "busy"] }) {
   const lines = [`temperature,${co2},state`];
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   for (let i = 0; i < 1500; i++) {
-    const people = i % 3;
+    const people = i % states.length;
     const heat = 19 + 1.5 * people + 1.8 * random() - colder;
-    lines.push(`${heat.toFixed(2)},${(450 + 60 * people + 400 * random()).toFixed(0)},${["empty", "quiet", "busy"][people]}`);
+    lines.push(`${heat.toFixed(2)},${(450 + 60 * people + 400 * random()).toFixed(0)},${states[people]}`);
   }
   return lines.join("\n") + "\n";
 }
@@ -133,6 +133,22 @@ export class Fleet {
     );
   }
 
+  /** Starts the agent again whenever it ends, as a service does, until `stop()` of the result. */
+  startService(name, program = join(programs, "agent", "signet-agent")) {
+    const words = ["run", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", `${name}.csv`];
+    let child;
+    let stopped = false;
+    void (async () => {
+      for (; !stopped && !this.ending; await pause(300)) await (child = this.start(program, words, `${name}.log`)).ended;
+    })();
+    return {
+      stop: () => {
+        stopped = true;
+        return this.stop(child);
+      },
+    };
+  }
+
   write(name, text) {
     writeFileSync(join(this.folder, name), text);
   }
@@ -156,6 +172,7 @@ export class Fleet {
   }
 
   async end() {
+    this.ending = true;
     for (const child of this.children) if (child.exitCode === null) child.kill("SIGKILL");
     await Promise.all(this.children.map((child) => child.ended));
     rmSync(this.folder, { recursive: true });

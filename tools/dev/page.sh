@@ -50,8 +50,8 @@ test_page() { # NAME...
   done
   if [[ " $* " == *" alerts "* ]]; then
     mkdir -p "$page_folder"
-    cp "$root/tests/page/alerts_test.yml" "$root/coordinator/deploy/monitoring/signet-alerts.yml" "$page_folder"
-    quietly "alerts" "$root/build/page.alerts.log" promtool test rules "$page_folder/alerts_test.yml"
+    cp "$root"/tests/page/alerts*_test.yml "$root/coordinator/deploy/monitoring/signet-alerts.yml" "$page_folder"
+    quietly "alerts" "$root/build/page.alerts.log" promtool test rules "$page_folder"/alerts*_test.yml
   fi
   ((${#tests[@]} > 0)) || return 0
   build_preset "$preset" signet signet-coordinator signet-agent test_page

@@ -43,3 +43,30 @@ groups:
         annotations:
           summary: "No round was done for 15 minutes"
           description: "signet status shows what the run is waiting for."
+      # A board that tries again may change between the two states.
+      - alert: SignetModelNotTaken
+        expr: |
+          max without (state) (signet_board_model_state{state=~"pending|failed"})
+          and on (job, instance, board) max_over_time(signet_board_connected[5m]) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Board {{ $labels.board }} has not taken the offered model of {{ $labels.training }} for an hour"
+          description: "signet models shows why. The board keeps the model that it has."
+      - alert: SignetRunNotGood
+        expr: signet_job_last_run_good == 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.training }} has failed, or its model is useless"
+          description: "signet runs shows why. The boards keep their models."
+      # The board declined a model two weeks ago, has taken none since, and still declines. Unlike `for`, this survives
+      # restarts, and the moments in which the board checks the next model.
+      - alert: SignetModelsDeclined
+        expr: |
+          max without (state) (max_over_time(signet_board_model_state{state="declined"}[1h])
+            and max_over_time(signet_board_model_state{state="declined"}[6h] offset 14d))
+          unless time() - signet_board_model_since_timestamp_seconds < 14 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "Board {{ $labels.board }} has declined the new models of {{ $labels.training }} for two weeks"
+          description: "signet models shows why. Check its data, or use signet deploy RUN {{ $labels.board }} --force."

@@ -66,5 +66,47 @@ TEST_CASE("metrics have failed and paused boards, and the test loss", "[coordina
     CHECK(has_line(text, line));
 }
 
+TEST_CASE("metrics have the boards' models, also of boards that are away", "[coordinator][page]") {
+  PageSnapshot snapshot;
+  snapshot.models = {test::board_with_model("ada"), {"bob", "", {}, false, {{"room", "pending"}}}};
+  snapshot.models[0].models[0].live_error = 2.5;
+  snapshot.models[0].models[0].live_trivial_error = 4;
+  const std::string text = metrics_text(snapshot);
+  INFO(text);
+  for (const char* line :
+       {R"(signet_board_connected{board="ada"} 1)", R"(signet_board_connected{board="bob"} 0)",
+        R"(signet_board_last_contact_timestamp_seconds{board="ada"} 4000)",
+        R"(signet_board_model_state{board="ada",training="room",state="current"} 1)",
+        R"(signet_board_model_state{board="bob",training="room",state="pending"} 1)",
+        R"(signet_board_model_since_timestamp_seconds{board="ada",training="room"} 3000)",
+        R"(signet_board_model_live_error{board="ada",training="room"} 2.5)",
+        R"(signet_board_model_live_trivial_error{board="ada",training="room"} 4)"})
+    CHECK(has_line(text, line));
+  CHECK(text.find(R"(seconds{board="bob")") == std::string::npos);
+}
+
+TEST_CASE("a job's last run is the one that was done or failed last", "[coordinator][page]") {
+  const auto run = [](const char* job, const char* state, std::int64_t time, bool good) {
+    return RunResult{.id = "1", .job = job, .state = state, .time = time, .good = good};
+  };
+  PageSnapshot snapshot;
+  snapshot.runs = std::make_shared<const std::vector<RunResult>>(std::vector{
+      run("useless", "done", 1'700'000'001, true), run("useless", "done", 1'700'000'002, false),
+      run("resumed", "done", 9, true), run("resumed", "failed", 5, false),
+      run("stopped", "done", 3, true), run("stopped", "stopped", 4, false),
+      run("broken", "failed", 6, false), run("first", "", 7, false)});
+  const std::string text = metrics_text(snapshot);
+  INFO(text);
+  for (const char* line :
+       {R"(signet_job_last_run_good{training="useless"} 0)",
+        R"(signet_job_last_run_good{training="resumed"} 1)",
+        R"(signet_job_last_run_good{training="stopped"} 1)",
+        R"(signet_job_last_run_good{training="broken"} 0)",
+        R"(signet_job_last_good_run_timestamp_seconds{training="useless"} 1700000001)"})
+    CHECK(has_line(text, line));
+  CHECK(text.find(R"(seconds{training="broken")") == std::string::npos);
+  CHECK(text.find("first") == std::string::npos);
+}
+
 }  // namespace page_metrics_test
 }  // namespace signet

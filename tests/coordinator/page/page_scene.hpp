@@ -46,6 +46,12 @@ inline std::vector<std::string> many_boards() {
   return names;
 }
 
+/// A connected board that uses the model of run 1 of the job "room".
+inline BoardModelsAnswer board_with_model(const std::string& name) {
+  const ModelAnswer model{"room", "current", "", "1", "1", "00000000000000ab", 3000, {0.9, 0.25}};
+  return {name, "signet 1.2.3", 4000, true, {model}};
+}
+
 /// After the first one.
 inline void add_million_rounds(PageFeed& feed) {
   RoundReport report;

@@ -9,7 +9,7 @@
 
 #include "coordinator/page/compressed.hpp"
 #include "coordinator/page/page_server.hpp"
-#include "tests/coordinator/page/page_scene.hpp"
+#include "tests/coordinator/page/saved_scene.hpp"
 
 namespace signet {
 namespace page_server_test {
@@ -82,6 +82,7 @@ TEST_CASE("the server gives the page, its scripts and its data", "[coordinator][
   says(page.get("/data/board?name=ada"), "\"name\":\"ada\"");
   says(page.get("/data/board?name=%3Cb%3E"), "HTTP/1.1 404 ");
   says(page.get("/data/board"), "HTTP/1.1 404 ");
+  says(page.get("/data/fleet?count=x"), "\"total\":0");
   says(page.get("/../../etc/passwd"), "HTTP/1.1 404 ");
   says(page.get("/metrics"), "\r\nContent-Type: text/plain; version=0.0.4\r\n");
 }
@@ -127,6 +128,34 @@ TEST_CASE("a link with the key opens the page for other machines", "[coordinator
   says(page.get("/data/run", "Host: localhost\r\nCookie: " + cookie + "\r\n"), "HTTP/1.1 200 ");
 }
 
+TEST_CASE("a model is downloaded by the id of a listed run, with the page's key",
+          "[coordinator][page]") {
+  const test::TemporaryFolder folder;
+  const std::string key(32, 'a'), with_key = "&key=" + key;
+  ServedPage page("http://127.0.0.1:0", key);
+  const std::string model = to_text(test::sample_bytes(200'000, 1));
+  test::save_run(folder, "unlisted", 1);
+  test::listing(page.scene, {test::save_run(folder, "a\"\r\nb", 5, model)});
+  const std::string id = "?id=a%22%0D%0Ab";
+
+  const std::string answer = page.get("/data/model" + id + with_key);
+  says(answer, "\r\nContent-Disposition: attachment; filename=\"room-run-a___b.safetensors\"\r\n");
+  says(answer, "\r\nContent-Length: 200000\r\n");
+  CHECK(answer.ends_with("\r\n\r\n" + model));
+  CHECK(page.get("/data/model" + id + with_key, "Host: localhost\r\n", "HEAD")
+            .ends_with("close\r\n\r\n"));
+  says(page.get("/data/run" + id + with_key), "\"earlier\":true");
+
+  for (const std::string route : {"/data/model", "/data/run", "/data/fleet"}) {
+    says(page.get(route + id), "HTTP/1.1 401 ");
+    says(page.get(route + id + with_key, "Host: other.example\r\n"), "HTTP/1.1 421 ");
+  }
+  for (const std::string& other : {std::string("unlisted"), folder / "unlisted.safetensors"})
+    says(page.get("/data/model?id=" + other + with_key), "there is no run");
+  std::filesystem::remove(folder / "a\"\r\nb.safetensors");
+  says(page.get("/data/model" + id + with_key), "was deleted or replaced");
+}
+
 TEST_CASE("the error names a port that is in use", "[coordinator][page]") {
   const ServedPage page;
   const std::string taken = page.server->address().text();
@@ -142,6 +171,17 @@ TEST_CASE("a page of 1000 boards and a million rounds is served until the input 
           "[.][served]") {
   PageScene scene(test::many_boards(), 1);
   test::add_million_rounds(scene.feed);
+  std::vector<BoardModelsAnswer> boards;
+  for (const std::string& name : test::many_boards())
+    boards.push_back(test::board_with_model(name));
+  boards[900].models[0].state = "failed";
+  boards[900].models[0].reason = boards[900].software = "<b>the board's disk is full</b>";
+  ModelAnswer& forecast = boards[800].models[0];
+  forecast.score = {.mean_error = 12.5};
+  forecast.live_error = 31;
+  forecast.live_trivial_error = 20;
+  forecast.live_forecasts = 96;
+  scene.feed.set_models([boards] { return boards; });
   scene.snapshot();
   const auto server =
       PageServer::open({*parse_page_address("http://127.0.0.1:0"), {}, ""}, scene.feed);

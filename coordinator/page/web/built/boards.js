@@ -6,6 +6,7 @@ const list = byId("boards");
 const map = byId("map");
 const more = byId("more");
 const find = byId("find");
+let hasLinks = true;
 let listsAll = false;
 let shown = [];
 export function linkTo(name) {
@@ -35,7 +36,8 @@ function stateMood({ state, mood }) {
 }
 function row(board, hasResults) {
     const link = make("a");
-    link.href = linkTo(board.name);
+    if (hasLinks)
+        link.href = linkTo(board.name);
     link.append(make("span", "name", board.name), make("span", stateMood(board), `${board.state.sign} ${board.state.text}`), meter(board, hasResults));
     if (board.remarks.length > 0)
         link.append(make("span", "remark", board.remarks.join("; ")));
@@ -45,7 +47,8 @@ function row(board, hasResults) {
 }
 function cell({ name, state, mood }) {
     const link = make("a", mood);
-    link.href = linkTo(name);
+    if (hasLinks)
+        link.href = linkTo(name);
     link.title = `${name} ${state.text}`;
     link.tabIndex = -1;
     return link;
@@ -70,7 +73,8 @@ more.addEventListener("click", () => {
     listsAll = !listsAll;
     draw();
 });
-export function showBoards(boards) {
+export function showBoards(boards, isCurrent) {
+    hasLinks = isCurrent;
     shown = boards;
     draw();
 }

@@ -2,7 +2,7 @@ export function scoreOf(figures, prefix) {
     return { accuracy: figures[`${prefix}accuracy`], loss: figures[`${prefix}loss`], mean_error: figures[`${prefix}mean_error`] };
 }
 export function isOver({ state }) {
-    return ["ended", "done", "stopped", "failed", "killed"].includes(state);
+    return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }
 export class NoAnswer extends Error {
     refused;
@@ -20,11 +20,14 @@ async function ask(path) {
         throw new NoAnswer("The coordinator does not answer.", false);
     }
     if (!response.ok)
-        throw new NoAnswer(await response.text(), response.status < 500);
+        throw new NoAnswer(await response.text(), response.status <= 500);
     return response.json();
 }
-export async function askRun() {
-    return (await ask("data/run"));
+export async function askRun(id) {
+    return (await ask(id === null ? "data/run" : `data/run?id=${encodeURIComponent(id)}`));
+}
+export async function askFleet(selection) {
+    return (await ask(`data/fleet?${new URLSearchParams(selection).toString()}`));
 }
 export async function askBoard(name) {
     return (await ask(`data/board?name=${encodeURIComponent(name)}`));

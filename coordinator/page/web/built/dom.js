@@ -18,12 +18,28 @@ export function make(tag, className = "", text = "") {
         element.textContent = text;
     return element;
 }
+export function link(address, text, className = "") {
+    const element = make("a", className, text);
+    element.setAttribute("href", address);
+    return element;
+}
+export function runLink(id, text, className = "") {
+    return link(`#run/${encodeURIComponent(id)}`, text, className);
+}
+export function downloadLink(id, text = "download", className = "") {
+    const element = link(`data/model?id=${encodeURIComponent(id)}`, text, className);
+    element.setAttribute("download", "");
+    return element;
+}
+export function command(words) {
+    return make("code", "command", words);
+}
 export function setText(element, text) {
     if (element.textContent !== text)
         element.textContent = text;
 }
 export function setMood(element, mood) {
-    element.classList.remove("good", "wait", "bad", "off");
+    element.classList.remove("good", "busy", "wait", "bad", "off");
     if (mood !== "")
         element.classList.add(mood);
 }
@@ -44,14 +60,20 @@ export function update(parent, made) {
 }
 export function tableRow(label, cells) {
     const row = make("tr");
-    const head = make("th", "", label);
+    const head = make("th");
+    for (const part of label.match(/[^._]*[._]?/g) ?? [])
+        head.append(part, make("wbr"));
     head.setAttribute("scope", "row");
     row.append(head, ...cells.map((cell) => (typeof cell === "string" ? make("td", "", cell) : cell)));
     return row;
 }
 export function table(headings, rows) {
     const [whole, head, first, body] = [make("table"), make("thead"), make("tr"), make("tbody")];
-    first.append(...headings.map((heading) => make("th", "", heading)));
+    first.append(...headings.map((heading) => {
+        const cell = make("th");
+        cell.append(make("span", "", heading));
+        return cell;
+    }));
     head.append(first);
     body.append(...rows);
     whole.append(head, body);

@@ -1,11 +1,12 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
-import { NoAnswer, askBoard, askRun, isOver } from "./data.js";
+import { NoAnswer, askBoard, askFleet, askRun, isOver } from "./data.js";
 import { byId, make, setMood, setText, showAnswer } from "./dom.js";
+import { onFleetSelection, refreshFleet, showBoardModels, showFleet } from "./fleet.js";
 import { showResults } from "./results.js";
 import { onSelection, refreshRuns } from "./runs.js";
 import { standings } from "./standing.js";
-import { bytes, capital, count, number, percent, runState, time } from "./words.js";
+import { bytes, capital, count, number, percent, runState, signet, time } from "./words.js";
 const every = 2000;
 const charts = {
     accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
@@ -18,7 +19,9 @@ const charts = {
 };
 const newest = byId("newest");
 let run = null;
+let runId = null;
 let board = null;
+let fleetBoard;
 let stands = false;
 let neededBoards = null;
 let timer = 0;
@@ -34,35 +37,45 @@ function showLearning({ learning, status }) {
     byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null;
     showAnswer("learning", mood, word, capital(learning.text));
 }
-function showWaiting({ status, newest: rounds }) {
+function nextStep(shown, state) {
+    if (!shown.status.serving || !isOver(shown.status))
+        return "";
+    if (!["stopped", "interrupted"].includes(state))
+        return shown.earlier ? "" : `Begin another run with: ${signet(shown, "start JOB")}`;
+    return /^\d+$/.test(shown.status.id) ? `Continue it with: ${signet(shown, `resume ${shown.status.id}`)}` : "";
+}
+function showWaiting(shown) {
+    const { status, newest: rounds, good, earlier } = shown;
     const rule = status.rule === "" ? "" : `Voting rule: ${status.rule}`;
     const say = (mood, word, ...why) => {
         showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
     };
     byId("waiting").hidden = status.state === "idle";
-    const [mood, state] = runState(status);
+    const [mood, state] = runState(status, good);
     const last = rounds.elapsed_s.length - 1;
     const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
     const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
     if (status.ended !== "" || status.state === "starting") {
-        const next = !status.serving || !isOver(status) ? "" : ["stopped", "interrupted"].includes(state) ? "Continue it with: signet resume" : "Begin another run with: signet start JOB";
-        say(mood, state, status.ended === state ? "" : status.ended, rule, next);
+        const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
+        say(mood, state, status.ended === state ? "" : status.ended, kept, rule, nextStep(shown, state));
     }
     else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
-        const [what = "", ...why] = status.waiting.replace(/\bagent(?=s?(?:$|[ :,]))/g, "board").split(": ");
-        say("wait", what, why.join(": "), status.round > 0 ? rule : "");
+        const [, what = "", why = ""] = /^(.*?)(?:[:;] (.*))?$/s.exec(status.waiting.replace(/\bagent(?=s?(?:$|[ :;,]))/g, "board")) ?? [];
+        say("wait", what, why, status.round > 0 ? rule : "");
     }
     else
-        say("good", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds per second` : `Running, ${time(1 / pace)} per round`, rule);
+        say("busy", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds per second` : `Running, ${time(1 / pace)} per round`, rule);
 }
-function showTakingPart({ status, boards }, all) {
+function isBetweenRuns({ status, earlier }) {
+    return !earlier && status.serving && (status.state === "idle" || (isOver(status) && status.state !== "ended"));
+}
+function showTakingPart(shown, all) {
+    const { status, boards } = shown;
     const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining", "idle"].includes(state)).length;
     const why = all.length === 0 ? "No board has connected yet" : summary(all);
     const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
-    if (status.serving && ["idle", "starting", "done", "stopped", "failed", "killed"].includes(status.state)) {
-        showAnswer("taking-part", live === 0 ? "off" : "good", `${count(live, "board")} connected`, live > 0 && live === all.length ? "Ready for a run" : why);
-    }
-    else if (status.ended !== "") {
+    byId("taking-part").hidden = isBetweenRuns(shown) || status.state === "starting" || (shown.earlier && all.length === 0);
+    if (status.ended !== "") {
         showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
     }
     else {
@@ -71,8 +84,20 @@ function showTakingPart({ status, boards }, all) {
         showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
     }
 }
-function showJoining({ status, has_keys: keys, address }) {
-    byId("join").hidden = isOver(status) && !status.serving;
+function hasFleet({ status, earlier }) {
+    return !earlier && (status.serving || !isOver(status));
+}
+function arrangeBoards(shown, all) {
+    const [fleet, boards] = [byId("fleet"), byId("boards-section")];
+    const [first, second] = isBetweenRuns(shown) ? [fleet, boards] : [boards, fleet];
+    if (first.nextElementSibling !== second)
+        first.after(second);
+    boards.hidden = all.length === 0 || (isBetweenRuns(shown) && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
+    byId("to-fleet").hidden = !shown.earlier && !hasFleet(shown);
+}
+function showJoining(shown) {
+    const { status, has_keys: keys, address } = shown;
+    setText(byId("token-command"), signet(shown, "token"));
     byId("join-with-token").hidden = !keys;
     byId("join-without-keys").hidden = keys;
     byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
@@ -98,7 +123,7 @@ function showProgress({ status, seconds_left: left }) {
         setText(rest, left === null ? "" : `about ${time(left)} left`);
 }
 function showCharts({ rounds, newest: single, evaluations, status }) {
-    byId("charts-section").hidden = rounds.round.length === 0;
+    byId("charts-section").hidden = byId("votes-section").hidden = rounds.round.length === 0;
     const shown = newest.checked ? single : rounds;
     const from = shown.round[0] ?? 0;
     const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null]).filter(([round]) => round >= from);
@@ -111,6 +136,8 @@ function showCharts({ rounds, newest: single, evaluations, status }) {
     charts.rate.show({ x, y: shown.rate });
     charts.agreement.show({ x, y: shown.margin.map((margin) => (margin === null ? null : (1 + margin) / 2)) });
     charts.voters.show({ x, y: shown.voters });
+    if (!newest.checked && byId("charts").querySelector(".chart:not([hidden])") === null)
+        byId("charts-section").hidden = true;
 }
 function showBytes({ status, float32_up: up, float32_down: down }) {
     byId("bytes-section").hidden = up === 0 || status.bytes_up === 0;
@@ -131,9 +158,12 @@ function showBytes({ status, float32_up: up, float32_down: down }) {
 function showDisk({ disk }) {
     setText(byId("footer"), disk === null ? "" : `Written to the coordinator's disk since it started: ${bytes(disk.written)} (limit: ${bytes(disk.per_day)} per day).`);
 }
-function showState({ status }) {
-    const [mood, text] = runState(status);
-    const name = status.job === "" ? "Signet" : status.serving ? `Run ${status.id}: ${status.job}` : status.job;
+function showState(shown) {
+    const { status } = shown;
+    const [mood, text] = runState(status, shown.good);
+    byId("earlier").hidden = !shown.earlier;
+    setText(byId("start-command"), signet(shown, "start job.toml"));
+    const name = status.job === "" ? (shown.earlier ? `Run ${status.id}` : "Signet") : status.serving || shown.earlier ? `Run ${status.id}: ${status.job}` : status.job;
     setText(byId("job"), name);
     setText(byId("state"), text);
     setMood(byId("state"), mood);
@@ -153,55 +183,76 @@ function showRun() {
     showTakingPart(run, boards);
     showProgress(run);
     showResults(run, boards);
-    showBoards(boards);
+    showBoards(boards, !run.earlier);
+    showFleet(run, hasFleet(run), !isBetweenRuns(run));
+    arrangeBoards(run, boards);
     showJoining(run);
     showAgreement(run);
     showCharts(run);
     showBytes(run);
     showDisk(run);
-    const name = boardAsked();
-    if (name !== null)
-        showBoard(name, board?.agent.name === name ? board : null);
+    const name = asked("board");
+    if (name === null)
+        return;
+    showBoard(name, board?.agent.name === name ? board : null);
+    showBoardModels(run, fleetBoard?.name === name && hasFleet(run) ? fleetBoard : undefined);
 }
-function boardAsked() {
-    const match = /^#board\/(.+)$/.exec(location.hash);
-    if (match?.[1] === undefined)
+function asked(kind) {
+    const prefix = `#${kind}/`;
+    if (!location.hash.startsWith(prefix) || location.hash === prefix)
         return null;
     try {
-        return decodeURIComponent(match[1]);
+        return decodeURIComponent(location.hash.slice(prefix.length));
     }
     catch {
         return null;
     }
 }
 function showView() {
-    byId("run").hidden = run === null || boardAsked() !== null;
-    byId("board").hidden = boardAsked() === null;
+    if (runId !== asked("run"))
+        run = null;
+    byId("run").hidden = run === null || asked("board") !== null;
+    byId("board").hidden = asked("board") === null;
+    if (run !== null)
+        return;
+    setText(byId("job"), (document.title = "Signet"));
+    setText(byId("state"), "");
 }
 function showTrouble(error) {
     const refused = error instanceof NoAnswer && error.refused;
     const why = error instanceof Error ? error.message : String(error);
     const expected = !refused && run !== null && !run.status.serving && run.status.ended !== "";
-    setText(byId("trouble"), refused ? why : `${why} It may be stopped or unreachable; this page keeps retrying.`);
+    setText(byId("trouble"), refused ? capital(why) : `${why} It may be stopped or unreachable; this page keeps retrying.`);
     byId("trouble").hidden = expected;
     setText(byId("last-update"), `${expected ? "The run is over and the coordinator has exited. " : ""}Last update: ${answeredAt}`);
     byId("last-update").hidden = refused || answeredAt === "";
 }
+async function refreshBoard(name, { boards }) {
+    [fleetBoard] = (await askFleet({ name })).boards;
+    board = fleetBoard === undefined || boards.name.includes(name) ? await askBoard(name) : null;
+}
 async function refresh() {
     window.clearTimeout(timer);
-    const name = boardAsked();
+    const [name, id] = [asked("board"), asked("run")];
+    const isOutdated = () => name !== asked("board") || id !== asked("run");
     try {
-        const now = await askRun();
+        const now = await askRun(id);
+        if (isOutdated())
+            return;
         stands = now.status.round === run?.status.round;
-        run = now;
+        [run, runId] = [now, id];
         answeredAt = new Date().toLocaleTimeString("en-GB");
-        if (name === null)
-            await refreshRuns(now.runs);
+        if (name !== null)
+            await refreshBoard(name, now);
         else
-            board = await askBoard(name);
+            await Promise.all([refreshRuns(now), hasFleet(now) ? refreshFleet() : null]);
         byId("trouble").hidden = byId("last-update").hidden = true;
     }
     catch (error) {
+        if (isOutdated())
+            return;
+        if (id !== null && error instanceof NoAnswer && error.refused)
+            run = null;
         showTrouble(error);
     }
     showView();
@@ -210,10 +261,19 @@ async function refresh() {
     if (!document.hidden)
         timer = window.setTimeout(() => void refresh(), every);
 }
-for (const chart of Object.values(charts))
+function showPlace() {
+    if (asked("board") !== null)
+        byId("board-name").focus();
+    else if (["#fleet", "#runs"].includes(location.hash))
+        byId(location.hash.slice(1)).scrollIntoView();
+}
+for (const chart of [charts.accuracy, charts.testLoss, charts.testError, charts.loss])
     byId("charts").append(chart.element);
+for (const chart of [charts.rate, charts.agreement, charts.voters])
+    byId("vote-charts").append(chart.element);
 newest.addEventListener("change", showRun);
 onSelection(() => void refresh());
+onFleetSelection(() => void refresh());
 window.addEventListener("resize", () => {
     for (const chart of Object.values(charts))
         chart.draw();
@@ -221,13 +281,12 @@ window.addEventListener("resize", () => {
 window.addEventListener("hashchange", () => {
     showView();
     showRun();
-    void refresh().then(() => {
-        if (boardAsked() !== null)
-            byId("board-name").focus();
-    });
+    if (asked("run") !== null)
+        window.scrollTo(0, 0);
+    void refresh().then(showPlace);
 });
 document.addEventListener("visibilitychange", () => {
     if (!document.hidden)
         void refresh();
 });
-void refresh();
+void refresh().then(showPlace);

@@ -1,30 +1,32 @@
 import { askRuns, scoreOf } from "./data.js";
-import { byId, make, setText, table, tableRow, update } from "./dom.js";
-import { count, percent, result, runState, time } from "./words.js";
+import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
+import { count, date, percent, result, runState, time } from "./words.js";
 const listed = 6;
+const runsPerRefresh = 20;
 const verdicts = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
 const more = byId("more-runs");
 const selected = new Set();
 let listsAll = false;
 let runs = [];
-function date(seconds) {
-    return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
-}
+let fetchedAfter = "";
+let skipped = 0;
 function row(run) {
     const box = make("input");
     box.type = "checkbox";
     box.value = run.id;
     box.checked = selected.has(run.id);
-    const [mood, state] = runState(run);
-    const about = [state, mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+    const [mood, state] = runState(run, run.good);
+    const about = [mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
     if (run.trivial_accuracy !== null || run.trivial_loss !== null)
         about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
     if (run.worst_board !== "")
         about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
     const label = make("label");
     const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
-    label.append(box, make("span", "name", name), make("span", "figure", result(run, run.targets)), make("span", "remark", about.filter((part) => part !== "").join(" · ")));
+    const remark = make("span", "remark");
+    remark.append(make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
+    label.append(box, runLink(run.id, name, "name"), make("span", "figure", result(run, run.targets)), remark);
     const item = make("li");
     item.append(label);
     return item;
@@ -48,6 +50,15 @@ function group(title, cells, onlyDifferent = false) {
 function settingsOf({ settings = "" }) {
     return new Map([...settings.matchAll(/^(\S+) = (.*)$/gm)].map(([, key = "", value = ""]) => [key, value]));
 }
+function settingsToCompare(chosen) {
+    const all = chosen.map(settingsOf);
+    const following = ["training.local_steps", "training.local_rate", "training.noise", "training.error_feedback", "vote.feedback"];
+    if (new Set(all.map((one) => one.get("data.distribution"))).size > 1)
+        for (const one of all)
+            for (const key of following)
+                one.delete(key);
+    return all;
+}
 async function compare() {
     const chosenIds = () => runs.map(({ id }) => id).filter((id) => selected.has(id));
     const ids = chosenIds();
@@ -64,15 +75,23 @@ async function compare() {
         line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
         ...group("By board", chosen.map(({ boards = [], targets }) => new Map(boards.map((one) => [one.name, result(one, targets)])))),
         ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, percent(one.accuracy, 1)])))),
-        ...group("Keys that differ", chosen.map(settingsOf), true),
-        line("Model", (run) => (run.model === "" ? "–" : run.model)),
+        ...group("Keys that differ", settingsToCompare(chosen), true),
+        line("Model", (run) => {
+            const cell = make("td");
+            cell.append(run.model === "" ? "–" : downloadLink(run.id));
+            return cell;
+        }),
     ];
     byId("comparison").hidden = chosen.length === 0;
     update(byId("comparison"), [table(["Run", ...chosen.map(({ id }) => id)], rows)]);
 }
-export async function refreshRuns(known) {
-    runs = known > 1 ? await askRuns() : [];
-    byId("runs").hidden = runs.length === 0;
+export async function refreshRuns({ runs: known, status }) {
+    const news = [known, status.id, status.state].join("/");
+    if (news !== fetchedAfter || ++skipped * runsPerRefresh >= known) {
+        runs = known > 1 ? await askRuns() : [];
+        [fetchedAfter, skipped] = [news, 0];
+    }
+    byId("runs").hidden = byId("to-runs").hidden = runs.length === 0;
     draw();
     await compare();
 }

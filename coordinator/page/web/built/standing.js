@@ -9,8 +9,10 @@ function median(values, better) {
 }
 function stateOf({ boards, status }, i) {
     const state = boards.state[i] ?? "";
-    if (boards.failed[i] === 1 && state !== "revoked")
+    if (boards.failed[i] === 1 && !["revoked", "declined"].includes(state))
         return "failed";
+    if (["idle", "absent"].includes(state) && isOver(status) && (boards.loss[i] ?? null) !== null)
+        return "finished";
     const ends = isOver(status) || status.state === "ending";
     return ends && ["left", "ready"].includes(state) ? "finished" : state;
 }

@@ -9,6 +9,7 @@ const boardStates = {
     absent: { mood: "off", sign: "–", text: "is not connected" },
     idle: { mood: "good", sign: "○", text: "is connected" },
     failed: { mood: "bad", sign: "✕", text: "has failed" },
+    declined: { mood: "bad", sign: "✕", text: "has declined the job" },
     finished: { mood: "off", sign: "✓", text: "has taken part" },
     revoked: { mood: "off", sign: "–", text: "is revoked" },
 };
@@ -19,17 +20,24 @@ const runStates = {
     idle: ["off", "no run yet"],
     starting: ["wait", "starting"],
     waiting: ["wait", "waiting for boards"],
-    collecting: ["good", "training"],
-    ending: ["good", "ending"],
-    ended: ["good", "ending"],
+    collecting: ["busy", "training"],
+    ending: ["busy", "ending"],
+    ended: ["busy", "ending"],
     done: ["good", "finished"],
     stopped: ["off", "stopped"],
     killed: ["wait", "interrupted"],
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, outcome }) {
-    return runStates[state === "ended" && outcome !== "" ? outcome : state] ?? ["off", state];
+export function runState({ state, outcome }, good) {
+    const known = state === "ended" && outcome !== "" ? outcome : state;
+    return known === "done" && !good ? ["wait", "no useful model"] : (runStates[known] ?? ["off", state]);
+}
+export function signet({ as_service: needsRoot }, words) {
+    return `${needsRoot ? "sudo " : ""}signet ${words}`;
+}
+export function date(seconds) {
+    return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
 }
 export function capital(text) {
     if (/^\w+\.\w/.test(text))

@@ -10,6 +10,8 @@ const list = byId("boards");
 const map = byId("map");
 const more = byId("more");
 const find = byId("find") as HTMLInputElement;
+/** The view of a board is that of the current run, so an earlier run has no links to it. */
+let hasLinks = true;
 let listsAll = false;
 let shown: Standing[] = [];
 
@@ -42,7 +44,7 @@ function stateMood({ state, mood }: Standing): string {
 
 function row(board: Standing, hasResults: boolean): HTMLElement {
   const link = make("a") as HTMLAnchorElement;
-  link.href = linkTo(board.name);
+  if (hasLinks) link.href = linkTo(board.name);
   link.append(make("span", "name", board.name), make("span", stateMood(board), `${board.state.sign} ${board.state.text}`), meter(board, hasResults));
   if (board.remarks.length > 0) link.append(make("span", "remark", board.remarks.join("; ")));
   const item = make("li");
@@ -52,7 +54,7 @@ function row(board: Standing, hasResults: boolean): HTMLElement {
 
 function cell({ name, state, mood }: Standing): HTMLElement {
   const link = make("a", mood) as HTMLAnchorElement;
-  link.href = linkTo(name);
+  if (hasLinks) link.href = linkTo(name);
   link.title = `${name} ${state.text}`;
   // The list and the search are for the keyboard.
   link.tabIndex = -1;
@@ -81,7 +83,8 @@ more.addEventListener("click", () => {
   draw();
 });
 
-export function showBoards(boards: Standing[]): void {
+export function showBoards(boards: Standing[], isCurrent: boolean): void {
+  hasLinks = isCurrent;
   shown = boards;
   draw();
 }

@@ -1,4 +1,4 @@
-// The answers of the coordinator: coordinator/page/page_json.hpp. null is "not known".
+// The answers of the coordinator: coordinator/page/page_json.hpp and fleet_json.hpp. null is "not known".
 
 /** The keys of a model's result, each after a prefix such as "trivial_". */
 export type Score<Prefix extends string = ""> = Record<`${Prefix}${"accuracy" | "loss" | "mean_error"}`, number | null>;
@@ -90,6 +90,12 @@ export interface Rounds {
 
 export interface Run {
   status: Status;
+  good: boolean;
+  /** The path of the model that can be downloaded, or "". */
+  download: string;
+  /** It is not the coordinator's current run. */
+  earlier: boolean;
+  as_service: boolean;
   learning: { state: string; text: string };
   seconds_left: number | null;
   float32_up: number;
@@ -154,6 +160,7 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   rule: string;
   targets: string[];
   verdict: Verdict;
+  good: boolean;
   worst_board: string;
   model: string;
   boards?: (Score & { name: string })[];
@@ -161,8 +168,42 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   settings?: string;
 }
 
+export type Problem = "failed" | "absent" | "declined" | "older_agent" | "inaccurate";
+
+export interface FleetModel extends Score {
+  job: string;
+  state: string;
+  reason: string;
+  offered: string;
+  id: string;
+  listed: boolean;
+  since: number | null;
+  live_error: number | null;
+  live_trivial_error: number | null;
+  live_forecasts: number;
+  problems: Problem[];
+}
+
+export interface FleetBoard {
+  name: string;
+  software: string;
+  connected: boolean;
+  heard: number | null;
+  failure: string;
+  problems: Problem[];
+  models: FleetModel[];
+}
+
+export interface Fleet {
+  total: number;
+  matching: number;
+  problems: { problem: Problem; boards: number }[];
+  in_use: { job: string; id: string; listed: boolean; boards: number }[];
+  boards: FleetBoard[];
+}
+
 export function isOver({ state }: Status): boolean {
-  return ["ended", "done", "stopped", "failed", "killed"].includes(state);
+  return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }
 
 /** Why there is no answer, in words for the person who looks. */
@@ -183,12 +224,17 @@ async function ask(path: string): Promise<unknown> {
   } catch {
     throw new NoAnswer("The coordinator does not answer.", false);
   }
-  if (!response.ok) throw new NoAnswer(await response.text(), response.status < 500);
+  if (!response.ok) throw new NoAnswer(await response.text(), response.status <= 500);
   return response.json();
 }
 
-export async function askRun(): Promise<Run> {
-  return (await ask("data/run")) as Run;
+/** The run with this id; null: the current one. */
+export async function askRun(id: string | null): Promise<Run> {
+  return (await ask(id === null ? "data/run" : `data/run?id=${encodeURIComponent(id)}`)) as Run;
+}
+
+export async function askFleet(selection: { find: string; count: string } | { name: string }): Promise<Fleet> {
+  return (await ask(`data/fleet?${new URLSearchParams(selection).toString()}`)) as Fleet;
 }
 
 export async function askBoard(name: string): Promise<Board> {

@@ -19,13 +19,33 @@ export function make(tag: string, className = "", text = ""): HTMLElement {
   return element;
 }
 
+export function link(address: string, text: string, className = ""): HTMLElement {
+  const element = make("a", className, text);
+  element.setAttribute("href", address);
+  return element;
+}
+
+export function runLink(id: string, text: string, className = ""): HTMLElement {
+  return link(`#run/${encodeURIComponent(id)}`, text, className);
+}
+
+export function downloadLink(id: string, text = "download", className = ""): HTMLElement {
+  const element = link(`data/model?id=${encodeURIComponent(id)}`, text, className);
+  element.setAttribute("download", "");
+  return element;
+}
+
+export function command(words: string): HTMLElement {
+  return make("code", "command", words);
+}
+
 /** Leaves a text alone that is right already, so that a selection and a screen reader's place stay. */
 export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
 export function setMood(element: Element, mood: string): void {
-  element.classList.remove("good", "wait", "bad", "off");
+  element.classList.remove("good", "busy", "wait", "bad", "off");
   if (mood !== "") element.classList.add(mood);
 }
 
@@ -45,7 +65,9 @@ export function update(parent: Element, made: HTMLElement[]): void {
 
 export function tableRow(label: string, cells: (string | HTMLElement)[]): HTMLElement {
   const row = make("tr");
-  const head = make("th", "", label);
+  const head = make("th");
+  // A key such as training.local_steps may break after its dots and underscores.
+  for (const part of label.match(/[^._]*[._]?/g) ?? []) head.append(part, make("wbr"));
   head.setAttribute("scope", "row");
   row.append(head, ...cells.map((cell) => (typeof cell === "string" ? make("td", "", cell) : cell)));
   return row;
@@ -53,7 +75,11 @@ export function tableRow(label: string, cells: (string | HTMLElement)[]): HTMLEl
 
 export function table(headings: string[], rows: HTMLElement[]): HTMLElement {
   const [whole, head, first, body] = [make("table"), make("thead"), make("tr"), make("tbody")];
-  first.append(...headings.map((heading) => make("th", "", heading)));
+  first.append(...headings.map((heading) => {
+    const cell = make("th");
+    cell.append(make("span", "", heading));
+    return cell;
+  }));
   head.append(first);
   body.append(...rows);
   whole.append(head, body);

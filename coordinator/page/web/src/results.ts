@@ -1,8 +1,8 @@
 // The result of a run: quality, model file, classes, and data that differ.
 import { isOver, scoreOf, type ClassResult, type Run, type Score, type Status } from "./data.js";
-import { byId, child, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
+import { byId, child, command, downloadLink, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { capital, count, number, percent, result } from "./words.js";
+import { capital, count, number, percent, result, signet } from "./words.js";
 
 const classesListed = 20;
 
@@ -40,7 +40,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   if (q.warnings.length > 0) showAnswer("quality", "bad", evaluated ? figure : "Check it before you use it", [...q.warnings, ...worse].join(" "));
   else if (!evaluated) showAnswer("quality", "off", "Not known", whyNotEvaluated(run.status));
   else if (weak.length > 0) showAnswer("quality", "wait", figure, worse.join(" "));
-  else if (q.verdict === "better") showAnswer("quality", "good", figure, "It is better than the trivial answer.");
+  else if (q.verdict === "better") showAnswer("quality", run.good ? "good" : isOver(run.status) ? "off" : "busy", figure, "It is better than the trivial answer.");
   else showAnswer("quality", "off", figure, q.verdict === "" ? "There is no trivial answer that it could beat." : "It is not clearly better than the trivial answer.");
   byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
   showFacts(child(byId("quality"), ".facts"), facts);
@@ -52,12 +52,25 @@ function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spe
   setText(byId("privacy"), `Private training: epsilon ${(spent ?? 0).toFixed(2)} of ${String(limit)} spent, delta ${(delta ?? 0).toExponential()}. Boards send no losses and no sample counts.`);
 }
 
-function showModel(status: Status): void {
-  byId("model").hidden = !isOver(status) || status.model === "";
-  setText(byId("model-file"), status.model);
-  byId("best-text").hidden = byId("best-file").hidden = status.best_model === "";
-  setText(byId("best-text"), `An earlier model had ${status.best_accuracy === null ? "a lower loss" : "a higher accuracy"} (${result(scoreOf(status, "best_"), status.quality.targets)}):`);
-  setText(byId("best-file"), status.best_model);
+function useOfModel(run: Run): (string | HTMLElement)[] {
+  const { id, serving } = run.status;
+  if (run.good && !run.earlier) return ["It was offered to the boards. A board takes it unless it is worse than its own."];
+  const deploy = serving && /^\d+$/.test(id) ? [run.good ? "To go back to it: " : "To offer it anyway: ", command(signet(run, `deploy ${id}${run.good ? " --force" : ""}`))] : [];
+  return run.good ? deploy : ["It is not offered to the boards automatically. ", ...deploy];
+}
+
+function showModel(run: Run): void {
+  const { status, download } = run;
+  byId("model").hidden = download === "";
+  const use = make("p", "note");
+  use.append(...useOfModel(run));
+  update(byId("model-use"), [use, downloadLink(status.id, "Download", "button")]);
+  setText(byId("model-file"), download);
+  const other = download === status.model ? status.best_model : status.model;
+  const best = `${status.best_accuracy === null ? "a lower loss" : "a higher accuracy"} (${result(scoreOf(status, "best_"), status.quality.targets)})`;
+  byId("other-text").hidden = byId("other-file").hidden = other === "";
+  setText(byId("other-text"), other === status.model ? `This model of an earlier round has ${best} than the last one, which is:` : `A model of an earlier round had ${best}:`);
+  setText(byId("other-file"), other);
 }
 
 function confusionTable(classes: ClassResult[], confusion: number[][]): HTMLElement {
@@ -69,7 +82,9 @@ function confusionTable(classes: ClassResult[], confusion: number[][]): HTMLElem
     });
     return tableRow(name, [make("td", "figure", percent(accuracy, 1)), ...cells]);
   });
-  return table(["true class", "correct", ...classes.map(({ name }) => name)], rows);
+  const matrix = table(["true class", "correct", ...classes.map(({ name }) => name)], rows);
+  matrix.className = "matrix";
+  return matrix;
 }
 
 function showClasses(run: Run): void {
@@ -94,7 +109,7 @@ function showDifferences({ differences }: Status): void {
 export function showResults(run: Run, boards: Standing[]): void {
   showQuality(run, boards);
   showPrivacy(run.status);
-  showModel(run.status);
+  showModel(run);
   showClasses(run);
   showDifferences(run.status);
 }

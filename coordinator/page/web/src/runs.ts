@@ -1,32 +1,34 @@
 // The list of runs, and the comparison of those that are selected.
-import { askRuns, scoreOf, type RunResult } from "./data.js";
-import { byId, make, setText, table, tableRow, update } from "./dom.js";
-import { count, percent, result, runState, time } from "./words.js";
+import { askRuns, scoreOf, type Run, type RunResult } from "./data.js";
+import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
+import { count, date, percent, result, runState, time } from "./words.js";
 
 const listed = 6;
+/** The number of runs that are fetched in a refresh, on average. */
+const runsPerRefresh = 20;
 const verdicts: Record<string, string> = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
 const more = byId("more-runs");
 const selected = new Set<string>();
 let listsAll = false;
 let runs: RunResult[] = [];
-
-function date(seconds: number): string {
-  return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
-}
+let fetchedAfter = "";
+let skipped = 0;
 
 function row(run: RunResult): HTMLElement {
   const box = make("input") as HTMLInputElement;
   box.type = "checkbox";
   box.value = run.id;
   box.checked = selected.has(run.id);
-  const [mood, state] = runState(run);
-  const about = [state, mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+  const [mood, state] = runState(run, run.good);
+  const about = [mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
   if (run.trivial_accuracy !== null || run.trivial_loss !== null) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
   if (run.worst_board !== "") about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
   const label = make("label");
   const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
-  label.append(box, make("span", "name", name), make("span", "figure", result(run, run.targets)), make("span", "remark", about.filter((part) => part !== "").join(" · ")));
+  const remark = make("span", "remark");
+  remark.append(make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
+  label.append(box, runLink(run.id, name, "name"), make("span", "figure", result(run, run.targets)), remark);
   const item = make("li");
   item.append(label);
   return item;
@@ -55,12 +57,20 @@ function settingsOf({ settings = "" }: RunResult): Map<string, string> {
   return new Map([...settings.matchAll(/^(\S+) = (.*)$/gm)].map(([, key = "", value = ""]) => [key, value]));
 }
 
+/** Without the keys that only differ because they follow from another data.distribution. */
+function settingsToCompare(chosen: RunResult[]): Map<string, string>[] {
+  const all = chosen.map(settingsOf);
+  const following = ["training.local_steps", "training.local_rate", "training.noise", "training.error_feedback", "vote.feedback"];
+  if (new Set(all.map((one) => one.get("data.distribution"))).size > 1) for (const one of all) for (const key of following) one.delete(key);
+  return all;
+}
+
 async function compare(): Promise<void> {
   const chosenIds = () => runs.map(({ id }) => id).filter((id) => selected.has(id));
   const ids = chosenIds();
   const chosen = (await Promise.all(ids.map((id) => askRuns(id)))).flat();
   if (ids.join("/") !== chosenIds().join("/")) return;
-  const line = (label: string, cell: (run: RunResult) => string) => tableRow(label, chosen.map(cell));
+  const line = (label: string, cell: (run: RunResult) => string | HTMLElement) => tableRow(label, chosen.map(cell));
   const rows = [
     line("Job", (run) => run.job),
     line("Result", (run) => result(run, run.targets)),
@@ -70,17 +80,25 @@ async function compare(): Promise<void> {
     line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
     ...group("By board", chosen.map(({ boards = [], targets }) => new Map(boards.map((one) => [one.name, result(one, targets)])))),
     ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, percent(one.accuracy, 1)])))),
-    ...group("Keys that differ", chosen.map(settingsOf), true),
-    line("Model", (run) => (run.model === "" ? "–" : run.model)),
+    ...group("Keys that differ", settingsToCompare(chosen), true),
+    line("Model", (run) => {
+      const cell = make("td");
+      cell.append(run.model === "" ? "–" : downloadLink(run.id));
+      return cell;
+    }),
   ];
   byId("comparison").hidden = chosen.length === 0;
   update(byId("comparison"), [table(["Run", ...chosen.map(({ id }) => id)], rows)]);
 }
 
-/** `known`: the number of runs. Throws NoAnswer. */
-export async function refreshRuns(known: number): Promise<void> {
-  runs = known > 1 ? await askRuns() : [];
-  byId("runs").hidden = runs.length === 0;
+/** Throws NoAnswer. A long list is fetched less often, unless a run has begun or ended. */
+export async function refreshRuns({ runs: known, status }: Run): Promise<void> {
+  const news = [known, status.id, status.state].join("/");
+  if (news !== fetchedAfter || ++skipped * runsPerRefresh >= known) {
+    runs = known > 1 ? await askRuns() : [];
+    [fetchedAfter, skipped] = [news, 0];
+  }
+  byId("runs").hidden = byId("to-runs").hidden = runs.length === 0;
   draw();
   await compare();
 }

@@ -28,7 +28,9 @@ function median(values: (number | null)[], better: 1 | -1): number | null {
 
 function stateOf({ boards, status }: Run, i: number): string {
   const state = boards.state[i] ?? "";
-  if (boards.failed[i] === 1 && state !== "revoked") return "failed";
+  if (boards.failed[i] === 1 && !["revoked", "declined"].includes(state)) return "failed";
+  // Between runs, the fleet shows who is connected.
+  if (["idle", "absent"].includes(state) && isOver(status) && (boards.loss[i] ?? null) !== null) return "finished";
   const ends = isOver(status) || status.state === "ending";
   return ends && ["left", "ready"].includes(state) ? "finished" : state;
 }

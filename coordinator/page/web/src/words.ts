@@ -1,5 +1,5 @@
 // Figures and states in words.
-import type { Score } from "./data.js";
+import type { Run, Score } from "./data.js";
 
 /** How a state looks: the name of a class in page.css. */
 export type Mood = "good" | "wait" | "bad" | "off";
@@ -22,6 +22,7 @@ const boardStates: Record<string, Word> = {
   absent: { mood: "off", sign: "–", text: "is not connected" },
   idle: { mood: "good", sign: "○", text: "is connected" },
   failed: { mood: "bad", sign: "✕", text: "has failed" },
+  declined: { mood: "bad", sign: "✕", text: "has declined the job" },
   finished: { mood: "off", sign: "✓", text: "has taken part" },
   revoked: { mood: "off", sign: "–", text: "is revoked" },
 };
@@ -30,13 +31,16 @@ export function boardState(state: string): Word {
   return boardStates[state] ?? { mood: "off", sign: "?", text: state };
 }
 
-const runStates: Record<string, [Mood, string]> = {
+/** A run that is in progress is "busy", because only a good run is green. */
+export type RunMood = Mood | "busy";
+
+const runStates: Record<string, [RunMood, string]> = {
   idle: ["off", "no run yet"],
   starting: ["wait", "starting"],
   waiting: ["wait", "waiting for boards"],
-  collecting: ["good", "training"],
-  ending: ["good", "ending"],
-  ended: ["good", "ending"],
+  collecting: ["busy", "training"],
+  ending: ["busy", "ending"],
+  ended: ["busy", "ending"],
   done: ["good", "finished"],
   stopped: ["off", "stopped"],
   killed: ["wait", "interrupted"],
@@ -45,8 +49,19 @@ const runStates: Record<string, [Mood, string]> = {
 };
 
 /** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, outcome }: { state: string; outcome: string }): [Mood, string] {
-  return runStates[state === "ended" && outcome !== "" ? outcome : state] ?? ["off", state];
+export function runState({ state, outcome }: { state: string; outcome: string }, good: boolean): [RunMood, string] {
+  const known = state === "ended" && outcome !== "" ? outcome : state;
+  return known === "done" && !good ? ["wait", "no useful model"] : (runStates[known] ?? ["off", state]);
+}
+
+/** A command for the coordinator's machine. */
+export function signet({ as_service: needsRoot }: Run, words: string): string {
+  return `${needsRoot ? "sudo " : ""}signet ${words}`;
+}
+
+/** `seconds` since 1970; 0 is not known. */
+export function date(seconds: number): string {
+  return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
 }
 
 /** Keys such as data.classes keep their spelling. */

@@ -1,0 +1,132 @@
+import { askFleet } from "./data.js";
+import { byId, child, command, downloadLink, link, make, runLink, setText, showAnswer, table, tableRow, update } from "./dom.js";
+import { capital, count, date, number, result, signet } from "./words.js";
+const listedAtFirst = 12;
+const listedPerClick = 100;
+const problemWords = {
+    failed: { mood: "bad", one: "has failed", many: "have failed" },
+    absent: { mood: "wait", one: "is not connected", many: "are not connected" },
+    declined: { mood: "wait", one: "has declined a model", many: "have declined a model" },
+    older_agent: { mood: "wait", one: "has an older agent", many: "have an older agent" },
+    inaccurate: { mood: "wait", one: "forecasts badly", many: "forecast badly" },
+};
+const find = byId("fleet-find");
+const more = byId("fleet-more");
+let listed = listedAtFirst;
+let fleet = null;
+function line(className, ...parts) {
+    const element = make("p", className);
+    element.append(...parts);
+    return element;
+}
+function advice(problem, text, remedy, words) {
+    return [line(problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
+}
+function runOf({ id, listed: isListed }) {
+    return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
+}
+function inUse(model) {
+    const job = make("b", "", `${model.job}: `);
+    if (model.id === "")
+        return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
+    const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;
+    const score = result(model, []);
+    return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
+}
+function offerLines(run, board, { state, offered, reason }) {
+    switch (state) {
+        case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
+        case "declined": return advice("declined", `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+        case "pending": return [line("note", `Run ${offered} is offered`)];
+        case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
+        case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
+        case "no_files": return [line("note", capital(reason))];
+        default: return [];
+    }
+}
+function liveLines(run, model) {
+    if (model.live_error === null)
+        return [];
+    const text = `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`;
+    if (!model.problems.includes("inaccurate"))
+        return [line("note", text)];
+    return advice("inaccurate", text, "The trivial answer is better. If the data have changed, train again", signet(run, "start JOB"));
+}
+function boardLines(run, board) {
+    const contact = board.heard === null ? "has never connected" : board.connected ? "" : `last contact ${date(board.heard)}`;
+    const lines = [line("note", [board.software, contact].filter((part) => part !== "").join(" · "))];
+    if (board.failure !== "")
+        lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
+    else if (!board.connected)
+        lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
+    if (board.problems.includes("older_agent"))
+        lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
+    if (board.models.length === 0)
+        lines.push(line("note", "No model yet"));
+    return lines.concat(board.models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+}
+function connection({ connected, problems: [worst] }) {
+    return make("span", worst === undefined ? "good" : problemWords[worst].mood, connected ? "● connected" : "– not connected");
+}
+function row(run, board) {
+    const [item, head] = [make("li"), make("div", "row")];
+    head.append(link(`#board/${encodeURIComponent(board.name)}`, board.name, "name"), connection(board));
+    item.append(head, ...boardLines(run, board));
+    return item;
+}
+function showSummary({ total, problems }, isOpen) {
+    const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
+    const why = problems.map(({ problem, boards }) => `${boards.toLocaleString("en")} ${problemWords[problem][boards === 1 ? "one" : "many"]}`);
+    const worst = problems[0]?.problem;
+    byId("fleet-summary").hidden = total === 0 || (isOpen && worst === undefined);
+    if (worst === undefined)
+        showAnswer("fleet-summary", "good", "No problems", `${count(total, "board")} connected`);
+    else
+        showAnswer("fleet-summary", problemWords[worst].mood, `${troubled.toLocaleString("en")} of ${count(total, "board")} need${troubled === 1 ? "s" : ""} attention`, why.join(", "));
+}
+function showModelsInUse({ in_use: models }) {
+    const cell = (content) => {
+        const element = make("td", "text");
+        element.append(content);
+        return element;
+    };
+    const rows = models.map((model) => tableRow(model.job, [cell(runOf(model)), model.boards.toLocaleString("en"), cell(model.listed ? downloadLink(model.id) : "")]));
+    byId("in-use").hidden = rows.length === 0;
+    update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
+}
+export function showFleet(run, visible, isOpen) {
+    byId("fleet").hidden = byId("fleet-summary").hidden = !visible;
+    if (fleet === null)
+        byId("fleet-summary").hidden = true;
+    if (!visible || fleet === null)
+        return;
+    showSummary(fleet, isOpen);
+    showModelsInUse(fleet);
+    update(byId("fleet-list"), fleet.boards.map((board) => row(run, board)));
+    byId("fleet-list").hidden = fleet.boards.length === 0;
+    byId("fleet-empty").hidden = fleet.boards.length > 0;
+    setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
+    find.hidden = fleet.total <= listedAtFirst && find.value === "";
+    more.hidden = fleet.matching <= listedAtFirst;
+    setText(more, fleet.matching <= listed ? "Show fewer" : `Show more (${(fleet.matching - listed).toLocaleString("en")} left)`);
+}
+export function showBoardModels(run, board) {
+    const section = byId("board-models");
+    section.hidden = board === undefined;
+    if (board !== undefined)
+        update(child(section, "div"), [connection(board), ...boardLines(run, board)]);
+}
+export async function refreshFleet() {
+    const question = () => ({ find: find.value.trim(), count: String(listed) });
+    const asked = question();
+    const answer = await askFleet(asked);
+    if (JSON.stringify(asked) === JSON.stringify(question()))
+        fleet = answer;
+}
+export function onFleetSelection(refresh) {
+    find.addEventListener("input", refresh);
+    more.addEventListener("click", () => {
+        listed = (fleet?.matching ?? 0) <= listed ? listedAtFirst : listed + listedPerClick;
+        refresh();
+    });
+}

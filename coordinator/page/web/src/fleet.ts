@@ -1,0 +1,144 @@
+// The boards of the fleet with their models. The coordinator ranks them, and only sends those that are listed.
+import { askFleet, type Fleet, type FleetBoard, type FleetModel, type Problem, type Run } from "./data.js";
+import { byId, child, command, downloadLink, link, make, runLink, setText, showAnswer, table, tableRow, update } from "./dom.js";
+import { capital, count, date, number, result, signet, type Mood } from "./words.js";
+
+const listedAtFirst = 12;
+const listedPerClick = 100;
+const problemWords: Record<Problem, { mood: Mood; one: string; many: string }> = {
+  failed: { mood: "bad", one: "has failed", many: "have failed" },
+  absent: { mood: "wait", one: "is not connected", many: "are not connected" },
+  declined: { mood: "wait", one: "has declined a model", many: "have declined a model" },
+  older_agent: { mood: "wait", one: "has an older agent", many: "have an older agent" },
+  inaccurate: { mood: "wait", one: "forecasts badly", many: "forecast badly" },
+};
+
+const find = byId("fleet-find") as HTMLInputElement;
+const more = byId("fleet-more");
+let listed = listedAtFirst;
+let fleet: Fleet | null = null;
+
+function line(className: string, ...parts: (string | HTMLElement)[]): HTMLElement {
+  const element = make("p", className);
+  element.append(...parts);
+  return element;
+}
+
+/** A problem, and the command that helps. */
+function advice(problem: Problem, text: string, remedy: string, words: string): HTMLElement[] {
+  return [line(problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
+}
+
+function runOf({ id, listed: isListed }: { id: string; listed: boolean }): HTMLElement {
+  return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
+}
+
+function inUse(model: FleetModel): HTMLElement {
+  const job = make("b", "", `${model.job}: `);
+  if (model.id === "") return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
+  const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;
+  const score = result(model, []);
+  return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
+}
+
+function offerLines(run: Run, board: string, { state, offered, reason }: FleetModel): HTMLElement[] {
+  switch (state) {
+    case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
+    case "declined": return advice("declined", `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+    case "pending": return [line("note", `Run ${offered} is offered`)];
+    case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
+    case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
+    case "no_files": return [line("note", capital(reason))];
+    default: return [];
+  }
+}
+
+function liveLines(run: Run, model: FleetModel): HTMLElement[] {
+  if (model.live_error === null) return [];
+  const text = `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`;
+  if (!model.problems.includes("inaccurate")) return [line("note", text)];
+  return advice("inaccurate", text, "The trivial answer is better. If the data have changed, train again", signet(run, "start JOB"));
+}
+
+function boardLines(run: Run, board: FleetBoard): HTMLElement[] {
+  const contact = board.heard === null ? "has never connected" : board.connected ? "" : `last contact ${date(board.heard)}`;
+  const lines = [line("note", [board.software, contact].filter((part) => part !== "").join(" · "))];
+  if (board.failure !== "") lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
+  else if (!board.connected) lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
+  if (board.problems.includes("older_agent"))
+    lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
+  if (board.models.length === 0) lines.push(line("note", "No model yet"));
+  return lines.concat(board.models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+}
+
+/** A connected board is only green if it has no problem. */
+function connection({ connected, problems: [worst] }: FleetBoard): HTMLElement {
+  return make("span", worst === undefined ? "good" : problemWords[worst].mood, connected ? "● connected" : "– not connected");
+}
+
+function row(run: Run, board: FleetBoard): HTMLElement {
+  const [item, head] = [make("li"), make("div", "row")];
+  head.append(link(`#board/${encodeURIComponent(board.name)}`, board.name, "name"), connection(board));
+  item.append(head, ...boardLines(run, board));
+  return item;
+}
+
+function showSummary({ total, problems }: Fleet, isOpen: boolean): void {
+  const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
+  const why = problems.map(({ problem, boards }) => `${boards.toLocaleString("en")} ${problemWords[problem][boards === 1 ? "one" : "many"]}`);
+  const worst = problems[0]?.problem;
+  byId("fleet-summary").hidden = total === 0 || (isOpen && worst === undefined);
+  if (worst === undefined) showAnswer("fleet-summary", "good", "No problems", `${count(total, "board")} connected`);
+  else showAnswer("fleet-summary", problemWords[worst].mood, `${troubled.toLocaleString("en")} of ${count(total, "board")} need${troubled === 1 ? "s" : ""} attention`, why.join(", "));
+}
+
+function showModelsInUse({ in_use: models }: Fleet): void {
+  const cell = (content: string | HTMLElement) => {
+    const element = make("td", "text");
+    element.append(content);
+    return element;
+  };
+  const rows = models.map((model) => tableRow(model.job, [cell(runOf(model)), model.boards.toLocaleString("en"), cell(model.listed ? downloadLink(model.id) : "")]));
+  byId("in-use").hidden = rows.length === 0;
+  update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
+}
+
+/** `isOpen`: a run is in progress, so that the summary only appears for problems. */
+export function showFleet(run: Run, visible: boolean, isOpen: boolean): void {
+  byId("fleet").hidden = byId("fleet-summary").hidden = !visible;
+  if (fleet === null) byId("fleet-summary").hidden = true;
+  if (!visible || fleet === null) return;
+  showSummary(fleet, isOpen);
+  showModelsInUse(fleet);
+  update(byId("fleet-list"), fleet.boards.map((board) => row(run, board)));
+  byId("fleet-list").hidden = fleet.boards.length === 0;
+  byId("fleet-empty").hidden = fleet.boards.length > 0;
+  setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
+  find.hidden = fleet.total <= listedAtFirst && find.value === "";
+  more.hidden = fleet.matching <= listedAtFirst;
+  setText(more, fleet.matching <= listed ? "Show fewer" : `Show more (${(fleet.matching - listed).toLocaleString("en")} left)`);
+}
+
+/** Fills the part of a board's view that outlasts the runs. */
+export function showBoardModels(run: Run, board: FleetBoard | undefined): void {
+  const section = byId("board-models");
+  section.hidden = board === undefined;
+  if (board !== undefined) update(child(section, "div"), [connection(board), ...boardLines(run, board)]);
+}
+
+/** Throws NoAnswer. */
+export async function refreshFleet(): Promise<void> {
+  const question = () => ({ find: find.value.trim(), count: String(listed) });
+  const asked = question();
+  const answer = await askFleet(asked);
+  if (JSON.stringify(asked) === JSON.stringify(question())) fleet = answer;
+}
+
+/** Calls `refresh` when other boards are to be listed. */
+export function onFleetSelection(refresh: () => void): void {
+  find.addEventListener("input", refresh);
+  more.addEventListener("click", () => {
+    listed = (fleet?.matching ?? 0) <= listed ? listedAtFirst : listed + listedPerClick;
+    refresh();
+  });
+}

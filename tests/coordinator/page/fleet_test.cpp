@@ -1,0 +1,87 @@
+#include <nlohmann/json.hpp>
+
+#include "coordinator/page/fleet_json.hpp"
+#include "tests/coordinator/page/page_scene.hpp"
+
+namespace signet {
+namespace page_fleet_test {
+
+using nlohmann::json;
+using test::board_with_model;
+
+json fleet_of(const PageSnapshot& snapshot, const FleetSelection& selection = {}) {
+  return json::parse(fleet_json(snapshot, selection));
+}
+
+json each(const json& list, const char* key) {
+  json values = json::array();
+  for (const json& one : list) values.push_back(one[key]);
+  return values;
+}
+
+TEST_CASE("the fleet lists boards with problems first, and counts each board once",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  for (const char* name : {"a", "b", "c", "d", "e", "f", "g", "h", "i"})
+    snapshot.models.push_back(board_with_model(name));
+  auto& boards = snapshot.models;
+  boards[0].models[0].live_error = boards[0].models[0].live_trivial_error = 2;
+  boards[1].models[0].live_error = 2.5;
+  boards[1].models[0].live_trivial_error = 2;
+  boards[2].models[0].state = "older_agent";
+  boards[3].models[0].state = boards[4].models[0].state = "declined";
+  boards[4].connected = false;
+  boards[5].models[0].state = "failed";
+  boards[8].models[0].state = "private";
+  snapshot.agents.resize(2);
+  snapshot.agents[0].name = "g";
+  snapshot.agents[0].state = "lost";
+  snapshot.agents[1].name = "h";
+  snapshot.agents[1].failed = true;
+  snapshot.agents[1].remark = "gave up";
+
+  const json fleet = fleet_of(snapshot);
+  CHECK(each(fleet["boards"], "name") == json({"f", "h", "e", "g", "d", "c", "b", "a", "i"}));
+  CHECK(each(fleet["problems"], "problem") ==
+        json({"failed", "absent", "declined", "older_agent", "inaccurate"}));
+  CHECK(each(fleet["problems"], "boards") == json({2, 2, 1, 1, 1}));
+  CHECK(fleet["boards"][1]["failure"] == "gave up");
+  CHECK(fleet["boards"][2]["problems"] == json::array({"absent", "declined"}));
+  CHECK(fleet["boards"][2]["heard"] == 4000);
+  CHECK(fleet["boards"][3]["connected"] == false);
+  CHECK(fleet["boards"][6]["models"][0]["live_trivial_error"] == 2);
+}
+
+TEST_CASE("a board's model only leads to a run if both its name and its number are listed",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  snapshot.runs = std::make_shared<const std::vector<RunResult>>(
+      std::vector<RunResult>{{"1", "room", "00000000000000ab"}});
+  for (const char* name : {"a", "b", "c", "d"}) snapshot.models.push_back(board_with_model(name));
+  snapshot.models[0].models[0].run = "00000000000000aa";  // from another coordinator
+  snapshot.models[3].models[0] = {"room", "pending"};
+  const json fleet = fleet_of(snapshot);
+  CHECK(fleet["in_use"] == json::parse(R"([{"job": "room", "id": "1", "listed": true, "boards": 2},
+                                    {"job": "room", "id": "1", "listed": false, "boards": 1}])"));
+  CHECK(fleet["boards"][0]["models"][0]["listed"] == false);
+  CHECK(fleet["boards"][1]["models"][0]["listed"] == true);
+}
+
+TEST_CASE("the answer for 1000 boards is small, and a search finds any of them",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  for (const std::string& name : test::many_boards()) {
+    snapshot.models.push_back(board_with_model(name));
+    snapshot.models.back().models[0].id = name;
+  }
+  CHECK(fleet_json(snapshot, {}).size() < 8000);
+  CHECK(fleet_of(snapshot)["total"] == 1000);
+  const json found = fleet_of(snapshot, {.find = "D-177", .count_max = 2});
+  CHECK(found["matching"] == 10);
+  CHECK(each(found["boards"], "name") == json::array({"board-1770", "board-1771"}));
+  CHECK(fleet_of(snapshot, {.name = "board-1777"})["matching"] == 1);
+  CHECK(fleet_of(snapshot, {.name = "board-177"})["matching"] == 0);
+}
+
+}  // namespace page_fleet_test
+}  // namespace signet
