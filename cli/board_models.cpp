@@ -42,7 +42,7 @@ std::string contact_text(const BoardModelsAnswer& board) {
 
 TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model) {
   const std::string& run = model.id.empty() ? model.run : model.id;
-  return {model.job,
+  return {model.job.empty() ? "-" : model.job,
           board.name,
           run.empty() ? "-" : run,
           date_text(model.since.value_or(0)),
@@ -73,12 +73,13 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
   std::string reasons;
   bool has_live_errors = false;
   for (const BoardModelsAnswer& board : boards) {
-    if (board.models.empty()) rows.push_back(row_of(board, {"-", "no model"}));
+    if (board.models.empty()) rows.push_back(row_of(board, {"", "no model"}));
     for (const ModelAnswer& model : board.models) {
       rows.push_back(row_of(board, model));
       has_live_errors = has_live_errors || model.live_error;
       if (model.state != "current" && !model.reason.empty())
-        reasons += fmt::format("{}, run {}: {}\n", board.name, model.offered, model.reason);
+        reasons += fmt::format("{}{}: {}\n", board.name,
+                               model.offered.empty() ? "" : ", run " + model.offered, model.reason);
     }
   }
   std::ranges::stable_sort(rows, {}, [](const TableRow& row) { return row.front(); });

@@ -8,6 +8,7 @@
 #include "cli/commands/shared_options.hpp"
 #include "cli/orders.hpp"
 #include "cli/run_waiting.hpp"
+#include "coordinator/control/model_answers.hpp"
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
@@ -123,6 +124,12 @@ class Starter {
   bool busy_ = false;
 };
 
+/// A coordinator that does not know offers does not say whether a run is good.
+bool is_too_old(const CoordinatorLink& coordinator) {
+  const auto answer = coordinator.ask(models_question(""), read_models);
+  return !answer && answer.error().kind == ErrorKind::Denied;
+}
+
 /// Repeats the start while the coordinator is busy, also if it is restarted meanwhile. The waits
 /// are random and grow, so that two commands do not interrupt each other's uploads for ever.
 ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
@@ -135,6 +142,10 @@ ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
     const auto coordinator = connect_to(asked);
     if (!coordinator && !may_restart) return asking_failed(coordinator.error());
     if (coordinator) {
+      if (!busy_at && is_too_old(*coordinator))
+        return failed_with(
+            ExitCode::Refused,
+            {ErrorKind::Denied, "--wait: the coordinator is too old for it; update it"});
       Starter starter(*coordinator);
       const auto number = starter.start(request, uploads);
       if (number) {

@@ -123,6 +123,8 @@ std::optional<Failure> Server::begin() {
   service_.open_page();
   service_.set_runs(runs_);
   idle_.emplace(service_.loop_parts());
+  // A timer may start a run before the boards have connected again.
+  idle_->expect_back(service_.models().deployments().boards_heard_last());
   show_last_run();
   const auto& last = idle_->last_run();
   service_.open_mqtt({!last || last->result.score.accuracy || !last->result.score.loss,

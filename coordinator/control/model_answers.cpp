@@ -113,6 +113,9 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     const bool answered = model != known.models.end() && model->offer == newest->offer.id;
     answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
   }
+  // Such an agent may have models of jobs that are not known here.
+  if (jobs.empty() && known.support != ModelSupport::Offers)
+    set_unanswered(known.support, jobs[""]);
   for (auto& [job, model] : jobs) answer.models.push_back(std::move(model));
   return answer;
 }

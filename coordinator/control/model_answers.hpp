@@ -17,7 +17,7 @@ namespace signet {
 
 /// The model of one job on one board.
 struct ModelAnswer {
-  std::string job;
+  std::string job;  ///< "" in the only entry of an agent that takes no offers, while there are none
   /// - "current": the board has taken the newest offer, or there is none.
   /// - "unchecked": it uses the job's first model, which it wrote during a run without an offer.
   /// - "pending": it has not answered the newest offer yet.

@@ -112,6 +112,16 @@ bool Deployments::needs(RunId run) const {
          });
 }
 
+std::vector<std::string> Deployments::boards_heard_last() const {
+  constexpr std::int64_t kWithinS = 7200;
+  std::int64_t last = 0;
+  for (const auto& [name, board] : record_.boards) last = std::max(last, board.heard);
+  std::vector<std::string> names;
+  for (const auto& [name, board] : record_.boards)
+    if (board.heard >= last - kWithinS) names.push_back(name);
+  return names;
+}
+
 std::size_t Deployments::users(RunId run) const {
   const auto found = users_.find(run.value);
   return found == users_.end() ? 0 : found->second;

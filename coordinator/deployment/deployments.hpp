@@ -74,6 +74,9 @@ class Deployments {
   /// True if the run's model is offered, or in use on a board.
   bool needs(RunId run) const;
 
+  /// The boards that were heard at most two hours before the last one.
+  std::vector<std::string> boards_heard_last() const;
+
   // These return true after a change other than of a time of contact or of a live error.
   bool hello(const std::string& board, const BoardRecord& news, bool has_key);
   bool report(const std::string& board, std::vector<BoardModel> models);

@@ -335,6 +335,21 @@ class Retraining(unittest.TestCase):
         wait_for("the live error", lambda: self.fleet.models()["a"]["live_forecasts"] == 48)
         self.assertRegex(self.fleet.signet("models").stdout, r"j +a +1 .* 0\.25 \(trivial 0\.5\) +current")
 
+    def test_a_run_just_after_a_restart_waits_for_the_boards(self):
+        self.open("a")
+        self.add("slow", text=rows(1500, 1, classes=4))
+        self.train()
+        self.fleet.await_boards()
+        slow = self.fleet.agents["slow"].starts[-1]
+        slow.freeze()
+        self.fleet.coordinator.stop()
+        self.fleet.serve()
+        self.fleet.ask("start", "job.toml")
+        wait_for("the other board", lambda: self.fleet.ask("status")["agents_ready"] == 1, 0.05)
+        slow.thaw()
+        wait_for("the end", lambda: self.fleet.ask("status")["state"] == "done", 0.05)
+        self.assertIn("party", labels(self.fleet.path("runs/2/j.safetensors"))["classes"])
+
     def test_a_damaged_file_of_offers_is_put_aside(self):
         self.open("a")
         self.train()

@@ -88,6 +88,7 @@ TEST_CASE("the repeated end of a run does not offer its model again", "[deployme
 TEST_CASE("the answer states what each board did with the newest offer", "[deployments]") {
   Fleet fleet;
   fleet.hello("old", {"signet 0.2.704", 100, ModelSupport::Older}, true);
+  CHECK(fleet.model_of("old").state == "older_agent");
   fleet.offer(1);
   for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
   fleet.offer(2);
