@@ -18,6 +18,7 @@
 #include "core/predict/held_out_errors.hpp"
 #include "core/predict/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace simulate_export_detail {
@@ -133,7 +134,9 @@ class Exporter {
   }
 
   Status write_board(std::size_t i) {
-    const bool takes_best = trace_.best && may_offer_earlier_model(job_);
+    // As in a real run, whose boards keep the last model if none is offered.
+    const bool takes_best = trace_.best && may_offer_earlier_model(job_) &&
+                            is_useful(trace_.quality, trace_.best->score);
     ModelCard card = card_of(takes_best ? *trace_.best : final_);
     card.scales_on_boards = card.shared_layers_only = false;
     add_data(boards_[i].normalisation, card);

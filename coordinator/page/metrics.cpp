@@ -106,10 +106,9 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
 /// 1 if an agent of the run is connected, 0 if it is silent or has failed; nothing if it is not
 /// expected.
 std::optional<double> is_up(const AgentAnswer& agent) {
-  if (agent.key == "revoked") return std::nullopt;
+  if (agent.key == "revoked" || agent.state == "declined") return std::nullopt;
   if (agent.failed) return 0.0;
-  if (agent.state == "left" || agent.state == "absent" || agent.state == "declined")
-    return std::nullopt;
+  if (agent.state == "left" || agent.state == "absent") return std::nullopt;
   return agent.state == "lost" ? 0.0 : 1.0;
 }
 

@@ -17,7 +17,9 @@ sys.path.insert(0, str(ROOT / "tests/support"))
 from ports import free_ports  # noqa: E402
 
 OFFSETS = {"attic": -3.0, "cellar": 3.0}
-OF_THE_RUN = {"run": "", "local_start": ""}  # the keys that a simulation need not reproduce
+# The keys that a simulation need not reproduce.
+OF_THE_RUN = dict.fromkeys(["run", "local_start", "board_holdout", "offered_digest", "trivial_on_board",
+                            "run_test_accuracy", "run_test_loss", "run_test_mean_error"], "")
 PRIVATE_JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
 
 
@@ -173,6 +175,8 @@ class Adapt(Workbench):
         self.check_real_run(job)
         self.edit_job("stop.rounds = 150", "stop.rounds = 900")
         self.write("coordinator.log", "")
+        for earlier in self.folder.glob(f"*.{job}.safetensors"):  # The new model might be declined.
+            earlier.unlink()
         killed = [self.coordinator(), *map(self.agent, OFFSETS)]
         self.wait_for("coordinator", r"joined with.*joined with")
         for process in killed:
@@ -181,7 +185,8 @@ class Adapt(Workbench):
         self.assertTrue(self.train()["replicas_equal"])
         model = f"attic.{job}.safetensors"
         self.assertIn("adapted_from", self.metadata(model))
-        self.assertEqual(self.metadata(model)["round"], "900")
+        shared = [self.metadata(path.name) for path in self.folder.glob(f"{job}.*safetensors")]
+        self.assertIn(self.metadata(model)["adapted_from"], [one["digest"] for one in shared])
         expected = [float(row["dust"]) for row in self.predict(model, "later/attic.csv")]
         library = Path(sys.argv[1], "../tests/library/predict_file").resolve()
         outputs = self.run_command([str(library), model, "later/attic.csv"]).stdout.splitlines()[1].split()

@@ -86,8 +86,9 @@ class Privacy(Workbench):
         self.assertEqual((first["round"], first["train_loss"], self.charged()), (500, None, 500))
         self.assertGreater(first["test_accuracy"], 0.9)
         self.assertIn("epsilon 3.00 of 3 spent", self.signet("status", code=9).stdout)
-        for model in (first["model"], "a.rooms.safetensors"):
-            self.assertEqual(float(self.metadata(model)["privacy_epsilon"]), first["privacy_spent"])
+        self.assertEqual(float(self.metadata(first["model"])["privacy_epsilon"]), first["privacy_spent"])
+        self.assertEqual(self.metadata("a.rooms.safetensors")["privacy_epsilon"],
+                         self.metadata(first["best_model"] or first["model"])["privacy_epsilon"])
         self.assertNotIn("lowest", self.metadata("a.rooms.safetensors"))
 
         second = self.train("--fresh")

@@ -46,7 +46,7 @@ TEST_CASE("exit codes are the documented numbers, each with its own name", "[cor
     CHECK(std::string(to_string(row.code)) == row.name);
     names.insert(row.name);
   }
-  CHECK(names.size() == 12);
+  CHECK(names.size() == 13);
   CHECK(test::documented("exit") == exit_code_markdown());
 }
 
