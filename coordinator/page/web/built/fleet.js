@@ -26,7 +26,7 @@ function runOf({ id, listed: isListed }) {
     return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
 }
 function inUse(model) {
-    const job = make("b", "", `${model.job}: `);
+    const job = make("b", "", model.job === "" ? "" : `${model.job}: `);
     if (model.id === "")
         return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
     const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;

@@ -34,7 +34,7 @@ function runOf({ id, listed: isListed }: { id: string; listed: boolean }): HTMLE
 }
 
 function inUse(model: FleetModel): HTMLElement {
-  const job = make("b", "", `${model.job}: `);
+  const job = make("b", "", model.job === "" ? "" : `${model.job}: `);
   if (model.id === "") return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
   const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;
   const score = result(model, []);
