@@ -18,7 +18,7 @@ namespace comparison_detail {
 
 constexpr std::size_t kSamplesMax = 20'000, kValuesMax = 8'000'000, kSamplesOfLargeMin = 500;
 constexpr std::size_t kBatch = 64;
-constexpr double kStandardErrors = 1.645, kFarWorse = 2;
+constexpr double kStandardErrors = 1.645, kSignErrors = 2.326, kFarWorse = 2;
 constexpr double kRunsDiffer = 1.2, kRunsAccuracyNoise = 0.01;
 
 Error misfit(const char* what) {
@@ -187,6 +187,16 @@ Standing test_means(std::vector<double> offered, std::span<const double> in_use,
                                 : Standing::Alike;
 }
 
+/// The sign test, which a few broken samples with large errors do not blur.
+bool is_mostly_worse(std::span<const double> offered, std::span<const double> in_use) {
+  double worse = 0, better = 0;
+  for (std::size_t i = 0; i < offered.size(); ++i) {
+    worse += offered[i] > in_use[i] ? 1 : 0;
+    better += offered[i] < in_use[i] ? 1 : 0;
+  }
+  return worse - better > kSignErrors * std::sqrt(worse + better);
+}
+
 /// The data settings as a model file has them, without those of classes and the backbone's bytes.
 std::optional<DataSpec> stored_inputs(const ModelCard& card) {
   auto stored = card_from_metadata(to_metadata(card), nullptr);
@@ -261,7 +271,10 @@ Standing standing_of(const SampleErrors& offered, const SampleErrors& in_use, bo
   if (mean > other && !offered.brier_scores.empty() &&
       test_means(offered.brier_scores, in_use.brier_scores, paired) == Standing::Worse)
     return Standing::Worse;
-  return test_means(offered.errors, in_use.errors, paired);
+  const Standing standing = test_means(offered.errors, in_use.errors, paired);
+  const bool mostly_worse =
+      paired && !offered.score.accuracy && is_mostly_worse(offered.errors, in_use.errors);
+  return standing == Standing::Alike && mostly_worse ? Standing::Worse : standing;
 }
 
 Standing standing_of(const ModelScore& offered, const ModelScore& in_use) {

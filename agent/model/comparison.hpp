@@ -49,7 +49,8 @@ enum class Standing { Worse, Alike, Better };
 /// Compares `offered` with `in_use` by a one-sided test at the level of 5 %. `paired`: both are
 /// errors on the same samples. Twice the mean error is worse in any case, except for classifiers,
 /// because the test does not notice a few huge errors. A classifier with more errors is also worse
-/// if the test shows that for its Brier scores.
+/// if the test shows that for its Brier scores. Other models that it finds alike are worse if a
+/// sign test at the level of 1 % shows it.
 Standing standing_of(const SampleErrors& offered, const SampleErrors& in_use, bool paired);
 
 /// Compares the results of two runs, whose samples may differ. Worse means a fifth more error.

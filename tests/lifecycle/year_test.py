@@ -27,6 +27,8 @@ NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
 BOARDS_MAX = 5
 # An error is clearly above another one by this factor, plus this much: 3 % of wrong classes, or a fifth of the noise.
 FACTOR, MARGIN = 1.25, 0.03
+# Broken labels blur the comparison, as long as the board's logs have them.
+FACTOR_WITH_BROKEN_LABELS = 1.5
 WORSE = "has got worse"
 
 
@@ -38,6 +40,7 @@ class Year:
         self.weeks, self.compares = weeks, compares
         self.history = {}  # the rows of each board, by week
         self.in_use = {}  # the content of each board's model after the last week
+        self.broken_until = collections.Counter()  # the last week in which its logs have broken labels
         self.counts = collections.Counter()
         self.worst_ratio = 0.0
         self.run_s = 1.0
@@ -79,6 +82,8 @@ class Year:
         for board, weeks in self.history.items():
             weeks.append(self.world.rows(board, self.week, broken=event == "broken week" and board in broken))
             del weeks[:-FILES_KEPT]
+            if event == "broken week" and board in broken:
+                self.broken_until[board] = self.week + FILES_KEPT - 1
             if event == "broken logs" and board in broken:  # They are repaired a week later.
                 weeks = [self.world.rows(board, self.week - back, broken=True) for back in range(len(weeks))][::-1]
             write_logs(self.fleet.log(board), weeks, 1 + self.week % 2)
@@ -161,8 +166,9 @@ class Year:
             with open(replaced, "wb") as file:
                 file.write(earlier)
             before = self.error(board, replaced)
-            self.worst_ratio = max(self.worst_ratio, error / (before + MARGIN / FACTOR))
-            require(error <= FACTOR * before + MARGIN,
+            self.worst_ratio = max(self.worst_ratio, (error - MARGIN) / max(before, 1e-9))
+            factor = FACTOR if self.week > self.broken_until[board] else FACTOR_WITH_BROKEN_LABELS
+            require(error <= factor * before + MARGIN,
                     f"{board} {WORSE} in a week of '{event}': its error is {error:.3f} after {before:.3f}")
 
 

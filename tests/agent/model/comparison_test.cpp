@@ -95,6 +95,17 @@ TEST_CASE("worse probabilities count only together with more wrong classes",
   CHECK(standing_of(offered, in_use, true) == Standing::Alike);
 }
 
+TEST_CASE("broken samples do not hide that a regression is worse on the others",
+          "[agent][comparison]") {
+  const SampleErrors in_use{std::vector<double>(100, 1), {.mean_error = 1}};
+  SampleErrors offered = in_use;
+  for (std::size_t i = 0; i < 30; ++i) offered.errors[i] = i % 2 == 0 ? 0 : 2;
+  CHECK(standing_of(offered, in_use, true) == Standing::Alike);
+  std::fill(offered.errors.begin() + 30, offered.errors.end(), 1.05);
+  CHECK(standing_of(offered, in_use, true) == Standing::Worse);
+  CHECK(standing_of(offered, in_use, false) == Standing::Alike);
+}
+
 TEST_CASE("a single huge error makes a regression worse", "[agent][comparison]") {
   const SampleErrors in_use{std::vector<double>(100, 1), {.mean_error = 1}};
   SampleErrors offered = in_use;
