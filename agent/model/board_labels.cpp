@@ -12,6 +12,15 @@ namespace board_labels_detail {
 constexpr const char* kHoldoutKey = "board_holdout";
 constexpr const char* kPrivateKey = "private_job";
 constexpr std::string_view kRunPrefix = "run_";
+constexpr const char* kSkillKey = "board_skill";
+
+std::optional<double> number_of(const ModelLabels& file, const char* key) {
+  const std::string text = file.text(key);
+  double number = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), number).ec != std::errc())
+    return std::nullopt;
+  return number;
+}
 
 }  // namespace board_labels_detail
 
@@ -23,11 +32,15 @@ Metadata board_labels(const Job& job) {
 }
 
 std::optional<double> holdout_of(const ModelLabels& file) {
-  const std::string text = file.text(board_labels_detail::kHoldoutKey);
-  double share = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), share).ec != std::errc())
-    return std::nullopt;
-  return share;
+  return board_labels_detail::number_of(file, board_labels_detail::kHoldoutKey);
+}
+
+void add_skill(double skill, Metadata& metadata) {
+  metadata.emplace_back(board_labels_detail::kSkillKey, config::toml_number(skill));
+}
+
+std::optional<double> skill_of(const ModelLabels& file) {
+  return board_labels_detail::number_of(file, board_labels_detail::kSkillKey);
 }
 
 bool is_of_private_job(const ModelLabels& file) {

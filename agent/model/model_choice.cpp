@@ -17,16 +17,25 @@
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/evaluation.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/predictor.hpp"
 
 namespace signet {
 namespace model_choice_detail {
 
-constexpr double kExplainedMin = 0.02;
 constexpr const char* kWorse = "it is worse than the model in use, with ";
 constexpr const char* kTrivial =
     "on this board's data, it is not clearly better than the trivial answer";
+
+constexpr const char* kDoubtful =
+    "the board's data have become much harder to predict, as with broken labels, and it is not far "
+    "better than the model in use, with ";
+constexpr double kErrorOfDoubtfulMax = 0.75, kHighSkill = 0.4;
+
+/// If many labels are broken, a model that has learned from them fits the board's samples as well
+/// as a good one. After a real change, new models reach the earlier skill again.
+bool has_lost_skill(std::optional<double> skill, std::optional<double> earlier) {
+  return skill && earlier && *earlier >= kHighSkill && *skill < *earlier / 2;
+}
 
 /// A model file of the board.
 struct StoredModel {
@@ -106,9 +115,9 @@ class Chooser {
     const bool compares =
         in_use_ && !candidate_.forced &&
         (candidate_.renews || !is_unchecked(in_use_->labels, candidate_.card.run));
-    const bool trivial = is_trivial(*own);
-    if (trivial) candidate_.labels.emplace_back(kTrivialKey, "yes");
-    Choice choice = compares ? compare(*own, trivial, *in_use_) : Choice();
+    const auto skill = measure_skill(*own, holdout());
+    if (skill) add_skill(*skill, candidate_.labels);
+    Choice choice = compares ? compare(*own, skill, *in_use_) : Choice();
     if (choice.outcome != OfferOutcome::Taken) return choice;
     if (const auto errors = errors_of(*own, holdout(), false).held_out)
       choice.score = errors->score;
@@ -201,13 +210,15 @@ class Chooser {
     return data ? *std::move(data) : nullptr;
   }
 
-  Choice compare(const OwnCandidate& own, bool trivial, const StoredModel& in_use) const {
+  Choice compare(const OwnCandidate& own, std::optional<double> skill,
+                 const StoredModel& in_use) const {
     const ModelCard& card = in_use.model.card;
     const bool same_task = have_same_task(own.model.card, card);
     if (own.data == nullptr && !is_external()) return compare_without_data(own, in_use, same_task);
     // On broken labels, a model that has learned nothing looks better than a good one. A board on
     // which no model beats the trivial answer still follows the good runs of its fleet.
-    if (trivial && (in_use.labels.text(kTrivialKey).empty() || !candidate_.run_score.known()))
+    const auto earlier_skill = skill_of(in_use.labels);
+    if (skill == 0.0 && (earlier_skill != 0.0 || !candidate_.run_score.known()))
       return declined(kTrivial);
     if (!same_task) return {OfferOutcome::Taken, "not compared: the job has another task now"};
     if (is_external()) return by_results_of_runs(in_use, Standing::Alike, "");
@@ -232,6 +243,9 @@ class Chooser {
                                   counted(offered.held_out->errors.size(), "held-out sample");
       if (standing_of(*offered.held_out, *used.held_out, paired) == Standing::Worse)
         return declined(kWorse + figures, used.held_out->score);
+      if (has_lost_skill(skill, earlier_skill) &&
+          offered.held_out->mean() > kErrorOfDoubtfulMax * used.held_out->mean())
+        return declined(kDoubtful + figures, used.held_out->score);
       return {OfferOutcome::Taken, figures};
     }
     const auto [offered, used] = measure(true);
@@ -263,23 +277,6 @@ class Chooser {
       return by_results_of_runs(in_use, Standing::Alike, "");
     return {OfferOutcome::Failed,
             "the board needs its data to check the model: " + public_data_error(own.data_error)};
-  }
-
-  bool is_trivial(const OwnCandidate& own) const {
-    if (own.in_order == nullptr) return false;
-    const Dataset& data = *own.in_order->data();
-    auto samples = samples_to_compare(data, holdout());
-    if (samples.size() < kComparedSamplesMin) samples = samples_to_compare(data, 0);
-    if (samples.empty()) return false;
-    auto result = evaluate(finished_model(own.model.card, own.untrained_on_held_out(), nullptr),
-                           data.pick(samples));
-    if (!result) return false;
-    // Many boards ask this every night, so that the usual level of 5 % would often be wrong.
-    result->quality.samples /= 2;
-    // On noise, a constant has a lower absolute error than the last value, and often than the mean.
-    const auto is_explained = [](const TargetErrors& one) { return one.explained > kExplainedMin; };
-    return !is_useful(result->quality) ||
-           (!result->targets.empty() && std::ranges::none_of(result->targets, is_explained));
   }
 
   Candidate candidate_;

@@ -1,5 +1,6 @@
 #include "agent/model/own_candidate.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "agent/model/comparison.hpp"
@@ -10,12 +11,22 @@
 #include "core/base/text.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/data_figures.hpp"
+#include "core/predict/evaluation.hpp"
+#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace own_candidate_detail {
 
 // The held-out samples may raise the error on the others by this factor.
 constexpr double kHeldOutHarmMax = 1.25;
+constexpr double kExplainedMin = 0.02;
+// A classifier that finds rare classes may be less accurate than the trivial answer.
+constexpr double kSkillMin = 0.01;
+
+double error_of(const ModelScore& score) {
+  return score.accuracy ? 1 - *score.accuracy : score.mean_error.value_or(score.loss.value_or(0));
+}
 
 /// Also sets the card's normalisation if each board has its own.
 Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& job,
@@ -78,6 +89,27 @@ Status adapt_to_board(const Job& job, OwnCandidate& own, const Cancelled& cancel
 }
 
 }  // namespace own_candidate_detail
+
+std::optional<double> measure_skill(const OwnCandidate& own, double holdout) {
+  using namespace own_candidate_detail;
+  if (own.in_order == nullptr) return std::nullopt;
+  const Dataset& data = *own.in_order->data();
+  auto samples = samples_to_compare(data, holdout);
+  if (samples.size() < kComparedSamplesMin) samples = samples_to_compare(data, 0);
+  if (samples.empty()) return std::nullopt;
+  auto result = evaluate(finished_model(own.model.card, own.untrained_on_held_out(), nullptr),
+                         data.pick(samples));
+  if (!result || verdict_of(result->quality) == Verdict::Unknown) return std::nullopt;
+  Quality& quality = result->quality;
+  // Many boards ask this every night, so that the usual level of 5 % would often be wrong.
+  quality.samples /= 2;
+  // On noise, a constant has a lower absolute error than the last value, and often than the mean.
+  const auto is_explained = [](const TargetErrors& one) { return one.explained > kExplainedMin; };
+  if (!is_useful(quality) ||
+      (!result->targets.empty() && std::ranges::none_of(result->targets, is_explained)))
+    return 0.0;
+  return std::max(kSkillMin, 1 - error_of(quality.score) / error_of(quality.trivial));
+}
 
 Result<std::shared_ptr<const Dataset>> load_samples(const LoadSamples& load, const Job& job) {
   if (load) return load(job);

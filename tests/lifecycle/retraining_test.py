@@ -88,7 +88,8 @@ class Retraining(unittest.TestCase):
         self.assertEqual(self.states(), {"a": ("current", "2"), "b": ("current", "2")})
         good = content(self.fleet.model("a"))
         self.assertEqual(content(self.fleet.path("a", "model.safetensors")), good)
-        self.assertEqual(labels(self.fleet.model("a"))["adapted_from"], labels(self.fleet.path("runs/2/offered"))["digest"])
+        offered = labels(self.fleet.path("runs/2/offered"))
+        self.assertEqual(labels(self.fleet.model("a"))["adapted_from"], offered["digest"])
 
         self.assertIn("its model is declined by 'a', 'b'", self.train(WEAK, adapts))
         self.assertEqual(content(self.fleet.model("a")), good)
@@ -146,7 +147,8 @@ class Retraining(unittest.TestCase):
 
         def run(*changes):
             self.write_job({"evaluate.holdout": "", "evaluate.every": "20"}, *changes)
-            agent = Daemon(fleet.agent_command("a"), fleet.path("a"), fleet.path("logs/a"), STATE_DIRECTORY=fleet.path("a"))
+            agent = Daemon(fleet.agent_command("a"), fleet.path("a"), fleet.path("logs/a"),
+                           STATE_DIRECTORY=fleet.path("a"))
             Daemon([fleet.program("signet-coordinator"), "run", "job.toml", "--fresh", "--data", "test.csv", "--config",
                     "coordinator.toml"], fleet.folder, fleet.path("logs/coordinator")).end()
             agent.end()
@@ -165,7 +167,8 @@ class Retraining(unittest.TestCase):
         self.train()
         offered = self.fleet.path("runs/2/offered")
         whole, weak = content(offered), content(self.fleet.model("a"))
-        for damaged, reason in ((whole[:-1] + bytes([whole[-1] ^ 1]), "the file is damaged"), (whole[:-9], "is cut off")):
+        flipped = whole[:-1] + bytes([whole[-1] ^ 1])
+        for damaged, reason in ((flipped, "the file is damaged"), (whole[:-9], "is cut off")):
             with open(offered, "wb") as file:
                 file.write(damaged)
             self.fleet.switch_on("a")
@@ -249,7 +252,8 @@ class Retraining(unittest.TestCase):
         self.await_state("private", "private")
         self.train(WEAK)
         hidden = self.fleet.decisions()["private"]
-        self.assertEqual({key: value for key, value in hidden.items() if value}, {"job": "j", "state": "private", "offered": "2"})
+        self.assertEqual({key: value for key, value in hidden.items() if value},
+                         {"job": "j", "state": "private", "offered": "2"})
         self.assertEqual(labels(self.fleet.model("private"))["run"], self.fleet.models()["a"]["run"])
         self.assertIn("the model of run 2 is declined", self.fleet.agents["private"].text())
 
@@ -300,6 +304,10 @@ class Retraining(unittest.TestCase):
         self.train({"training.adapt": '"yes"'})
         self.assertEqual(self.states()["c"], ("declined", "1"))
         self.assertIn("trivial answer", self.fleet.models()["c"]["reason"])
+        write(self.fleet.log("c"), rows(1500, 1, wrong=0.65))
+        self.train()
+        self.assertEqual(self.states()["c"], ("declined", "1"))
+        self.assertIn("much harder to predict", self.fleet.models()["c"]["reason"])
 
     def test_a_board_without_labels_follows_the_results_of_the_runs(self):
         self.open("a")

@@ -49,7 +49,8 @@ def check_no_run_is_lost(fleet: Fleet, folder: str) -> None:
     """Each run that had a model in this folder still has one, of the same or a later round, or its best one."""
     rounds: dict[tuple[str, str], int] = {}
     for model in models_in(folder).values():
-        rounds[folder, model.run] = max(sys.maxsize if model.is_offered else model.round, rounds.get((folder, model.run), 0))
+        rounds[folder, model.run] = max(sys.maxsize if model.is_offered else model.round,
+                                        rounds.get((folder, model.run), 0))
     for (place, run), before in fleet.stored.items():
         require(place != folder or rounds.get((place, run), -1) >= before,
                 f"{folder} has lost the model of round {before} of run {run}")

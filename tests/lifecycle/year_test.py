@@ -130,13 +130,15 @@ class Year:
         job = self.fleet.signet("runs", last, "--job").stdout
         write(self.fleet.path("complete.toml"), re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job))
         return [Daemon([self.fleet.program("lying_agent"), "reverse", f"liar{number}", self.fleet.address,
-                        self.fleet.log("a"), "0/1"], self.fleet.path("logs"), self.fleet.path("logs", f"liar{number}.log"))
+                        self.fleet.log("a"), "0/1"], self.fleet.path("logs"),
+                       self.fleet.path("logs", f"liar{number}.log"))
                 for number in range(self.dice.randrange(1, len(self.fleet.agents)))]
 
     def kill_at_random(self):
         """Until after the run's usual end, so that some kills hit the offer and the swap."""
         services = [self.fleet.coordinator, *self.fleet.agents.values()]
-        timers = [threading.Timer(self.dice.uniform(0, 1.2) * self.run_s, self.dice.choice(services).kill) for _ in range(3)]
+        timers = [threading.Timer(self.dice.uniform(0, 1.2) * self.run_s, self.dice.choice(services).kill)
+                  for _ in range(3)]
         for timer in timers:
             timer.start()
         for timer in timers:
