@@ -49,7 +49,8 @@ std::vector<ModelLabels> dated_files(const std::string& path) {
   }
   std::ranges::stable_sort(found, {}, [](const auto& file) { return file.first; });
   std::vector<ModelLabels> files;
-  for (auto at = found.rbegin(); at != found.rend(); ++at) files.push_back(std::move(at->second));
+  for (auto& [time, labels] : found) files.push_back(std::move(labels));
+  std::ranges::reverse(files);
   return files;
 }
 

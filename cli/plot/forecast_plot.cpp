@@ -96,7 +96,7 @@ class ForecastPlot final : public Plot {
     page.add_legend(legend);
   }
 
-  /// Of a curve, those that follow each other without overlap and end with the newest.
+  /// The curves to draw follow each other without overlap, and end with the newest.
   std::vector<const MadeForecast*> drawn_forecasts(const RecentForecasts& log) const {
     const double span = log.x_of(log.made.back()) - log.x_of(log.made.front());
     // Half a step less than a whole curve, because rows may be a little early.

@@ -49,11 +49,12 @@ std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
   const auto active = folders.active();
   if (keep == 0 || !active) return old;
   std::map<std::string, std::size_t> newer;
-  for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
-    const std::uint64_t number = folders.number_of(*run);
+  for (std::size_t i = runs.size(); i-- > 0;) {
+    const RunResult& run = runs[i];
+    const std::uint64_t number = folders.number_of(run);
     // The job of an unreadable run is not known, nor whether its model is in use.
-    if (number == 0 || run->state == "unreadable" || ++newer[run->job] <= keep) continue;
-    if (number != *active && !deployments.needs(parse_run_id(run->run))) old.push_back(number);
+    if (number == 0 || run.state == "unreadable" || ++newer[run.job] <= keep) continue;
+    if (number != *active && !deployments.needs(parse_run_id(run.run))) old.push_back(number);
   }
   return old;
 }

@@ -54,20 +54,21 @@ void Deployments::drop_superseded() {
   };
   std::map<std::string, Later> jobs;
   std::vector<SavedOffer> kept;
-  for (auto at = record_.offers.rbegin(); at != record_.offers.rend(); ++at) {
-    if (!jobs.contains(at->offer.job) && jobs.size() == kOfferedJobsMax) continue;
-    Later& later = jobs[at->offer.job];
-    const RunId run = at->offer.run;
+  std::ranges::reverse(record_.offers);
+  for (SavedOffer& one : record_.offers) {
+    if (!jobs.contains(one.offer.job) && jobs.size() == kOfferedJobsMax) continue;
+    Later& later = jobs[one.offer.job];
+    const RunId run = one.offer.run;
     const bool is_newest =
         !later.for_all &&
-        (at->boards.empty() || std::ranges::any_of(at->boards, [&](const std::string& board) {
+        (one.boards.empty() || std::ranges::any_of(one.boards, [&](const std::string& board) {
            return !later.boards.contains(board);
          }));
     const bool is_used =
-        at->boards.empty() && later.runs_for_all.insert(run.value).second && users(run) > 0;
-    later.for_all = later.for_all || at->boards.empty();
-    later.boards.insert(at->boards.begin(), at->boards.end());
-    if (is_newest || is_used) kept.push_back(std::move(*at));
+        one.boards.empty() && later.runs_for_all.insert(run.value).second && users(run) > 0;
+    later.for_all = later.for_all || one.boards.empty();
+    later.boards.insert(one.boards.begin(), one.boards.end());
+    if (is_newest || is_used) kept.push_back(std::move(one));
   }
   std::ranges::reverse(kept);
   record_.offers = std::move(kept);

@@ -96,22 +96,23 @@ RotatedLogs::RotatedLogs(const DataSpec& spec, const DataFiles& files, const std
 void RotatedLogs::remove_copies(Sources& sources) const {
   using namespace rotated_logs_detail;
   std::set<std::string> copies;
-  for (const Paths& log : logs_) {
+  for (Paths log : logs_) {
+    std::ranges::reverse(log);
     std::map<std::string, std::string> newer;  // with their first bytes
-    for (auto path = log.rbegin(); path != log.rend(); ++path) {
-      const auto start = first_bytes(*path, files_);
+    for (const std::string& path : log) {
+      const auto start = first_bytes(path, files_);
       if (!start) continue;
       const auto whole = std::ranges::find_if(newer, [&](const auto& other) {
         return (other.second.starts_with(*start) || start->starts_with(other.second)) &&
-               begins_with_file(other.first, *path, files_);
+               begins_with_file(other.first, path, files_);
       });
       if (whole == newer.end()) {
-        newer[*path] = *start;
+        newer[path] = *start;
         continue;
       }
-      copies.insert(*path);
+      copies.insert(path);
       if (std::ranges::count(*start, '\n') > 1)
-        sources.remarks.push_back(*path + " is ignored, because " + whole->first + " has its rows");
+        sources.remarks.push_back(path + " is ignored, because " + whole->first + " has its rows");
     }
   }
   std::erase_if(sources.files, [&](const Source& file) { return copies.contains(file.path); });

@@ -33,7 +33,7 @@ struct OutputErrors {
   TrivialRule::Kind trivial = TrivialRule::Kind::Mean;
 };
 
-/// Of the true values that had an interval, those within it.
+/// Counts the true values that had an interval, and those within it.
 struct IntervalCounts {
   double coverage = 0;  ///< the share that was asked for
   std::uint64_t values = 0, inside = 0;

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/base/check.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/steps.hpp"
@@ -184,6 +185,7 @@ std::vector<Intervals::Bounds> Intervals::bounds_of(const Group& group,
 void Intervals::set_bounds(std::span<const Bounds> bounds, std::size_t sample,
                            Predictions& into) const {
   const std::size_t outputs = main_.back().output + 1, targets = outputs / series_.steps_count();
+  SIGNET_CHECK(targets > 0, "each step has an output for each target");
   for (std::size_t i = 0; i < main_.size(); ++i) {
     const std::size_t before = i < targets ? i : i - targets;
     const std::size_t steps =

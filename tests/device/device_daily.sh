@@ -65,6 +65,9 @@ step_first_job() {
   expect_soon "the first job does not end" 120 run_is room 'done'
   expect_prediction 2000 empty
   expect "Home Assistant gets no sensor" broker_has 'homeassistant/sensor/+/class/config' "\"state_topic\":\"$daily_topic\""
+  expect "the service cannot save the errors of forecasts" \
+    inside nsenter -t "$(property signet-predict@room MainPID)" -m setpriv --reuid=signet-agent --regid=signet-agent --init-groups \
+    test -w /var/lib/signet-agent/live
   expect "the service can read the board's key" \
     [ -z "$(inside nsenter -t "$(property signet-predict@room MainPID)" -m cat /etc/signet/agent.key 2>/dev/null)" ]
   say "   memory, most so far (with the emulator's, where there is one): predictions $(memory_peak signet-predict@room)"
@@ -106,7 +109,7 @@ retrain() { # TEXT FEATURES
 step_retraining() {
   local weak good
   begin_step "the timer retrains; a worse model is declined, a better one taken; the way back; a late board"
-  in_home "the job cannot be changed" "sed -i -E 's/^agents = .*/agents = 1/; s/^rounds = .*/rounds = 200/' room.toml"
+  in_home "the job cannot be changed" "sed -i -E 's/^(round.agents) = .*/\\1 = 1/; s/^(stop.rounds) = .*/\\1 = 200/' room.toml"
   run_guide timer "$root" docs/retraining.md
   in_home "the timer cannot be changed" 'mkdir /etc/systemd/system/signet-retrain@room.timer.d
     printf "[Timer]\nOnActiveSec=1\nAccuracySec=1\n" >/etc/systemd/system/signet-retrain@room.timer.d/soon.conf
