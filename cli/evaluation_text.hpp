@@ -7,7 +7,7 @@
 
 namespace signet {
 
-/// The results of an evaluation for people, and as JSON (docs/model.md lists the keys).
+/// The results of an evaluation for people, and as JSON (docs/formats.md lists the keys).
 std::string evaluation_table(const ModelCard& card, const Evaluation& evaluation);
 std::string evaluation_json(const ModelCard& card, const Evaluation& evaluation);
 

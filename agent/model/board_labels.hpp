@@ -1,4 +1,4 @@
-// The keys that a board adds to its model files; docs/model-file.md lists them.
+// The keys that a board adds to its model files; docs/formats.md lists them.
 #pragma once
 
 #include <optional>

@@ -50,7 +50,7 @@ struct FinalReport {
 };
 
 std::string report_table(const FinalReport& report);
-/// One JSON object; docs/json.md lists the keys. Unknown values are null.
+/// One JSON object; docs/formats.md lists the keys. Unknown values are null.
 std::string report_json(const FinalReport& report);
 /// The run id in such an object; "" if the text is invalid, or from a release without it.
 std::string run_of_report(std::string_view json);

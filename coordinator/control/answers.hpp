@@ -11,7 +11,7 @@
 namespace signet {
 
 // Answers from a running coordinator or a state file. Fields are the keys of `--json`, which
-// docs/json.md lists; nullopt means unknown.
+// docs/formats.md lists; nullopt means unknown.
 
 /// Result of the model for one class.
 struct ClassAnswer {

@@ -13,7 +13,7 @@
 
 namespace signet {
 
-// Fields are the keys of `signet models --json`, which docs/json.md lists.
+// Fields are the keys of `signet models --json`, which docs/formats.md lists.
 
 /// The model of one job on one board.
 struct ModelAnswer {

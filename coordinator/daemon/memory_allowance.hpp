@@ -6,7 +6,7 @@
 namespace signet {
 
 /// Limit in bytes of the additional memory that a run may need, for a model of `dimension` and this
-/// number of agents. Twice the sum of docs/architecture.md (Guarantees, 5) and `evaluation`
+/// number of agents. It is twice the expected use, which includes `evaluation`
 /// (Evaluator::working_bytes()), plus 256 MiB for SQLite and connections of others.
 constexpr std::uint64_t memory_allowance(std::size_t dimension, std::size_t agents,
                                          std::uint64_t evaluation = 0) {

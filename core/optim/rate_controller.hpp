@@ -41,7 +41,7 @@ class RateController {
  public:
   /// `dimension` is d, the default of the smoothness L; `rounds` is K, the rounds of the job.
   /// ControllerKind::Paper requires votes on gradients. With `corrects`, Guarded shortens steps
-  /// that are too long for a model with random initial parameters (docs/learning-rate.md).
+  /// that are too long for a model with random initial parameters (docs/voting.md).
   static std::unique_ptr<RateController> create(const RateSpec& spec, std::size_t dimension,
                                                 std::uint64_t rounds, const RunFacts& facts = {},
                                                 bool corrects = true);

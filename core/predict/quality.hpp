@@ -43,7 +43,7 @@ struct RareClass {
   std::optional<double> precision;  ///< none if it was never predicted, or if that is not known
 };
 
-/// The result of a model, and the figures that show whether it is any good. docs/json.md has the
+/// The result of a model, and the figures that show whether it is any good. docs/formats.md has the
 /// keys of its JSON object; nullopt and "" mean unknown. Texts are printable.
 struct Quality {
   std::uint64_t round = 0;  ///< of the evaluated model

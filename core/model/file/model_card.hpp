@@ -93,8 +93,8 @@ struct ModelCard {
   std::vector<std::vector<float>> missing_codes() const;
 };
 
-/// The card as metadata: names and numbers as plain text, all else as JSON. docs/model.md lists the
-/// keys.
+/// The card as metadata: names and numbers as plain text, all else as JSON. docs/formats.md lists
+/// the keys.
 Metadata to_metadata(const ModelCard& card);
 
 /// A text as JSON writes it, in quotes.
