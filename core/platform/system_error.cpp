@@ -11,16 +11,16 @@ namespace {
 const char* remedy_for(int number) {
   switch (number) {
     case ENOENT:
-    case ENOTDIR: return " check the path, and create the folder if it is missing";
+    case ENOTDIR: return "check the path, and create the folder if it is missing";
     case EACCES:
-    case EPERM: return " check owner and mode of the file and of its folder";
-    case EROFS: return " remount it for writing or choose another path";
-    case EISDIR: return " name a file, not a folder";
+    case EPERM: return "check owner and mode of the file and of its folder";
+    case EROFS: return "remount it for writing or choose another path";
+    case EISDIR: return "name a file, not a folder";
     case ENOSPC:
-    case EDQUOT: return " free some disk space or choose another path";
+    case EDQUOT: return "free some disk space or choose another path";
     case EMFILE:
-    case ENFILE: return " raise the limit of open files (ulimit -n)";
-    case EIO: return " check the device";
+    case ENFILE: return "raise the limit of open files (ulimit -n)";
+    case EIO: return "check the device";
     default: return "";
   }
 }

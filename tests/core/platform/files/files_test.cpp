@@ -125,7 +125,7 @@ TEST_CASE("an atomic write to a full disk fails with Full and keeps the old file
   REQUIRE_FALSE(written);
   CHECK(written.error().kind == ErrorKind::Full);
   CHECK(words_missing(written.error().message,
-                      {disk / "file", "No space left", "free some disk space"}) == "");
+                      {disk / "file", "No space left on device; free some disk space"}) == "");
   CHECK(*read_file(disk / "file") == old);
   CHECK(write_file_atomically(disk / "file", random_bytes(1000, 3)));  // Nothing was left behind.
 }
