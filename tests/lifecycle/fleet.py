@@ -62,7 +62,7 @@ class Fleet:
         self.run = ""
         # What rules.py has seen: the best evaluation of each run, and its last round in each folder.
         self.best: dict[str, tuple[float, int]] = {}
-        self.stored: dict[tuple[str, str], int] = {}
+        self.stored: dict[tuple[str, str, str], int] = {}
 
     def __enter__(self) -> "Fleet":
         return self

@@ -20,6 +20,7 @@ def score_of(accuracy: str | float | None, loss: str | float | None) -> float | 
 @dataclass(frozen=True)
 class Model:
     path: str
+    job: str
     run: str
     round: int
     score: float | None
@@ -31,7 +32,7 @@ def read_model(path: str) -> Model:
     with open(path, "rb") as file:
         content = file.read()
     labels = json.loads(content[8:8 + int.from_bytes(content[:8], "little")]).get("__metadata__", {})
-    return Model(path, labels.get("run", ""), int(labels.get("round", 0)),
+    return Model(path, labels.get("job", ""), labels.get("run", ""), int(labels.get("round", 0)),
                  score_of(labels.get("test_accuracy"), labels.get("test_loss")), content, "offered_digest" in labels)
 
 

@@ -1,11 +1,16 @@
 """What has to hold after every event."""
 
 import os
+import re
 import sys
+from collections import Counter
+from collections.abc import Iterable
 
 from fleet import Board, Fleet
 from model_files import Model, models_in, score_of
 from processes import require
+
+REPLACED_MAX = 5
 
 
 def check(fleet: Fleet) -> None:
@@ -45,15 +50,24 @@ def check_best_models(fleet: Fleet) -> None:
         require(beside.run == model.run, f"{model.path} belongs to another run than {beside.path}")
 
 
+def keeps_no_more(names: Iterable[str], job: str) -> bool:
+    """Whether a board has as many replaced, or unused, models of this job as it keeps."""
+    dated = (re.fullmatch(rf"(.*\.{job}(\.training)?)\.\d{{4}}-[-\d]+", name) for name in names)
+    return REPLACED_MAX in Counter(match[1] for match in dated if match).values()
+
+
 def check_no_run_is_lost(fleet: Fleet, folder: str) -> None:
     """Each run that had a model in this folder still has one, of the same or a later round, or its best one."""
-    rounds: dict[tuple[str, str], int] = {}
-    for model in models_in(folder).values():
-        rounds[folder, model.run] = max(sys.maxsize if model.is_offered else model.round,
-                                        rounds.get((folder, model.run), 0))
-    for (place, run), before in fleet.stored.items():
-        require(place != folder or rounds.get((place, run), -1) >= before,
-                f"{folder} has lost the model of round {before} of run {run}")
+    models = models_in(folder)
+    rounds: dict[tuple[str, str, str], int] = {}
+    for model in models.values():
+        key = (folder, model.job, model.run)
+        rounds[key] = max(sys.maxsize if model.is_offered else model.round, rounds.get(key, 0))
+    for (place, job, run), before in list(fleet.stored.items()):
+        if place == folder and rounds.get((place, job, run), -1) < before:
+            require(folder != fleet.home and keeps_no_more(models, job),
+                    f"{folder} has lost the model of round {before} of run {run}")
+            del fleet.stored[place, job, run]
     fleet.stored |= {key: 0 if last == sys.maxsize else last for key, last in rounds.items()}
 
 
