@@ -82,6 +82,8 @@ class Privacy(Workbench):
         self.assertIn("only votes are private", refused.stderr)
 
     def test_the_budget_outlives_a_fresh_run(self):
+        with open(self.folder / "boards/a.csv", "a") as log:
+            log.write("33.5,500,empty\n")
         first = self.train("--data", "test.csv")
         self.assertEqual((first["round"], first["train_loss"], self.charged()), (500, None, 500))
         self.assertGreater(first["test_accuracy"], 0.9)
@@ -89,7 +91,8 @@ class Privacy(Workbench):
         self.assertEqual(float(self.metadata(first["model"])["privacy_epsilon"]), first["privacy_spent"])
         self.assertEqual(self.metadata("a.rooms.safetensors")["privacy_epsilon"],
                          self.metadata(first["best_model"] or first["model"])["privacy_epsilon"])
-        self.assertNotIn("lowest", self.metadata("a.rooms.safetensors"))
+        # The range is that of the coordinator's test data, and does not reveal the board's 33.5.
+        self.assertEqual(json.loads(self.metadata("a.rooms.safetensors")["highest"])[0], 30)
 
         second = self.train("--fresh")
         self.assertEqual(second["ended"], "the boards have spent their privacy budget")

@@ -116,7 +116,7 @@ step_retraining() {
     systemctl daemon-reload
     systemctl restart signet-retrain@room.timer'
   expect_soon "the timer trains no model" 120 uses_run 3 current
-  expect_soon "the timer's service does not end well" 30 inside sh -c 'journalctl -u signet-retrain@room | grep -q "in use on board"'
+  expect_soon "the timer's service does not end well" 30 journal_says signet-retrain@room "in use on 'board'"
   inside rm -r /etc/systemd/system/signet-retrain@room.timer.d
 
   retrain "the worse run fails" '[\"temperature\"]'

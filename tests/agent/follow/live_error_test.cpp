@@ -69,7 +69,7 @@ TEST_CASE("each true value counts once, and none that a model was trained on", "
   before.record.save(kNever);
   Served after(model);
   after.add(0, 35, 9, true);
-  CHECK(after.record.recent().of_all()->count == 2 * 15);
+  CHECK(after.record.recent().of_all()->count == 30);
   after.card.trained_until_ms = curve_place(after.card, 39).series_ms;
   after.record.use(after.card);
   after.add(0, 45, 1, true);

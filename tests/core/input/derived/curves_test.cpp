@@ -2,6 +2,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "core/data/changes.hpp"
 #include "core/data/steps.hpp"
