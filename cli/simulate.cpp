@@ -265,9 +265,9 @@ void warn_of_odd_holdout(const Job& job, const SimulatedBoards& boards) {
 
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::vector<BoardPath>& paths) {
-  // Each agent has a replica, a gradient, momentum and statistics.
+  // Measured bytes per parameter; docs/performance.md has the same formula.
   const std::uint64_t needed_mb =
-      std::uint64_t{21} * network.dimension() * (job.round.agents + 1) / 1'000'000 + 1;
+      (80 + std::uint64_t{9} * job.round.agents) * network.dimension() / 1'000'000 + 1;
   exit_when_out_of_memory(static_cast<int>(ExitCode::Configuration),
                           "the " + std::to_string(network.dimension()) + " parameters need about " +
                               std::to_string(needed_mb) +

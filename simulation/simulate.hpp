@@ -65,8 +65,8 @@ SimulatedBoards external_boards(const Job& job);
 /// The final digest is that of a networked run with the same job, seed, names and data. Ignores
 /// stop.wall_time, because time is virtual. See train_baseline() for other methods.
 ///
-/// Memory: one copy of the data, about 12 d bytes per agent (replica, initial parameters,
-/// momentum), and scratch memory per thread.
+/// Memory: one copy of the data, about 9 d bytes per agent (replica, momentum and signs), and
+/// scratch memory per thread.
 ///
 /// An agent that is away (options.presence) has stopped. When it returns, it starts without its
 /// momentum, catches up, and votes in the round that is open.
