@@ -1,8 +1,11 @@
 signet_add_tests(tidy SOURCES source_file.cpp arrows.cpp rules.cpp rules_test.cpp schema_fields_test.cpp tidy_test.cpp unity_line_test.cpp
                  LINK signet::base)
 
-# Scripts of ./dev, which runs where things are built.
+# The manual, and the scripts of ./dev, which runs where things are built.
 if(NOT CMAKE_CROSSCOMPILING)
+  find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+  add_test(NAME "tidy: the links of the Markdown files resolve, and sources name only pages that exist"
+    COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/links_test.py)
   add_test(NAME "tidy: a deliberate error counts as found when the simulation says where or dies, not when it never ran"
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/sim_test.sh)
   add_test(NAME "tidy: programs that passed their tests under qemu are tested again when they change, not when packed"
