@@ -92,12 +92,12 @@ step_readme() {
   mkdir "$device_disk$folder/board"
   ln -s /usr/share/signet-coordinator/jobs "$device_disk$folder/jobs"
   inside systemd-run -q --unit=readme-coordinator -p WorkingDirectory=$folder \
-    sh -c "exec $(readme_line coordinator 1 $folder/data)"
-  # Without a coordinator in this folder, signet tells of the service's run.
-  expect_soon "the README's coordinator does not answer" 30 \
-    inside sh -c "cd $folder && signet status 2>/dev/null | grep -q 'job .*fashion-cnn'"
+    sh -c "exec $(readme_line coordinator 1)"
+  # Without a coordinator in this folder, signet would talk to the service.
+  expect_soon "the README's coordinator does not answer" 30 inside test -S $folder/serve.signet.control
   inside bash -euo pipefail -c "cd $folder
     token=\$($(readme_line coordinator 2))
+    $(readme_line coordinator 3 $folder/data)
     cd board
     $(readme_line board 1 $folder/data)" >"$device_work/guide.log" 2>&1 </dev/null || {
     cat "$device_work/guide.log" >&2

@@ -1,0 +1,95 @@
+"""The commands of docs/first-model.md with three boards, for CSV logs and for the messages of docs/recording.md."""
+
+import json
+import math
+import os
+import random
+import re
+import shutil
+import signal
+import sys
+from datetime import datetime, timedelta, timezone
+from pathlib import Path
+
+from broker_scene import ROOT, BrokerScene, Program, free_ports, main
+
+BOARDS = "office", "school", "workshop"
+
+
+def commands(name: str, page: str = "first-model.md") -> str:
+    [block] = re.findall(rf"<!-- broker-test: {name} -->\n```sh\n(.*?)```", (ROOT / "docs" / page).read_text(), re.S)
+    return str(block)
+
+
+def message(board: str, time: datetime, rng: random.Random) -> str:
+    watts = 500 - 400 * math.cos(2 * math.pi * time.hour / 24) + rng.gauss(0, 60)
+    return json.dumps({"time": time.isoformat(), "topic": f"tele/{board}/SENSOR",
+                       "payload": {"ENERGY": {"Power": round(watts), "Voltage": rng.randint(228, 232)}}}) + "\n"
+
+
+class FirstModel(BrokerScene):
+    def shell(self, script: str, folder: str = ".") -> str:
+        return self.run_command("bash", "-euo", "pipefail", "-c", f"cd {folder}; {script}")
+
+    def terminal(self, script: str, folder: str = ".") -> Program:
+        """Starts commands that keep running, in a process group of their own."""
+        program = self.start("setsid", "bash", "-c", f"cd {folder}; {script}")
+        self.addCleanup(os.killpg, program.process.pid, signal.SIGKILL)
+        return program
+
+    def train(self, data: str, after_join: str = "") -> None:
+        """Steps 3 to 5, with fewer rounds."""
+        self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 200/' job.toml")
+        self.assertRegex(self.shell(commands("simulate")), "trivial +alone +federated +pooled Adam +adapted")
+        local = f"127.0.0.1:{free_ports()} --encryption on --page ''"
+        self.wait_for_words(self.terminal(commands("serve").replace("0.0.0.0:7300", local)), "agents may join")
+        for board, token in zip(BOARDS, self.shell(commands("tokens")).split(), strict=True):
+            self.shell(commands("join").replace("TOKEN", token).replace("log.csv", data), board)
+            self.shell(after_join.replace("office", board), board)
+            self.terminal(commands("agent"), board)
+        self.wait_for(lambda: self.shell("signet agents").count(" idle") == 3)
+        self.assertEqual(len(re.findall(r"^kw-forecast +\w+ +1 .* current", self.shell(commands("start")), re.M)), 3)
+
+    def predict_after(self, log: Path, line: str) -> Program:
+        service = self.terminal(commands("predict"), "office")
+        self.wait_for_words(service, "waiting for new samples")
+        with log.open("a") as file:
+            file.write(line)
+        self.wait_for(lambda: service.output().count(",model\n") == 24)
+        return service
+
+    def test_csv_logs_become_a_forecast_that_is_retrained(self) -> None:
+        self.run_command(sys.executable, str(ROOT / "examples/forecast/make_data.py"))
+        for board in BOARDS:
+            self.shell(f"mkdir {board}; cp boards/{board}.csv {board}/log.csv")
+        self.shell(commands("init"))
+        self.train("log.csv")
+        service = self.predict_after(self.folder / "office/log.csv", "2024-07-19 00:00,10.5\n")
+        self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.output())
+
+        [nightly] = re.findall(r"^0 3 .*/cli/(.*)", (ROOT / "docs/first-model.md").read_text(), re.M)
+        self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
+        self.assertIn("in use on 'office'", self.shell(nightly))
+        self.wait_for_words(service, "round 500")
+
+    def test_boards_with_different_topics_train_one_forecast(self) -> None:
+        rng = random.Random(1)
+        times = [datetime(2025, 3, 1, tzinfo=timezone.utc) + timedelta(minutes=20 * step) for step in range(14 * 72)]
+        self.publish("tele/office/SENSOR", "{}", "-r")
+        recorder = commands("recorder", "recording.md").replace("homeassistant.local", f"127.0.0.1:{self.port}")
+        self.start(*recorder.split())
+        self.wait_for(lambda: any("tele/office" in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
+        for board in BOARDS:
+            folder = self.folder / board / "readings"
+            folder.mkdir(parents=True)
+            (folder / "2025-03-01.jsonl").write_text("".join(message(board, time, rng) for time in times))
+            shutil.copytree(folder, self.folder / "boards" / board)
+        self.shell(commands("init", "recording.md"))
+        self.train("readings", commands("rename", "recording.md"))
+        service = self.predict_after(self.folder / "office/readings/2025-03-01.jsonl",
+                                     message("office", times[-1] + timedelta(minutes=20), rng))
+        self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.output())
+
+
+if __name__ == "__main__":
+    main()
