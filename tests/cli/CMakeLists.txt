@@ -9,7 +9,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/model_page_test.py $<TARGET_FILE_DIR:signet>
             $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator>)
   set_tests_properties("cli: the commands of docs/model.md do what it says" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
-  foreach(script adapt checks curve events examples forecast init init_logs init_property plot privacy simulate stability verdict)
+  foreach(script adapt checks curve events examples forecast init init_logs init_pages init_property plot privacy simulate stability verdict)
     add_test(NAME "cli: ${script}" COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}_test.py $<TARGET_FILE_DIR:signet>)
     set_tests_properties("cli: ${script}" PROPERTIES TIMEOUT 600)
   endforeach()
