@@ -1,5 +1,6 @@
 # The version of this tree: 0.2.COMMITS, so that a package of a later commit is a later one for apt. A shallow clone and
 # an archive (git archive, a release's tarball) cannot count: there it is 0.2.0+TIME, the time of the commit.
+# python/setup.py has a copy of the series, which a test compares.
 set(signet_series 0.2)
 
 # 0.2.0+20260131170000 of seconds since 1970.

@@ -124,7 +124,7 @@ run_tests() {
       ;;
   esac
   need_packages_of_preset "$preset"
-  if [[ -n $complete ]]; then need_packages demo lint readers torch; fi
+  if [[ -n $complete ]]; then need_packages demo lint pip readers torch; fi
   build_preset "$preset"
   run_ctest "$preset" "$@"
 }

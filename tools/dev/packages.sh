@@ -41,6 +41,9 @@ test  python3                  runs the tests of the studies
 test  python3-numpy            runs the example of a trainer
 test  python3-jinja2           runs the templates for Home Assistant
 test  python3-yaml             reads them
+pip   python3-venv             virtual environments for the test of pip
+pip   python3-wheel-whl        builds the Python package there without PyPI
+pip   git                      installs it from a URL
 readers python3-numpy          compares what other programs make of exported models
 readers python3-onnx           checks exported models
 readers python3-opencv         applies exported models
@@ -91,6 +94,8 @@ device python3                 serves the packages that it installs
 image mmdebstrap               fetches the libraries of the images
 image umoci                    puts them into layers
 image jq                       names the images
+push  skopeo                   copies the images to a registry
+push  jq                       reads their version
 podman podman                  runs the images
 podman jq                      reads the status of their coordinator
 podman podman-compose          runs them as compose.yaml says
