@@ -53,7 +53,8 @@ step_ansible_login() {
   cp -r "$root/deploy" "$device_disk/root/signet/"
   cp "$root/jobs/digits-boards.toml" "$device_disk/root/job.toml"
   in_home "SSH cannot be set up" 'useradd -m pi
-    echo "pi ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/pi
+    echo pi:raspberry | chpasswd
+    echo "pi ALL=(ALL) ALL" >/etc/sudoers.d/pi
     ssh-keygen -q -t ed25519 -N "" -f .ssh/id_ed25519
     install -D -m 644 .ssh/id_ed25519.pub /home/pi/.ssh/authorized_keys
     printf "User pi\nStrictHostKeyChecking accept-new\n" >.ssh/config
@@ -66,11 +67,12 @@ step_ansible_login() {
   end_step
 }
 
-# Runs the guide's command with all output, and fails the test if a token is in it or in the journal.
+# Runs the guide's command with all output, and fails the test if a token is in it or in the journal. Without a
+# terminal, Ansible reads the password for sudo from its input.
 play() { # [OPTION...]
   local code=0
-  inside bash -c "export HOME=~root; cd ~; $(commands_of $fleet_guide ansible) -vvv --diff \"\$@\"" play "$@" \
-    >"$device_work/play.log" 2>&1 </dev/null || code=$?
+  inside setsid -w bash -c "export HOME=~root; cd ~; $(commands_of $fleet_guide ansible) -vvv --diff \"\$@\"" play "$@" \
+    >"$device_work/play.log" 2>&1 <<<raspberry || code=$?
   if { cat "$device_work/play.log" && inside journalctl --no-pager; } | grep -E 'signet1[a-z2-7]{40}' >/dev/null; then
     device_fail "a token is in the output of Ansible or in the journal"
   fi
@@ -144,6 +146,24 @@ step_ansible_upgrade() {
   end_step
 }
 
+step_ansible_rejoin() {
+  local budget='{signet_agent_config: {privacy: {epsilon_max: 4, delta: 1.0e-6}}}' ledger
+  begin_step "a board without its key joins again, and keeps its privacy budget"
+  ledger=$(inside stat -c %i $fleet_ledger)
+  expect_play "a privacy budget" -e "$budget"
+  inside rm /etc/signet/agent.key
+  run_guide many "$root" $fleet_guide
+  expect_play_refused '"msg": ".*is enrolled already' -e "$budget"
+  expect "the budget is lost after a refusal" inside grep -qE '^epsilon_max = 4' /etc/signet/agent.toml
+  inside signet revoke board >/dev/null
+  inside signet stop >/dev/null
+  expect_play "joining again" -e "$budget"
+  expect_soon "the board is not connected again" 30 agent_is board idle
+  expect "the budget is lost" inside grep -qx 'epsilon_max = 4' /etc/signet/agent.toml
+  expect "the ledger was replaced" [ "$(inside stat -c %i $fleet_ledger)" = "$ledger" ]
+  end_step
+}
+
 run_ansible() {
   local started
   (($# == 0)) || fail_usage "./dev ansible takes no arguments"
@@ -155,6 +175,7 @@ run_ansible() {
   step_ansible_join
   step_ansible_again
   step_ansible_upgrade
+  step_ansible_rejoin
   leave_device poweroff
   end_device
   say "Ansible role: passed in $(seconds_since "$started")"

@@ -8,7 +8,7 @@ signet_agent_repository_key: signet.asc
 # Version of the package; "" is the newest one.
 signet_agent_version: ""
 
-# The output of `signet token --uses N`. Only boards that have not joined need it.
+# The output of `signet token --uses N`. Only boards without a key need it.
 signet_agent_token: ""
 # Name with which a board joins; "" is its host name, with a number if that is taken.
 signet_agent_name: "{{ inventory_hostname }}"

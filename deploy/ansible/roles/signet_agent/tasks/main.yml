@@ -5,9 +5,17 @@
 - name: Read the coordinator's key and address
   ansible.builtin.import_tasks: identity.yml
 
+- name: Look for the board's key
+  ansible.builtin.command:
+    argv: [test, -e, /etc/signet/agent.key, -o, -e, "{{ signet_agent_settings.key_file }}"]
+  register: signet_agent_key
+  changed_when: false
+  failed_when: false
+  check_mode: false
+
 - name: Join the fleet
   ansible.builtin.include_tasks: join.yml
-  when: signet_agent_identity.stdout is not search('server_key *= *"[^"]')
+  when: signet_agent_key.rc != 0 or signet_agent_identity.stdout is not search('server_key *= *"[^"]')
 
 - name: Create the default folder for data
   ansible.builtin.command:
