@@ -54,8 +54,11 @@ start_cluster() {
   eventually 180 api_is_ready || fail "kube-apiserver does not start: $(tail -n 5 "$image_work/kube-apiserver.log")"
   start_in_cluster kube-controller-manager --kubeconfig "$image_work/kubeconfig" --leader-elect=false --secure-port 0 \
     --controllers daemonset,statefulset,serviceaccount,garbagecollector
-  for node in node-a node-b; do
-    jq -n --arg name $node '{apiVersion: "v1", kind: "Node", metadata: {$name}}' | in_cluster kubectl create -f - >/dev/null
+  # No image fits node-c, so it must get no pod.
+  for node in node-a:amd64 node-b:arm64 node-c:arm; do
+    jq -n --arg name "${node%:*}" --arg arch "${node#*:}" \
+      '{apiVersion: "v1", kind: "Node", metadata: {$name, labels: {"kubernetes.io/arch": $arch}}}' |
+      in_cluster kubectl create -f - >/dev/null
   done
 }
 api_is_ready() { sleep 1 && silently in_cluster kubectl get --raw /readyz; }
@@ -103,11 +106,15 @@ check_training() { # TEXT
 
 step_chart_install() {
   begin_step "the chart is installed, and its pods are restricted but for their volumes"
-  check "helm lint" in_cluster helm lint --strict "$root/deploy/helm/signet"
+  check "helm lint" in_cluster helm lint --strict "$root/deploy/helm/signet" "$root/build/images/signet-chart.tgz"
+  check "the chart in the sources does not use latest" \
+    grep 'image: "localhost/signet-agent:latest"' <(in_cluster helm template "$root/deploy/helm/signet")
+  check "image.tag is ignored" grep 'image: "localhost/signet-agent:mine"' \
+    <(in_cluster helm template "$root/build/images/signet-chart.tgz" --set image.tag=mine)
   check_refusal 'statepath' in_cluster helm template "$root/deploy/helm/signet" --set agent.statepath=/srv
   check_refusal 'server_key cannot be set' in_cluster helm template "$root/deploy/helm/signet" --set agent.config.server_key=x
   run_commands "$(commands_of "$fleet_guide" chart)"
-  check "the controllers create no pods" eventually 120 pods_exist
+  check "the controllers do not create a coordinator and two agents" eventually 120 pods_exist
   check "Pod Security" in_cluster kubectl label --dry-run=server namespace default pod-security.kubernetes.io/enforce=restricted
   [[ $(grep '^Warning: signet' "$image_work/last.log" | sed -E 's/-[a-z0-9]{5} / /') == \
   'Warning: signet-agent (and 1 other pod): restricted volume types' ]] || chart_fail "Pod Security has other objections"
@@ -162,19 +169,51 @@ step_chart_restart() {
   end_step
 }
 
-step_chart_upgrade() {
-  local before name
-  begin_step "an upgrade replaces the pods one by one; the agents outlast a run"
-  before=$(pod_ids)
-  run_commands "$(commands_of "$fleet_guide" rollout)"
-  for name in 1 2 3; do
+replace_pods() { # COUNT
+  local count
+  for ((count = 0; count < $1; ++count)); do
     check "the controllers replace no pod" eventually 60 find_replaced_pod
     check "the old pod of $replaced_pod does not end with code 0" stop_pod "$replaced_pod"
     check "the new pod of $replaced_pod does not start" start_pod "$replaced_pod"
   done
+}
+
+step_chart_settings() {
+  local name
+  begin_step "new settings replace the agents one by one"
+  run_commands "$(commands_of "$fleet_guide" rollout)"
+  replace_pods 2
+  for name in node-a node-b; do
+    check "the setting has not arrived on $name" grep -qx 'training.batch = 16' "$(node_state $name)/agent.toml"
+  done
+  if find_replaced_pod; then chart_fail "a setting of the agents has replaced the pod of $replaced_pod"; fi
+  check "helm upgrade" in_cluster helm upgrade signet "$root/build/images/signet-chart.tgz" --reuse-values \
+    --set coordinator.config.writes_gb_per_day=50
+  replace_pods 1
+  [[ $replaced_pod == coordinator ]] || chart_fail "a setting of the coordinator has replaced the pod of $replaced_pod"
+  check_training "after the new settings"
+  end_step
+}
+
+step_chart_version() {
+  local before name version
+  begin_step "the chart of the next version replaces all pods, without a change of values"
+  before=$(pod_ids)
+  version=$(version_of_images "$(dpkg --print-architecture)")
+  for name in ${image_names:?}; do
+    check "no image has the version" in_cluster podman tag "localhost/$name:${version/+/_}" "localhost/$name:9.0.0_1"
+  done
+  make_chart 9.0.0+1 "$image_work/next.tgz"
+  check "helm upgrade" in_cluster helm upgrade signet "$image_work/next.tgz" --reuse-values
+  replace_pods 3
   [[ -z $(comm -12 <(say "$before") <(pod_ids)) ]] || chart_fail "not all pods were replaced"
-  check "the setting has not arrived" grep -qx 'training.batch = 16' "$(node_state node-a)/agent.toml"
-  check_training "after the upgrade"
+  check_training "after the upgrade of the images"
+  end_step
+}
+
+step_chart_runs() {
+  local name
+  begin_step "the agents outlast a run; an invalid setting is reported; the volume outlasts the release"
   check "the run does not stop" ask_coordinator stop
   for name in 2 3; do
     check "run $name does not start" ask_coordinator start /usr/share/signet-coordinator/jobs/digits-boards.toml --rounds 20
@@ -183,7 +222,7 @@ step_chart_upgrade() {
   check "the coordinator is not alive after a run" probe coordinator livenessProbe
   check "an agent's container was restarted" [ "$(in_cluster podman inspect -f '{{.RestartCount}}' node-a-agent)" = 0 ]
   check "the ledger is lost" test -e "$(node_state node-a)/privacy.ledger"
-  check "an invalid setting is not installed" in_cluster helm upgrade signet "$root/deploy/helm/signet" --reuse-values \
+  check "an invalid setting is not installed" in_cluster helm upgrade signet "$image_work/next.tgz" --reuse-values \
     --set agent.config.training.batsh=1
   check "the controllers replace no pod" eventually 60 find_replaced_pod
   check_refusal 'training.batsh' start_pod "$replaced_pod"
@@ -214,12 +253,14 @@ run_helm() {
   lay_kubectl
   lay_runtime
   start_cluster
-  for name in coordinator agent; do check "no image" in_cluster podman load -i "$root/build/images/signet-$name-$arch.tar"; done
+  for name in $image_names; do check "no image" in_cluster podman load -i "$root/build/images/$name.tar"; done
   check "no network for pods" in_cluster podman network create --disable-dns --subnet "${pod_network:?}.0/24" pods
   step_chart_install
   step_chart_join
   step_chart_restart
-  step_chart_upgrade
+  step_chart_settings
+  step_chart_version
+  step_chart_runs
   end_cluster
   say "Helm chart: passed in $(seconds_since "$started")"
 }

@@ -47,7 +47,7 @@ node_state() { say "$image_work/$1/var/lib/signet/state"; } # NODE
 # Without a scheduler, the node of a DaemonSet's pod is only in its affinity.
 pod_at() { # PLACE
   in_cluster kubectl get pods -o json | jq -e --arg place "$1" '.items[] |
-    select(([.spec.affinity.nodeAffinity | .. | .values? | arrays][0][0] // "coordinator") == $place)'
+    select(([.spec.affinity.nodeAffinity | .. | .matchFields? | arrays][0][0].values[0] // "coordinator") == $place)'
 }
 pod_ids() { in_cluster kubectl get pods -o json | jq -r '.items[].metadata.uid' | sort; }
 pods_exist() { sleep 0.5 && (($(pod_ids | wc -l) == ${#pod_places[@]})); }

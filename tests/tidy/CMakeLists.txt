@@ -24,6 +24,8 @@ if(NOT CMAKE_CROSSCOMPILING)
     set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 4)
     add_test(NAME "tidy: a version counts commits, and packages of later ones are later for dpkg"
       COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/version_test.sh)
+    add_test(NAME "tidy: a release has the files of all architectures with checksums, and the version of its tag"
+      COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/release_test.sh)
     add_test(NAME "tidy: CI fails unless its required steps finish, and names the optional ones that it leaves out"
       COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/ci_test.sh)
   endif()

@@ -69,6 +69,15 @@ for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'ubuntu jammy 2.35' 'raspb
 done
 expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 -- -R vote$'
 
+# Ubuntu 26.04 has no qemu-user-static, so only the Debian 12 may install it.
+use_system ubuntu resolute 2.43
+uname() { say x86_64; }
+for command in 'run_build arm64' 'run_tests armhf' 'run_neon'; do
+  said=$($command)
+  expect_lines "$said" 'in bookworm as 0:0 .* install .*qemu-user'
+  if grep 'install here .*qemu' <<<"$said"; then fail "$command installs qemu on Ubuntu"; fi
+done
+
 use_system ubuntu noble 2.39
 expect_lines "$(run_build release)" 'install here .* libjpeg-dev ' 'build release'
 use_system ubuntu jammy 2.35

@@ -1,6 +1,13 @@
 # shellcheck shell=bash
-# ./dev image: coordinator and agent as OCI images, out of the Debian packages. Sourced by ./dev, which sets root.
+# ./dev image and ./dev push: OCI images of the Debian packages, and their Helm chart. Sourced by ./dev, which sets root.
 : "${root:?}" "${device_guide:?}"
+
+readonly image_names='signet-coordinator signet-agent' image_architectures='amd64 arm64'
+
+require_image_builder() { # COMMAND
+  require_packaging_system
+  ((EUID == 0)) || fail "./dev $1 makes files of other users, which needs root: sudo ./dev $1"
+}
 
 make_image() { # NAME ARCH
   local file=$root/build/images/$1-$2.tar debs libraries
@@ -12,30 +19,73 @@ make_image() { # NAME ARCH
   tail -n 1 "$root/build/images/$1-$2.log"
 }
 
+# The latest one, because uncommitted changes add the time of each build.
+version_of_images() { # ARCH...
+  local arch
+  for arch in "$@"; do dpkg-deb -f "$(package_file "$arch" signet-agent)" Version; done | sort -V | tail -n 1
+}
+
+# A tag cannot contain "+". The chart's _helpers.tpl replaces it in the same way.
+merge_images() { # NAME VERSION ARCH...
+  local arch files=()
+  for arch in "${@:3}"; do files+=("$root/build/images/$1-$arch.tar"); done
+  on_bookworm "$root/tools/merge-images.sh" "$root/build/images/$1.tar" "localhost/$1:${2/+/_}" "${files[@]}"
+}
+
+# The archive that `helm package --version VERSION --app-version VERSION` would make.
+make_chart() { # VERSION FILE
+  local copy=$2.new
+  rm -rf "$copy"
+  mkdir "$copy"
+  cp -r "$root/deploy/helm/signet" "$copy/"
+  sed -i -E "/^#/d; s/^(version|appVersion): .*/\1: \"$1\"/" "$copy/signet/Chart.yaml"
+  tar -C "$copy" --owner=0 --group=0 --numeric-owner -czf "$2" signet
+  rm -rf "$copy"
+}
+
 run_image() { # [--test] [ARCH...]
-  local arch test=no
+  local arch name version test=no
   if [[ ${1:-} == --test ]]; then
     test=yes
     shift
   fi
-  (($# > 0)) || set -- amd64 arm64
+  # shellcheck disable=SC2086  # several architectures
+  (($# > 0)) || set -- $image_architectures
   for arch in "$@"; do
-    [[ $arch =~ ^(amd64|arm64)$ ]] || fail_usage "./dev image takes --test, amd64 and arm64, not '$arch'"
+    [[ $arch =~ ^(${image_architectures// /|})$ ]] || fail_usage "./dev image takes --test, amd64 and arm64, not '$arch'"
   done
-  require_packaging_system
-  ((EUID == 0)) || fail "./dev image makes files of other users, which needs root: sudo ./dev image"
+  require_image_builder image
   need_packages_on_bookworm image
   mkdir -p "$root/build/images"
   for arch in "$@"; do
     run_cross "$arch" --no-tests
-    make_image signet-coordinator "$arch"
-    make_image signet-agent "$arch"
+    for name in $image_names; do make_image "$name" "$arch"; done
   done
+  version=$(version_of_images "$@")
+  for name in $image_names; do merge_images "$name" "$version" "$@"; done
+  make_chart "$version" "$root/build/images/signet-chart.tgz"
   cp "$root/coordinator/deploy/compose.yaml" "$root/build/images/"
-  say "images and compose.yaml are in build/images/"
+  say "the images, compose.yaml and signet-chart.tgz are in build/images/"
   if [[ $test == yes ]]; then
     for arch in "$@"; do test_images "$arch"; done
   fi
+}
+
+run_push() { # REGISTRY
+  local name file tag
+  if (($# != 1)) || [[ ! $1 =~ ^[a-z0-9][a-z0-9.-]*(:[0-9]+)?(/[a-z0-9._-]+)*$ ]]; then
+    fail_usage "./dev push takes a registry in lower case, such as registry.example.org/team"
+  fi
+  for name in $image_names; do
+    [[ -f $root/build/images/$name.tar ]] || fail "there is no build/images/$name.tar; run: sudo ./dev image"
+  done
+  need_packages push
+  for name in $image_names; do
+    file=$root/build/images/$name.tar
+    tag=$(tar -xO -f "$file" ./index.json | jq -r '.manifests[0].annotations["io.containerd.image.name"] | split(":")[1]')
+    quietly "pushing $1/$name:$tag" "$root/build/images/$name.push.log" \
+      skopeo copy --all --retry-times 3 "oci-archive:$file" "docker://$1/$name:$tag"
+  done
 }
 
 image_work= # folder of a test, with all that podman keeps
@@ -112,7 +162,7 @@ logs_say() { in_podman podman logs "$(container "$1")" 2>&1 | grep -E "$2" >/dev
 test_images() { # ARCH
   local started name code
   started=$(now_ms)
-  need_packages podman
+  need_packages podman push
   make_tables
   image_work=$(mktemp -d)
   trap end_images EXIT
@@ -126,7 +176,10 @@ test_images() { # ARCH
   fi
   mkdir "$image_work/signet-test"
   furnish_podman
-  for name in signet-coordinator signet-agent; do
+  for name in $image_names; do
+    [[ $(skopeo --override-arch "$1" inspect "oci-archive:$root/build/images/$name.tar" | jq -c '[.Architecture, .Layers]') == \
+    "$(skopeo inspect "oci-archive:$root/build/images/$name-$1.tar" | jq -c --arg arch "$1" '[$arch, .Layers]')" ]] ||
+      fail "build/images/$name.tar lacks the image for $1"
     ln -s "$root/build/images/$name-$1.tar" "$image_work/signet-test/$name-amd64.tar"
     image_line 2 "$name" || image_fail "$1" "they cannot be loaded"
   done

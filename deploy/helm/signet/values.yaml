@@ -3,7 +3,8 @@
 # The images of `./dev image`: REPOSITORY/signet-coordinator:TAG and REPOSITORY/signet-agent:TAG.
 image:
   repository: localhost
-  tag: latest
+  tag: ""  # "" is the chart's appVersion
+  architectures: [amd64, arm64]  # pods run only on such nodes; [] allows all
   pullPolicy: IfNotPresent
   pullSecrets: []  # such as [{name: registry}]
 
@@ -33,7 +34,7 @@ agent:
   # The folder on each node with its training data. Pods see it as /data.
   dataPath: /var/lib/signet/data
   dataReadOnly: true  # false for data.delete_old
-  # Agents that an upgrade replaces at a time. The others go on training.
+  # Ready agents that an upgrade replaces at a time. The others go on training. Unready agents are all replaced at once.
   maxUnavailable: 10%
   resources:
     requests: {cpu: 100m, memory: 64Mi}

@@ -23,12 +23,21 @@ securityContext:
 imagePullSecrets: {{ toJson $values.image.pullSecrets }}
 nodeSelector: {{ toJson (get $values (last .)).nodeSelector }}
 tolerations: {{ toJson (get $values (last .)).tolerations }}
+{{- with $values.image.architectures }}
+affinity:
+  nodeAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      nodeSelectorTerms:
+        - matchExpressions:
+            - {key: kubernetes.io/arch, operator: In, values: {{ toJson . }}}
+{{- end }}
 {{- end }}
 
 {{/* Settings of all containers. 10001 is the user of the images. */}}
 {{- define "signet.container" -}}
 {{- $values := (first .).Values -}}
-image: {{ printf "%s/signet-%s:%s" $values.image.repository (last .) $values.image.tag | quote }}
+{{- $tag := $values.image.tag | default ((first .).Chart.AppVersion | replace "+" "_") -}}
+image: {{ printf "%s/signet-%s:%s" $values.image.repository (last .) $tag | quote }}
 imagePullPolicy: {{ $values.image.pullPolicy }}
 resources: {{ toJson (get $values (last .)).resources }}
 securityContext:

@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# ./dev release in a small repository. The builds are replaced by commands that write their files.
+set -euo pipefail
+
+tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+root=$scratch/signet caller_folder=$scratch device_guide=docs/boards.md
+export HOME=$scratch LC_ALL=C.UTF-8
+# shellcheck source=tools/dev/common.sh
+source "$tree/tools/dev/common.sh"
+# shellcheck source=tools/dev/package.sh
+source "$tree/tools/dev/package.sh"
+# shellcheck source=tools/dev/image.sh
+source "$tree/tools/dev/image.sh"
+# shellcheck source=tools/dev/release.sh
+source "$tree/tools/dev/release.sh"
+
+mkdir -p "$root/build/images"
+cp -r "$tree/cmake" "$tree/deploy" "$root/"
+git -C "$root" init -q
+git -C "$root" add cmake deploy
+for number in 1 2 3; do
+  git -C "$root" -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m "$number"
+done
+cat >"$scratch/version.cmake" <<END
+include($root/cmake/SignetVersion.cmake)
+signet_find_version($root version history)
+message(\${version})
+END
+built=$(cmake -P "$scratch/version.cmake" 2>&1)
+
+require_image_builder() { :; }
+run_cross() {
+  say "step: cross $*"
+  mkdir -p "$root/build/packages/$1"
+  say "$1" >"$root/build/packages/$1/signet-$built-linux-$1.tar.gz"
+  [[ $1 == armv6 ]] || say "$1" | tee "$root/build/packages/$1"/signet{,-agent,-coordinator}"_${built}_$1.deb" >/dev/null
+}
+run_image() {
+  say image | tee "$root"/build/images/{compose.yaml,signet-{agent,coordinator}{,-amd64,-arm64}.tar} >/dev/null
+  make_chart "$built" "$root/build/images/signet-chart.tgz"
+}
+
+expect() { # TEXT EXPECTED ACTUAL
+  [[ $2 == "$3" ]] || fail "$1: '$3', expected '$2'"
+}
+expect_refusal() { # PATTERN COMMAND...
+  local said
+  if said=$("${@:2}" 2>&1); then fail "'${*:2}' was not refused: $said"; fi
+  [[ $said =~ $1 && $said != *step:* ]] || fail "'${*:2}' was not refused at once with '$1': $said"
+}
+
+expect "the version" "$built" "$(version_of_commit)"
+said=$(run_release "v$built")
+expect "the builds" "amd64 arm64 armhf armv6" "$(sed -n 's/^step: cross //p' <<<"$said" | xargs)"
+files=(compose.yaml signet-chart.tgz signet-{agent,coordinator}{,-amd64,-arm64}.tar
+  "signet-$built-linux-"{amd64,arm64,armhf,armv6}.tar.gz signet{,-agent,-coordinator}"_${built}_"{amd64,arm64,armhf}.deb)
+expect "the checksums" "$(printf '%s: OK\n' "${files[@]}" | sort)" "$(run_in "$root/build/dist" sha256sum -c SHA256SUMS | sort)"
+expect "the number of files" $((${#files[@]} + 1)) "$(find "$root/build/dist" -type f | wc -l)"
+expect "the chart's versions" "version: \"$built\""$'\n'"appVersion: \"$built\"" \
+  "$(tar -xOf "$root/build/dist/signet-chart.tgz" signet/Chart.yaml | grep -E '^(version|appVersion):')"
+expect "builds without tests" 4 "$(run_release --no-tests | grep -c '^step: cross .* --no-tests$')"
+
+expect_refusal "the tag is 'v9.9.9', .* tag it as v$built" run_release v9.9.9
+expect_refusal "the tag is ''" run_release ''
+expect_refusal 'takes --no-tests, and then a tag' run_release --tests
+expect_refusal 'lacks build/packages/amd64/signet-9.9.9-linux-amd64.tar.gz' collect_release 9.9.9
+expect_refusal 'takes a registry' run_push
+expect_refusal 'takes a registry' run_push https://registry.example.org
+rm "$root/build/images/signet-agent.tar"
+expect_refusal 'no build/images/signet-agent.tar' run_push registry.example.org
+say >>"$root/cmake/SignetVersion.cmake"
+expect_refusal 'uncommitted changes' run_release
+git clone -q --depth 1 "file://$root" "$scratch/shallow"
+root=$scratch/shallow
+expect_refusal 'git fetch --unshallow' run_release
+
+commands=$(grep -ohE '\./dev [a-z-]+' "$tree"/.github/workflows/*.yml | cut -d ' ' -f 2)
+for command in $commands; do
+  grep -q "^  $command) " "$tree/dev" || fail "a workflow calls ./dev $command, which does not exist"
+done

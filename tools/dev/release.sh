@@ -1,0 +1,64 @@
+# shellcheck shell=bash
+# ./dev version and ./dev release. Sourced by ./dev, which sets root.
+: "${root:?}" "${package_names:?}" "${image_names:?}" "${image_architectures:?}"
+
+readonly release_architectures='amd64 arm64 armhf armv6'
+
+# The version of cmake/SignetVersion.cmake, without CMake, which may only be installed in build/rootfs-bookworm.
+version_of_commit() {
+  [[ $(git -C "$root" rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
+    fail "the version counts commits, which needs a clone with its history; in a shallow one, run: git fetch --unshallow"
+  say "$(sed -n 's/^set(signet_series \(.*\))$/\1/p' "$root/cmake/SignetVersion.cmake").$(git -C "$root" rev-list --count HEAD)"
+}
+
+run_version() {
+  (($# == 0)) || fail_usage "./dev version takes no arguments"
+  version_of_commit
+}
+
+# The paths of a release's files, from build/.
+files_of_release() { # VERSION
+  local arch name
+  for arch in $release_architectures; do
+    say "packages/$arch/signet-$1-linux-$arch.tar.gz"
+    [[ $arch != armv6 ]] || continue # Debian has no packages for it.
+    for name in $package_names; do say "packages/$arch/${name}_$1_$arch.deb"; done
+  done
+  for name in $image_names; do
+    say "images/$name.tar"
+    for arch in $image_architectures; do say "images/$name-$arch.tar"; done
+  done
+  say images/signet-chart.tgz
+  say images/compose.yaml
+}
+
+collect_release() { # VERSION
+  local file fresh=$root/build/dist.new sums
+  rm -rf "$fresh"
+  mkdir -p "$fresh"
+  for file in $(files_of_release "$1"); do
+    [[ -s $root/build/$file ]] || fail "the release lacks build/$file"
+    cp "$root/build/$file" "$fresh/"
+  done
+  sums=$(cd "$fresh" && sha256sum -- *)
+  say "$sums" >"$fresh/SHA256SUMS"
+  mv "$fresh" "$root/build/dist"
+  say "release $1 is in build/dist/"
+}
+
+run_release() { # [--no-tests] [TAG]
+  local version arch options=()
+  if [[ ${1:-} == --no-tests ]]; then
+    options=("$1")
+    shift
+  fi
+  if (($# > 1)) || [[ ${1:-} == -* ]]; then fail_usage "./dev release takes --no-tests, and then a tag"; fi
+  version=$(version_of_commit) || return
+  [[ ${1-v$version} == "v$version" ]] || fail "the tag is '$1', but this commit has the version $version; tag it as v$version"
+  git -C "$root" diff --quiet HEAD || fail "a release is made from a commit, and this tree has uncommitted changes"
+  require_image_builder release
+  rm -rf "$root/build/dist"
+  for arch in $release_architectures; do run_cross "$arch" "${options[@]}"; done
+  run_image
+  collect_release "$version"
+}
