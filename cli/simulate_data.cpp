@@ -14,6 +14,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
+#include "core/job/privacy_checks.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -61,7 +62,7 @@ Status check_exists(const char* option, const std::string& path) {
 }
 
 Result<Dataset> load_training(const Job& job, const BoardPath& board, bool describes) {
-  auto data = load_dataset(job.data, board.path, Part::Train, machine_files());
+  auto data = load_dataset(training_data_spec(job), board.path, Part::Train, machine_files());
   if (!data) return data;
   const std::string who = board.name.empty() ? "" : board.name + ": ";
   if (describes) {

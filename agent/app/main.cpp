@@ -15,6 +15,7 @@
 #include "agent/data/board_data.hpp"
 #include "agent/doctor/doctor.hpp"
 #include "agent/doctor/last_refusal.hpp"
+#include "agent/doctor/look_at_budget.hpp"
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
 #include "agent/join/enrolled_name.hpp"
@@ -23,6 +24,7 @@
 #include "agent/trainer/learner.hpp"
 #include "core/base/error.hpp"
 #include "core/data/holdout_warning.hpp"
+#include "core/job/privacy_checks.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -134,8 +136,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
 /// Reads the data as a run of the job does.
 LoadSamples sample_loader(const AgentConfig& config, std::shared_ptr<const BoardData> kept) {
   return [config, kept = std::move(kept)](const Job& job) {
-    return kept->load_beside(config.data_path_of(job.name),
-                             job.privacy.enabled() ? private_data_spec(job) : job.data);
+    return kept->load_beside(config.data_path_of(job.name), training_data_spec(job));
   };
 }
 
@@ -273,6 +274,21 @@ std::string source_of_gradients(const AgentOptions& options, const AgentConfig& 
   return text;
 }
 
+/// The service's file is checked for the service. So are those of root, whose tools check a new
+/// file under another name before they install it.
+ExitCode check_ledger(const AgentOptions& options, const AgentConfig& config) {
+  const bool of_service = service_state_folder().empty() && user_exists(kServiceUser) &&
+                          (is_root() || options.config_file == DoctorOptions{}.config_file);
+  if (of_service && !check_ledger_path(config.privacy, ""))
+    log_info("only the service can use this file, because privacy.ledger is not set");
+  const auto found =
+      look_at_budget(config.privacy, of_service ? kServiceFolder : service_state_folder(),
+                     of_service && !is_root());
+  if (!found || found->level != Finding::Level::Problem) return ExitCode::Done;
+  log_error("{}{}{}", found->text, found->advice.empty() ? "" : "; ", found->advice);
+  return found->code;
+}
+
 ExitCode run_agent(const AgentOptions& options) {
   auto config = read_config(options);
   if (!config) return fail(ExitCode::Configuration, config.error());
@@ -281,6 +297,7 @@ ExitCode run_agent(const AgentOptions& options) {
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());
+  if (const ExitCode code = check_ledger(options, *config); code != ExitCode::Done) return code;
   std::printf("configuration is valid: agent '%s', coordinator %s, %s\n", config->name.c_str(),
               config->coordinator.c_str(), source_of_gradients(options, *config).c_str());
   return ExitCode::Done;

@@ -9,6 +9,7 @@
 #include "core/data/saved_dataset.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/model/file/model_card.hpp"
@@ -263,7 +264,8 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
     return loaded;
   });
   // Files that were left out may have counted as those that replace the older ones.
-  may_delete_ = data && deletes && !logs.has_left_out();
+  may_delete_ = data && deletes && !logs.has_left_out() &&
+                (!has_independent_rows(spec_) || data->size() >= keep_.samples);
   if (data && !retention_) keep_file(*data, key);
   file_.reset();
   return data;

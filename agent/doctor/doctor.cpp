@@ -20,6 +20,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
+#include "core/platform/process/environment.hpp"
 #include "core/platform/process/process.hpp"
 
 namespace signet {
@@ -28,7 +29,6 @@ namespace {
 
 using Level = Finding::Level;
 
-constexpr const char* kServiceFolder = "/var/lib/signet-agent";
 constexpr const char* kRuntimeFolder = "/run/signet-agent";
 constexpr Duration kSystemctl = std::chrono::seconds(5);
 
@@ -122,7 +122,8 @@ Finding look_at_own_data(const CheckContext& context, const std::string& path) {
   const DataFiles machine = machine_files();
   DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
   files.renamed = context.config.renamed;
-  Finding finding = look_at_data(path, files, context.config.keep.any());
+  Finding finding = look_at_data(path, files, context.config.keep.any(),
+                                 context.config.privacy.epsilon_max.has_value());
   if (!denied && finding.level == Level::Problem && !exists(path) &&
       !stands_for_files(path, list_folder))
     finding.text = path + " does not exist";
@@ -189,7 +190,7 @@ std::int64_t seconds_since_1970() {
   return std::chrono::duration_cast<std::chrono::seconds>(now).count();
 }
 
-Findings examine(const DoctorOptions& options, bool limited) {
+Findings examine(const DoctorOptions& options, const std::string& state_folder, bool limited) {
   Findings findings;
   CheckContext context;
   context.limited = limited;
@@ -199,7 +200,7 @@ Findings examine(const DoctorOptions& options, bool limited) {
     const Finding keys = look_at_keys(context);
     findings.push_back(keys);
     look_at_all_data(context, findings);
-    if (auto budget = look_at_budget(context.config.privacy, kServiceFolder, limited))
+    if (auto budget = look_at_budget(context.config.privacy, state_folder, limited))
       findings.push_back(*std::move(budget));
     if (keys.level != Level::Problem)
       check_addresses(
@@ -231,7 +232,8 @@ ExitCode run_doctor(const DoctorOptions& options) {
     }
   }
   const NoCoreDumps no_core_dumps;
-  const Findings findings = examine(options, limited);
+  const Findings findings =
+      examine(options, of_service ? kServiceFolder : service_state_folder(), limited);
   if (!print_out(options.json ? to_json(findings) : to_text(findings))) return ExitCode::Other;
   return exit_code_of(findings);
 }

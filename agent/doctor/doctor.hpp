@@ -5,6 +5,9 @@
 
 namespace signet {
 
+/// The state folder of the packaged service.
+inline constexpr const char* kServiceFolder = "/var/lib/signet-agent";
+
 /// `signet-agent doctor`: checks everything that this board needs to vote, and prints the results
 /// with remedies. It changes nothing. If root checks the configuration of the installed service,
 /// the checks run as the user of the service. Secrets are never printed.

@@ -19,8 +19,10 @@ namespace signet {
 inline constexpr std::uint64_t kBytesPerParameter = 32;
 
 /// Summary of a board's data without a job, in the first format that has files at `path`. All
-/// columns of a table count as features. `keeps`: data.keep is set.
-Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps = false);
+/// columns of a table count as features. `keeps`: data.keep is set. `is_private`: the board takes
+/// only private jobs, which skip any number of bad rows.
+Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps = false,
+                     bool is_private = false);
 
 Finding judge_memory(const Result<std::uint64_t>& available);
 

@@ -30,6 +30,8 @@ Finding judge_budget(const PrivacyRules& rules, const Ledger& ledger, const std:
 
 std::optional<Finding> look_at_budget(const PrivacyRules& rules, const std::string& state_folder,
                                       bool limited) {
+  if (auto there = check_ledger_path(rules, state_folder); !there)
+    return problem_of("privacy", there.error(), ExitCode::Configuration);
   const std::string path = ledger_path(rules, state_folder);
   const auto bytes = read_file(path);
   const bool is_new = !bytes && bytes.error().kind == ErrorKind::Missing;

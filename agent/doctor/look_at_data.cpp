@@ -10,6 +10,7 @@
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/load.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/survey.hpp"
@@ -110,13 +111,14 @@ Finding look_at_files(const std::string& path, const Format& format, DataSpec sp
   return finding;
 }
 
-Finding look_at_path(const std::string& path, const DataFiles& files, bool rotated, bool keeps) {
+Finding look_at_path(const std::string& path, const DataFiles& files, bool rotated, bool keeps,
+                     const DataSpec& rules = {}) {
   std::string usual;
   for (const Format& format : formats()) {
     usual += (usual.empty() ? "" : ", ") + (format.file_is_sample
                                                 ? std::string(format.items) + " in folders"
                                                 : std::string(format.train_file));
-    DataSpec spec;
+    DataSpec spec = rules;
     spec.format = format.name;
     auto sources = find_sources(spec.format, {path}, Part::Train, files.list, rotated);
     const auto first = sources ? ByteStream::open(sources->files[0].path, files) : sources.error();
@@ -135,7 +137,7 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
     }
     return finding;
   }
-  DataSpec in_folders;
+  DataSpec in_folders = rules;
   in_folders.format = text_format().name;
   in_folders.table.label_from = LabelSource::Folder;
   if (const auto tables = find_sources(in_folders, {path}, Part::Train, files.list);
@@ -152,8 +154,12 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
 
 }  // namespace
 
-Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps) {
+Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps, bool is_private) {
   Finding all = look_at_path(path, files, true, keeps);
+  if (is_private && all.level == Finding::Level::Problem) {
+    all = look_at_path(path, files, true, keeps, with_independent_rows({}));
+    if (all.level == Finding::Level::Ok) all.level = Finding::Level::Warning;
+  }
   if (all.level == Finding::Level::Ok || keeps) return all;
   Finding current = look_at_path(path, files, false, false);
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;

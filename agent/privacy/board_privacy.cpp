@@ -5,7 +5,9 @@
 
 #include "agent/session/disclosure.hpp"
 #include "agent/trainer/private_gradient.hpp"
+#include "core/base/error.hpp"
 #include "core/base/short_number.hpp"
+#include "core/job/privacy_checks.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
@@ -38,18 +40,17 @@ std::string ledger_path(const PrivacyRules& rules, const std::string& state_fold
                                                        : state_folder + "/privacy.ledger";
 }
 
-DataSpec private_data_spec(const Job& job) {
-  DataSpec spec = job.data;
-  spec.unreadable_max = 1;  // otherwise, one line could decide whether the board votes
-  return spec;
+Status check_ledger_path(const PrivacyRules& rules, const std::string& state_folder) {
+  if (!rules.epsilon_max || !ledger_path(rules, state_folder).empty()) return {};
+  return make_error(ErrorKind::Missing,
+                    "privacy.ledger: is not set, but privacy.epsilon_max needs it when the agent "
+                    "does not run as a service",
+                    "set it to the file that records the spent budget");
 }
 
 Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
+  if (auto there = check_ledger_path(rules, service_state_folder()); !there) return there.error();
   const std::string path = ledger_path(rules, service_state_folder());
-  if (path.empty() && rules.epsilon_max)
-    return Error{ErrorKind::Missing,
-                 "privacy.ledger: is not set, but privacy.epsilon_max needs it when the agent does "
-                 "not run as a service; set it to the file that records the spent budget"};
   std::optional<PrivacyLimit> limit;
   if (rules.epsilon_max) limit = {*rules.epsilon_max, rules.delta};
   BoardPrivacy board;
@@ -62,7 +63,7 @@ Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
 
 Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& name,
                                            const Load& load) const {
-  auto data = load(private_data_spec(job));
+  auto data = load(training_data_spec(job));
   auto learner = data ? Learner::create(job, name, *std::move(data)) : data.error();
   if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
     log_error_lines(learner.error().message);

@@ -13,13 +13,13 @@ namespace signet {
 /// privacy.ledger.
 std::string ledger_path(const PrivacyRules& rules, const std::string& state_folder);
 
-/// The settings with which a board reads the data of a private job.
-DataSpec private_data_spec(const Job& job);
+/// Fails with Missing if the board has a limit, but no place for its ledger.
+Status check_ledger_path(const PrivacyRules& rules, const std::string& state_folder);
 
 /// Makes the learners of private jobs, with the budget and the ledger of this board.
 class BoardPrivacy {
  public:
-  /// Fails with Missing if the board has a limit, but no place for its ledger.
+  /// Fails like check_ledger_path().
   static Result<BoardPrivacy> open(const PrivacyRules& rules);
 
   using Load = std::function<Result<std::shared_ptr<const Dataset>>(const DataSpec&)>;

@@ -16,6 +16,7 @@
 #include "core/input/features/step.hpp"
 #include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/outliers.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/row_collector.hpp"
@@ -71,9 +72,10 @@ class DatasetBuilder final : public RowSink {
     const std::uint64_t bad = notes_.lines_left_out;
     if (bad == 0 || (bad - torn_ <= allowed && bad < notes_.lines)) return {};
     if (allowed == 0) return *first_problem_;
+    const char* limit = has_independent_rows(spec_) ? "" : ", more than data.bad_lines allows";
     return with_prefix(std::to_string(bad) + " of " + std::to_string(notes_.lines) + " " +
-                           std::string(format_.items) +
-                           " cannot be used, more than data.bad_lines allows; the first error: ",
+                           std::string(format_.items) + " cannot be used" + limit +
+                           "; the first error: ",
                        *first_problem_);
   }
 

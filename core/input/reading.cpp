@@ -9,6 +9,7 @@
 #include "core/base/error.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/media/aided_pass.hpp"
 
 namespace signet {
@@ -42,6 +43,18 @@ Status read_source(Reading& reading, const Format& of_job, const Source& source,
                         reading.spec.format,
                     "correct the job, or the path of the data");
   return of_job.read(reading, source, *bytes, sink);
+}
+
+/// True for errors that a single row of a file may have caused.
+bool is_of_contents(const Error& error) {
+  return error.kind == ErrorKind::Malformed || error.kind == ErrorKind::Mismatch;
+}
+
+/// The result of a reading without rows. A wrong header comes first, because a board may report it.
+Status check_left_out(const std::vector<Error>& failures, std::size_t files) {
+  const auto header = std::ranges::find(failures, Cause::ColumnNotInHeader, &Error::cause);
+  if (header != failures.end()) return *header;
+  return failures.empty() || failures.size() < files ? Status() : failures.front();
 }
 
 }  // namespace
@@ -78,17 +91,23 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
     if (auto step = feature_steps()[i].make(reading, *first))
       first = steps.emplace_back(std::move(step)).get();
   AidedPass pass(reading, **format, sources);
+  std::vector<Error> failures;
   for (const Source& source : sources.files) {
     try {
       const auto cached = pass.begin(source, *first);
-      if (auto read = cached ? *cached : read_source(reading, **format, source, *first); !read)
-        return read;
+      if (auto read = cached ? *cached : read_source(reading, **format, source, *first); !read) {
+        if (!has_independent_rows(reading.spec) || !is_of_contents(read.error())) return read;
+        reading.remark("the rest of a file is left out: " + read.error().message);
+        failures.push_back(read.error());
+      }
       if (auto ended = first->end(); !ended) return ended;
     } catch (const std::bad_alloc&) {
       return out_of_memory(source.path);
     }
   }
   reading.notes.rows.units = reading.units;
+  if (reading.notes.lines == 0)
+    if (auto read = check_left_out(failures, sources.files.size()); !read) return read;
   return first->finish();
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/model/network.hpp"
@@ -148,6 +149,10 @@ std::vector<PrivacyConflict> privacy_conflicts(const Job& job) {
   check_other_uses(job, conflicts);
   check_rule(job, conflicts);
   return std::move(conflicts.all);
+}
+
+DataSpec training_data_spec(const Job& job) {
+  return job.privacy.enabled() ? with_independent_rows(job.data) : job.data;
 }
 
 }  // namespace signet

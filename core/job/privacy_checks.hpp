@@ -16,4 +16,7 @@ struct PrivacyConflict {
 /// Agents check this as well, because they do not trust the coordinator.
 std::vector<PrivacyConflict> privacy_conflicts(const Job& job);
 
+/// The settings with which a board, or a simulation, reads the training data of this job.
+DataSpec training_data_spec(const Job& job);
+
 }  // namespace signet

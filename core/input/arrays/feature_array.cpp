@@ -7,6 +7,7 @@
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/independent_rows.hpp"
 
 namespace signet {
 namespace {
@@ -92,9 +93,15 @@ void put_channels_first(std::span<const std::size_t> input, FeatureArray& array)
   shape = {shape[0], channels, shape[1], shape[2]};
 }
 
-Status check_finite(const std::string& file, std::span<const float> values, std::size_t width) {
+Status accept_values(Reading& reading, const std::string& file, std::span<float> values,
+                     std::size_t width) {
   for (std::size_t i = 0; i < values.size(); ++i) {
     if (!std::isinf(values[i])) continue;
+    if (has_independent_rows(reading.spec)) {
+      reading.remark({file}, "values that are infinite or above 3.4e38 count as missing");
+      values[i] = NAN;
+      continue;
+    }
     return error_in({file}, ErrorKind::Malformed,
                     "sample " + std::to_string(i / width) + ", value " + std::to_string(i % width) +
                         " is infinite or above 3.4e38",
@@ -130,7 +137,7 @@ Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
   kept.reserve(samples);
   for (const std::int64_t label : *labels) {
     const bool is_class = label >= 0 && label <= largest;
-    if (!is_class && label != kMissingLabel &&
+    if (!is_class && label != kMissingLabel && !has_independent_rows(spec) &&
         std::ranges::count(codes, static_cast<float>(label)) == 0)
       return error_in({file}, ErrorKind::Mismatch,
                       "label " + std::to_string(kept.size()) + " is " + std::to_string(label) +
@@ -152,11 +159,12 @@ Result<std::string> file_beside(const std::string& path, const std::string& own,
       "give both the same name, with '" + own + "' in this one and '" + other + "' in the other");
 }
 
-Status begin_array(const std::string& file, const FeatureArray& array, RowSink& sink) {
+Status begin_array(Reading& reading, const std::string& file, FeatureArray& array, RowSink& sink) {
   const auto shape = sample_shape_for(file, array.shape, {});
   if (!shape) return shape.error();
-  if (const auto* floats = std::get_if<std::vector<float>>(&array.values))
-    if (auto finite = check_finite(file, *floats, floats->size() / array.shape[0]); !finite)
+  if (auto* floats = std::get_if<std::vector<float>>(&array.values))
+    if (auto finite = accept_values(reading, file, *floats, floats->size() / array.shape[0]);
+        !finite)
       return finite;
   return sink.begin({file, *shape, {}, array.shape[0]});
 }

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/data/array.hpp"
-#include "core/input/row.hpp"
+#include "core/input/reading.hpp"
 
 namespace signet {
 
@@ -36,9 +36,10 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
 /// shape that the model expects; it determines how flat samples are interpreted.
 void put_channels_first(std::span<const std::size_t> input, FeatureArray& array);
 
-/// Fails with Malformed at the first infinite value, naming
-/// its sample and position; `width` is the number of values per sample.
-Status check_finite(const std::string& file, std::span<const float> values, std::size_t width);
+/// Fails with Malformed at the first infinite value, naming its sample and position; `width` is the
+/// number of values per sample. With independent rows, such values become missing ones.
+Status accept_values(Reading& reading, const std::string& file, std::span<float> values,
+                     std::size_t width);
 
 /// The largest label for `classes` classes that a 32-bit label can hold; `classes` must be above 0.
 std::int64_t largest_label(std::size_t classes);
@@ -47,7 +48,8 @@ std::int64_t largest_label(std::size_t classes);
 inline constexpr std::int64_t kMissingLabel = std::numeric_limits<std::int64_t>::min() + 1;
 
 /// The labels of `file` for the `samples` of the file `features`; missing ones are -1. Fails with
-/// Mismatch if their number differs, or at the first one that is no class.
+/// Mismatch if their number differs, or at the first one that is no class; with independent rows,
+/// such a label is missing.
 Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
                                                  const Result<std::vector<std::int64_t>>& labels,
                                                  const std::string& file,
@@ -60,8 +62,8 @@ Error count_mismatch(const std::string& file, std::size_t count, const char* wha
 Result<std::string> file_beside(const std::string& path, const std::string& own,
                                 const std::string& other);
 
-/// Checks an array and calls sink.begin().
-Status begin_array(const std::string& file, const FeatureArray& array, RowSink& sink);
+/// Checks an array and calls sink.begin(). Fails like accept_values().
+Status begin_array(Reading& reading, const std::string& file, FeatureArray& array, RowSink& sink);
 /// Passes its samples on. `labels` and `targets` are empty, or have entries for all samples.
 Status add_array(const FeatureArray& array, std::span<const std::int32_t> labels,
                  std::span<const float> targets, RowSink& sink);

@@ -200,7 +200,8 @@ Result<FeatureArray> parse_npy(ByteView bytes, const std::string& file) {
   return array;
 }
 
-Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::string& file) {
+Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::string& file,
+                                                   bool skips_fractions) {
   const auto npy = open_npy(bytes, file);
   if (!npy) return npy.error();
   const std::vector<std::size_t>& shape = npy->header.shape;
@@ -210,6 +211,7 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
                         shape_text(shape) + ")",
                     "if they are one-hot, save their argmax(axis=1)");
   auto labels = npy->type->to_labels(npy->data, npy->header);
+  if (skips_fractions) std::ranges::replace(labels, kNoLabel, kMissingLabel);
   const auto none = std::ranges::find(labels, kNoLabel);
   if (none != labels.end()) {
     const auto at = static_cast<std::size_t>(none - labels.begin());

@@ -21,8 +21,10 @@ namespace signet {
 Result<FeatureArray> parse_npy(ByteView bytes, const std::string& file);
 
 /// Parses labels: integers, or floats with integer values, of shape [samples] or [samples, 1].
-/// NaN is kMissingLabel. Other arrays are a Mismatch.
-Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::string& file);
+/// NaN is kMissingLabel, and with `skips_fractions` so is any other float. Other arrays are a
+/// Mismatch.
+Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::string& file,
+                                                   bool skips_fractions = false);
 
 /// Targets are always float.
 struct TargetArray {

@@ -12,6 +12,7 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/table/csv_number.hpp"
 
 namespace signet {
@@ -75,6 +76,7 @@ class LabelStep final : public RowFilter {
             in_label(row, {ErrorKind::Malformed, "the file ends in the middle of the label"});
         return RowFilter::add(row);
       }
+      if (spellings_.size() == kSpellingsMax && has_independent_rows(spec())) spellings_.clear();
       if (spellings_.size() == kSpellingsMax)
         return in_label(row, make_error(ErrorKind::Mismatch,
                                         "there are more than " + std::to_string(kSpellingsMax) +
@@ -86,6 +88,7 @@ class LabelStep final : public RowFilter {
     row.label = spelling.number.value_or(-1);
     if (spelling.number) return RowFilter::add(row);
     row.problem = in_label(row, unknown(*row.label_text));
+    if (has_independent_rows(spec())) return RowFilter::add(row);
     if (column_ == 0) return *row.problem;
     // A repeated unknown label is a class that the job lacks, not an error of one line.
     if (++spelling.rows == 1) spelling.first = row.problem;

@@ -70,9 +70,9 @@ bool has_idx_type(std::string_view start, char type) {
 Status read_idx(Reading& reading, const Source& /*source*/, ByteStream& bytes, RowSink& sink) {
   if (has_idx_type(bytes.start(), 0x08)) return read_idx_bytes(reading, bytes, sink);
   auto file = bytes.rest();
-  const auto array = file ? parse_idx(std::exchange(*file, {}), bytes.name()) : file.error();
+  auto array = file ? parse_idx(std::exchange(*file, {}), bytes.name()) : file.error();
   if (!array) return array.error();
-  if (auto begun = begin_array(bytes.name(), *array, sink); !begun) return begun;
+  if (auto begun = begin_array(reading, bytes.name(), *array, sink); !begun) return begun;
   const auto labels = idx_labels(reading, bytes.name(), array->shape[0]);
   return labels ? add_array(*array, *labels, {}, sink) : labels.error();
 }

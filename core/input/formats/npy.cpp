@@ -8,6 +8,7 @@
 #include "core/input/arrays/npy_file.hpp"
 #include "core/input/bytes/zip.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/independent_rows.hpp"
 
 namespace signet {
 namespace {
@@ -84,8 +85,9 @@ class NpyArrays {
 };
 
 /// If the job names no targets, their file may be missing.
-Result<std::vector<float>> npy_targets(std::size_t named, NpyArrays& arrays,
+Result<std::vector<float>> npy_targets(Reading& reading, NpyArrays& arrays,
                                        const std::string& features, std::size_t samples) {
+  const std::size_t named = reading.spec.target_columns.size();
   const auto file = named > 0 ? arrays.find({"targets", "y", "target"}) : arrays.find({"targets"});
   if (!file && named == 0 && file.error().kind == ErrorKind::Missing) return std::vector<float>();
   auto targets = file ? parse_npy_targets(file->bytes, file->name) : file.error();
@@ -99,7 +101,7 @@ Result<std::vector<float>> npy_targets(std::size_t named, NpyArrays& arrays,
                     std::to_string(width) + " targets for each sample, the job " +
                         (named > 0 ? "names " + std::to_string(named) : "needs at least 1"),
                     "correct the file or the job");
-  if (auto finite = check_finite(file->name, targets->values, width); !finite)
+  if (auto finite = accept_values(reading, file->name, targets->values, width); !finite)
     return finite.error();
   return std::move(targets->values);
 }
@@ -111,17 +113,18 @@ Status read_npy(Reading& reading, const Source& source, ByteStream& bytes, RowSi
   auto array = file ? parse_npy(std::exchange(file->bytes, {}), file->name) : file.error();
   if (!array) return array.error();
   if (spec.channels_last && !spec.series.windows()) put_channels_first(spec.input, *array);
-  if (auto begun = begin_array(file->name, *array, sink); !begun) return begun;
+  if (auto begun = begin_array(reading, file->name, *array, sink); !begun) return begun;
   if (!reading.answers) return add_array(*array, {}, {}, sink);
   const std::size_t samples = array->shape[0];
   if (spec.classes == 0) {
-    const auto targets = npy_targets(spec.target_columns.size(), arrays, file->name, samples);
+    const auto targets = npy_targets(reading, arrays, file->name, samples);
     return targets ? add_array(*array, {}, *targets, sink) : targets.error();
   }
   const auto other = arrays.find({"labels", "y", "label"});
   if (!other) return other.error();
-  const auto labels = checked_labels(spec, parse_npy_labels(other->bytes, other->name), other->name,
-                                     file->name, samples);
+  const auto labels =
+      checked_labels(spec, parse_npy_labels(other->bytes, other->name, has_independent_rows(spec)),
+                     other->name, file->name, samples);
   return labels ? add_array(*array, *labels, {}, sink) : labels.error();
 }
 

@@ -11,6 +11,7 @@
 #include "core/data/array.hpp"
 #include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -197,6 +198,10 @@ class ColumnFinder {
     for (TableColumn& column : columns_.all) {
       if (column.unit.value_or("").empty() ||
           (column.role != ColumnRole::Feature && column.role != ColumnRole::Target))
+        continue;
+      // A single row must not set the unit of all later files.
+      if (has_independent_rows(spec_) && start_.below.size() < 2 &&
+          !reading_.units.contains(column.name))
         continue;
       const std::string written = column.unit.value_or("");
       const std::string unit = to_utf8(written, find_code_page({written}, {}));

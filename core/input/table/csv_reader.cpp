@@ -58,6 +58,7 @@ void CsvReader::feed(std::string_view text) {
   dropped_ += used;
   at_ -= used;
   complete_ -= used;
+  if (has_independent_lines) text_.resize(std::min(text_.size(), complete_ + kRecordBytesMax + 1));
   const auto after =
       static_cast<std::size_t>(text.rend() - std::find_if(text.rbegin(), text.rend(), is_line_end));
   if (after > 0) complete_ = text_.size() + after;
@@ -74,10 +75,11 @@ bool CsvReader::begins_line_break(std::size_t at) const {
   return text_[at] == '\r' || (text_[at] == '\n' && (at == 0 || text_[at - 1] != '\r'));
 }
 
-Error CsvReader::too_large(const std::string& what) const {
-  return error_in({file_, line_}, ErrorKind::Malformed,
-                  "the line has more than " + what + ", which is the limit",
-                  "remove it, or check that the file is a table");
+Error CsvReader::too_large(const CsvRecord& record) const {
+  const std::string what =
+      record.fields.size() > kColumnsMax ? std::to_string(kColumnsMax) + " columns" : "16 MiB";
+  return make_error(ErrorKind::Malformed, "the line has more than " + what + ", which is the limit",
+                    "remove it, or check that the file is a table");
 }
 
 Result<bool> CsvReader::next(CsvRecord& record) {
@@ -87,11 +89,14 @@ Result<bool> CsvReader::next(CsvRecord& record) {
   record.problem.reset();
   if (!unescaped_.empty()) unescaped_.clear();
   std::size_t end = at_, breaks = 0;
-  const Split result = at_ < complete_ ? split(record, end, breaks) : Split::Incomplete;
-  if (record.fields.size() > kColumnsMax)
-    return too_large(std::to_string(kColumnsMax) + " columns");
-  if ((result == Split::Incomplete ? text_.size() : end) - at_ > kRecordBytesMax)
-    return too_large("16 MiB");
+  Split result = at_ < complete_ ? split(record, end, breaks) : Split::Incomplete;
+  if (record.fields.size() > kColumnsMax ||
+      (result == Split::Incomplete ? text_.size() : end) - at_ > kRecordBytesMax) {
+    if (!has_independent_lines) return with_place({file_, line_}, too_large(record));
+    if (at_ >= complete_) return false;
+    record.problem = too_large(record);
+    result = Split::Broken;
+  }
   if (result == Split::Incomplete) return false;
   if (result == Split::Broken) {
     record.fields.clear();

@@ -43,6 +43,9 @@ class RecordSplitter {
   virtual Result<bool> next(CsvRecord& record) = 0;
   /// Bytes of all records so far.
   virtual std::uint64_t position() const = 0;
+
+  /// See with_independent_rows(). A line past the limits is then a record with a problem.
+  bool has_independent_lines = false;
 };
 
 /// Splits CSV (RFC 4180). Also accepts \n or \r as line
@@ -68,7 +71,7 @@ class CsvReader final : public RecordSplitter {
   Split split_quoted(CsvRecord& record, std::size_t& at, std::size_t& breaks);
   bool begins_line_break(std::size_t at) const;
   bool is_space(char c) const { return (c == ' ' || c == '\t') && c != separator_; }
-  Error too_large(const std::string& what) const;
+  Error too_large(const CsvRecord& record) const;
 
   std::string file_, text_;
   char separator_;

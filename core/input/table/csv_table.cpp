@@ -8,6 +8,7 @@
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/interval_table.hpp"
 #include "core/input/table/reading_columns.hpp"
@@ -75,6 +76,7 @@ Status CsvTable::read_piece() {
 /// Returns true if there are enough lines.
 Result<bool> CsvTable::split_first_lines(RecordSplitter& splitter) {
   constexpr std::size_t lines_min = 4;
+  splitter.has_independent_lines = has_independent_rows(reading_.spec);
   splitter.feed(text_);
   if (ended_ && !growing_) splitter.finish();
   lines_.clear();
@@ -137,10 +139,15 @@ Result<bool> CsvTable::split_first_lines() {
 std::size_t CsvTable::header_index() const {
   const auto named = line_with(wanted_, lines_);
   const std::size_t likely = likely_header(lines_);
+  if (!named || *named <= likely) return named.value_or(likely);
+  const auto has_values = [this](std::size_t line) {
+    return std::ranges::any_of(lines_[line].cells, is_value);
+  };
+  // Otherwise, a job could find out whether a row exists, by naming its cells as columns.
+  if (has_independent_rows(reading_.spec) && has_values(*named) && !has_values(likely))
+    return likely;
   // The rows of a long table have the names of the job.
-  return !named || (likely < *named && names_long_table(lines_[likely].cells, reading_.spec))
-             ? likely
-             : *named;
+  return names_long_table(lines_[likely].cells, reading_.spec) ? likely : *named;
 }
 
 bool CsvTable::lacks_header() const {
@@ -291,7 +298,8 @@ Status CsvTable::take_json_header(TableStart& start) {
   rename_columns(reading_.files, start.header);
   // Keys of the job may come later, as in a log with the lines of several devices.
   const Cells later = absent_keys();
-  if (!is_whole_ && !later.empty() && later.size() < wanted_columns(reading_).size()) {
+  if (!later.empty() && (has_independent_rows(reading_.spec) ||
+                         (!is_whole_ && later.size() < wanted_columns(reading_).size()))) {
     reading_.remark("the keys " + names_text(later) + " are not in the first lines of " +
                     start.file + ", and are missing values until they appear; check their names");
     for (const std::string& name : later) {
@@ -361,6 +369,7 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
     csv_ = std::make_unique<CsvReader>(separator_, bytes_.name(), joins_times_);
   }
   RecordSplitter& splitter = json_ ? static_cast<RecordSplitter&>(*json_) : *csv_;
+  splitter.has_independent_lines = has_independent_rows(reading_.spec);
   splitter.feed(text_);
   text_.clear();
   if (ended_) splitter.finish();

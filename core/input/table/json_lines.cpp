@@ -140,6 +140,11 @@ std::string_view topic_before_object(std::string_view line) {
   return plain && begins_json_line(line.substr(brace)) ? topic : "";
 }
 
+Error too_long_line() {
+  return make_error(ErrorKind::Malformed, "the line has more than 16 MiB, which is the limit",
+                    "write one JSON object per line");
+}
+
 bool is_time_of_message(const std::string& key, std::string_view value) {
   if (const auto number = parse_number(value))
     return unix_time(*number) && (names_time(key) || key == "tst" || key == "last_seen");
@@ -184,6 +189,10 @@ void JsonLines::feed(std::string_view text) {
   text_.erase(0, at_);
   dropped_ += at_;
   searched_ -= std::exchange(at_, 0);
+  if (has_independent_lines && searched_ == text_.size() && searched_ > kRecordBytesMax) {
+    searched_ = kRecordBytesMax + 1;
+    text_.resize(searched_);
+  }
   text_ += text;
 }
 
@@ -273,7 +282,9 @@ std::optional<Error> JsonLines::split(std::string_view topic, std::string_view o
 }
 
 std::optional<Error> JsonLines::split(std::string_view line) {
-  const std::string_view topic = has_plain_ ? "" : topic_before_object(line);
+  if (line.size() > kRecordBytesMax) return too_long_line();
+  const std::string_view topic =
+      has_plain_ && !has_independent_lines ? "" : topic_before_object(line);
   line.remove_prefix(topic.size());
   auto problem = split(topic, line) ? split(topic, without_python_numbers(line)) : std::nullopt;
   has_plain_ = has_plain_ || (!problem && topic.empty());
@@ -300,10 +311,8 @@ Result<bool> JsonLines::next(CsvRecord& record) {
     const std::string_view rest = std::string_view(text_).substr(searched_);
     searched_ += static_cast<std::size_t>(std::ranges::find_if(rest, is_break) - rest.begin());
     const std::string_view line = std::string_view(text_).substr(at_, searched_ - at_);
-    if (line.size() > kRecordBytesMax)
-      return error_in({file_, line_ + 1}, ErrorKind::Malformed,
-                      "the line has more than 16 MiB, which is the limit",
-                      "write one JSON object per line");
+    if (line.size() > kRecordBytesMax && !has_independent_lines)
+      return with_place({file_, line_ + 1}, too_long_line());
     record.unfinished = searched_ == text_.size();
     if (record.unfinished && !finished_) return false;
     after_return_ = !record.unfinished && text_[searched_] == '\r';
@@ -311,7 +320,7 @@ Result<bool> JsonLines::next(CsvRecord& record) {
     record.line = ++line_;
     if (line.find_first_not_of(kJsonSpaces) == std::string_view::npos) continue;
     record.problem = split(line);
-    if (is_message_) continue;
+    if (is_message_ && !record.problem) continue;
     record.fields.assign(cells_.begin(), record.problem ? cells_.begin() : cells_.end());
     return true;
   }

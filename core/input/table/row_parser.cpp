@@ -11,6 +11,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/input/independent_rows.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
@@ -269,11 +270,15 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
     places.erase(found);
   }
   if (shared == 0 || (!lacking.empty() && 3 * shared < known.size())) return false;
-  if (!lacking.empty())
-    return error_in(
-        place(record), ErrorKind::Mismatch,
-        "a second header lacks the columns " + names_text(lacking),
-        "correct its names, split the file there, or name the common columns in data.features");
+  if (!lacking.empty()) {
+    const std::string what = "a second header lacks the columns " + names_text(lacking);
+    if (!has_independent_rows(reading_.spec))
+      return error_in(
+          place(record), ErrorKind::Mismatch, what,
+          "correct its names, split the file there, or name the common columns in data.features");
+    reading_.remark(place(record), what + ", and is ignored; correct its names");
+    return false;
+  }
   reading_.remark(
       place(record),
       "a second header changes the columns; they are matched by name, and new ones are ignored");
@@ -283,7 +288,10 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
 }
 
 Status RowParser::check_numbers() const {
-  if (auto ambiguity = forms_.ambiguity(start_.file)) return *std::move(ambiguity);
+  if (auto ambiguity = forms_.ambiguity(start_.file)) {
+    if (!has_independent_rows(reading_.spec)) return *std::move(ambiguity);
+    reading_.remark("such numbers are read as decimal fractions: " + ambiguity->message);
+  }
   // Notes beside a table need no name, nor do columns that the job does not ask for.
   if (!reading_.spec.feature_columns.empty() ||
       static_cast<double>(strays_) <= reading_.spec.unreadable_max * static_cast<double>(rows_))
