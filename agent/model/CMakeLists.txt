@@ -6,7 +6,7 @@ target_link_libraries(signet_own_model
 
 # The model files of the board.
 add_library(signet_agent_model STATIC board_labels.cpp board_models.cpp comparison.cpp local_layers.cpp
-  model_choice.cpp model_keeper.cpp own_candidate.cpp unfinished_model.cpp write_queue.cpp)
+  model_choice.cpp model_keeper.cpp own_candidate.cpp private_model.cpp unfinished_model.cpp write_queue.cpp)
 add_library(signet::agent_model ALIAS signet_agent_model)
 target_link_libraries(signet_agent_model
   PUBLIC signet::agent_config signet::agent_session signet::export signet::own_model signet::platform

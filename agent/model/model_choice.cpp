@@ -9,6 +9,7 @@
 #include "agent/model/board_labels.hpp"
 #include "agent/model/comparison.hpp"
 #include "agent/model/own_candidate.hpp"
+#include "agent/model/private_model.hpp"
 #include "agent/session/disclosure.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
@@ -112,6 +113,8 @@ class Chooser {
           in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
           "each board normalises this model by its own data: " + public_data_error(own.error())};
     if (has_diverged(own->model)) return declined("it has diverged");
+    if (const std::string doubt = doubt_of_learning(candidate_, *own); !doubt.empty())
+      return declined(doubt + "; `signet deploy --force` puts it into use");
     const bool compares =
         in_use_ && !candidate_.forced &&
         (candidate_.renews || !is_unchecked(in_use_->labels, candidate_.card.run));

@@ -6,6 +6,7 @@
 #include "agent/model/board_labels.hpp"
 #include "agent/model/local_layers.hpp"
 #include "agent/model/own_model.hpp"
+#include "agent/model/private_model.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/text.hpp"
 #include "core/export/divergence.hpp"
@@ -70,6 +71,13 @@ void write_successor(WriteQueue::Order order, const Trainer* trainer, const Load
 
 void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load,
                  const Cancelled& cancelled) {
+  if (order.job.privacy.enabled()) {
+    if (trainer == nullptr)
+      return log_warning("the last model was not written: a gradient still uses the data");
+    const std::string doubt = doubt_of_learning(order.card, order.parameters, trainer->data());
+    if (!doubt.empty())
+      return log_warning("the model of round {} is not saved: {}", order.card.round, doubt);
+  }
   ModelFiles::About& about = order.about;
   const Metadata labels = board_labels(order.job);
   about.more.insert(about.more.begin(), labels.begin(), labels.end());
