@@ -162,6 +162,15 @@ std::string shown_holdout(const AgentAnswer& a) {
   return figure(a.holdout) + (a.adapted.known() ? ", adapted " + figure(a.adapted) : "");
 }
 
+std::string shown_budget(const BoardBudget& budget) {
+  if (!budget.limit) return "-";
+  return (budget.left ? short_number(*budget.left) : "?") + " of " + short_number(*budget.limit);
+}
+
+bool has_budget(const AgentAnswer& a) {
+  return a.budget.limit.has_value();
+}
+
 Row row_of(const AgentAnswer& a) {
   return {a.name,
           // The state of the key is only shown if it was revoked.
@@ -169,7 +178,7 @@ Row row_of(const AgentAnswer& a) {
           std::to_string(a.votes), std::to_string(a.abstentions), std::to_string(a.late),
           std::to_string(a.resyncs), shown("{:.3f} s", a.response_s),
           shown("{:.0f} %", a.mismatch, 100), std::to_string(a.weight), shown_refusals(a.refused),
-          shown_holdout(a), a.remark};
+          shown_holdout(a), shown_budget(a.budget), a.remark};
 }
 
 }  // namespace
@@ -208,26 +217,30 @@ std::string status_table(const StatusAnswer& s) {
 std::string agents_table(std::span<const AgentAnswer> agents) {
   std::vector<Row> rows{{"AGENT", "STATE", "HEARD", "SAMPLES", "VOTES", "ABSTAINED", "LATE",
                          "RESYNCS", "RESPONSE", "MISMATCH", "WEIGHT", "REFUSED", "HOLDOUT",
-                         "REMARK"}};
+                         "EPSILON LEFT", "REMARK"}};
   for (const AgentAnswer& agent : agents) rows.push_back(row_of(agent));
   // The column is for jobs that have boards hold out samples.
   const bool held_out = std::ranges::any_of(
       agents, [](const AgentAnswer& agent) { return agent.holdout_samples > 0; });
-  for (Row& row : rows)
-    if (!held_out) row.erase(row.end() - 2);
+  const bool budgets = std::ranges::any_of(agents, has_budget);
+  for (Row& row : rows) {
+    if (!held_out) row.erase(row.end() - 3);
+    if (!budgets) row.erase(row.end() - 2);
+  }
   return laid_out(rows);
 }
 
 std::string saved_agents_table(std::span<const AgentAnswer> agents) {
-  std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "REMARK"}};
+  std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "EPSILON LEFT", "REMARK"}};
   for (const AgentAnswer& a : agents)
     rows.push_back({a.name, a.key == "revoked" ? a.key : a.state, std::to_string(a.samples),
-                    shown_holdout(a), a.remark});
+                    shown_holdout(a), shown_budget(a.budget), a.remark});
   const auto keep_column = [&](std::ptrdiff_t column, const auto& has_value) {
     if (std::ranges::any_of(agents, has_value)) return;
     for (Row& row : rows) row.erase(row.begin() + column);
   };
-  keep_column(4, [](const AgentAnswer& a) { return !a.remark.empty(); });
+  keep_column(5, [](const AgentAnswer& a) { return !a.remark.empty(); });
+  keep_column(4, has_budget);
   keep_column(3, [](const AgentAnswer& a) { return a.holdout_samples > 0; });
   keep_column(2, [](const AgentAnswer& a) { return a.samples > 0; });
   keep_column(1, [](const AgentAnswer& a) { return a.state == "idle" || a.state == "absent"; });

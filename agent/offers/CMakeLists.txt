@@ -2,4 +2,5 @@
 add_library(signet_agent_offers STATIC model_taker.cpp offer_client.cpp offered_model.cpp)
 add_library(signet::agent_offers ALIAS signet_agent_offers)
 target_link_libraries(signet_agent_offers
-  PUBLIC signet::agent_model PRIVATE signet::agent_board signet::board_data signet::live_error signet::warnings)
+  PUBLIC signet::agent_model signet::agent_privacy
+  PRIVATE signet::agent_board signet::board_data signet::live_error signet::warnings)

@@ -208,7 +208,7 @@ std::vector<BoardModel> ModelTaker::models() {
 void ModelTaker::report(Instant now, AgentStage stage) {
   using namespace model_taker_detail;
   next_report_ = now + (left_run_ ? kLeavingReportEvery : kReportEvery);
-  ModelReport report{AgentStage::Staying, 0, models()};
+  ModelReport report{AgentStage::Staying, 0, models(), budget_.read()};
   report.digest = digest(ByteView(encode_model_message(report))) | 1U;
   report.stage = stage;
   if (stage == AgentStage::Staying && report.digest == reported_) return;

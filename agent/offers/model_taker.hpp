@@ -10,13 +10,15 @@
 #include "agent/config/config.hpp"
 #include "agent/offers/offer_client.hpp"
 #include "agent/offers/offered_model.hpp"
+#include "agent/privacy/budget_report.hpp"
 #include "core/platform/net/transport.hpp"
 #include "core/platform/threads/worker.hpp"
 
 namespace signet {
 
 /// Connects OfferClient to the agent's event loop: sends its requests, has fetched models
-/// considered on a thread of their own, saves the decisions, and reports the models in use.
+/// considered on a thread of their own, saves the decisions, and reports the models in use and the
+/// privacy budget.
 class ModelTaker {
  public:
   /// The references must outlive the object.
@@ -62,6 +64,7 @@ class ModelTaker {
   Waker& waker_;
   std::shared_ptr<WriteQueue> queue_;
   LoadSamples load_;
+  BudgetReport budget_{config_.privacy};
   std::function<void(RunId)> prepare_ = [](RunId) {};
   std::string name_;
   std::optional<BoardModels> files_;  // none until the coordinator has named the agent

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/board_budget.hpp"
 #include "core/predict/quality.hpp"
 
 namespace signet {
@@ -118,6 +119,7 @@ struct AgentAnswer {
   bool paused = false;  ///< it leaves the board to other work: by its hours, heat, load or battery
   bool failed = false;  ///< it has left with an error, or its data were refused
   std::optional<double> epsilon_spent;  ///< in this run, if the job is private
+  BoardBudget budget;                   ///< from its last report
 };
 
 /// The saved result of one board.

@@ -129,6 +129,13 @@ void each_difference_field(Answer& a, Visit&& visit) {
   visit("usual_deviation", a.usual_deviation);
 }
 
+template <typename Budget, typename Visit>
+void each_budget_field(Budget& budget, Visit&& visit) {
+  visit.later("epsilon_max", budget.limit);
+  visit.later("epsilon_total", budget.spent);
+  visit.later("epsilon_left", budget.left);
+}
+
 template <typename Answer, typename Visit>
 void each_agent_field(Answer& a, Visit&& visit) {
   visit("name", a.name);
@@ -155,6 +162,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("paused", a.paused);
   visit.later("failed", a.failed);
   visit.later("epsilon_spent", a.epsilon_spent);
+  each_budget_field(a.budget, visit);
   visit.later("holdout_mean_error", a.holdout.mean_error);
   each_adapted_field(a, visit);
 }

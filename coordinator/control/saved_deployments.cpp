@@ -51,11 +51,13 @@ Json json_of(const std::string& name, const BoardRecord& board) {
     auto outcome = static_cast<unsigned>(model.outcome);
     each_model_field(model, outcome, FieldWriter{models.emplace_back(Json::object())});
   }
-  return {{"name", name},
-          {"software", board.software},
-          {"heard", board.heard},
-          {"support", static_cast<unsigned>(board.support)},
-          {"models", std::move(models)}};
+  Json json{{"name", name},
+            {"software", board.software},
+            {"heard", board.heard},
+            {"support", static_cast<unsigned>(board.support)},
+            {"models", std::move(models)}};
+  if (board.budget.limit) each_budget_field(board.budget, FieldWriter{json});
+  return json;
 }
 
 /// Calls `read` for each entry of the list at `key`; false if there is none, or if `read` fails.
@@ -83,6 +85,7 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("software", board.software);
   reader("heard", board.heard);
   reader("support", support);
+  each_budget_field(board.budget, reader);
   if (!reader.wrong.empty() || support > static_cast<unsigned>(ModelSupport::NoFiles)) return false;
   board.support = static_cast<ModelSupport>(support);
   auto& models = (record.boards[name] = std::move(board)).models;

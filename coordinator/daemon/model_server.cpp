@@ -153,7 +153,7 @@ void ModelServer::take_report(const std::string& board, Link& link, ModelReport 
         (known == before.end() || known->offer != model.offer || known->outcome != model.outcome))
       model_server_detail::log_outcome(board, model, *offered);
   }
-  changed_ |= deployments_.report(board, std::move(report.models));
+  changed_ |= deployments_.report(board, std::move(report.models), report.budget);
   link.report_digest = report.digest;
   link.stage = report.stage;
   if (link.stage == AgentStage::Fetching) send_offers(board, link);

@@ -89,7 +89,14 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
   const Instant now = steady_now();
   if (const auto after = read_models_question(question))
     return models_answer(models(*after, kAgentsPerAnswer, now));
-  const AgentPages agents = [&](std::string_view after) { return view.agents(after, now); };
+  const AgentPages agents = [&](std::string_view after) {
+    AgentsAnswer answer = view.agents(after, now);
+    const auto& boards = models_.deployments().record().boards;
+    for (AgentAnswer& agent : answer.agents)
+      if (const auto board = boards.find(agent.name); board != boards.end())
+        agent.budget = board->second.budget;
+    return answer;
+  };
   if (const auto id = read_runs_question(question))
     return runs_answer(select_runs(*runs_, *id, view.status(now), all_agents(agents)),
                        !id->empty());

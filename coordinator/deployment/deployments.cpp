@@ -153,12 +153,15 @@ bool Deployments::hello(const std::string& board, const BoardRecord& news, bool 
   return changed;
 }
 
-bool Deployments::report(const std::string& board, std::vector<BoardModel> models) {
+bool Deployments::report(const std::string& board, std::vector<BoardModel> models,
+                         const BoardBudget& budget) {
   using deployments_detail::without_live_errors;
   const auto found = record_.boards.find(board);
   if (found == record_.boards.end()) return false;
   BoardRecord& known = found->second;
-  const bool changed = without_live_errors(models) != without_live_errors(known.models);
+  const bool changed =
+      without_live_errors(models) != without_live_errors(known.models) || budget != known.budget;
+  known.budget = budget;
   count(known, false);
   known.models = std::move(models);
   count(known, true);

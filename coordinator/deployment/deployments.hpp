@@ -33,6 +33,7 @@ struct BoardRecord {
   std::int64_t heard = 0;  ///< seconds since 1970
   ModelSupport support = ModelSupport::Offers;
   std::vector<BoardModel> models = {};
+  BoardBudget budget = {};
 
   bool operator==(const BoardRecord&) const = default;
 };
@@ -79,7 +80,8 @@ class Deployments {
 
   // These return true after a change other than of a time of contact or of a live error.
   bool hello(const std::string& board, const BoardRecord& news, bool has_key);
-  bool report(const std::string& board, std::vector<BoardModel> models);
+  bool report(const std::string& board, std::vector<BoardModel> models,
+              const BoardBudget& budget = {});
   void heard(const std::string& board, std::int64_t now);
   void rename(const std::string& from, const std::string& to);
   void forget(const std::string& board);

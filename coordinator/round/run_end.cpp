@@ -29,7 +29,10 @@ std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluat
     return std::string("no better test ") +
            (has_accuracy(run_.job.model.loss) ? "accuracy" : "loss") + " in " +
            std::to_string(*run_.job.stop.patience) + " evaluations";
-  if (budget_spent_) return "the boards have spent their privacy budget";
+  if (budget_spent_) {
+    summary_.declined = run_.replica.next_round() == RoundId{0};  // the run has no model
+    return "the boards have spent their privacy budget";
+  }
   if (rounds_without_step_ >= kEmptyRoundsMax) {
     summary_.diverged = true;
     return "too few agents could vote for " + counted(kEmptyRoundsMax, "round") +

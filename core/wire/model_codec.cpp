@@ -53,7 +53,9 @@ Body body_of(Builder& b, const ModelReport& m) {
         stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
         stored(one.live_trivial_error), one.live_forecasts));
   return {fb::ModelsBody::ModelReport,
-          fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models)
+          fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
+                                      stored(m.budget.limit), stored(m.budget.spent),
+                                      stored(m.budget.left))
               .Union()};
 }
 
@@ -97,6 +99,7 @@ Result<ModelMessage> read(const fb::ModelChunk& t) {
 Result<ModelMessage> read(const fb::ModelReport& t) {
   if (t.stage() > static_cast<std::uint8_t>(AgentStage::Gone)) return invalid("unknown stage");
   ModelReport m{static_cast<AgentStage>(t.stage()), t.digest()};
+  m.budget = {finite(t.epsilon_max()), finite(t.epsilon_total()), finite(t.epsilon_left())};
   if (t.models() == nullptr) return ModelMessage{m};
   if (t.models()->size() > kOfferedJobsMax) return invalid("too many models");
   for (const fb::BoardModel* one : *t.models()) {

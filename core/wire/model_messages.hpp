@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/board_budget.hpp"
 #include "core/base/bytes.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/model_score.hpp"
@@ -96,8 +97,9 @@ enum class AgentStage : std::uint8_t {
 
 struct ModelReport {
   AgentStage stage = AgentStage::Staying;
-  std::uint64_t digest = 0;  ///< of `models`, never 0
+  std::uint64_t digest = 0;  ///< of `models` and `budget`, never 0
   std::vector<BoardModel> models = {};
+  BoardBudget budget = {};
 
   bool operator==(const ModelReport&) const = default;
 };

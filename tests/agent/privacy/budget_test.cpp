@@ -1,6 +1,7 @@
 #include <optional>
 #include <string>
 
+#include "agent/privacy/budget_report.hpp"
 #include "agent/session/disclosure.hpp"
 #include "agent/trainer/privacy_budget.hpp"
 #include "core/base/random.hpp"
@@ -123,6 +124,29 @@ TEST_CASE("without a file, the rounds before a start count as spent", "[privacy]
   REQUIRE(budget.charge(RunId{1}, RoundId{50}, plan));
   CHECK(budget.used() == 51);
   CHECK(spend(budget, RunId{1}, plan) == 9);
+}
+
+TEST_CASE("the budget that is left is about the largest epsilon of a job that fits", "[privacy]") {
+  const PrivacyRules rules{.epsilon_max = 8};
+  const auto fits = [&](Card card, double epsilon, int rounds) {
+    const PrivacyPlan plan = test::plan_of(test::private_job_text(epsilon, rounds));
+    return *PrivacyBudget(card.file(), PrivacyLimit{8, rules.delta}).affordable(plan) == plan.votes;
+  };
+  const PrivacyPlan usual = test::plan_of(test::private_job_text(3, 500));
+  Ledger ledger;
+  CHECK(budget_after(ledger, rules) == BoardBudget{8.0, 0.0, 8.0});
+  for (std::uint64_t run = 1; run <= 5; ++run) {
+    CAPTURE(run);
+    REQUIRE(ledger.add(RunId{run}, usual.mechanism, usual.votes));
+    const BoardBudget budget = budget_after(ledger, rules);
+    CHECK(budget.spent == ledger.loss().epsilon(rules.delta));
+    for (const int rounds : {30, 500}) {
+      CHECK(fits(Card{ledger.text()}, budget.left.value_or(0), rounds));
+      CHECK_FALSE(fits(Card{ledger.text()}, 1.1 * budget.left.value_or(0), rounds));
+    }
+  }
+  REQUIRE(ledger.add(RunId{6}, usual.mechanism, usual.votes));
+  CHECK(budget_after(ledger, rules).left == 0.0);
 }
 
 }  // namespace budget_test

@@ -17,7 +17,7 @@ TEST_CASE("messages about models arrive whole", "[wire]") {
   const std::vector<ModelMessage> messages{
       ModelOffers{"ada", RunId{3}, 5, {{7, "room", RunId{3}, "2", 99, 1000, 400, true}}},
       ModelRequest{7, 65536}, ModelChunk{7, 0, Bytes(kChunkBytes, std::byte{3}), "name = \"a\"\n"},
-      ModelReport{AgentStage::Gone, 5, {model, {"other"}}}};
+      ModelReport{AgentStage::Gone, 5, {model, {"other"}}, {8.0, 3.0, 7.0}}};
   for (const ModelMessage& message : messages) {
     const auto decoded = received(message);
     REQUIRE(decoded);
