@@ -5,8 +5,11 @@
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
+#include <system_error>
 #include <utility>
 
+#include "agent/config/config_paths.hpp"
+#include "agent/join/config_edit.hpp"
 #include "agent/join/enrol.hpp"
 #include "agent/join/enrolled_name.hpp"
 #include "agent/join/joined_config.hpp"
@@ -14,6 +17,7 @@
 #include "core/base/error.hpp"
 #include "core/input/sources.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
 
@@ -23,6 +27,9 @@ namespace {
 
 constexpr const char* kService = "signet-agent.service";
 constexpr const char* kServiceData = "/var/lib/signet-agent/data";
+constexpr const char* kAdviceForCopy =
+    "If its card is a copy of another board's, run `signet-agent join` with a token for another "
+    "name (signet token --name NAME)";
 
 ExitCode join_failed(ExitCode code, const Error& error) {
   log_error_lines(error.message);
@@ -109,40 +116,96 @@ void warn_if_missing(const std::string& data_path, const std::string& config_fil
               config_file);
 }
 
-/// Enrols the board, and saves the new `config`.
-ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentConfig& config) {
-  if (auto once = check_not_joined(config, options.config_file); !once)
-    return join_failed(ExitCode::Configuration, once.error());
-  if (auto writable = check_writable(options.config_file); !writable)
-    return join_failed(ExitCode::Configuration, with_prefix("--config: ", writable.error()));
-  const std::string key_file = key_path_of(options.config_file);
-  const auto keys = key_pair_at(key_file);
-  if (!keys) return join_failed(ExitCode::Configuration, keys.error());
+/// A new key pair waits in this file until the board has joined with it.
+std::string next_key_path(const std::string& key_file) {
+  return link_target(key_file) + ".new";
+}
 
+bool needs_next_key(const AgentConfig& config, const JoinOptions& options, const JoinToken& token,
+                    const std::string& key_file) {
+  if (!exists(key_file)) return false;
+  if (exists(next_key_path(key_file))) return true;  // an earlier attempt was interrupted
+  if (const auto keys = read_key_file(key_file); !keys)
+    return keys.error().kind == ErrorKind::Malformed || keys.error().kind == ErrorKind::Corrupt;
+  const bool has_other_name = options.name && options.name != EnrolledName(key_file, "").read();
+  return !config.server_key.empty() && (config.server_key != token.server_key || has_other_name);
+}
+
+/// The result of a request for enrolment.
+struct Attempt {
+  ExitCode code = ExitCode::Done;
+  Error error = {};
+  std::string name = {}, public_key = {};
+  bool is_refused = false;  ///< the key is not enrolled, and will not be
+  bool other_key_may_do = false;
+};
+
+Attempt try_key(const std::string& path, const AgentConfig& config, const JoinOptions& options,
+                const JoinToken& token) {
+  const auto keys = key_pair_at(path);
+  if (!keys) return {ExitCode::Configuration, keys.error()};
   const auto timeout =
       std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s));
   const auto answer = enrol(token, *keys, wanted_name(config, options), timeout);
   // Another machine may have the coordinator's address in the board's present network.
   if (!answer && answer.error().kind == ErrorKind::Denied)
-    return join_failed(refused_for_now(options), answer.error());
-  if (!answer) return join_failed(code_of(answer.error()), answer.error());
-  if (answer->verdict != EnrolVerdict::Enrolled)
-    return join_failed(
-        answer->verdict == EnrolVerdict::TryLater ? refused_for_now(options) : ExitCode::Refused,
-        {ErrorKind::Denied, "the coordinator answers: " + answer->text});
-  if (auto saved = EnrolledName(key_file, "").save(answer->name, keys->public_key); !saved)
-    return join_failed(ExitCode::Configuration, saved.error());
+    return {refused_for_now(options), answer.error()};
+  if (!answer) return {code_of(answer.error()), answer.error()};
+  const EnrolVerdict verdict = answer->verdict;
+  if (verdict == EnrolVerdict::Enrolled)
+    return {.name = answer->name, .public_key = keys->public_key};
+  const bool lasts = verdict != EnrolVerdict::TryLater;
+  return {.code = lasts ? ExitCode::Refused : refused_for_now(options),
+          .error = {ErrorKind::Denied, "the coordinator answers: " + answer->text},
+          .is_refused = lasts,
+          .other_key_may_do = verdict == EnrolVerdict::Revoked || verdict == EnrolVerdict::BadName};
+}
+
+Status save_config(const std::string& file, const AgentConfig& config) {
+  if (!exists(file)) return write_public_file(file, view_bytes(agent_config_text(config)));
+  const auto before = read_file(file);
+  const auto text = before ? joined_config_text(to_text(*before), file, config) : before.error();
+  return text ? write_public_file(file, view_bytes(*text)) : text.error();
+}
+
+/// Enrols the board, and saves the new `config`. After a refusal, its files are as before.
+ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentConfig& config) {
+  const std::string file = options.config_file;
+  if (auto writable = check_writable(file); !writable)
+    return join_failed(ExitCode::Configuration, with_prefix("--config: ", writable.error()));
+  const AgentConfig before = config;
+  const bool again = !before.server_key.empty() && !before.key_file.empty();
+  const std::string key_file = key_path_of(file);
+  const std::string next_key = next_key_path(key_file);
+  const bool had_key = exists(key_file);
+  bool replaces_key = needs_next_key(before, options, token, key_file);
+  Attempt attempt = try_key(replaces_key ? next_key : key_file, before, options, token);
+  if (had_key && attempt.other_key_may_do && !std::exchange(replaces_key, true))
+    attempt = try_key(next_key, before, options, token);
+  if (attempt.is_refused || !replaces_key)
+    if (auto removed = exists(next_key) ? remove_file(next_key) : Status(); !removed)
+      log_warning("{}", removed.error().message);
+  if (attempt.code != ExitCode::Done) return join_failed(attempt.code, attempt.error);
+
   const std::string here = std::filesystem::current_path().string();
   if (options.data_path) {
-    warn_if_missing(*options.data_path, options.config_file);
-    options.data_path = path_from(options.config_file, *options.data_path, here);
+    warn_if_missing(*options.data_path, file);
+    options.data_path = path_from(file, *options.data_path, here);
   }
-  config = joined_config(config, options, token, path_from(options.config_file, key_file, here));
-  const std::string text = agent_config_text(config);
-  if (auto saved = write_public_file(options.config_file, view_bytes(text)); !saved)
-    return join_failed(ExitCode::Configuration, saved.error());
+  std::error_code missing;
+  const bool names_key =
+      again &&
+      std::filesystem::equivalent(with_paths_of(before, file, exists).key_file, key_file, missing);
+  config = joined_config(before, options, token,
+                         names_key ? before.key_file : path_from(file, key_file, here));
+  if (again && before.name == attempt.name) config.name = before.name;
+  Status saved = EnrolledName(key_file, "").save(attempt.name, attempt.public_key);
+  if (saved) saved = save_config(file, config);
+  if (saved && replaces_key) saved = rename_file(next_key, link_target(key_file));
+  if (!saved) return join_failed(ExitCode::Configuration, saved.error());
   log_info("this board is agent {} of its fleet; its key is in {}, its configuration in {}",
-           answer->name, key_file, options.config_file);
+           attempt.name, key_file, file);
+  if (again && had_key && !replaces_key) log_info("it keeps its key. {}", kAdviceForCopy);
   return ExitCode::Done;
 }
 
@@ -166,12 +229,14 @@ ExitCode join_with_file(JoinOptions& options) {
   const auto token = read_token_file(*file);
   // The file of a board that has joined may have been overwritten already.
   if (!config->server_key.empty() && (!token || token->server_key == config->server_key)) {
-    log_warning(
-        "this board has joined already, and keeps its key. If its card is a copy of another "
-        "board's, delete {} and {}, and join again",
-        key_path_of(options.config_file), options.config_file);
+    log_warning("this board has joined already, and keeps its key. {}", kAdviceForCopy);
   } else if (!token) {
     return join_failed(ExitCode::Usage, token.error());
+  } else if (!config->server_key.empty()) {
+    return join_failed(
+        ExitCode::Configuration,
+        error_in({options.config_file}, ErrorKind::Denied, "this board has joined a fleet already",
+                 "to move it to another one, run `signet-agent join TOKEN` on it"));
   } else if (const auto code = enrol_and_configure(options, *token, *config);
              code != ExitCode::Done) {
     return code;

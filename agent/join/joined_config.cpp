@@ -41,17 +41,10 @@ AgentConfig joined_config(const AgentConfig& before, const JoinOptions& options,
     config.coordinator += (config.coordinator.empty() ? "" : ",") + address;
   config.server_key = token.server_key;
   config.key_file = key_file;
-  config.encryption = config::EncryptionMode::Auto;
+  if (config.encryption == config::EncryptionMode::Off)
+    config.encryption = config::EncryptionMode::Auto;
   if (options.data_path) config.data_path = *options.data_path;
   return config;
-}
-
-Status check_not_joined(const AgentConfig& before, const std::string& config_file) {
-  if (before.server_key.empty()) return {};
-  return Error{ErrorKind::Denied, config_file +
-                                      ": this board has joined a fleet already; to change its data "
-                                      "or address, edit this file. To join again, delete it and " +
-                                      key_path_of(config_file)};
 }
 
 }  // namespace signet

@@ -33,7 +33,4 @@ std::string path_from(const std::string& config_file, const std::string& path,
 AgentConfig joined_config(const AgentConfig& before, const JoinOptions& options,
                           const JoinToken& token, const std::string& key_file);
 
-/// Fails with Denied if the board has already joined a fleet.
-Status check_not_joined(const AgentConfig& before, const std::string& config_file);
-
 }  // namespace signet

@@ -345,7 +345,7 @@ void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {
   const std::string why =
       "the coordinator rejects this board's key: it was revoked, or belongs to another "
-      "fleet; delete the key file and join with a new token";
+      "fleet; join with a new token";
   out_.note(NoteLevel::Warning, why);
   if (joining_.joined()) {
     leave_phase();

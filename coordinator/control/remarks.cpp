@@ -67,7 +67,7 @@ std::string lateness(const Conduct& c) {
 
 std::string connection(const Conduct& c) {
   if (c.shares_key)
-    return "another board uses the same key: join one of them again with a new token";
+    return "another board uses the same key: join one of them again, under another name";
   if (c.shares_name) return "another board has the same name and cannot join: rename one of them";
   if (c.fetched < kFetchedInARow) return "";
   if (c.update_port == 0) return "its connection is too slow for the rounds: it misses updates";

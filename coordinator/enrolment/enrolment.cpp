@@ -141,6 +141,11 @@ Enrolment::Decision Enrolment::decide(const std::string& key, const EnrolRequest
     return refusal(EnrolVerdict::Revoked,
                    "this board's key was revoked; delete its key file and join with a new token");
   const std::string& name = known->second.name;
+  // The board may have a copy of another one's key. Unless it is old, it asks again with a new key.
+  if (!token->name.empty() && token->name != name && why_closed(*token, unix_time).empty())
+    return refusal(EnrolVerdict::BadName, "the token is for '" + token->name +
+                                              "', but this board has the key of '" + name +
+                                              "'; delete its key file, and join again");
   if (repeated) return acceptance(name, std::nullopt);
   // A second token for the same board counts as used.
   return acceptance(name, BoardEnrolled{key, name, token->hash});

@@ -84,8 +84,8 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     const std::string why = taken && shared
                                 ? "another board uses the key of '" + name +
                                       "', too, for example after copying an SD card; on one of "
-                                      "them, delete the key file, and join with a new "
-                                      "token (signet token)"
+                                      "them, join with a token for another name "
+                                      "(signet token --name NAME)"
                                 : joined.error().message;
     run_.out.refuse(peer, {taken ? RefusalReason::NameTaken : RefusalReason::Malformed, why, {}});
     return nullptr;
@@ -119,7 +119,7 @@ bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& n
       AgentTopic::Shared, NoteLevel::Warning,
       "two boards use the key of agent " + name +
           ", for example after copying an SD card, and only one of them can vote: on one of them, "
-          "delete the key file, and join with a new token (signet token)");
+          "join with a token for another name (signet token --name NAME)");
   return true;
 }
 

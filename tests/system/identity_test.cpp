@@ -166,12 +166,9 @@ TEST_CASE("a revoked agent is disconnected at once, and the others continue", "[
   CHECK(scene.agent("agent-1").at("key") == "revoked");
   // Its name is free for another key.
   agents[1].kill();
-  std::filesystem::remove(scene.config(1));
-  auto old_key = scene.join(1, scene.token());
-  require_exit(scene, old_key, 7);
-  CHECK(words_missing(old_key.err(), {"was revoked", "delete its key file"}) == "");
-  std::filesystem::remove(scene.key(1));
+  const std::string revoked = read_key_file(scene.key(1))->public_key;
   scene.enrol(1);
+  CHECK(read_key_file(scene.key(1))->public_key != revoked);
   agents[1] = scene.start_joined(1);
   require_soon(scene, [&] { return scene.status().at("agents_live") == 2; });
 }

@@ -99,9 +99,9 @@ TEST_CASE("problems when a board joins are reported with a remedy", "[system][ke
   require_exit(scene, damaged, 2);
   CHECK(words_missing(damaged.err(), {"damaged", "copy all of it again"}) == "");
   scene.enrol(0);
-  auto twice = scene.join(0, token);
-  require_exit(scene, twice, 3);
-  CHECK(words_missing(twice.err(), {scene.config(0), "has joined a fleet already"}) == "");
+  auto twice = scene.join(0, scene.token());
+  require_exit(scene, twice, 0);
+  CHECK(words_missing(twice.err(), {"keeps its key", "a token for another name"}) == "");
   auto taken = scene.join(1, token, {"--name", "agent-0"});
   require_exit(scene, taken, 7);
   CHECK(words_missing(taken.err(), {"'agent-0' is enrolled already", "--name"}) == "");

@@ -1,5 +1,6 @@
 #include "agent/join/joined_config.hpp"
 
+#include "agent/join/config_edit.hpp"
 #include "core/identity/secret.hpp"
 #include "tests/support/catch.hpp"
 
@@ -66,12 +67,43 @@ TEST_CASE("a board requests the name of its option, or else of its configuration
   CHECK(wanted_name(before, options) == "cellar");
 }
 
-TEST_CASE("a board joins once", "[agent][join]") {
-  CHECK(check_not_joined({}, "agent.toml"));
-  const auto again = check_not_joined(joined_config({}, {}, two_addresses(), "/k"), "agent.toml");
-  REQUIRE_FALSE(again);
-  CHECK(again.error().kind == ErrorKind::Denied);
-  CHECK(again.error().message.find("delete it and agent.key") != std::string::npos);
+TEST_CASE("joining changes only the values of its own keys in a file", "[agent][join]") {
+  JoinToken token = two_addresses();
+  token.addresses = {"tcp://new:1"};
+  JoinOptions options;
+  options.data_path = "new \"log\".csv";
+  const auto joined = [&](const std::string& text) {
+    const auto before = parse_agent_config(text, "agent.toml");
+    REQUIRE(before);
+    const AgentConfig after = joined_config(*before, options, token, "k");
+    const auto edited = joined_config_text(text, "agent.toml", after);
+    REQUIRE(edited);
+    CHECK((*parse_agent_config(*edited, "agent.toml") == after));
+    return *edited;
+  };
+  const std::string key = "server_key = \"" + token.server_key + "\"";
+  CHECK(joined("# coordinator = \"tcp://a:1\"\r\n'coordinator'='tcp://old:1' # B\xFCro\r\n"
+               "key_file = '''k'''\r\nserver_key = \"\"\r\nencryption = \"on\"\r\n"
+               "[data] # log\r\nshard = \"0/2\"\r\n[privacy]\r\nepsilon_max = 8.0 # ours") ==
+        "# coordinator = \"tcp://a:1\"\r\n'coordinator'=\"tcp://new:1\" # B\xFCro\r\n"
+        "key_file = '''k'''\r\n" +
+            key +
+            "\r\nencryption = \"on\"\r\n[data] # log\r\npath = \"new \\\"log\\\".csv\"\r\n"
+            "shard = \"0/2\"\r\n[privacy]\r\nepsilon_max = 8.0 # ours");
+  CHECK(joined(sample_agent_config()) == agent_config_text(joined_config({}, options, token, "k")));
+  for (const char* text :
+       {"", "# only a comment", "\xEF\xBB\xBF[privacy]\nepsilon_max = 8\n", "data = {}",
+        "data = { shard = \"0/2\" }\nname = \"a\"", "data = { path = \"a\\\"b\" }\n",
+        "data.path = \"\"\"\nlog\"\"\"\nencryption = 'off'\n", "[data.paths]\npath = \"a\"\n",
+        "name = \"a\"\r[data]\rshard = \"0/2\"\r"}) {
+    CAPTURE(text);
+    CHECK(joined(text).find(key) != std::string::npos);
+  }
+  CHECK(joined(std::string("\xFF\xFE#\0a\0\n\0", 8)).find("#a\n") != std::string::npos);
+  const auto escaped =
+      joined_config_text(R"("n\u0061me" = "a")", "agent.toml", joined_config({}, {}, token, "k"));
+  REQUIRE_FALSE(escaped);
+  CHECK(escaped.error().message.find("its keys cannot be changed") != std::string::npos);
 }
 
 }  // namespace signet

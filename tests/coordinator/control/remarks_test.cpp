@@ -173,7 +173,7 @@ TEST_CASE("an agent without updates by broadcast, or with a shared key, is remar
         "another board has the same name and cannot join: rename one of them");
   conduct.shares_key = true;
   CHECK(remark_on(conduct) ==
-        "another board uses the same key: join one of them again with a new token");
+        "another board uses the same key: join one of them again, under another name");
 }
 
 }  // namespace control_remarks_test
