@@ -222,6 +222,7 @@ void AgentDaemon::receive() {
 }
 
 void AgentDaemon::look_at_connection() {
+  if (!ended_ && session_.is_idle() && !transport_.connected()) step(Disconnected{});
   const std::uint64_t connections = transport_.connections();
   if (std::exchange(connections_, connections) == connections || ended_) return;
   handshakes_failed_ = 0;

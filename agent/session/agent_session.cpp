@@ -119,7 +119,7 @@ void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
 
 void AgentSession::on(Instant now, const TimePassed& /*event*/) {
   if (!joining_.joined()) {
-    if (now >= joining_.next_hello()) send_hello(now);
+    if (now >= joining_.next_hello() && !joining_.send_idle_heartbeat(now)) send_hello(now);
     return;
   }
   const bool silent = now - last_heard_ >= job_->round.silence;
@@ -275,6 +275,7 @@ void AgentSession::send_vote(Instant now) {
 }
 
 void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
+  if (joining_.is_idle()) return hello_again(now);  // the coordinator has a run after all
   if (!joining_.joined()) return;
   // Our ready hello, or the welcome to a run that has begun, was lost or could not be processed.
   if (loading_ == Loading::Done && (heartbeat.activity == Activity::Loading ||

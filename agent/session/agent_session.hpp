@@ -57,6 +57,8 @@ class AgentSession {
   bool ended() const { return end_.ended(); }
   /// Why the board has declined the last job; none if it has taken part in a run since.
   const std::optional<Exit>& declined() const { return declined_.why(); }
+  /// See Joining::is_idle().
+  bool is_idle() const { return joining_.is_idle(); }
   /// Sets the number of bytes so far, which the coordinator gets at the end of the run.
   void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.
@@ -84,6 +86,7 @@ class AgentSession {
   void on(Instant now, const TimePassed& event);
   void on(Instant now, const AllowanceChanged& event);
   void on(Instant now, const Connected& event);
+  void on(Instant now, const Disconnected& event);
   void on(Instant now, const KeyDenied& event);
   void on(Instant now, const StopRequested& event);
 

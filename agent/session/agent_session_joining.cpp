@@ -63,6 +63,10 @@ void AgentSession::on(Instant now, const Connected& /*event*/) {
   hello_again(now);
 }
 
+void AgentSession::on(Instant now, const Disconnected& /*event*/) {
+  if (joining_.is_idle()) hello_again(now);
+}
+
 void AgentSession::rejoin(Instant now, const std::string& why) {
   joining_.reconnect(why);
   hello_again(now);
@@ -164,7 +168,7 @@ void AgentSession::wait_for_run(Instant now) {
   if (joining_.joined()) return;
   const bool stayed_out = declined() && !joining_.waits_for_run();
   declined_.expire();
-  joining_.wait_for_run();
+  joining_.wait_for_run(now);
   // The next run waits for this board only if the coordinator has heard of it.
   if (stayed_out) send_hello(now);
 }
@@ -267,7 +271,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       return;
     case RefusalReason::UnknownPeer:
     case RefusalReason::WrongRun:
-      if (joining_.joined()) {
+      if (joining_.joined() || joining_.is_idle()) {
         // The coordinator came back and does not know this agent; the connection itself is good.
         hello_again(now);
       }

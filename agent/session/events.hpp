@@ -69,11 +69,14 @@ struct AllowanceChanged {
 };
 /// A new connection to the coordinator was established.
 struct Connected {};
+/// There is no connection to the coordinator. Only needed while AgentSession::is_idle().
+struct Disconnected {};
 /// The coordinator rejects this board's key.
 struct KeyDenied {};
-using AgentEvent = std::variant<Arrived, DataLoaded, SizesMeasured, BackboneMissing, DataChanged,
-                                DataFailed, TrainerFailed, Trained, Measured, TensorsCollected,
-                                TimePassed, AllowanceChanged, Connected, KeyDenied, StopRequested>;
+using AgentEvent =
+    std::variant<Arrived, DataLoaded, SizesMeasured, BackboneMissing, DataChanged, DataFailed,
+                 TrainerFailed, Trained, Measured, TensorsCollected, TimePassed, AllowanceChanged,
+                 Connected, Disconnected, KeyDenied, StopRequested>;
 
 // Actions for the caller, to be performed in this order.
 

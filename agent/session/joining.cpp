@@ -9,6 +9,11 @@ namespace signet {
 namespace {
 
 constexpr Duration kHelloLongest = std::chrono::seconds(30);
+// Just below the idle time of TCP keep-alive, so that neither side sends probes.
+constexpr Duration kIdleHeartbeat = std::chrono::seconds(28);
+// A hello follows after a quarter of an hour, because only its answer shows that the coordinator
+// does not hang.
+constexpr unsigned kIdleHeartbeatsMax = 31;
 // An agent gives up if its name is taken, after this number of refusals and this time. The
 // coordinator releases the name of a dead session earlier, and repeated messages or a network
 // outage must not shorten the time.
@@ -33,6 +38,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.job_version = kJobVersion;
   for (const DataKey& key : data_keys()) hello.job_version = std::max(hello.job_version, key.since);
   out_.send(hello);
+  idle_heartbeats_ = 0;
   const bool answered = !std::exchange(hello_open_, true);
   const bool refused = answered && !waiting_reason_.empty();
   no_run_ = no_run_ && answered;
@@ -69,17 +75,28 @@ void Joining::reconnect(const std::string& why) {
   out_.add(Reconnect{});
 }
 
-void Joining::wait_for_run() {
-  if (joined_) return;
+void Joining::wait_for_run(Instant now) {
+  // Older coordinators repeat the answer, which must not postpone the heartbeat.
+  if (joined_ || is_idle()) return;
+  // The first heartbeat follows soon: the refusal may have been the late answer to a vote.
+  if (no_run_) next_hello_ = now + kIdleHeartbeat;
+  hello_wait_ = kHelloFirst;
   hello_open_ = false;
   waiting_reason_.clear();
   if (!std::exchange(no_run_, true))
     out_.note(NoteLevel::Info, "waiting for the coordinator to start a run");
 }
 
+bool Joining::send_idle_heartbeat(Instant now) {
+  if (!is_idle() || idle_heartbeats_++ >= kIdleHeartbeatsMax) return false;
+  out_.send(Heartbeat{{}, {}, Activity::Waiting});
+  next_hello_ = now + kIdleHeartbeat;
+  return true;
+}
+
 bool Joining::name_taken(Instant now, const std::string& why) {
   waiting_reason_ = why;
-  joined_ = false;
+  joined_ = no_run_ = false;
   // After a pause, the coordinator answers all repeated hellos at once; they count as one.
   if (!std::exchange(hello_open_, false)) return false;
   out_.note(NoteLevel::Warning, why);

@@ -58,8 +58,13 @@ class Joining {
     next_hello_ = now + out_.jittered(hello_wait);
   }
   /// The coordinator has answered that it has no run. It is ignored after a welcome.
-  void wait_for_run();
+  void wait_for_run(Instant now);
   bool waits_for_run() const { return no_run_; }
+  /// True if that was the answer to the last hello.
+  bool is_idle() const { return no_run_ && !hello_open_; }
+  /// Replaces most hellos of an idle agent by heartbeats, which are shorter and get no answer.
+  /// Returns false if a hello is due.
+  bool send_idle_heartbeat(Instant now);
   // Both count a refusal, and return true if the agent should give up.
   bool name_taken(Instant now, const std::string& why);
   bool key_denied(Instant now);
@@ -83,8 +88,9 @@ class Joining {
   std::string name_;
   Disclosure disclosure_;
   bool joined_ = false, announced_ = false, echo_ = false;
-  bool hello_open_ = false;  // the last hello was not answered yet
-  bool no_run_ = false;      // the last answer was that the coordinator has no run
+  bool hello_open_ = false;       // the last hello was not answered yet
+  bool no_run_ = false;           // the last answer was that the coordinator has no run
+  unsigned idle_heartbeats_ = 0;  // since the last hello
   Instant next_hello_;
   Duration hello_wait_ = kHelloFirst;
   Refusals name_taken_, denied_;

@@ -50,6 +50,7 @@ void IdleDaemon::turn() {
     return true;
   });
   step(TimePassed{});
+  look_for_closed_connections();
   parts_.operators.answer_question(*this);
   parts_.operators.enrol_board();
   const Instant now = steady_now();
@@ -82,10 +83,23 @@ void IdleDaemon::step(const CoordinatorEvent& event) {
       if (parts_.transport.deliver(to->peer, to->frames) == Sent::NoPeer) gone.push_back(to->peer);
     if (const auto* note = std::get_if<Note>(&action)) log_note(*note);
   }
-  for (PeerId& peer : gone) {
-    parts_.models.connection_closed(peer);
-    step(PeerGone{std::move(peer)});
-  }
+  for (PeerId& peer : gone) connection_closed(std::move(peer));
+}
+
+void IdleDaemon::connection_closed(PeerId peer) {
+  parts_.models.connection_closed(peer);
+  step(PeerGone{std::move(peer)});
+}
+
+/// Nothing is sent to idle agents, so that no failed message shows that one has ended.
+void IdleDaemon::look_for_closed_connections() {
+  if (lobby_.has_job() || steady_now() < next_look_) return;
+  next_look_ = steady_now() + Lobby::kCheckEvery;
+  const auto open = parts_.transport.open_peers();
+  std::vector<PeerId> gone;
+  for (const auto& [name, board] : lobby_.boards())
+    if (!open.contains(board.peer)) gone.push_back(board.peer);
+  for (PeerId& peer : gone) connection_closed(std::move(peer));
 }
 
 void IdleDaemon::work_off(const std::function<void()>& work) {
@@ -134,6 +148,8 @@ void IdleDaemon::expect_back(const std::vector<std::string>& names) {
 
 void IdleDaemon::resume() {
   lobby_ = {};
+  const std::vector<Bytes> request = encode(Lobby::hello_needed());
+  for (const std::string& peer : parts_.models.peers()) parts_.transport.send(peer, request);
   guard_.begin();
   changed();
 }

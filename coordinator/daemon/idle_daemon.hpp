@@ -33,7 +33,7 @@ class IdleDaemon final : public RunView {
   /// See Lobby::expect_back(). Call it after resume().
   void expect_back(const std::vector<std::string>& names);
 
-  /// Forgets the connections, after another loop has had them.
+  /// Forgets the connections, after another loop has had them, and asks the agents for a hello.
   void resume();
   void set_last_run(std::optional<SavedRun> run);
   const std::optional<SavedRun>& last_run() const { return last_; }
@@ -50,6 +50,8 @@ class IdleDaemon final : public RunView {
 
  private:
   void step(const CoordinatorEvent& event);
+  void connection_closed(PeerId peer);
+  void look_for_closed_connections();
   std::size_t boards_expected() const;
   /// The connected and failed agents after a name: all, or more than an answer may have.
   std::vector<AgentAnswer> heard_agents(std::string_view after, Instant now) const;
@@ -63,6 +65,7 @@ class IdleDaemon final : public RunView {
   std::string problem_;
   std::optional<Error> failure_;
   bool working_ = false;
+  Instant next_look_{};  // for closed connections
   MemoryGuard guard_;
   ServiceManager service_;
   Worker worker_;

@@ -19,7 +19,7 @@
 namespace signet {
 namespace model_server_detail {
 
-// An agent without a run sends a hello about every 30 s.
+// An agent without a run sends a message about every 30 s.
 constexpr Duration kConnectedFor = std::chrono::seconds(75);
 // An agent whose run has ended sends a report every second.
 constexpr Duration kLeavingSilence = std::chrono::seconds(10);
@@ -251,6 +251,13 @@ void ModelServer::drop_missing_files() {
 }
 
 // --- questions ------------------------------------------------------------------------------
+
+std::vector<std::string> ModelServer::peers() const {
+  std::vector<std::string> peers;
+  peers.reserve(names_.size());
+  for (const auto& [peer, board] : names_) peers.push_back(peer);
+  return peers;
+}
 
 bool ModelServer::knows(const std::string& board) const {
   return fleet_ != nullptr ? fleet_->names().contains(board)

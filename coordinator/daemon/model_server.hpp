@@ -46,6 +46,8 @@ class ModelServer {
   void drop_missing_files();
 
   const Deployments& deployments() const { return deployments_; }
+  /// The connections over which an agent has said hello; some may have been closed since.
+  std::vector<std::string> peers() const;
   bool knows(const std::string& board) const;
   /// True while an agent whose run has ended still waits for its model.
   bool boards_fetch(Instant now) const;

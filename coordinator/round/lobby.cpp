@@ -23,15 +23,20 @@ namespace {
 // Failures of agents are logged one by one up to this number, then only some.
 constexpr std::uint64_t kSizingFailuresLogged = 64;
 
-Refuse hello_needed() {
-  return {RefusalReason::UnknownPeer, "unknown agent; send a hello first", {}};
-}
-
 Refuse no_run() {
   return {RefusalReason::NotBegun, "the coordinator has no run", {}};
 }
 
+bool is_idle_heartbeat(const Message& message) {
+  const auto* heartbeat = std::get_if<Heartbeat>(&message);
+  return heartbeat != nullptr && heartbeat->activity == Activity::Waiting;
+}
+
 }  // namespace
+
+Refuse Lobby::hello_needed() {
+  return {RefusalReason::UnknownPeer, "unknown agent; send a hello first", {}};
+}
 
 Lobby::Lobby(Job job, DataSizes test, const std::vector<std::string>& names, bool serving,
              Instant now)
@@ -83,10 +88,12 @@ void Lobby::receive(Instant now, const PeerMessage& event) {
   if (goodbye != nullptr && joined) leave(now, known->second, *goodbye, !event.name.empty());
   if (goodbye != nullptr) return;
   // Agents of the last run may still send. That is no reason for a line in the log.
-  if (!job_) return out_.send(event.peer, hello_needed());
+  if (!job_ && !(joined && is_idle_heartbeat(event.message)))
+    return out_.send(event.peer, hello_needed());
   if (!joined) return out_.refuse(event.peer, hello_needed());
   Board& board = boards_.at(known->second);
   board.last_heard = now;
+  if (!job_) return;
   if (const auto* request = std::get_if<FileRequest>(&event.message))
     return out_.send(event.peer, answer_file_request(*job_, *request));
   if (std::holds_alternative<Heartbeat>(event.message))
@@ -165,6 +172,8 @@ void Lobby::rename(const AgentRenamed& event) {
   const auto board = boards_.find(event.from);
   // An agent that has the job says hello again, and learns its new name from the welcome.
   if (job_ || board == boards_.end()) return remove(event.from);
+  // Its offers of models depend on the name.
+  out_.send(board->second.peer, hello_needed());
   put(event.to, board->second);
 }
 
@@ -172,12 +181,8 @@ void Lobby::check_boards(Instant now) {
   next_check_ = now + (job_ ? job_->round.heartbeat : kCheckEvery);
   const Duration silence = job_ ? job_->round.silence : kSilence;
   std::vector<std::string> silent;
-  for (const auto& [name, board] : boards_) {
-    if (now - board.last_heard >= silence)
-      silent.push_back(name);
-    else if (!job_ && board.last_heard != now)
-      out_.send(board.peer, no_run());
-  }
+  for (const auto& [name, board] : boards_)
+    if (now - board.last_heard >= silence) silent.push_back(name);
   for (const std::string& name : silent) remove(name);
 }
 

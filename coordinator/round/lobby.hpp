@@ -18,19 +18,19 @@ namespace signet {
 /// The boards that are connected while no run is open.
 ///
 /// Without a job, the lobby answers their hellos with RefusalReason::NotBegun, after which agents
-/// of all versions stay and repeat them. With a job that leaves sizes to the data (see
-/// has_open_sizes()), it sends the job to each agent that says hello, and collects the sizes of
-/// their data. The job is complete when round.agents of them have answered, and no other board is
-/// awaited; see AwaitedBoards. The lobby then has no job any more, and the agents say hello again.
+/// of all versions stay. They send heartbeats, which get no answer; older ones repeat their hello.
+/// With a job that leaves sizes to the data (see has_open_sizes()), it sends the job to each agent
+/// that says hello, and collects the sizes of their data. The job is complete when round.agents of
+/// them have answered, and no other board is awaited; see AwaitedBoards. The lobby then has no job
+/// any more, and the agents say hello again.
 ///
 /// A state machine without I/O or clock. It takes the events of RoundMachine and ignores those of a
 /// run. Its only actions are SendTo and Note.
 class Lobby {
  public:
-  /// Without a job, the answer is repeated at this interval, because sending shows that a
-  /// connection is closed.
+  /// Without a job, the interval of searches for silent boards and closed connections.
   static constexpr Duration kCheckEvery = std::chrono::seconds(2);
-  /// Agents repeat their hello after about 30 seconds at most.
+  /// Agents send a message about every 30 seconds.
   static constexpr Duration kSilence = std::chrono::seconds(90);
   /// An agent exits at the end of a run, and its service starts it again within this time.
   static constexpr Duration kReturnTime = std::chrono::seconds(10);
@@ -54,6 +54,9 @@ class Lobby {
   std::vector<std::string> boards_to_await(Instant now) const;
 
   void step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions);
+
+  /// Makes an agent say hello at once, unless it is an older one without a run.
+  static Refuse hello_needed();
 
   /// True while it collects sizes for a job.
   bool has_job() const { return job_.has_value(); }

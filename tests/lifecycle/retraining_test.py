@@ -358,6 +358,17 @@ class Retraining(unittest.TestCase):
         wait_for("the end", lambda: self.fleet.ask("status")["state"] == "done", 0.05)
         self.assertIn("party", labels(self.fleet.path("runs/2/j.safetensors"))["classes"])
 
+    def test_an_idle_board_gets_offers_under_a_new_name_and_is_missed_when_it_ends(self):
+        self.open("a", keys=True)
+        self.train()
+        self.train(WEAK)
+        self.fleet.await_boards()
+        self.fleet.ask("rename", "a", "b")
+        self.fleet.ask("deploy", "2", "b", "--force")
+        self.assertEqual(self.await_state("b", "current")["id"], "2")
+        self.fleet.agents.pop("a").stop(signal.SIGKILL)
+        wait_for("the board to be gone", lambda: self.fleet.ask("status")["agents_live"] == 0, 0.1)
+
     def test_a_damaged_file_of_offers_is_put_aside(self):
         self.open("a")
         self.train()

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -101,6 +102,9 @@ class CoordinatorTransport {
   /// Closes the connections of a key that the gate no longer accepts. Its messages are rejected in
   /// any case.
   virtual void cut_off(const std::string& key) = 0;
+  /// The routing ids of the connections that have brought a message and are still open. Sends
+  /// nothing; costs a system call for each.
+  virtual std::set<std::string> open_peers() const = 0;
 
   /// Returns the next request for enrolment without blocking; `key` is that of the sender.
   virtual bool receive_enrolment(Received& into) = 0;

@@ -30,7 +30,16 @@ void Connections::note(int descriptor, const std::string& key, const std::string
   const sockaddr_storage peer = peer_of(descriptor);
   std::erase_if(all,
                 [&](const Connection& known) { return is_this(known) || !same(known.peer, peer); });
-  all.push_back({key, routing_id, peer});
+  if (peer.ss_family != AF_UNSPEC) all.push_back({key, routing_id, peer});
+}
+
+std::set<std::string> Connections::open_peers() const {
+  std::set<std::string> open;
+  for (std::size_t at = 0; at < by_descriptor_.size(); ++at)
+    for (const Connection& known : by_descriptor_[at])
+      if (!known.routing_id.empty() && same(known.peer, peer_of(static_cast<int>(at))))
+        open.insert(known.routing_id);
+  return open;
 }
 
 void Connections::cut_off(const std::string& key) {
@@ -40,9 +49,8 @@ void Connections::cut_off(const std::string& key) {
     if (std::ranges::none_of(all, is_its)) continue;
     const int descriptor = static_cast<int>(at);
     const sockaddr_storage peer = peer_of(descriptor);
-    const bool stands = std::ranges::any_of(all, [&](const Connection& known) {
-      return is_its(known) && peer.ss_family != AF_UNSPEC && same(known.peer, peer);
-    });
+    const bool stands = std::ranges::any_of(
+        all, [&](const Connection& known) { return is_its(known) && same(known.peer, peer); });
     if (stands) ::shutdown(descriptor, SHUT_RDWR);
     std::erase_if(all, is_its);
   }

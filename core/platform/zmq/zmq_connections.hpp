@@ -2,6 +2,7 @@
 
 // Internal to core/platform.
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,7 +10,7 @@
 
 namespace signet::zeromq {
 
-/// Maps keys to connections, to close those of a revoked key. libzmq 4.3.4 cannot close single
+/// Knows the open connections, and closes those of a revoked key. libzmq 4.3.4 cannot close single
 /// connections of a bound socket. But it reports the descriptor of a message's connection
 /// (ZMQ_SRCFD), and after shutdown(2) libzmq treats the connection as broken.
 class Connections {
@@ -19,6 +20,8 @@ class Connections {
   void note(int descriptor, const std::string& key, const std::string& routing_id);
   /// Closes all connections of `key`.
   void cut_off(const std::string& key);
+  /// The routing ids of the connections that libzmq has not closed.
+  std::set<std::string> open_peers() const;
 
  private:
   struct Connection {

@@ -84,6 +84,7 @@ class Coordinator final : public CoordinatorTransport {
     into.broadcast = false;
     while (router_.take(true, into, traffic_)) {
       if (!full_peers_.empty()) full_peers_.erase(into.peer);
+      connections_.note(into.connection, into.key, into.peer);
       if (!gate_ || admits(into)) return true;
       if (!keep_request(into)) ++traffic_.refused;
     }
@@ -91,6 +92,7 @@ class Coordinator final : public CoordinatorTransport {
   }
 
   void cut_off(const std::string& key) override { connections_.cut_off(key); }
+  std::set<std::string> open_peers() const override { return connections_.open_peers(); }
 
   bool receive_enrolment(Received& into) override {
     Traffic not_counted;
@@ -245,7 +247,6 @@ class Coordinator final : public CoordinatorTransport {
 
   /// Returns true if the sender may send messages. Otherwise closes its connections.
   bool admits(const Received& message) {
-    connections_.note(message.connection, message.key, message.peer);
     if (gate_(message.key)) return true;
     if (!may_enrol_ || !may_enrol_(message.key)) connections_.cut_off(message.key);
     return false;

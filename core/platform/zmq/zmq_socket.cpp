@@ -131,8 +131,8 @@ Taken take_one_message(zmq::socket_t& socket, bool routed, Received& into, Traff
   }
   for (bool payload = !routed || more; payload; payload = more && take_part(socket, part)) {
     more = part.more();
-    if (routed && frame_extra > 0 && into.frames.empty()) {
-      into.key = key_of(part);
+    if (routed && into.frames.empty()) {
+      if (frame_extra > 0) into.key = key_of(part);
       into.connection = zmq_msg_get(part.handle(), ZMQ_SRCFD);
     }
     traffic.received += frame_wire_size(part.size() + frame_extra);

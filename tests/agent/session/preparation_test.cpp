@@ -16,8 +16,62 @@ TEST_CASE("an agent waits quietly while the coordinator has no run", "[agent][se
   }
   CHECK(f.session().status_line() == "waiting for a run");
   CHECK_FALSE(f.warned("no answer"));
-  f.pass(std::chrono::seconds(200));
+  SECTION("the connection is lost") {
+    f.step(Disconnected{});
+    f.pass(std::chrono::seconds(20));
+  }
+  SECTION("the coordinator hangs") {
+    f.pass(std::chrono::minutes(15));
+  }
   CHECK(f.warned("no answer from the coordinator"));
+  CHECK(f.session().status_line() == "looking for the coordinator");
+}
+
+TEST_CASE("an idle agent and its coordinator exchange less than 1 MB a day", "[agent][session]") {
+  // IPv6 and TCP with timestamps, twice for the acknowledgement; ZMTP and CURVE.
+  constexpr std::size_t kAroundMessage = std::size_t{2} * 72 + 35;
+  constexpr std::size_t kAnswersToHello = 2 * kAroundMessage + 500;  // with a few offers
+  SessionFixture f;
+  f.step(TimePassed{});
+  f.refuse(RefusalReason::NotBegun);
+  std::size_t bytes = 0;
+  for (const Instant end = f.now + std::chrono::hours(24); f.now < end;) {
+    // After 30 s of silence, both sides would send keep-alive probes.
+    REQUIRE(f.session().deadline() - f.now < std::chrono::seconds(30));
+    f.now = f.session().deadline();
+    f.step(TimePassed{});
+    REQUIRE(f.sent.size() == 1);
+    bytes += kAroundMessage + encode(f.sent.front()).front().size();
+    if (f.count_sent<Hello>() == 0) continue;
+    bytes += kAnswersToHello;
+    f.refuse(RefusalReason::NotBegun);
+  }
+  CHECK(bytes < 1'000'000);
+}
+
+TEST_CASE("an idle agent says hello to a coordinator that answers its heartbeat",
+          "[agent][session]") {
+  SessionFixture f;
+  f.step(TimePassed{});
+  f.refuse(RefusalReason::NotBegun);
+  f.pass(std::chrono::seconds(1));
+  CHECK(f.count_sent<Heartbeat>() == 1);
+  const Instant due = f.session().deadline();
+  f.pass(std::chrono::seconds(2));
+  f.refuse(RefusalReason::NotBegun);  // Older coordinators repeat it.
+  CHECK(f.session().deadline() == due);
+  f.pass(due - f.now);
+  REQUIRE(f.count_sent<Heartbeat>() == 1);
+  CHECK(f.last_sent<Heartbeat>()->activity == Activity::Waiting);
+  f.refuse(RefusalReason::UnknownPeer);
+  CHECK(f.count_sent<Hello>() == 1);
+  f.refuse(RefusalReason::UnknownPeer);
+  CHECK(f.sent.empty());
+  CHECK(f.session().status_line() == "waiting for a run");
+  f.refuse(RefusalReason::NotBegun);
+  CHECK(f.session().deadline() - f.now > std::chrono::seconds(20));
+  f.beat(0, Activity::Loading);  // Only a run answers heartbeats.
+  CHECK(f.count_sent<Hello>() == 1);
 }
 
 TEST_CASE("an agent answers an open job with its sizes, and then joins the complete one",

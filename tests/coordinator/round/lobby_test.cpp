@@ -74,12 +74,36 @@ TEST_CASE("boards wait without a run until they are gone or silent", "[coordinat
   CHECK(answer_to(lobby, start, {"3", Hello{}, ""}) == RefusalReason::NotBegun);
   CHECK(lobby.boards().size() == 2);
   lobby.step(start + Lobby::kCheckEvery, TimePassed{}, actions);
-  CHECK(actions.size() == 2);
+  CHECK(actions.empty());
   lobby.step(start + Lobby::kCheckEvery, PeerGone{"1"}, actions);
   CHECK(lobby.boards().size() == 1);
   CHECK(lobby.boards().contains("cellar"));
   lobby.step(start + Lobby::kSilence, TimePassed{}, actions);
   CHECK(lobby.boards().empty());
+}
+
+TEST_CASE("the heartbeats of an idle board keep it connected, and get no answer",
+          "[coordinator][round]") {
+  const Heartbeat idle{{}, {}, Activity::Waiting};
+  Fleet fleet;
+  fleet.lobby = {};
+  fleet.step(PeerMessage{"ada", idle});
+  CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
+  fleet.hello("ada");
+  for (int beat = 0; beat < 10; ++beat) {
+    fleet.now += Lobby::kSilence / 3;
+    fleet.step(PeerMessage{"ada", idle});
+    CHECK(fleet.sent.empty());
+  }
+  CHECK(fleet.lobby.boards_to_await(fleet.now) == std::vector<std::string>{"ada"});
+  SECTION("it still counts itself as part of a run") {
+    fleet.step(PeerMessage{"ada", Heartbeat{{}, {}, Activity::Training}});
+  }
+  SECTION("it is renamed") {
+    fleet.step(AgentRenamed{"ada", "bob"});
+  }
+  REQUIRE(fleet.sent.size() == 1);
+  CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
 }
 
 TEST_CASE("a waiting board stays when its earlier connection closes", "[coordinator][round]") {

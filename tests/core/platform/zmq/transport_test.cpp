@@ -37,6 +37,18 @@ TEST_CASE("requests arrive with their sender, and replies reach that sender alon
   CHECK_FALSE(b->receive(got));
 }
 
+TEST_CASE("a closed connection is noticed without a message", "[core][platform][transport]") {
+  const auto coordinator = open_coordinator();
+  auto a = open_agent(coordinator->agent_endpoint());
+  const auto b = open_agent(coordinator->agent_endpoint());
+  const std::string peer_a = introduce(*a, *coordinator, "a");
+  const std::string peer_b = introduce(*b, *coordinator, "b");
+  CHECK(coordinator->open_peers() == std::set<std::string>{peer_a, peer_b});
+  a.reset();
+  CHECK(eventually([&] { return coordinator->open_peers() == std::set<std::string>{peer_b}; }));
+  CHECK(coordinator->traffic().sent == 0);
+}
+
 TEST_CASE("messages of one sender stay in order", "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
   const auto agent = open_agent(coordinator->agent_endpoint());
