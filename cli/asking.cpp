@@ -5,6 +5,7 @@
 #include "coordinator/config/config.hpp"
 #include "coordinator/runs/run_folders.hpp"
 #include "core/config/text.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/net/control_sockets.hpp"
@@ -21,7 +22,7 @@ constexpr std::string_view kStateSuffix = ".signet";
 /// Files that end with `suffix` in the working folder, or else in the service's, as paths from the
 /// working folder.
 Result<std::vector<std::string>> paths_in(const std::string& folder, const std::string& suffix) {
-  if (!exists(folder)) return std::vector<std::string>();
+  if (!is_visible(folder)) return std::vector<std::string>();
   auto found = names_in(folder, suffix);
   if (found && folder != ".")
     for (auto& name : *found) name.insert(0, folder + "/");

@@ -7,15 +7,18 @@
 #include "agent/app/predict_command.hpp"
 #include "agent/app/record_command.hpp"
 #include "agent/bench/bench.hpp"
+#include "agent/board/access_advice.hpp"
 #include "agent/config/config_keys.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/config/options.hpp"
 #include "agent/daemon/daemon.hpp"
 #include "agent/data/backbone_store.hpp"
 #include "agent/data/board_data.hpp"
+#include "agent/doctor/allow.hpp"
 #include "agent/doctor/doctor.hpp"
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/doctor/look_at_budget.hpp"
+#include "agent/doctor/look_at_storage.hpp"
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
 #include "agent/join/enrolled_name.hpp"
@@ -27,6 +30,7 @@
 #include "core/job/privacy_checks.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
@@ -57,7 +61,7 @@ Result<AgentConfig> read_config(const AgentOptions& options) {
     if (!text) return text.error();
     auto parsed = parse_agent_config(to_text(*text), *options.config_file);
     if (!parsed) return parsed.error();
-    from_file = with_paths_of(std::move(*parsed), *options.config_file, exists);
+    from_file = with_paths_of(std::move(*parsed), *options.config_file, is_visible);
   }
   auto config = merge_agent_config(from_file, options);
   // With a key, the coordinator determines the name.
@@ -229,6 +233,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
 }
 
 Status check_path(const std::string& key, const std::string& path) {
+  if (auto reachable = check_reachable(path); !reachable)
+    return with_prefix(key + ": ", with_remedy(reachable.error(), access_advice(path)));
   if (path.empty() || exists(path) || stands_for_files(path, list_folder)) return {};
   return make_error(ErrorKind::Missing, key + ": there is no " + path,
                     "give the folder or file of this board's data");
@@ -294,6 +300,10 @@ ExitCode run_agent(const AgentOptions& options) {
   if (!config) return fail(ExitCode::Configuration, config.error());
   if (auto set = set_log_level(config->log_level); !set)
     return fail(ExitCode::Configuration, set.error());
+  warn_about_storage(*config, service_state_folder());
+  if (parse_memory(config->data_memory).value_or(0) > memory_total())
+    log_warning("data.memory: exceeds the {} MB that this process may use; large data will end it",
+                memory_total() / 1'000'000);
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());
@@ -319,6 +329,8 @@ int main(int argc, char** argv) {
   }
   if (const auto* doctor = std::get_if<signet::DoctorOptions>(&parsed))
     return static_cast<int>(signet::run_doctor(*doctor));
+  if (const auto* allow = std::get_if<signet::AllowOptions>(&parsed))
+    return static_cast<int>(signet::run_allow(*allow));
   if (const auto* bench = std::get_if<signet::BenchOptions>(&parsed))
     return static_cast<int>(signet::run_bench(*bench));
   if (const auto* predict = std::get_if<signet::PredictOptions>(&parsed))

@@ -8,6 +8,7 @@
 #include "agent/config/config_paths.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/join/enrolled_name.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/pipe.hpp"
@@ -31,7 +32,7 @@ Result<AgentConfig> config_of(const FollowOptions& options) {
   if (!text) return text.error();
   auto parsed = parse_agent_config(to_text(*text), *options.config_file);
   if (!parsed) return parsed.error();
-  return with_paths_of(std::move(*parsed), *options.config_file, exists);
+  return with_paths_of(std::move(*parsed), *options.config_file, is_visible);
 }
 
 /// The name in MQTT topics.

@@ -50,7 +50,7 @@ void add_memory_key(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"data.memory",
        "Memory limit for the data; larger data are kept in a file in the service's state folder. "
-       "If empty, the limit is a quarter of the board's memory.",
+       "If empty, the limit is a quarter of the board's memory, or of its cgroup's limit.",
        "\"128 MB\""},
       {"\"\" or at least 1 MB, such as 128 MB or 1.5 GB",
        [](std::string_view text) { return parse_memory(text).has_value(); }},

@@ -117,6 +117,16 @@ CLI::App* add_doctor(CLI::App& app, DoctorOptions& options) {
   return doctor;
 }
 
+CLI::App* add_allow(CLI::App& app, AllowOptions& options) {
+  auto* allow = app.add_subcommand(
+      "allow", "Let this board's services read data in a closed folder, such as a home folder.");
+  allow->add_option("path", options.path, "File, folder or pattern of the data")
+      ->type_name("PATH")
+      ->required();
+  allow->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+  return allow;
+}
+
 CLI::App* add_bench(CLI::App& app, BenchOptions& options) {
   auto* bench =
       app.add_subcommand("bench", "Benchmark this board and print the results as Markdown tables.");
@@ -228,12 +238,15 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   app.set_version_flag("--version", std::string("signet-agent ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(
-          "signet-agent", {"run", "join", "doctor", "bench", "predict", "record", "sample-config"},
+          "signet-agent",
+          {"run", "join", "doctor", "allow", "bench", "predict", "record", "sample-config"},
           arguments))
     return std::move(*refused);
   agent_options_detail::add_run(app, options);
   const auto* join = agent_options_detail::add_join(app, join_options, do_not_start);
   const auto* doctor = agent_options_detail::add_doctor(app, doctor_options);
+  AllowOptions allow_options;
+  const auto* allow = agent_options_detail::add_allow(app, allow_options);
   const auto* bench = agent_options_detail::add_bench(app, bench_options);
   PredictArguments predict_arguments;
   FollowOptions follow_options;
@@ -251,6 +264,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
           "sudo signet-agent join TOKEN --data /var/lib/signet-agent/data",
           "sudo signet-agent doctor",
           "signet-agent doctor --config agent.toml --json",
+          "sudo signet-agent allow /home/pi/log.csv",
           "signet-agent bench --seconds 60",
           "signet-agent predict model.safetensors readings.csv",
           "signet-agent predict model.safetensors --follow log.csv --mqtt mqtt://broker.local",
@@ -266,6 +280,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   }
   if (sample->parsed()) return ExitNow{ExitCode::Done, sample_agent_config()};
   if (doctor->parsed()) return doctor_options;
+  if (allow->parsed()) return allow_options;
   if (bench->parsed()) return bench_options;
   if (predict->parsed())
     return agent_options_detail::predict_command(predict_arguments, std::move(follow_options));

@@ -46,6 +46,11 @@ struct DoctorOptions {
   bool operator==(const DoctorOptions&) const = default;
 };
 
+/// Command line of `signet-agent allow`.
+struct AllowOptions {
+  std::string path;
+};
+
 /// Command line of `signet-agent bench`.
 struct BenchOptions {
   double seconds = 20;                        ///< approximate total duration
@@ -76,8 +81,9 @@ inline constexpr std::string_view kBrokerAddressRule =
     "for TLS";
 
 /// The parsed command line of an agent.
-using AgentCommand = std::variant<AgentOptions, JoinOptions, DoctorOptions, BenchOptions,
-                                  PredictOptions, FollowOptions, RecordOptions, ExitNow>;
+using AgentCommand =
+    std::variant<AgentOptions, JoinOptions, DoctorOptions, AllowOptions, BenchOptions,
+                 PredictOptions, FollowOptions, RecordOptions, ExitNow>;
 
 /// Parses the arguments, without the program's name. Help, version and sample-config end with code
 /// Done. Unknown words, missing values and invalid values end with Usage.

@@ -1,6 +1,6 @@
 # Diagnosis and benchmark of a board.
 add_library(signet_agent_doctor STATIC
-  doctor.cpp finding.cpp judgements.cpp last_refusal.cpp look_at_budget.cpp look_at_data.cpp)
+  allow.cpp doctor.cpp finding.cpp judgements.cpp last_refusal.cpp look_at_budget.cpp look_at_data.cpp look_at_storage.cpp)
 add_library(signet::agent_doctor ALIAS signet_agent_doctor)
 target_link_libraries(signet_agent_doctor
   PUBLIC signet::agent_config signet::core_input signet::platform

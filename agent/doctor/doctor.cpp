@@ -7,15 +7,18 @@
 #include <sstream>
 #include <utility>
 
+#include "agent/board/access_advice.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/doctor/look_at_budget.hpp"
+#include "agent/doctor/look_at_storage.hpp"
 #include "agent/finder/finder.hpp"
 #include "core/base/error.hpp"
 #include "core/input/sources.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -60,7 +63,7 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
   }
   const auto config = parse_agent_config(to_text(*text), file);
   if (!config) return add_wrong_keys(findings, config.error());
-  context.config = with_paths_of(*config, file, exists);
+  context.config = with_paths_of(*config, file, is_visible);
   context.configured = true;
   if (const auto valid = merge_agent_config(context.config, {}); !valid)
     return findings.push_back(
@@ -127,8 +130,11 @@ Finding look_at_own_data(const CheckContext& context, const std::string& path) {
   if (!denied && finding.level == Level::Problem && !exists(path) &&
       !stands_for_files(path, list_folder))
     finding.text = path + " does not exist";
-  if (!denied || !context.limited) return finding;
-  return {"data", Level::Unseen, path + " is not readable by this user"};
+  if (denied && context.limited)
+    return {"data", Level::Unseen, path + " is not readable by this user"};
+  if (const Status reachable = check_reachable(path); !reachable)
+    return {"data", Level::Problem, reachable.error().message, access_advice(path), ExitCode::Data};
+  return finding;
 }
 
 void look_at_all_data(const CheckContext& context, Findings& findings) {
@@ -171,15 +177,21 @@ void check_addresses(const CheckContext& context, Duration patience, Findings& f
   findings.insert(findings.end(), results.begin(), results.end());
 }
 
-Finding look_at_service(const AgentConfig& config) {
-  if (!exists("/run/systemd/system"))
-    return {"service", Level::Ok,
-            "this system has no systemd; start the agent with signet-agent run"};
-  const auto shown = output_of_program(
-      {"systemctl", "show", "-p", "LoadState,ActiveState,UnitFileState,ExecMainStatus,ProtectHome",
+/// The properties of the agent's service; "" without systemd.
+Result<std::string> show_service() {
+  if (!exists("/run/systemd/system")) return std::string();
+  return output_of_program(
+      {"systemctl", "show", "-p",
+       "LoadState,ActiveState,UnitFileState,ExecMainStatus,ProtectHome,MemoryMax,MemoryHigh",
        "signet-agent.service"},
       kSystemctl);
+}
+
+Finding look_at_service(const AgentConfig& config, const Result<std::string>& shown) {
   if (!shown) return {"service", Level::Warning, shown.error().message};
+  if (shown->empty())
+    return {"service", Level::Ok,
+            "this system has no systemd; start the agent with signet-agent run"};
   for (const auto& [job, path] : config.job_paths)
     if (Finding hidden = judge_service(*shown, path); hidden.level == Level::Problem) return hidden;
   return judge_service(*shown, config.data_path);
@@ -199,6 +211,8 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
     // First, so that an unusable key is not mistaken for a refusal by the coordinator.
     const Finding keys = look_at_keys(context);
     findings.push_back(keys);
+    for (Finding& finding : look_at_storage(context.config, state_folder))
+      findings.push_back(std::move(finding));
     look_at_all_data(context, findings);
     if (auto budget = look_at_budget(context.config.privacy, state_folder, limited))
       findings.push_back(*std::move(budget));
@@ -211,11 +225,12 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
   for (const char* folder : {kRuntimeFolder, ""})
     if (auto refusal = LastRefusal(options.config_file, folder).finding())
       findings.push_back(*std::move(refusal));
-  findings.push_back(judge_memory(memory_available()));
+  const auto shown = show_service();
+  findings.push_back(judge_memory(memory_available(), memory_cgroup(), shown ? *shown : ""));
   if (exists(kServiceFolder)) findings.push_back(look_at_disk(context));
   findings.push_back(look_at_kernels());
   findings.push_back(judge_clock(seconds_since_1970(), context.config.keep.age > Duration::zero()));
-  findings.push_back(look_at_service(context.config));
+  findings.push_back(look_at_service(context.config, shown));
   return findings;
 }
 

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdio>
+
+#include "agent/board/access_advice.hpp"
 
 namespace signet {
 
@@ -26,10 +29,16 @@ std::string value_of(std::string_view shown, std::string_view key) {
   return "";
 }
 
-bool below_home(const std::string& path) {
-  for (const char* folder : {"home", "root", "run/user"})
-    if (path.starts_with(std::string("/") + folder + "/")) return true;
-  return false;
+/// The lower one of the service's limits of memory, in bytes.
+std::optional<std::uint64_t> limit_of_service(std::string_view shown) {
+  std::optional<std::uint64_t> lowest;
+  for (const char* key : {"MemoryMax", "MemoryHigh"}) {
+    const std::string text = value_of(shown, key);
+    std::uint64_t bytes = 0;  // stays so for "infinity"
+    std::from_chars(text.data(), text.data() + text.size(), bytes);
+    if (bytes > 0) lowest = std::min(bytes, lowest.value_or(bytes));
+  }
+  return lowest;
 }
 
 Finding judge_handshake(const AddressCheck& seen, Handshake handshake) {
@@ -61,6 +70,12 @@ Finding judge_handshake(const AddressCheck& seen, Handshake handshake) {
 
 }  // namespace judgements_detail
 
+bool is_below_home(const std::string& path) {
+  for (const char* folder : {"home", "root", "run/user"})
+    if (path.starts_with(std::string("/") + folder + "/")) return true;
+  return false;
+}
+
 std::string bytes_text(std::uint64_t bytes) {
   constexpr std::array<const char*, 5> units{"B", "kB", "MB", "GB", "TB"};
   auto size = static_cast<double>(bytes);
@@ -72,16 +87,29 @@ std::string bytes_text(std::uint64_t bytes) {
   return text.data();
 }
 
-Finding judge_memory(const Result<std::uint64_t>& available) {
+Finding judge_memory(Result<std::uint64_t> available, const MemoryCgroup& cgroup,
+                     std::string_view shown) {
   using judgements_detail::Level;
   if (!available) return {"memory", Level::Warning, available.error().message};
+  const auto of_service = judgements_detail::limit_of_service(shown);
+  const auto limit = of_service && !cgroup.disabled ? of_service : cgroup.limit;
+  const bool limited = limit && *limit <= *available;
+  if (limited) available = *limit;
   const std::string millions =
       std::to_string(*available / kBytesPerParameter / 1'000'000) + " million parameters";
-  const std::string text = bytes_text(*available) + " available: enough for " + millions + " (" +
-                           std::to_string(kBytesPerParameter) +
-                           " bytes each), not counting the data";
+  const std::string text =
+      bytes_text(*available) + " available" + (limited ? " in the cgroup" : "") + ": enough for " +
+      millions + " (" + std::to_string(kBytesPerParameter) + " bytes each), not counting the data" +
+      (cgroup.disabled
+           ? "; the memory cgroup is disabled, so limits such as MemoryMax have no effect"
+           : "");
+  if (cgroup.disabled && of_service)
+    return {"memory", Level::Warning, text,
+            "add cgroup_enable=memory to the kernel's command line (on a Raspberry Pi, in "
+            "/boot/firmware/cmdline.txt), and reboot"};
   if (*available >= judgements_detail::kLittleMemory) return {"memory", Level::Ok, text};
-  return {"memory", Level::Warning, text, "stop other programs, or use a board with more memory"};
+  return {"memory", Level::Warning, text,
+          limited ? "raise the limit" : "stop other programs, or use a board with more memory"};
 }
 
 Finding judge_disk(const std::string& folder, const Result<std::uint64_t>& left,
@@ -143,9 +171,8 @@ Finding judge_service(std::string_view shown, const std::string& data_path) {
                     at_boot = value_of(shown, "UnitFileState");
   if (value_of(shown, "LoadState") != "loaded")
     return {"service", Level::Ok, "is not installed; start the agent with signet-agent run"};
-  if (value_of(shown, "ProtectHome") == "yes" && judgements_detail::below_home(data_path))
-    return {"service", Level::Problem, "cannot see " + data_path,
-            "move the data, or set ProtectHome=read-only with systemctl edit signet-agent",
+  if (value_of(shown, "ProtectHome") == "yes" && is_below_home(data_path))
+    return {"service", Level::Problem, "cannot see " + data_path, allow_command(data_path),
             ExitCode::Data};
   if (state == "failed")
     return {

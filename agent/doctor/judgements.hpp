@@ -9,6 +9,7 @@
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/platform/net/reach.hpp"
+#include "core/platform/process/control_group.hpp"
 
 namespace signet {
 
@@ -24,7 +25,9 @@ inline constexpr std::uint64_t kBytesPerParameter = 32;
 Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps = false,
                      bool is_private = false);
 
-Finding judge_memory(const Result<std::uint64_t>& available);
+/// `cgroup` is that of this process. `shown` is as for judge_service(), or "" without a service.
+Finding judge_memory(Result<std::uint64_t> available, const MemoryCgroup& cgroup = {},
+                     std::string_view shown = "");
 
 /// `folder` is the state folder of the service; `writable` tells whether it can be written.
 Finding judge_disk(const std::string& folder, const Result<std::uint64_t>& left,
@@ -47,6 +50,9 @@ void settle_addresses(Findings& results);
 /// `shown` is the output of `systemctl show` for the service, as lines KEY=VALUE. The service may
 /// not have access to `data_path`.
 Finding judge_service(std::string_view shown, const std::string& data_path);
+
+/// True if ProtectHome hides `path` from a service.
+bool is_below_home(const std::string& path);
 
 /// Such as "1.5 GB", with powers of 1000.
 std::string bytes_text(std::uint64_t bytes);

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "core/base/digest.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
@@ -35,7 +36,7 @@ LastRefusal::LastRefusal(const std::optional<std::string>& config_file,
 }
 
 void LastRefusal::forget() const {
-  if (path_.empty() || !exists(path_)) return;
+  if (path_.empty() || !is_visible(path_)) return;
   if (const auto removed = remove_file(path_); !removed)
     log_warning("doctor will report an outdated problem: {}", removed.error().message);
 }

@@ -7,6 +7,7 @@
 
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/sources.hpp"
+#include "core/platform/files/access.hpp"
 
 namespace signet {
 namespace {
@@ -50,6 +51,14 @@ std::vector<LogFile> LogFiles::list() const {
     return !is_pattern || originals.contains(original);
   });
   return files;
+}
+
+Status LogFiles::check_access() const {
+  if (auto reachable = check_reachable(followed_.path); !reachable) return reachable;
+  const auto sources =
+      find_sources(followed_.spec, {followed_.path}, Part::Train, followed_.files.list);
+  if (sources) return check_reachable(sources->files.front().path);
+  return sources.error().kind == ErrorKind::Denied ? Status(sources.error()) : Status();
 }
 
 void LogFiles::carry_over(std::vector<LogFile>& found,

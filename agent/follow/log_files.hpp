@@ -33,6 +33,8 @@ class LogFiles {
   /// The files that precede `file` in its log, oldest first: enough of them to have `bytes` with
   /// it.
   std::vector<std::string> earlier_than(const LogFile& file, std::uint64_t bytes) const;
+  /// Fails with Denied if a closed folder may be the reason why scan() finds nothing.
+  Status check_access() const;
 
  private:
   std::vector<LogFile> list() const;

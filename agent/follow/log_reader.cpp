@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "agent/board/access_advice.hpp"
+#include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 
@@ -232,7 +234,10 @@ bool LogReader::find_next_file(Instant now) {
       return true;
     }
   }
-  if (files.empty() && (!current_ || current_->state.deleted))
+  if (!files.empty()) return false;
+  if (const Status open = files_.check_access(); !open)
+    warn_once(with_remedy(open.error(), access_advice(followed_.path)).message);
+  else if (!current_ || current_->state.deleted)
     warn_once("there is no table at " + followed_.path + "; waiting for one");
   return false;
 }

@@ -3,4 +3,4 @@ add_library(signet_agent_join STATIC config_edit.cpp enrol.cpp enrolled_name.cpp
 add_library(signet::agent_join ALIAS signet_agent_join)
 target_link_libraries(signet_agent_join
   PUBLIC signet::agent_config signet::identity
-  PRIVATE signet::core_input signet::platform signet::warnings signet::wire)
+  PRIVATE signet::agent_doctor signet::core_input signet::platform signet::warnings signet::wire)

@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "agent/config/config_paths.hpp"
+#include "agent/doctor/doctor.hpp"
+#include "agent/doctor/look_at_storage.hpp"
 #include "agent/join/config_edit.hpp"
 #include "agent/join/enrol.hpp"
 #include "agent/join/enrolled_name.hpp"
@@ -16,6 +18,7 @@
 #include "agent/join/token_file.hpp"
 #include "core/base/error.hpp"
 #include "core/input/sources.hpp"
+#include "core/platform/files/access.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
@@ -111,6 +114,8 @@ ExitCode refused_for_now(const JoinOptions& options) {
 
 /// Not an error, because a logger may create the data later.
 void warn_if_missing(const std::string& data_path, const std::string& config_file) {
+  if (const Status reachable = check_reachable(data_path); !reachable)
+    return log_warning("{}", reachable.error().message);
   if (exists(data_path) || stands_for_files(data_path, list_folder)) return;
   log_warning("{} does not exist; put the data there, or correct path in [data] of {}", data_path,
               config_file);
@@ -194,8 +199,8 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
   }
   std::error_code missing;
   const bool names_key =
-      again &&
-      std::filesystem::equivalent(with_paths_of(before, file, exists).key_file, key_file, missing);
+      again && std::filesystem::equivalent(with_paths_of(before, file, is_visible).key_file,
+                                           key_file, missing);
   config = joined_config(before, options, token,
                          names_key ? before.key_file : path_from(file, key_file, here));
   if (again && before.name == attempt.name) config.name = before.name;
@@ -206,6 +211,9 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
   log_info("this board is agent {} of its fleet; its key is in {}, its configuration in {}",
            attempt.name, key_file, file);
   if (again && had_key && !replaces_key) log_info("it keeps its key. {}", kAdviceForCopy);
+  warn_about_storage(with_paths_of(config, file, is_visible),
+                     file == JoinOptions{}.config_file ? kServiceFolder : "",
+                     !had_key || replaces_key);
   return ExitCode::Done;
 }
 

@@ -80,9 +80,8 @@ std::uint64_t RunFolders::number_of(const RunResult& run) const {
 
 Result<std::vector<std::uint64_t>> RunFolders::numbers() const {
   std::vector<std::uint64_t> numbers;
-  std::error_code failed;
-  if (!std::filesystem::is_directory(root_, failed)) return numbers;
   const auto names = names_in(root_, "");
+  if (!names && names.error().kind == ErrorKind::Missing) return numbers;
   if (!names) return names.error();
   for (const std::string& name : *names)
     if (is_run_folder(root_ + "/" + name)) numbers.push_back(run_folders_detail::number_in(name));

@@ -135,6 +135,8 @@ class Finder {
     for (const std::string& folder : folders_matching(folder_part(pattern)))
       add_files(folder, part, [&](const std::string& name) { return matches(last, name); });
     if (found_.files.size() > before) return {};
+    for (const auto& [folder, names] : listings_)
+      if (!names && names.error().kind == ErrorKind::Denied) return names.error();
     return make_error(ErrorKind::Missing, "no file matches " + pattern,
                       "correct the pattern, or put the data there");
   }
@@ -270,7 +272,8 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
 
 bool stands_for_files(const std::string& path, const ListFolder& list) {
   const auto found = find_sources(std::string(text_format().name), {path}, Part::Train, list, true);
-  return found && found->files[0].path != path;
+  // As with exists(), reading then reports the closed folder.
+  return found ? found->files[0].path != path : found.error().kind == ErrorKind::Denied;
 }
 
 }  // namespace signet

@@ -45,6 +45,7 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
                              const ListFolder& list, bool rotated = false);
 
 /// True if `path`, which does not exist, stands for tables: as a pattern, or by rotated versions.
+/// Also true if a closed folder may hide them.
 bool stands_for_files(const std::string& path, const ListFolder& list);
 
 }  // namespace signet

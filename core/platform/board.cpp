@@ -14,6 +14,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/process/control_group.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -68,12 +69,15 @@ Result<std::uint64_t> parse_memory_available(std::string_view meminfo) {
 Result<std::uint64_t> memory_available() {
   const auto text = read_file("/proc/meminfo");
   if (!text) return text.error();
-  return parse_memory_available(to_text(*text));
+  const auto available = parse_memory_available(to_text(*text));
+  if (!available) return available.error();
+  return std::min(*available, memory_total());
 }
 
 std::uint64_t memory_total() {
-  return static_cast<std::uint64_t>(::sysconf(_SC_PHYS_PAGES)) *
-         static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  const std::uint64_t physical = static_cast<std::uint64_t>(::sysconf(_SC_PHYS_PAGES)) *
+                                 static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  return std::min(physical, memory_cgroup().limit.value_or(physical));
 }
 
 Result<std::uint64_t> space_left(const std::string& folder) {

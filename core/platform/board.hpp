@@ -8,10 +8,10 @@
 
 namespace signet {
 
-/// Memory in bytes that programs can use without swapping. Fails like read_file() and
-/// parse_memory_available().
+/// Memory in bytes that programs can use without swapping, at most memory_total(). Fails like
+/// read_file() and parse_memory_available().
 Result<std::uint64_t> memory_available();
-/// Size of this machine's memory in bytes.
+/// Size of this machine's memory in bytes, or the limit of this process's cgroup if that is lower.
 std::uint64_t memory_total();
 /// MemAvailable from the text of /proc/meminfo (proc(5)). Fails with Malformed.
 Result<std::uint64_t> parse_memory_available(std::string_view meminfo);

@@ -28,11 +28,11 @@ broker_has() { # TOPIC PATTERN
   inside mosquitto_sub -u signet -P password -t "$1" -C 1 -W 2 2>/dev/null | grep -E "$2" >/dev/null
 }
 
-expect_prediction() { # ROW CLASS
+expect_prediction() { # ROW CLASS [LOG]
   local time
   time=$(date -u -d "@$((1750000000 + 60 * $1))" +%Y-%m-%dT%H:%M:%S)
   expect_soon "the service for predictions does not follow its log" 30 status_says signet-predict@room '^[0-9]+ predictions'
-  room_rows "$1" 1 >>"$device_disk$daily_log"
+  room_rows "$1" 1 >>"$device_disk${3:-$daily_log}"
   expect_soon "row $1 is not at the broker as '$2'" 90 broker_has $daily_topic "\"time\": \"$time.*\"class\": \"$2\""
 }
 
@@ -152,6 +152,27 @@ step_daily_reboot() {
   end_step
 }
 
+step_closed_home() {
+  local home=$device_disk/home/pi daily=$device_disk$daily_log
+  begin_step "a log in a closed home folder, also after its rotation"
+  install -d -m 700 -o 1000 -g 1000 "$home"
+  (umask 022 && cp "$daily.1" "$home/log.csv")
+  in_home "the data path cannot be changed" "sed -i 's#$daily_log#/home/pi/log.csv#' /etc/signet/agent.toml
+    systemctl restart signet-predict@room
+    systemctl restart --no-block signet-agent"
+  expect_soon "the agent does not name the closed folder" 30 journal_says signet-agent 'permission denied.*signet-agent allow'
+  expect_soon "the predictions do not name the closed folder" 30 journal_says signet-predict@room 'permission denied.*signet-agent allow'
+  run_guide allow "$root" docs/operations.md
+  expect_soon "the agent does not come back" 60 status_says signet-agent 'waiting for a run'
+  expect_prediction 2080 empty /home/pi/log.csv
+  mv "$home/log.csv" "$home/log.csv.1"
+  (umask 022 && : >"$home/log.csv")
+  expect_prediction 2100 occupied /home/pi/log.csv
+  in_home "doctor or the agent cannot read the rotated log" 'signet-agent doctor
+    timeout 300 signet start room.toml --agents 1 --rounds 200 --wait'
+  end_step
+}
+
 step_daily_purge() {
   begin_step "purge ends the predictions"
   run_guide purge
@@ -171,6 +192,7 @@ test_daily_use() {
   step_record
   step_retraining
   step_daily_reboot
+  step_closed_home
   step_daily_purge
   step_first_boot
   leave_device poweroff

@@ -340,7 +340,8 @@ TEST_CASE("a board joins and votes over one port, which a router may map to anot
     port.turn();
     return round_shown(coordinator) > 20;
   });
-  CHECK_FALSE(agent.says("warning"));
+  // The temporary folder with the key may be a tmpfs.
+  CHECK(agent.says("warning") == agent.says("is in RAM"));
 }
 
 TEST_CASE("a recorded enrolment cannot enrol a board", "[system][keys]") {

@@ -207,7 +207,7 @@ Status rename_file(const std::string& from, const std::string& to) {
 }
 
 bool exists(const std::string& path) {
-  return ::access(path.c_str(), F_OK) == 0;
+  return ::access(path.c_str(), F_OK) == 0 || errno == EACCES;
 }
 
 std::string link_target(const std::string& path) {

@@ -50,6 +50,7 @@ Status create_private_file(const std::string& path, ByteView content,
 /// Unavailable, naming both paths.
 Status rename_file(const std::string& from, const std::string& to);
 
+/// Also true if a closed folder hides `path`, so that opening it reports the real reason.
 bool exists(const std::string& path);
 
 /// The file that a symbolic link at `path` leads to, whether it exists or not; `path` if it is no

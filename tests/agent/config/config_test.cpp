@@ -242,13 +242,13 @@ TEST_CASE("a wrong command line of the agent exits with code 2 and names the err
     CHECK(agent_config_test::holds(exit.text, part));
   };
   refuses({},
-          "signet-agent: a command is needed, one of: run, join, doctor, bench, predict, "
+          "signet-agent: a command is needed, one of: run, join, doctor, allow, bench, predict, "
           "record, sample-config");
   refuses({"walk"},
-          "unknown command 'walk'; allowed: run, join, doctor, bench, predict, record, "
+          "unknown command 'walk'; allowed: run, join, doctor, allow, bench, predict, record, "
           "sample-config\n");
   refuses({"rnu"},
-          "unknown command 'rnu'; allowed: run, join, doctor, bench, predict, record, "
+          "unknown command 'rnu'; allowed: run, join, doctor, allow, bench, predict, record, "
           "sample-config; did "
           "you mean run?");
   refuses({"run", "--shrd", "0/2"}, "--shrd");

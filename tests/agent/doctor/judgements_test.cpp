@@ -186,7 +186,24 @@ TEST_CASE("doctor shows the state of the service with the command to change it",
       "LoadState=loaded\nActiveState=active\nUnitFileState=enabled\nProtectHome=yes\n",
       "/home/pi/data");
   CHECK(hidden.level == Level::Problem);
-  CHECK(holds(hidden.advice, "ProtectHome=read-only"));
+  CHECK(hidden.advice == "sudo signet-agent allow /home/pi/data");
+}
+
+TEST_CASE("doctor heeds limits of memory, and says if they have no effect", "[agent][doctor]") {
+  constexpr std::uint64_t kFree = 3'200'000'000;
+  const std::string unlimited = "MemoryHigh=infinity\nMemoryMax=infinity\n",
+                    limited = "MemoryHigh=320000000\nMemoryMax=400000000\n";
+  CHECK(judge_memory(kFree, {}, unlimited).text.starts_with("3.2 GB available: "));
+  CHECK(judge_memory(kFree, {}, limited)
+            .text.starts_with("320 MB available in the cgroup: enough for 10 m"));
+  CHECK(judge_memory(kFree, {false, 20'000'000}).advice == "raise the limit");
+  const Finding harmless = judge_memory(kFree, {true}, unlimited);
+  CHECK(harmless.level == Level::Ok);
+  CHECK(holds(harmless.text, "the memory cgroup is disabled"));
+  const Finding ignored = judge_memory(kFree, {true}, limited);
+  CHECK(ignored.level == Level::Warning);
+  CHECK(ignored.text.starts_with("3.2 GB available: "));
+  CHECK(holds(ignored.advice, "cgroup_enable=memory"));
 }
 
 }  // namespace judgements_test
