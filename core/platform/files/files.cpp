@@ -7,9 +7,11 @@
 #include <cstdio>
 #include <filesystem>
 #include <limits>
+#include <memory>
 #include <system_error>
 #include <utility>
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <pwd.h>
 #include <sys/stat.h>
@@ -222,29 +224,32 @@ std::string link_target(const std::string& path) {
   return path;  // a circle, which opening it reports
 }
 
+// Not std::filesystem::directory_iterator, whose layout differs between the libstdc++ of Debian's
+// armhf and that of 32-bit Raspberry Pi OS.
 Result<std::vector<std::string>> names_in(const std::string& folder, std::string_view suffix) {
-  std::error_code failed;
+  const std::unique_ptr<DIR, int (*)(DIR*)> entries(::opendir(folder.c_str()), ::closedir);
+  if (!entries) return system_error(errno, folder, "cannot be listed");
   std::vector<std::string> names;
-  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end;
-       entry.increment(failed)) {
-    const std::string name = entry->path().filename().string();
-    if (name.ends_with(suffix)) names.push_back(name);
+  for (;;) {
+    errno = 0;
+    const dirent* entry = ::readdir(entries.get());
+    if (entry == nullptr) break;
+    const std::string_view name = entry->d_name;
+    if (name != "." && name != ".." && name.ends_with(suffix)) names.emplace_back(name);
   }
-  if (failed) return system_error(failed.value(), folder, "cannot be listed");
+  if (errno != 0) return system_error(errno, folder, "cannot be listed");
   std::ranges::sort(names);
   return names;
 }
 
 Result<std::vector<std::string>> list_folder(const std::string& folder) {
-  std::error_code failed;
-  std::vector<std::string> names;
-  for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end;
-       entry.increment(failed)) {
+  auto names = names_in(folder, "");
+  if (!names) return names;
+  for (std::string& name : *names) {
     std::error_code gone;  // Ignored: a broken link counts as a file.
-    names.push_back(entry->path().filename().string() + (entry->is_directory(gone) ? "/" : ""));
+    if (std::filesystem::is_directory(folder + "/" + name, gone)) name += '/';
   }
-  if (failed) return system_error(failed.value(), folder, "cannot be listed");
-  std::ranges::sort(names);
+  std::ranges::sort(*names);
   return names;
 }
 

@@ -22,6 +22,7 @@
 
 #include "core/base/cause.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/net/control_path.hpp"
 #include "core/platform/system_error.hpp"
 
@@ -122,11 +123,12 @@ bool is_abandoned(const std::string& path, pid_t process) {
 }
 
 void remove_private(bool (*unwanted)(const std::string& path, pid_t process)) {
-  std::error_code failed;
-  std::filesystem::directory_iterator at(private_folder(), failed);
-  for (; !failed && at != std::filesystem::directory_iterator(); at.increment(failed)) {
-    const std::string path = at->path().string();
-    const pid_t process = process_of(at->path().filename().string());
+  const std::string folder = private_folder();
+  const auto names = names_in(folder, "");
+  if (!names) return;
+  for (const std::string& name : *names) {
+    const std::string path = (std::filesystem::path(folder) / name).string();
+    const pid_t process = process_of(name);
     if (process != 0 && unwanted(path, process)) ::unlink(path.c_str());
   }
 }

@@ -1,11 +1,10 @@
 #include "core/platform/net/own_addresses.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstring>
-#include <filesystem>
 #include <memory>
-#include <system_error>
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -37,24 +36,23 @@ std::string host_of(const sockaddr* address, int family) {
   return std::string("[") + text.data() + "]";
 }
 
+/// True for the folder of an interface that is a device, or lies on top of another one.
+bool leads_outside(const std::string& folder) {
+  const auto names = names_in(folder, "");
+  return names && std::ranges::any_of(*names, [](const std::string& name) {
+           return name == "device" || name.starts_with("lower_");
+         });
+}
+
 }  // namespace
 
 bool is_inner_bridge(const std::string& folder) {
-  namespace fs = std::filesystem;
-  std::error_code failed;
-  if (!fs::exists(folder + "/bridge", failed)) return false;
-  const fs::path interfaces = fs::path(folder).parent_path();
-  const fs::directory_iterator end;
-  for (fs::directory_iterator port(folder + "/brif", failed); !failed && port != end;
-       port.increment(failed)) {
-    const fs::path own = interfaces / port->path().filename();
-    if (fs::exists(own / "device", failed)) return false;
-    for (fs::directory_iterator entry(own, failed); !failed && entry != end;
-         entry.increment(failed))
-      if (entry->path().filename().string().starts_with("lower_")) return false;
-    failed.clear();
-  }
-  return true;
+  if (!exists(folder + "/bridge")) return false;
+  const auto ports = names_in(folder + "/brif", "");
+  if (!ports) return true;
+  return std::ranges::none_of(*ports, [&](const std::string& port) {
+    return leads_outside(folder_of(folder) + "/" + port);
+  });
 }
 
 std::vector<std::string> own_hosts() {
