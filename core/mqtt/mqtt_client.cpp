@@ -10,6 +10,7 @@
 #include <poll.h>
 
 #include "core/base/check.hpp"
+#include "core/platform/net/reach.hpp"
 
 namespace signet {
 
@@ -117,6 +118,8 @@ std::string MqttClient::error_text() const {
            "copy it into /usr/local/share/ca-certificates as a .crt file and run "
            "update-ca-certificates), or "
            "this port is not encrypted";
+  // libmosquitto puts the result of getaddrinfo() into errno.
+  if (outcome_ == MOSQ_ERR_EAI) return unknown_name(broker_.host, errno_).message;
   if (outcome_ == MOSQ_ERR_ERRNO && errno_ != 0) return std::generic_category().message(errno_);
   if (outcome_ == MOSQ_ERR_ERRNO || outcome_ == MOSQ_ERR_CONN_LOST ||
       outcome_ == MOSQ_ERR_KEEPALIVE)

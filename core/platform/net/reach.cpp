@@ -52,16 +52,16 @@ int connect_once(const addrinfo& to, Duration timeout) {
   return failed;
 }
 
-Error not_found(const std::string& host, int why) {
+}  // namespace
+
+Error unknown_name(const std::string& host, int why) {
   const bool mdns = host.ends_with(".local");
   return make_error(
       ErrorKind::Missing, "the name " + host + " is not known (" + ::gai_strerror(why) + ")",
-      mdns ? "names that end with .local need the package libnss-mdns (sudo apt install "
-             "libnss-mdns), and avahi-daemon on the other machine"
+      mdns ? "names that end with .local need nss-mdns (on Debian and Ubuntu: sudo apt install "
+             "libnss-mdns), and avahi-daemon on both machines; or use the machine's IP address"
            : "check the network and the spelling of the host name");
 }
-
-}  // namespace
 
 bool is_host_name(const std::string& host) {
   in_addr ignored = {};
@@ -74,7 +74,7 @@ Result<Endpoint> reach(const Endpoint& to, Duration timeout) {
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   const int why = ::getaddrinfo(host.c_str(), std::to_string(to.port).c_str(), &hints, &found);
-  if (why != 0) return not_found(host, why);
+  if (why != 0) return unknown_name(host, why);
   const Addresses addresses(found, &::freeaddrinfo);
   int failed = 0;
   for (const addrinfo* address = found; address != nullptr; address = address->ai_next) {

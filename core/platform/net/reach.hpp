@@ -13,6 +13,9 @@ namespace signet {
 /// True if a host has to be looked up, because it is no address itself.
 bool is_host_name(const std::string& host);
 
+/// The error for a host that getaddrinfo() has not found, with the remedy. `why` is its result.
+Error unknown_name(const std::string& host, int why);
+
 /// Resolves a host and connects to one of its addresses, then closes the connection. Returns the
 /// numeric address that accepted it. Fails with Missing if the name is unknown, or Unavailable if
 /// no address accepts a connection within `timeout`, which does not include the resolution.

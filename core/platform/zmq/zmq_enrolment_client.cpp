@@ -34,6 +34,8 @@ class Asker {
     // libzmq would only try the first address of a name.
     const auto reached = is_host_name(address->host) ? reach(*address, kReach) : *address;
     const std::string to = reached ? reached->text() : server.address;
+    if (!reached && reached.error().kind == ErrorKind::Missing)
+      unknown_name_ = ". Also, " + reached.error().message;
     const int failed = error_of([&] {
       context_.emplace(1);
       zmq::socket_t socket(*context_, zmq::socket_type::dealer);
@@ -94,10 +96,12 @@ class Asker {
   Error no_answer() const {
     return {ErrorKind::Unavailable, address_ +
                                         ": no answer; check that the coordinator is running and "
-                                        "that no firewall blocks the port"};
+                                        "that no firewall blocks the port" +
+                                        unknown_name_};
   }
 
   std::string address_;
+  std::string unknown_name_;  // a sentence with the remedy, if the host's name was not found
   std::optional<zmq::context_t> context_;  // destroyed after the sockets
   WatchedSocket socket_;
   ConnectionMonitor monitor_;

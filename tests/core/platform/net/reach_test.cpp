@@ -1,6 +1,7 @@
 #include "core/platform/net/reach.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <set>
 #include <thread>
 
@@ -8,6 +9,7 @@
 #include <sys/mount.h>
 
 #include "core/platform/files/files.hpp"
+#include "core/platform/net/enrolment_client.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/transport_support.hpp"
 #include "tests/core/platform/words.hpp"
@@ -140,6 +142,17 @@ TEST_CASE("unknown hosts and closed ports have different messages", "[core][plat
   REQUIRE_FALSE(unknown);
   CHECK(unknown.error().kind == ErrorKind::Missing);
   CHECK(words_missing(unknown.error().message, {"a..local", "apt install libnss-mdns"}) == "");
+}
+
+TEST_CASE("a board that cannot join names the unknown host and the remedy",
+          "[core][platform][reach]") {
+  const auto answer =
+      request_enrolment({"tcp://a..local:1", make_key_pair().public_key}, make_key_pair(),
+                        text_bytes("please"), std::chrono::milliseconds(50));
+  REQUIRE_FALSE(answer);
+  CHECK(answer.error().kind == ErrorKind::Unavailable);
+  CHECK(words_missing(answer.error().message,
+                      {"no answer", "a..local is not known", "avahi-daemon", "IP address"}) == "");
 }
 
 }  // namespace reach_test
