@@ -7,7 +7,8 @@ set(SIGNET_MAINTAINER "Signet developers <signet@example.org>" CACHE STRING
 string(TIMESTAMP SIGNET_PACKAGE_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)  # heeds SOURCE_DATE_EPOCH
 set(signet_packages_dir ${PROJECT_BINARY_DIR}/packages)
 find_program(GZIP gzip REQUIRED)
-add_custom_target(signet_packages)  # all that a package holds
+add_custom_target(signet_packages)  # all that the packages and the archive hold
+add_dependencies(signet_packages signet_launcher)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
 
 # A file in the form that Debian wants: compressed, without a name or a time inside.

@@ -1,7 +1,7 @@
 # The same boards (Raspberry Pi 2, 3, 4, 5, Zero 2 W) under a 32-bit Debian or Raspberry Pi OS.
 # Debian's armhf baseline is ARMv7 with VFPv3-D16 and does not promise NEON, but every board named
 # here has it, and the loops of core/ need it: all code is compiled for ARMv7 with NEON.
-# ARMv6 (Raspberry Pi 1, Zero, Zero W) is not supported: the programs say so and end.
+# On ARMv6 (Raspberry Pi 1, Zero, Zero W), which needs armv6.cmake, the programs print a message and end.
 set(SIGNET_TRIPLET arm-linux-gnueabihf)
 set(SIGNET_PROCESSOR armv7l)
 set(SIGNET_ARCH armhf)

@@ -1,6 +1,6 @@
-# Shared part of the ARM toolchain files. Needs SIGNET_TRIPLET, SIGNET_PROCESSOR, SIGNET_ARCH (Debian's name) and
-# SIGNET_QEMU. The compilers are Debian's g++-TRIPLET; headers and libraries of the target come from a sysroot that
-# tools/mksysroot.sh creates (./dev cross does all of this).
+# Shared part of the ARM toolchain files. Needs SIGNET_TRIPLET, SIGNET_PROCESSOR, SIGNET_ARCH (the preset's name) and
+# SIGNET_QEMU, and takes SIGNET_QEMU_OPTIONS. The compilers are Debian's g++-TRIPLET; headers and libraries of the target
+# come from a sysroot that tools/mksysroot.sh creates (./dev cross does all of this).
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR ${SIGNET_PROCESSOR})
 set(CMAKE_C_COMPILER ${SIGNET_TRIPLET}-gcc)
@@ -42,5 +42,5 @@ unset(ENV{PKG_CONFIG_PATH})
 # loader and libraries. No binfmt registration is needed.
 find_program(SIGNET_QEMU_BIN NAMES ${SIGNET_QEMU}-static ${SIGNET_QEMU})
 if(SIGNET_QEMU_BIN)
-  set(CMAKE_CROSSCOMPILING_EMULATOR "${SIGNET_QEMU_BIN};-L;${SIGNET_SYSROOT}")
+  set(CMAKE_CROSSCOMPILING_EMULATOR ${SIGNET_QEMU_BIN} ${SIGNET_QEMU_OPTIONS} -L ${SIGNET_SYSROOT})
 endif()

@@ -12,7 +12,7 @@
 set -eu
 
 if [ $# -lt 3 ]; then
-  echo "usage: $0 ARCH DIR PACKAGE...   (ARCH is a Debian architecture: arm64, armhf)" >&2
+  echo "usage: $0 ARCH DIR PACKAGE...   (ARCH is a Debian architecture, such as arm64)" >&2
   exit 2
 fi
 arch=$1
@@ -66,8 +66,8 @@ apt_for_target() {
     -o Debug::NoLocking=true -o Acquire::Retries=3 "$@"
 }
 
-# One suite's broken index makes the whole update fail. Security updates matter little for what is
-# only linked against, so the base suites alone will do.
+# One suite's broken index makes the whole update fail. The base suites are enough for a build; the file
+# .security-updates tells whether the sysroot has more.
 update_lists() {
   copy_sources all
   apt_for_target update >"$state/update.log" 2>&1 && return
@@ -118,11 +118,12 @@ make_links_relative() {
   done
 }
 
-# Headers and libraries are all that a build needs.
+# A build needs only headers and libraries, and the archive their copyrights.
 drop_the_rest() {
-  for part in bin sbin etc var usr/bin usr/sbin usr/share/doc usr/share/man usr/share/locale; do
+  for part in bin sbin etc var usr/bin usr/sbin usr/share/man usr/share/locale; do
     rm -rf "${fresh:?}/$part"
   done
+  find "$fresh/usr/share/doc" -type f ! -name copyright -delete
 }
 
 # What dpkg would know if these packages were installed: dpkg-shlibdeps asks which of them a library
@@ -153,6 +154,7 @@ unpack "$@"
 make_links_relative
 drop_the_rest
 make_database
+if [ -n "$(find "$state/lists" -name '*security*_Packages*' -size +1)" ]; then : >"$fresh/.security-updates"; fi
 echo "$wanted" >"$fresh/.signet-sysroot"
 rm -rf "$dir"
 mv "$fresh" "$dir"

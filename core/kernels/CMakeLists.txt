@@ -22,7 +22,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
     set_source_files_properties(avx512.cpp PROPERTIES COMPILE_OPTIONS
       "-mavx512f;-mavx512bw;-mavx512dq;-mavx512vl;-mavx512vpopcntdq;-mprefer-vector-width=512;${signet_avx512_warnings}")
   endif()
-elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm")
+elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm" AND NOT CMAKE_SYSTEM_PROCESSOR MATCHES "^armv[56]")
   target_sources(signet_kernels PRIVATE neon.cpp)
   target_compile_definitions(signet_kernels PRIVATE SIGNET_NEON_KERNELS)
   if(CMAKE_SYSTEM_PROCESSOR MATCHES "armv7")

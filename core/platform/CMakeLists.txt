@@ -25,16 +25,32 @@ if(BUILD_TESTING)
   set_source_files_properties(files/files.cpp files/plain_file.cpp system_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
-# The first code of each program. An object library, since no other code refers to it.
+# Code that each program needs on a 32-bit board. An object library, since no other code refers to it.
 if(SIGNET_ARCH STREQUAL "armhf")
   add_library(signet_start OBJECT process/arm_start.cpp)
   target_link_libraries(signet_start PRIVATE signet::warnings)
   target_compile_options(signet_start PRIVATE ${SIGNET_START_FLAGS})
   set_target_properties(signet_start PROPERTIES CXX_STANDARD 20 UNITY_BUILD OFF)
+elseif(SIGNET_ARCH STREQUAL "armv6")
+  add_library(signet_start OBJECT process/hardware_floats.cpp)
+  find_library(MATH_STATIC_LIBRARY libm.a REQUIRED)
+  # In a folder of its own, where each -lm finds it before the shared one.
+  file(COPY ${MATH_STATIC_LIBRARY} DESTINATION static_libm)
+  target_link_directories(signet_start INTERFACE ${CMAKE_CURRENT_BINARY_DIR}/static_libm)
+  target_link_libraries(signet_start PRIVATE signet::warnings)
 else()
   add_library(signet_start INTERFACE)
 endif()
 add_library(signet::start ALIAS signet_start)
+
+# Starts the programs of the archive. Only the presets for packages build it.
+if(PROJECT_IS_TOP_LEVEL)
+  add_executable(signet_launcher process/launcher.cpp)
+  target_link_libraries(signet_launcher PRIVATE signet::options signet::warnings)
+  target_link_options(signet_launcher PRIVATE -static -s)
+  set_target_properties(signet_launcher PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${SIGNET_BUNDLED}>>
+                        UNITY_BUILD OFF DISABLE_PRECOMPILE_HEADERS ON)
+endif()
 
 # For the coordinator. An object library, because it replaces accept4().
 add_library(signet_reserved_files OBJECT process/reserved_files.cpp)

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev device-test: from packages to voting on a board, in a container that really boots systemd.
-# This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh, device_earlier.sh and
-# device_daily.sh.
+# This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh, device_earlier.sh,
+# device_daily.sh and device_archive.sh.
 # Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}"
 
@@ -12,6 +12,8 @@ device_release= # of Debian: bookworm, trixie
 device_installed= # the release of Debian that it begins with
 device_from=    # revision whose packages are installed first; "" for the present ones alone
 device_daily=   # "yes": only the test of daily use
+device_archive= # architecture of the archive that is installed; "" for the packages
+device_empty=   # "yes": only the test of the archive in an empty root
 device_rootfs=  # the system that is booted, never changed
 device_nspawn=  # process that holds the container, as long as it runs
 device_leader=  # the container's first process
@@ -33,11 +35,11 @@ dependencies_of_packages() { # DEB...
     tr ',' '\n' | sed -E 's/^ *//; s/[ (|].*//' | grep -v '^signet' | sort -u
 }
 
-# Installs only the libraries that the packages depend on.
+# Installs only the libraries that the packages depend on. The archive needs none.
 make_rootfs() {
-  local packages
+  local packages=()
   device_rootfs=$root/build/rootfs-$device_installed-$device_arch
-  mapfile -t packages < <(dependencies_of_packages "$root/build/packages/$device_arch"/*.deb)
+  [[ -n $device_archive ]] || mapfile -t packages < <(dependencies_of_packages "$root/build/packages/$device_arch"/*.deb)
   SIGNET_SUITE=$device_installed quietly "Debian $device_installed for $device_arch" "$device_rootfs.log" \
     "$root/tools/mkrootfs.sh" "$device_arch" "$device_rootfs" "${packages[@]}"
 }
@@ -148,34 +150,42 @@ eventually() { # SECONDS COMMAND...
   done
 }
 
-read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
+read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily] [--archive] [--empty-root]
+  local archive=''
   device_arch=amd64
   device_release=bookworm
   while (($# > 0)); do
     case $1 in
-      amd64 | arm64 | armhf) device_arch=$1 ;;
+      amd64 | arm64 | armhf | armv6) device_arch=$1 ;;
+      --archive) archive=yes ;;
+      --empty-root) archive=yes device_empty=yes ;;
       --daily) device_daily=yes ;;
       --release | --from)
         [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --from ]]; then device_from=$2; else device_release=$2; fi
         shift
         ;;
-      *) fail_usage "./dev device-test takes amd64, arm64 or armhf, --release, --from and --daily, not '$1'" ;;
+      *) fail_usage "./dev device-test takes amd64, arm64, armhf or armv6, --release, --from, --daily, --archive and" \
+        "--empty-root, not '$1'" ;;
     esac
     shift
   done
   [[ $device_release =~ ^(bookworm|trixie)$ ]] || fail_usage "--release is bookworm or trixie, not '$device_release'"
   [[ $device_from =~ ^[A-Za-z0-9._-]*$ ]] || fail_usage "--from takes the name of a revision, not '$device_from'"
+  if [[ -n $archive || $device_arch == armv6 ]]; then device_archive=$device_arch; fi
+  # Like Raspberry Pi OS on these boards, the container has the libraries of armhf.
+  device_arch=${device_arch/armv6/armhf}
+  [[ -z $device_archive || -z $device_from ]] || fail_usage "--from is for packages, not for the archive"
 }
 
-# Makes the packages and the container's disk.
+# Makes the packages and the container's disk. An archive is first tested without a container.
 prepare_device() {
   require_packaging_system
   [[ $(system_field ID) == debian ]] ||
     fail "./dev device-test takes the container's packages from this system's sources, which must be Debian's"
   ((EUID == 0)) || fail "./dev device-test boots a container, which needs root: sudo ./dev device-test"
   need_packages device
-  run_cross "$device_arch" --no-tests
+  run_cross "${device_archive:-$device_arch}" --no-tests
   trap end_device EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM
@@ -183,6 +193,8 @@ prepare_device() {
     device_slow=4
     register_emulator "$device_arch"
   fi
+  if [[ -n $device_archive && -z $device_daily ]]; then test_empty_root; fi
+  [[ -z $device_empty ]] || return 0
   device_installed=$device_release
   if [[ -n $device_from ]]; then
     make_earlier_packages
@@ -198,9 +210,9 @@ run_device_test() { # see read_device_options()
   prepare_device
   if [[ -n $device_from ]]; then
     test_upgrade_from
-  else
+  elif [[ -z $device_empty ]]; then
     if [[ -z $device_daily ]]; then
-      test_device
+      if [[ -n $device_archive ]]; then test_archive; else test_device; fi
       stop_serving
       unmount_device
       mount_device

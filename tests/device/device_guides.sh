@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The commands of README.md and docs/boards.md, as ./dev device-test runs them: each block after a line
 # <!-- device-test: NAME -->. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${agent_data?}"
+: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${agent_data?}" "${device_archive?}"
 
 readonly device_guide=docs/boards.md
 
@@ -18,6 +18,10 @@ run_guide() { # NAME [TREE [GUIDE]]
   local commands guide=${3:-$device_guide}
   commands=$(commands_of "$guide" "$1" "${2:-$root}")
   [[ -n $commands ]] || fail "$guide has no commands for '$1'"
+  if [[ -n $device_archive ]]; then
+    [[ $1 != source ]] || return 0
+    commands=${commands//"/usr/share/signet"/"/opt/signet/share/signet"}
+  fi
   # Without a terminal, and with nobody to answer.
   inside bash -euo pipefail -c "cd ~; $commands" >"$device_work/guide.log" 2>&1 </dev/null || {
     cat "$device_work/guide.log" >&2
@@ -86,11 +90,12 @@ make_pictures() { # FOLDER
 }
 
 step_readme() {
-  local folder=/srv/readme
+  local folder=/srv/readme share=/usr/share
+  [[ -z $device_archive ]] || share=/opt/signet/share
   begin_step "the README's commands: a coordinator and a board without services"
   make_pictures "$device_disk$folder/data"
   mkdir "$device_disk$folder/board"
-  ln -s /usr/share/signet-coordinator/jobs "$device_disk$folder/jobs"
+  ln -s "$share/signet-coordinator/jobs" "$device_disk$folder/jobs"
   inside systemd-run -q --unit=readme-coordinator -p WorkingDirectory=$folder \
     sh -c "exec $(readme_line coordinator 1)"
   # Without a coordinator in this folder, signet would talk to the service.

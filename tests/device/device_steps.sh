@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2016,SC2119,SC2120  # the shell in the container expands these; device_earlier.sh gives TREE
 # The steps of ./dev device-test in its container. Sourced by ./dev, which sets root.
 : "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_slow?}" "${device_leader?}" \
-  "${device_release?}" "${device_from?}"
+  "${device_release?}" "${device_from?}" "${device_archive?}"
 
 readonly agent_data=/var/lib/signet-agent/data
 
@@ -243,18 +243,19 @@ step_finish() {
 
 # The example of docs/trainer.md, which Debian's NumPy takes too long to be installed for under an emulator.
 step_trainer() {
+  local python=(env ${device_archive:+PYTHONPATH=/opt/signet/python})
   begin_step "a trainer of the user's own, as a service"
   install_from_debian python3-numpy
   inside systemctl stop board-2 2>/dev/null || true
   mkdir -p "$device_disk/opt/signet-trainer"
   commands_of docs/trainer.md program >"$device_disk/opt/signet-trainer/train.py"
   commands_of docs/trainer.md run | sed -n '/^cat /,/^END$/p; /signet.save/p' >"$device_disk/root/line.sh"
-  inside bash -euc 'cd /srv; . ~/line.sh; chmod 644 start.safetensors
+  inside "${python[@]}" bash -euc 'cd /srv; . ~/line.sh; chmod 644 start.safetensors
     sed -e "s/^agents = .*/agents = 1/" -e "s#^start = .*#start = \"/srv/start.safetensors\"#" line.toml >/etc/signet/job.toml'
   run_guide trainer "$root" docs/trainer.md
   inside systemctl start signet-coordinator
   expect_soon "the run with a trainer did not end" 60 state_is signet-coordinator inactive
-  expect "the trainer's model is wrong" [ "$(inside python3 -c \
+  expect "the trainer's model is wrong" [ "$(inside "${python[@]}" python3 -c \
     'import signet; print(*signet.load("/var/lib/signet-coordinator/line.safetensors").round(1))')" = '3.0 -2.0 1.0' ]
   expect "the trainer's service has ended" is_active signet-trainer
   end_step
@@ -294,8 +295,12 @@ begin_device() { # [TREE]
   furnish_device "$@"
   lay_drop_ins
   boot_device
-  build_repository
-  offer_packages
+  if [[ -n $device_archive ]]; then
+    offer_archive
+  else
+    build_repository
+    offer_packages
+  fi
   end_step
 }
 

@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2016  # dpkg-query expands these
 # Steps of ./dev device-test that install packages: from a repository as ./dev cross makes it, upgrades, and those that
 # fail. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}"
+: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}" \
+  "${device_archive?}"
 
 # This machine's apt, with the container's packages and cache: the container has no network.
 apt_for_device() { # APT_ARGUMENT...
@@ -48,6 +49,7 @@ make_repository() { # FOLDER KEYS
 device_server=
 # This machine's Python, in the container's network.
 serve_repository() { # FOLDER
+  [[ -z $device_archive ]] || return 0
   stop_serving
   nsenter -t "$device_leader" -n bash -c "exec $(repository_line 2 "$1")" >"$device_work/server.log" 2>&1 &
   device_server=$!
@@ -80,11 +82,12 @@ version_is() { [[ $(installed_version "$1") == *"$2" ]]; }         # PACKAGE SUF
 
 # Runs a command that must fail with the given message.
 expect_refusal() { # TEXT PATTERN COMMAND...
-  local text=$1 pattern=$2
+  local text=$1 pattern=$2 said
   shift 2
-  if inside "$@" >"$device_work/refusal.log" 2>&1 </dev/null; then device_fail "$text: it did not fail"; fi
-  grep -qE "$pattern" "$device_work/refusal.log" || {
-    cat "$device_work/refusal.log" >&2
+  # Not in a file, because the disk may be full.
+  if said=$(inside "$@" 2>&1 </dev/null); then device_fail "$text: it did not fail"; fi
+  grep -qE "$pattern" <<<"$said" || {
+    say "$said" >&2
     device_fail "$text: no clear message"
   }
 }

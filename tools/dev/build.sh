@@ -2,7 +2,7 @@
 # ./dev build, ./dev check32, ./dev test. Sourced by ./dev, which sets root.
 : "${root:?}"
 
-readonly presets='dev release unity asan parsers tsan fuzz bench amd64 arm64 armhf'
+readonly presets='dev release unity asan parsers tsan fuzz bench amd64 arm64 armhf armv6'
 
 require_preset() {
   [[ " $presets " == *" $1 "* ]] || fail_usage "unknown preset '$1'; there are: $presets"
@@ -13,7 +13,7 @@ groups_of_preset() {
     release) say build ;;
     asan | parsers | tsan | fuzz) say build test asan ;;
     bench) say build test bench ;;
-    arm64 | armhf) say build test "$1" qemu ;;
+    arm64 | armhf | armv6) say build test "$1" qemu ;;
     *) say build test ;;
   esac
 }
@@ -55,7 +55,7 @@ run_build() {
   (($# <= 1)) || fail_usage "./dev build takes one preset; there are: $presets"
   local preset=${1:-release}
   require_preset "$preset"
-  [[ $preset =~ ^(amd64|arm64|armhf)$ ]] && {
+  [[ $preset =~ ^(amd64|arm64|armhf|armv6)$ ]] && {
     run_cross "$preset" --no-tests
     return
   }
@@ -117,7 +117,7 @@ run_tests() {
   require_preset "$preset"
   case $preset in
     release | bench | fuzz) fail_usage "the preset $preset has no tests; ./dev test uses dev" ;;
-    amd64 | arm64 | armhf)
+    amd64 | arm64 | armhf | armv6)
       [[ -z $complete ]] || fail_usage "--complete is not for the preset $preset"
       run_cross "$preset" "$@"
       return

@@ -1,22 +1,42 @@
 # shellcheck shell=bash
-# ./dev cross: a sysroot, a cross build, its tests under qemu-user, packages. Sourced by ./dev, which sets root.
+# ./dev cross: a sysroot, a cross build, its tests under qemu-user, packages and an archive. Sourced by ./dev, which
+# sets root.
 : "${root:?}"
 
-# Packages for the sysroot: the -dev packages of the table, Catch2, and the C and C++ libraries in the version of the
-# cross compiler.
+triplet_of() { # ARCH
+  case $1 in
+    amd64) say x86_64-linux-gnu ;;
+    arm64) say aarch64-linux-gnu ;;
+    armhf) say arm-linux-gnueabihf ;;
+    armv6) say arm-linux-gnueabi ;;
+  esac
+}
+debian_name_of() { say "${1/armv6/armel}"; } # ARCH
+
+# The words before a program of ARCH that make this machine run it, one a line.
+emulator_of() { # ARCH
+  case $1 in
+    arm64) printf '%s\n' qemu-aarch64-static ;;
+    armhf) printf '%s\n' qemu-arm-static ;;
+    armv6) printf '%s\n' qemu-arm-static -cpu arm1176 ;;
+  esac
+}
+
+# Packages for the sysroot: the -dev packages of the table, Catch2, the C and C++ libraries in the version of the
+# cross compiler, and for the archive the module that resolves names with mDNS.
 sysroot_packages() { # TRIPLET
   local version
   version=$("$1-g++" -dumpversion)
-  say "libc6-dev" "libstdc++-${version%%.*}-dev"
+  say "libc6-dev" "libstdc++-${version%%.*}-dev" libnss-mdns
   packages_of build test | grep -E -e '-dev$' -e '^catch2$'
 }
 
+# That of amd64 only supplies the libraries of the archive.
 make_sysroot() { # ARCH
-  local packages triplet=aarch64-linux-gnu
-  [[ $1 == arm64 ]] || triplet=arm-linux-gnueabihf
-  read -rd '' -a packages < <(sysroot_packages "$triplet") || true
+  local packages
+  read -rd '' -a packages < <(sysroot_packages "$(triplet_of "$1")") || true
   quietly "sysroot for $1" "$root/build/sysroot-$1.log" \
-    "$root/tools/mksysroot.sh" "$1" "$root/build/sysroot-$1" "${packages[@]}"
+    "$root/tools/mksysroot.sh" "$(debian_name_of "$1")" "$root/build/sysroot-$1" "${packages[@]}"
 }
 
 # Checksum of the programs, their tests and the files that tests read, without the results of packaging.
@@ -62,7 +82,7 @@ build_packages() { # ARCH TESTS [CTEST ARGUMENT...]
   shift 2
   need_packages_of_preset "$arch"
   need_packages package
-  if [[ $arch != amd64 ]]; then make_sysroot "$arch"; fi
+  make_sysroot "$arch"
   if [[ $tests == yes ]]; then
     build_preset "$arch"
     test_once "$arch" "$@"
@@ -75,8 +95,8 @@ build_packages() { # ARCH TESTS [CTEST ARGUMENT...]
 run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
   local arch=${1:-} tests=yes repository='' key='' options=()
   case $arch in
-    amd64 | arm64 | armhf) ;;
-    *) fail_usage "./dev cross takes amd64, arm64 or armhf" ;;
+    amd64 | arm64 | armhf | armv6) ;;
+    *) fail_usage "./dev cross takes amd64, arm64, armhf or armv6" ;;
   esac
   shift
   while (($# > 0)); do
@@ -96,6 +116,7 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
     shift
   done
   [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
+  [[ $arch != armv6 || -z $repository ]] || fail_usage "armv6 has an archive, and no packages for a repository"
   require_packaging_system
   if is_bookworm; then
     build_packages "$arch" "$tests" "$@"

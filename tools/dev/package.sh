@@ -28,33 +28,45 @@ libzmq5      4.3.4
 zlib1g       1:1.2.13
 '
 
-# Checksum of the contents of all packages.
+# Checksum of the contents of all packages, and of the archive.
 sum_of_contents() { # ARCH
   {
     find "$root"/build/"$1"/{agent,coordinator,cli} -maxdepth 1 -type f -name 'signet*' -perm -u+x
     find "$root"/{agent,coordinator,cli}/deploy "$root"/cmake "$root"/jobs "$root"/python -type f
     say "$root/build/$1/CPackConfig.cmake"
-    say "$root/tools/dev/package.sh"
-    find "$root/tools/cross" -type f
+    say "$root/build/$1/core/platform/signet_launcher"
+    say "$root/build/sysroot-$1/.packages"
+    find "$root"/tools/{archive,cross,dev/archive.sh,dev/package.sh} -type f
   } | sort | xargs -d '\n' sha256sum | sha256sum
 }
 
+# Raspberry Pi OS calls ARMv6 armhf, and has no libraries for programs of armel. These boards take the archive.
+wants_packages() { [[ $1 != armv6 ]]; } # ARCH
+
 has_packages() { # ARCH
   local name
+  [[ -n $(archive_file "$1") ]] || return
+  wants_packages "$1" || return 0
   for name in $package_names; do [[ -n $(package_file "$1" "$name") ]] || return; done
 }
 
-# Creates and checks the packages, unless nothing has changed.
+# Creates and checks the packages and the archive, unless nothing has changed.
 package() { # ARCH
-  local packed=$root/build/packages/$1/packed sum
+  local folder=$root/build/packages/$1 sum version
   sum=$(sum_of_contents "$1")
-  if [[ -f $packed && $(<"$packed") == "$sum" ]] && has_packages "$1"; then
-    say "packages in build/packages/$1/ are up to date"
+  if [[ -f $folder/packed && $(<"$folder/packed") == "$sum" ]] && has_packages "$1"; then
+    say "build/packages/$1/ is up to date"
     return
   fi
-  make_packages "$1"
-  check_packages "$1"
-  say "$sum" >"$packed"
+  version=$(package_version "$1")
+  mkdir -p "$folder"
+  rm -f "$folder"/{*.deb,*.tar.gz,packed}
+  if wants_packages "$1"; then
+    make_packages "$1" "$version"
+    check_packages "$1"
+  fi
+  make_archive "$1" "$version"
+  say "$sum" >"$folder/packed"
 }
 
 # The tree's version grows with each commit; changes that are not committed add the time, so that apt takes them as newer.
@@ -65,11 +77,9 @@ package_version() { # ARCH -> 0.2.310, or 0.2.310+20261130192457
   say "$version"
 }
 
-make_packages() { # ARCH
-  local build=$root/build/$1 version
-  version=$(package_version "$1")
-  mkdir -p "$root/build/packages/$1"
-  rm -f "$build"/packages/deb/*.deb "$root/build/packages/$1"/{*.deb,packed}
+make_packages() { # ARCH VERSION
+  local build=$root/build/$1 version=$2
+  rm -f "$build"/packages/deb/*.deb
   if [[ $1 == amd64 ]]; then
     quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" cpack -R "$version"
   else
@@ -135,6 +145,13 @@ check_contents() { # NAME UNPACKED
   [[ -z $(find "$2" -path "$2/etc/*" -type f) ]] || fail "the package $1 has files in /etc; a board's configuration is its own"
 }
 
+# The libstdc++ of 32-bit Raspberry Pi OS has another layout of shared_ptr than that of Debian.
+check_library_calls() { # PROGRAM
+  local calls
+  calls=$(readelf -W --dyn-syms "$1" | grep -E ' UND .*(directory_iterator|shared_ptr)' || true)
+  [[ -z $calls ]] || fail "$(basename "$1") passes a shared_ptr to libstdc++; use names_in() to list a folder: $calls"
+}
+
 # Packages with other dependencies could not be installed on all supported releases.
 check_dependencies() { # DEB
   local name relation version most
@@ -167,6 +184,7 @@ check_packages() { # ARCH
     describe_package "$deb"
     check_dependencies "$deb"
     check_contents "$name" "$folder/$name"
+    check_library_calls "$folder/$name/usr/bin/$name"
   done
   check_agent "$(package_file "$1" signet-agent)" "$folder/signet-agent"
   for name in signet-agent signet-coordinator; do

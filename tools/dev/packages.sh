@@ -87,10 +87,14 @@ asan  clang                    the compiler with the sanitizers
 asan  libclang-rt-dev          the sanitizers themselves
 arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
 armhf g++-arm-linux-gnueabihf  compiler for 32-bit boards
+armv6 g++-arm-linux-gnueabi    compiler for the Raspberry Pi 1 and Zero
 qemu  qemu-user-static         runs the programs of the boards here
 device mmdebstrap              makes small Debian systems for builds and tests
 device systemd-container       boots it
 device python3                 serves the packages that it installs
+archive iproute2               network of the empty system in which an archive is tested
+archive mosquitto              its MQTT broker
+archive openssl                makes the certificate of that broker
 image mmdebstrap               fetches the libraries of the images
 image umoci                    puts them into layers
 image jq                       names the images

@@ -140,7 +140,7 @@ TEST_CASE("portable kernels come last and are always available", "[core][kernels
   CHECK(all_kernels().back().available());
 }
 
-#if defined(__aarch64__) || defined(__arm__)
+#if defined(__ARM_ARCH) && __ARM_ARCH >= 7
 TEST_CASE("the tests on ARM processors run the NEON kernels", "[core][kernels]") {
   CHECK(all_kernels().front().name == "neon");
   CHECK(all_kernels().front().available());

@@ -11,6 +11,10 @@ if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
   set_target_properties(test_large_pages PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
+if(SIGNET_ARCH STREQUAL "armv6")
+  signet_add_tests(hardware_floats SOURCES process/hardware_floats_test.cpp LINK signet::start)
+endif()
+
 if(SIGNET_ARCH STREQUAL "armhf" AND SIGNET_QEMU_BIN)
   add_executable(arm_start_probe arm_start_main.cpp $<TARGET_OBJECTS:signet_start>)
   target_compile_options(arm_start_probe PRIVATE ${SIGNET_START_FLAGS})
