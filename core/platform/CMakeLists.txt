@@ -19,6 +19,10 @@ target_include_directories(signet_platform SYSTEM PRIVATE ${CPPZMQ_INCLUDE})
 if(CMAKE_SIZEOF_VOID_P EQUAL 4)
   target_compile_definitions(signet_platform PRIVATE _FILE_OFFSET_BITS=64)  # files beyond 2 GiB
 endif()
+if(SIGNET_ARCH STREQUAL "armv6")
+  target_sources(signet_platform PRIVATE threads/futexes.cpp)
+  set_source_files_properties(threads/futexes.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 
 # Separate objects, because tests replace them by a simulated disk.
 if(BUILD_TESTING)

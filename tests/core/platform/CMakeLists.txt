@@ -12,7 +12,7 @@ if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
 endif()
 
 if(SIGNET_ARCH STREQUAL "armv6")
-  signet_add_tests(hardware_floats SOURCES process/hardware_floats_test.cpp LINK signet::start)
+  signet_add_tests(armv6 SOURCES process/hardware_floats_test.cpp threads/futexes_test.cpp LINK signet::start signet::platform)
 endif()
 
 if(SIGNET_ARCH STREQUAL "armhf" AND SIGNET_QEMU_BIN)

@@ -32,7 +32,9 @@ std::vector<double> arguments_of_libm() {
   return values;
 }
 
-/// Compares with the function of this name in the shared libm, which computes with integers.
+/// Compares with the function of this name in the shared libm, which computes with integers. Its
+/// results may be the next number, because libgcc rounds some sums wrongly, such as 1 -
+/// 0x1.cdd51107b5811p-33.
 template <typename Float>
 void check_against_shared_libm(const char* name, Float (*own)(Float)) {
   INFO(name);
@@ -45,14 +47,15 @@ void check_against_shared_libm(const char* name, Float (*own)(Float)) {
     const Float got = own(static_cast<Float>(value)), wanted = shared(static_cast<Float>(value));
     INFO(value << " gives " << got << " instead of " << wanted);
     REQUIRE((std::isnan(wanted) ? std::isnan(got)
-                                : got == wanted && std::signbit(got) == std::signbit(wanted)));
+                                : std::nextafter(wanted, got) == got &&
+                                      std::signbit(got) == std::signbit(wanted)));
   }
   ::dlclose(libm);
 }
 
 }  // namespace
 
-TEST_CASE("libm gives the same results with hardware floats as without", "[core][platform]") {
+TEST_CASE("libm with hardware floats agrees with the shared one", "[core][platform]") {
   check_against_shared_libm<float>("expf", ::expf);
   check_against_shared_libm<float>("logf", ::logf);
   check_against_shared_libm<float>("tanhf", ::tanhf);
@@ -61,6 +64,11 @@ TEST_CASE("libm gives the same results with hardware floats as without", "[core]
   check_against_shared_libm<double>("log1p", ::log1p);
   check_against_shared_libm<double>("sin", ::sin);
   check_against_shared_libm<double>("cos", ::cos);
+}
+
+TEST_CASE("libm adds with the hardware, which rounds correctly", "[core][platform]") {
+  double (*volatile const own_exp)(double) = ::exp;  // not computed by the compiler
+  CHECK(own_exp(-0x1.cdd51107b5811p-33) == 0x1.fffffffe322afp-1);
 }
 
 }  // namespace signet
