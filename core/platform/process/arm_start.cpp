@@ -41,7 +41,7 @@ extern "C" void signet_check_processor(int /*count*/, char** /*arguments*/, char
   if ((capabilities(environment) & (kNeon | kVfpV4)) == (kNeon | kVfpV4)) return;
   static constexpr char kText[] =
       "signet: this processor is not supported: it must be an ARMv7 or later with NEON and VFPv4, "
-      "as in a Raspberry Pi 2, 3, 4, 5 or Zero 2 W; on others, use the archive for armv6\n";
+      "as in a Raspberry Pi 2, 3, 4, 5 or Zero 2 W\n";
   call_kernel(kWrite, 2, kText, sizeof kText - 1);
   call_kernel(kExitGroup, 1, nullptr, 0);
 }
