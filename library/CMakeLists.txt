@@ -23,17 +23,21 @@ function(signet_add_library name)
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} OUTPUT_NAME signet-${name})
 endfunction()
 
+# Two targets have these sources. As objects of their own, they are linked once into a program that uses both.
+set(file_sources ../core/platform/files/files.cpp ../core/platform/system_error.cpp)
+set_source_files_properties(${file_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp
   MODULES data model_file model base LINK xxhash)
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
-  SOURCES input.cpp ../core/platform/files/data_files.cpp ../core/platform/files/files.cpp ../core/platform/system_error.cpp
+  SOURCES input.cpp ../core/platform/files/data_files.cpp ${file_sources}
   MODULES input backbone pictures sound LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
-          ../core/platform/net/local_socket.cpp ../core/platform/system_error.cpp
+          ../core/platform/net/local_socket.cpp ${file_sources}
   MODULES base LINK xxhash)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
