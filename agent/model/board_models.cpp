@@ -49,6 +49,7 @@ std::vector<ModelLabels> dated_files(const std::string& path) {
   }
   std::ranges::stable_sort(found, {}, [](const auto& file) { return file.first; });
   std::vector<ModelLabels> files;
+  files.reserve(found.size());
   for (auto& [time, labels] : found) files.push_back(std::move(labels));
   std::ranges::reverse(files);
   return files;
