@@ -243,9 +243,8 @@ class Serve(unittest.TestCase):
             self.assertRegex(ended, "no board can take part. 'attic', 'cellar': .*not in the header")
         attic.agent.end(signal.SIGTERM)
         write_text(os.path.join(attic.folder, "moods.csv"), attic.logger.files["log.csv"].text.replace("state", "mood"))
-        with open(os.path.join(attic.folder, "agent.toml"), encoding="utf-8") as file:
-            config = file.read()
-        write_text(file.name, config.replace("[data]\n", '[data]\npaths.second = "moods.csv"\n'))
+        with open(os.path.join(attic.folder, "agent.toml"), "a", encoding="utf-8") as file:
+            file.write('data.paths.second = "moods.csv"\n')
         self.served.await_idle("failed")
         number = self.served.start_text(texts[0], "--agents", "1", "--rounds", "3")
         self.served.await_status("the end", id=number, state="done")
