@@ -25,10 +25,11 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper digits
       ;;
+    curves) need_packages build paper ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, optimisers, sets"
+        "smoothness, estimates, liars, absence, distribution, optimisers, sets, curves"
       ;;
   esac
   build_preset release "${targets[@]}"
