@@ -57,6 +57,7 @@ step_serve() {
 }
 
 step_first_job() {
+  local seen
   begin_step "init, start, and a prediction at the broker"
   run_guide predict "$root" docs/predictions.md
   expect_soon "the service does not wait for its model" 20 status_says signet-predict@room 'waiting for the model'
@@ -65,11 +66,11 @@ step_first_job() {
   expect_soon "the first job does not end" 120 run_is room 'done'
   expect_prediction 2000 empty
   expect "Home Assistant gets no sensor" broker_has 'homeassistant/sensor/+/class/config' "\"state_topic\":\"$daily_topic\""
+  # The files as the service sees them. Under qemu, nsenter cannot enter its mount namespace.
+  seen=/proc/$(property signet-predict@room MainPID)/root
   expect "the service cannot save the errors of forecasts" \
-    inside nsenter -t "$(property signet-predict@room MainPID)" -m setpriv --reuid=signet-agent --regid=signet-agent --init-groups \
-    test -w /var/lib/signet-agent/live
-  expect "the service can read the board's key" \
-    [ -z "$(inside nsenter -t "$(property signet-predict@room MainPID)" -m cat /etc/signet/agent.key 2>/dev/null)" ]
+    inside setpriv --reuid=signet-agent --regid=signet-agent --init-groups test -w "$seen/var/lib/signet-agent/live"
+  expect "the service can read the board's key" [ -z "$(inside cat "$seen/etc/signet/agent.key" 2>/dev/null)" ]
   say "   memory, most so far (with the emulator's, where there is one): predictions $(memory_peak signet-predict@room)"
   end_step
 }
