@@ -68,8 +68,9 @@ step_first_job() {
   expect "Home Assistant gets no sensor" broker_has 'homeassistant/sensor/+/class/config' "\"state_topic\":\"$daily_topic\""
   # The files as the service sees them. Under qemu, nsenter cannot enter its mount namespace.
   seen=/proc/$(property signet-predict@room MainPID)/root
-  expect "the service cannot save the errors of forecasts" \
-    inside setpriv --reuid=signet-agent --regid=signet-agent --init-groups test -w "$seen/var/lib/signet-agent/live"
+  expect "the folder for the errors of forecasts is read-only for the service" inside test -w "$seen/var/lib/signet-agent/live"
+  expect "the service's user may not write to the folder for the errors of forecasts" \
+    inside setpriv --reuid=signet-agent --regid=signet-agent --init-groups test -w /var/lib/signet-agent/live
   expect "the service can read the board's key" [ -z "$(inside cat "$seen/etc/signet/agent.key" 2>/dev/null)" ]
   say "   memory, most so far (with the emulator's, where there is one): predictions $(memory_peak signet-predict@room)"
   end_step
