@@ -76,8 +76,8 @@ furnish_device() { # [TREE]
   printf '127.0.0.1 localhost board laptop.local\n' >"$device_disk/etc/hosts"
 }
 
-# Settings for the test: a shorter watchdog, and for all services none of those that qemu-user does not support, user
-# namespaces and credentials.
+# Settings for the test: a shorter watchdog, and for all services none of those that qemu-user does not support: user
+# and network namespaces, and credentials.
 lay_drop_ins() {
   local units=$device_disk/etc/systemd/system unit
   for unit in signet-agent signet-coordinator; do
@@ -86,7 +86,7 @@ lay_drop_ins() {
   done
   if device_foreign; then
     mkdir -p "$units/service.d"
-    printf '[Service]\nPrivateUsers=no\nImportCredential=\nLoadCredential=\n' >"$units/service.d/qemu.conf"
+    printf '[Service]\nPrivateUsers=no\nPrivateNetwork=no\nImportCredential=\nLoadCredential=\n' >"$units/service.d/qemu.conf"
   fi
 }
 
