@@ -41,9 +41,11 @@ class VotingMachine {
       Hello hello;
       hello.name = "agent-" + std::to_string(i);
       hello.ready = hello.carries = true;
+      hello.job_version = kJobVersion;
       hello.data.samples = 10;
       step(hello.name, hello);
     }
+    SIGNET_CHECK(machine_->roster().ready_count() == kAgents, "all agents are admitted");
   }
 
   void run_round() {
