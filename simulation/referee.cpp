@@ -14,6 +14,9 @@ namespace signet {
 
 namespace {
 
+// Odd, because the units of a carry shrink in every fourth round.
+constexpr std::size_t kSampleStep = 31;
+
 std::string name_of(RoundId round) {
   return "round " + std::to_string(round.value);
 }
@@ -149,7 +152,8 @@ void Referee::saving(const SaveRound& action, const Replica& own) {
   const ByteView rate_state =
       rule_->check({update.round, voters, rate.has_value(), &update.signs, &update.ties,
                     last_ != nullptr ? &last_->signs : nullptr,
-                    [&](const std::string& fault) { complain_(what + " " + fault); }},
+                    [&](const std::string& fault) { complain_(what + " " + fault); },
+                    checks_sample_ ? kSampleStep : 1},
                    state);
   if (rate.value_or(0) != update.rate || !std::ranges::equal(rate_state, rate_->state()))
     complain_(what + " has the rate " + std::to_string(update.rate) +
@@ -227,6 +231,7 @@ void Referee::commit() {
   rounds_ = update.round.value + 1;
   if (!committed_.try_emplace(update.round.next(), digest_).second)
     complain_(name_of(update.round) + " committed twice");
+  if (checks_sample_) memories_.clear();
   memories_[update.round.next()] = memory();
   last_ = action.update;
   votes_.clear();

@@ -33,6 +33,9 @@ class Referee {
   std::uint64_t rounds_lost() const { return rounds_lost_; }  ///< in power cuts, and repeated
   std::uint64_t digest() const { return digest_; }            ///< of x_k, k = rounds()
 
+  /// From now on, checks a sample of the coordinates, and keeps nothing for a power cut.
+  void check_sample() { checks_sample_ = true; }
+
   /// The coordinator has restarted with the replica `own`.
   void restarted(const Replica& own, bool power_was_cut);
   /// Removes the votes of the open round, which agents have to repeat.
@@ -80,6 +83,7 @@ class Referee {
   Job job_;
   RunId run_;
   Complain complain_;
+  bool checks_sample_ = false;
   std::uint64_t rounds_ = 0, rounds_lost_ = 0, digest_ = 0;
   RoundId snapshot_;  // x_k of the last saved snapshot: a power cut loses no earlier round
   std::map<std::string, Counted> votes_;        // of the open round

@@ -28,12 +28,10 @@ class MajorityCheck final : public RuleCheck {
 
   ByteView check(const CheckedRound& closed, ByteView state) override {
     if (closed.voters.empty()) return state;
-    const std::vector<int> sums = closed.sums();
-    for (std::size_t i = 0; i < sums.size(); ++i) {
-      if (is_right(closed, i, sums[i])) continue;
-      closed.complain("is not the majority of its votes at coordinate " + std::to_string(i));
-      break;
-    }
+    const auto wrong =
+        closed.first_wrong([&](std::size_t i, int sum) { return is_right(closed, i, sum); });
+    if (wrong)
+      closed.complain("is not the majority of its votes at coordinate " + std::to_string(*wrong));
     return state;
   }
 
@@ -171,26 +169,27 @@ class CarryCheck final : public RuleCheck {
   // The definition at MeanPass.
   void check_step(const CheckedRound& closed, const VoteMeans& saved) const {
     const VoteMeans& before = *state_.means;
-    const std::vector<int> sums = closed.sums();
     const auto votes =
         static_cast<std::size_t>(std::ranges::count(closed.voters, 1, &Voter::weight));
     const std::uint32_t dither = state_.dither(closed.round);
-    for (std::size_t i = 0; i < sums.size(); ++i) {
+    const auto wrong = closed.first_wrong([&](std::size_t i, int votes_sum) {
       const auto noise = static_cast<int>((dither + kDitherStep * i) % kFactorOne);
-      const int sum = before.mean(i) * before.keep() + sums[i] * before.gain(i / 64, votes);
+      const int sum = before.mean(i) * before.keep() + votes_sum * before.gain(i / 64, votes);
       const int mean = std::clamp((sum + noise) >> 12, -kMeanMax, kMeanMax);
       const int owed = before.remainder(i) + mean;
       const int left =
           std::clamp(owed - (owed >= 0 ? kMeanStep : -kMeanStep), -kMeanStep, kMeanStep - 1);
-      if (closed.signs->positive(i) != (owed >= 0) || saved.mean(i) != mean ||
-          saved.remainder(i) != left)
-        return closed.complain("is not the outcome of the mean of its votes at coordinate " +
-                               std::to_string(i));
-    }
+      return closed.signs->positive(i) == (owed >= 0) && saved.mean(i) == mean &&
+             saved.remainder(i) == left;
+    });
+    if (wrong)
+      closed.complain("is not the outcome of the mean of its votes at coordinate " +
+                      std::to_string(*wrong));
   }
 
   void check_units(const CheckedRound& closed, const VoteMeans& saved) const {
-    for (std::size_t group = 0; group < saved.units().size(); ++group) {
+    for (auto group = static_cast<std::size_t>(closed.round.value % closed.group_step);
+         group < saved.units().size(); group += closed.group_step) {
       const bool overflow = std::ranges::any_of(closed.voters, [&](const Voter* voter) {
         const Overflows& own = voter->vote.overflows;
         return state_.counts(*voter) && group / 8 < own.size() &&
@@ -236,19 +235,27 @@ class LearnedWeightsCheck final : public RuleCheck {
 
 }  // namespace
 
-std::vector<int> CheckedRound::sums() const {
-  const std::size_t d = signs->dimension();
+std::array<int, 64> CheckedRound::sums_of(std::size_t group) const {
   constexpr std::size_t kStep = 32;
-  std::vector<int> all(d, 0);
+  std::array<int, 64> all{};
   for (const Voter* voter : voters) {
-    for (std::size_t at = 0; at < d; at += kStep) {
-      const auto up = static_cast<std::uint32_t>(voter->signs.words()[at / 64] >> at % 64);
-      const Word none = voter->abstained.empty() ? 0 : voter->abstained.words()[at / 64];
-      const auto counts = ~static_cast<std::uint32_t>(none >> at % 64);
-      add_up(voter->weight, up & counts, ~up & counts,
-             std::span(all).subspan(at, std::min(kStep, d - at)));
+    const Word none = voter->abstained.empty() ? 0 : voter->abstained.words()[group];
+    for (std::size_t at = 0; at < all.size(); at += kStep) {
+      const auto up = static_cast<std::uint32_t>(voter->signs.words()[group] >> at);
+      const auto counts = ~static_cast<std::uint32_t>(none >> at);
+      add_up(voter->weight, up & counts, ~up & counts, std::span(all).subspan(at, kStep));
     }
   }
+  return all;
+}
+
+std::vector<int> CheckedRound::sums() const {
+  std::vector<int> all;
+  for (std::size_t group = 0; group < signs->words().size(); ++group) {
+    const std::array<int, 64> of_group = sums_of(group);
+    all.insert(all.end(), of_group.begin(), of_group.end());
+  }
+  all.resize(signs->dimension());
   return all;
 }
 

@@ -1,7 +1,10 @@
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -20,9 +23,26 @@ struct CheckedRound {
   const SignVector* previous = nullptr;  ///< signs of the round before; null if unknown
   /// Reports a fault. The text follows the name of the round.
   std::function<void(const std::string&)> complain;
+  /// The majority and the carry are checked in one of so many groups of 64 coordinates, which
+  /// change from round to round.
+  std::size_t group_step = 1;
 
   /// Weighted votes for +1 minus those for -1, for each coordinate.
   std::vector<int> sums() const;
+  /// The first coordinate of the checked groups for which is_right(coordinate, sum) is false.
+  template <typename IsRight>
+  std::optional<std::size_t> first_wrong(IsRight is_right) const {
+    for (auto group = static_cast<std::size_t>(round.value % group_step);
+         group < signs->words().size(); group += group_step) {
+      const std::array<int, 64> of_group = sums_of(group);
+      for (std::size_t i = 64 * group; i < std::min(64 * group + 64, signs->dimension()); ++i)
+        if (!is_right(i, of_group[i % 64])) return i;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  std::array<int, 64> sums_of(std::size_t group) const;
 };
 
 /// The definition of a voting rule in its simplest form, without the kernels. The simulation's

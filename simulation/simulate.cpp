@@ -129,6 +129,7 @@ Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<
   fleet_options.observer = &tracer;
   fleet_options.make_trainer = options.make_trainer;
   fleet_options.needs_all_agents = true;
+  fleet_options.checks_sample = true;
   const Job virtually = virtual_job(job, test.has_value(), presence.always());
   auto fleet = Simulation::create(virtually, boards, std::move(test), none, job.seed,
                                   std::move(fleet_options));

@@ -46,6 +46,7 @@ Result<std::unique_ptr<Simulation>> Simulation::create(Job job, const SimulatedB
   fleet->referee_.emplace(
       fleet->job_, fleet->run_, fleet->initial_parameters_,
       [self = fleet.get()](std::string what) { self->violation(std::move(what)); });
+  if (fleet->options_.checks_sample) fleet->referee_->check_sample();
   if (test) {
     auto evaluator = Evaluator::create(fleet->job_, std::move(*test));
     if (!evaluator) return evaluator.error();

@@ -68,6 +68,8 @@ struct FleetOptions {
   std::uint64_t events_max = 0;
   /// The run ends as soon as an agent gives up, because the coordinator may wait for it for ever.
   bool needs_all_agents = false;
+  /// See Referee::check_sample(). Only without faults.
+  bool checks_sample = false;
 };
 
 /// Size of all messages from and to an agent, including lost ones.

@@ -138,6 +138,21 @@ TEST_CASE("Referee detects a round that does not match its votes", "[fleet]") {
         std::string::npos);
 }
 
+TEST_CASE("Referee with a sample finds a wrong coordinate once in 31 rounds", "[fleet]") {
+  Hearing h;
+  h.referee.check_sample();
+  for (int round = 0; round < 62; ++round) {
+    h.both_vote();
+    h.save(changed(h.round(), [](UpdateRecord& u) {
+      u.signs.set(3, !u.signs.positive(3));
+      u.ties.set(3, false);
+    }));
+  }
+  CHECK(h.complaints ==
+        std::vector<std::string>{"round 0 is not the majority of its votes at coordinate 3",
+                                 "round 31 is not the majority of its votes at coordinate 3"});
+}
+
 TEST_CASE("Referee detects an update that is published before it is saved", "[fleet]") {
   Hearing h;
   h.both_vote();
