@@ -1,6 +1,7 @@
 #include "core/export/model_files.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "core/base/error.hpp"
@@ -8,6 +9,7 @@
 #include "core/export/kept_file.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/file_parts.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 
@@ -24,11 +26,11 @@ std::optional<ModelLabels> labels_of_run(const std::string& path, const std::str
   return labels && !run.empty() && labels->run() == run ? labels : std::nullopt;
 }
 
-Bytes content_of(const TrainedModel& model, const ModelFiles::About& about) {
+ModelParts content_of(const TrainedModel& model, const ModelFiles::About& about) {
   Metadata metadata = to_metadata(model.card);
   add_score(about.score, metadata);
   metadata.insert(metadata.end(), about.more.begin(), about.more.end());
-  return to_model_file(model, metadata);
+  return model_parts(model, metadata);
 }
 
 bool has_finite_parameters(const TrainedModel& model) {
@@ -74,7 +76,7 @@ Status ModelFiles::write(const TrainedModel& model, const About& about) const {
   if (about.diverged || !has_finite_parameters(model) || has_diverged(model))
     return write_diverged(model, about);
   const std::string& run = model.card.run;
-  const Bytes content = content_of(model, about);
+  const ModelParts content = content_of(model, about);
   const auto there = labels_of_run(path_, run);
   Status written =
       there ? continue_run(*there, model.card, about.score, content) : begin_run(run, content);
@@ -92,9 +94,8 @@ Status ModelFiles::write_copy(const TrainedModel& model, const About& about,
   return write_onnx(model);
 }
 
-Status ModelFiles::put(const std::string& path, ByteView content) const {
-  return options_.is_public ? write_public_file(path, content)
-                            : write_file_atomically(path, content);
+Status ModelFiles::put(const std::string& path, const ModelParts& content) const {
+  return write_file_parts(path, content.views(), options_.is_public);
 }
 
 // Finite parameters are kept, because the training may have failed for another reason.
@@ -112,7 +113,7 @@ Status ModelFiles::write_diverged(const TrainedModel& model, const About& about)
 }
 
 // The other files go first, so that they are never beside the model of another run.
-Status ModelFiles::begin_run(const std::string& run, ByteView content) const {
+Status ModelFiles::begin_run(const std::string& run, const ModelParts& content) const {
   std::string earlier;
   if (exists(path_)) {
     const auto name = free_dated_name(path_);
@@ -131,7 +132,7 @@ Status ModelFiles::begin_run(const std::string& run, ByteView content) const {
 }
 
 Status ModelFiles::continue_run(const ModelLabels& there, const ModelCard& card,
-                                const ModelScore& score, ByteView content) const {
+                                const ModelScore& score, const ModelParts& content) const {
   if (auto moved = move_away_unless_of_run(best_path(), card.run); !moved) return moved;
   const bool same = there.round() == card.round && there.text("digest") == card.digest;
   if (same && there.score().known()) return {};
@@ -149,7 +150,8 @@ Status ModelFiles::continue_run(const ModelLabels& there, const ModelCard& card,
 
 Status ModelFiles::write_onnx(const TrainedModel& model) const {
   if (!options_.onnx || external_parameters(model.card.model) > 0) return {};
-  return put(onnx_path(), view_bytes(to_onnx(model, true)));
+  const auto onnx = to_onnx(model, true);
+  return write_file_parts(onnx_path(), std::array{view_bytes(onnx)}, options_.is_public);
 }
 
 }  // namespace signet

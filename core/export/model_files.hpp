@@ -6,7 +6,7 @@
 
 #include "core/base/result.hpp"
 #include "core/export/model_labels.hpp"
-#include "core/model/file/trained_model.hpp"
+#include "core/model/file/model_parts.hpp"
 
 namespace signet {
 
@@ -55,11 +55,11 @@ class ModelFiles {
                     const std::optional<ModelLabels>& original) const;
 
  private:
-  Status put(const std::string& path, ByteView content) const;
+  Status put(const std::string& path, const ModelParts& content) const;
   Status write_diverged(const TrainedModel& model, const About& about) const;
-  Status begin_run(const std::string& run, ByteView content) const;
+  Status begin_run(const std::string& run, const ModelParts& content) const;
   Status continue_run(const ModelLabels& there, const ModelCard& card, const ModelScore& score,
-                      ByteView content) const;
+                      const ModelParts& content) const;
   Status write_onnx(const TrainedModel& model) const;
 
   std::string path_;

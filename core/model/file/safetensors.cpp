@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/cause.hpp"
+#include "core/model/file/model_parts.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {
@@ -197,8 +198,8 @@ Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks
 
 }  // namespace
 
-Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
-                     const Metadata& metadata, ByteView backbone) {
+Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
+                         std::size_t backbone_bytes) {
   Json header = Json::object();
   for (const auto& [key, value] : metadata) header["__metadata__"][key] = value;
   std::size_t end = 0;
@@ -209,24 +210,30 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
                           {"shape", block.shape},
                           {"data_offsets", {block.offset * sizeof(float), end * sizeof(float)}}};
   }
-  SIGNET_CHECK(end == parameters.size(), "one value for each parameter of the blocks");
-  if (!backbone.empty())
+  if (backbone_bytes > 0)
     header[std::string(kBackboneTensor)] = {
         {"dtype", "U8"},
-        {"shape", Shape{backbone.size()}},
-        {"data_offsets", {end * sizeof(float), end * sizeof(float) + backbone.size()}}};
+        {"shape", Shape{backbone_bytes}},
+        {"data_offsets", {end * sizeof(float), end * sizeof(float) + backbone_bytes}}};
   std::string text = header.dump(-1, ' ', false, Json::error_handler_t::replace);
   text.append((8 - text.size() % 8) % 8, ' ');
 
   const auto header_size = static_cast<std::uint64_t>(text.size());
-  const auto data = view_bytes(parameters);
-  Bytes file(sizeof(header_size) + text.size() + data.size() + backbone.size());
-  std::memcpy(file.data(), &header_size, sizeof(header_size));
-  std::memcpy(file.data() + sizeof(header_size), text.data(), text.size());
-  const auto after =
-      std::copy(data.begin(), data.end(),
-                file.begin() + static_cast<std::ptrdiff_t>(sizeof(header_size) + text.size()));
-  std::copy(backbone.begin(), backbone.end(), after);
+  Bytes start(sizeof(header_size) + text.size());
+  std::memcpy(start.data(), &header_size, sizeof(header_size));
+  std::memcpy(start.data() + sizeof(header_size), text.data(), text.size());
+  return start;
+}
+
+Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
+                     const Metadata& metadata, ByteView backbone) {
+  SIGNET_CHECK(
+      parameters.size() == (blocks.empty() ? 0 : blocks.back().offset + blocks.back().size),
+      "one value for each parameter of the blocks");
+  Bytes file = safetensors_header(blocks, metadata, backbone.size());
+  file.reserve(file.size() + parameters.size_bytes() + backbone.size());
+  for (const ByteView part : {view_bytes(parameters), backbone})
+    file.insert(file.end(), part.begin(), part.end());
   return file;
 }
 

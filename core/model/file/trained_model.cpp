@@ -5,18 +5,25 @@
 #include <utility>
 
 #include "core/model/file/external_file.hpp"
+#include "core/model/file/model_parts.hpp"
 
 namespace signet {
 
 namespace {
 
+ByteView backbone_bytes_of(const ModelCard& card) {
+  const MediaSpec& media = card.data.media;
+  if (!media.has_backbone()) return {};
+  SIGNET_CHECK(media.backbone_file != nullptr, "the card of a model has its backbone's file");
+  return *media.backbone_file;
+}
+
 Bytes model_file_with(const Metadata& metadata, const ModelCard& card,
                       const std::vector<ParameterBlock>& blocks,
                       std::span<const float> parameters) {
-  const MediaSpec& media = card.data.media;
-  if (!media.has_backbone()) return to_safetensors(blocks, parameters, metadata, card.tensors);
-  SIGNET_CHECK(media.backbone_file != nullptr, "the card of a model has its backbone's file");
-  return to_safetensors(blocks, parameters, metadata, *media.backbone_file);
+  return card.data.media.has_backbone()
+             ? to_safetensors(blocks, parameters, metadata, backbone_bytes_of(card))
+             : to_safetensors(blocks, parameters, metadata, card.tensors);
 }
 
 Result<TrainedModel> with_parameters(ModelCard card, ByteView file) {
@@ -57,6 +64,15 @@ Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& bl
 
 Bytes to_model_file(const TrainedModel& model, const Metadata& metadata) {
   return model_file_with(metadata, model.card, model.network.blocks(), model.parameters);
+}
+
+ModelParts model_parts(const TrainedModel& model, const Metadata& metadata) {
+  // The file of an external model has other values than its parameters.
+  if (model.card.tensors) return {to_model_file(model, metadata)};
+  SIGNET_CHECK(model.parameters.size() == model.network.dimension(), "a model has all parameters");
+  const ByteView backbone = backbone_bytes_of(model.card);
+  return {safetensors_header(model.network.blocks(), metadata, backbone.size()),
+          view_bytes(std::span<const float>(model.parameters)), backbone};
 }
 
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "core/base/error.hpp"
+#include "core/platform/files/file_parts.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -73,8 +74,9 @@ int open_beside(const std::string& path, unsigned permissions, std::string& name
 
 /// 0 or the errno of the first failed step.
 int write_and_rename(Descriptor& file, const std::string& name, const std::string& path,
-                     ByteView content) {
-  const bool done = write_whole(file.fd(), content) && ::fsync(file.fd()) == 0 && file.close() &&
+                     std::span<const ByteView> parts) {
+  const auto write = [&file](ByteView part) { return write_whole(file.fd(), part); };
+  const bool done = std::ranges::all_of(parts, write) && ::fsync(file.fd()) == 0 && file.close() &&
                     ::rename(name.c_str(), path.c_str()) == 0;
   return done ? 0 : errno;
 }
@@ -102,13 +104,14 @@ int write_and_link(Descriptor& file, const std::string& name, const std::string&
 
 enum class Umask { Counts, IsIgnored };
 
-Status replace_file(const std::string& given, ByteView content, unsigned permissions, Umask umask) {
+Status replace_file(const std::string& given, std::span<const ByteView> parts, unsigned permissions,
+                    Umask umask) {
   const std::string path = link_target(given);
   std::string name;
   Descriptor file(open_beside(path, permissions, name));
   if (!file) return system_error(errno, path, "cannot be written");
   const bool wrong = umask == Umask::IsIgnored && ::fchmod(file.fd(), permissions) != 0;
-  const int failed = wrong ? errno : write_and_rename(file, name, path, content);
+  const int failed = wrong ? errno : write_and_rename(file, name, path, parts);
   if (failed != 0) {
     ::unlink(name.c_str());
     return system_error(failed, path, "cannot be written");
@@ -175,11 +178,15 @@ Result<Bytes> read_file_start(const std::string& path, std::size_t bytes_max) {
 }
 
 Status write_file_atomically(const std::string& path, ByteView content, unsigned permissions) {
-  return replace_file(path, content, permissions, Umask::Counts);
+  return replace_file(path, {&content, 1}, permissions, Umask::Counts);
 }
 
 Status write_public_file(const std::string& path, ByteView content) {
-  return replace_file(path, content, 0644, Umask::IsIgnored);
+  return write_file_parts(path, {&content, 1}, true);
+}
+
+Status write_file_parts(const std::string& path, std::span<const ByteView> parts, bool is_public) {
+  return replace_file(path, parts, 0644, is_public ? Umask::IsIgnored : Umask::Counts);
 }
 
 Status write_to_stdout(const std::string& text) {
