@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <cstring>
 #include <utility>
 
 #include "core/base/check.hpp"
@@ -14,49 +15,71 @@ namespace {
 // Floats are added in blocks, to keep the precision of a million small terms, and in a fixed order,
 // so that every build gives the same sum.
 constexpr std::size_t kSumBlock = 256, kLanes = 8;
+// Blocks that are added side by side. In a single one, each addition waits for the previous one.
+constexpr std::size_t kBlocksAtOnce = 4, kStretch = kBlocksAtOnce * kSumBlock;
 constexpr std::size_t kHalfMax = 1024;
 
-/// Calls before(begin, end) for each block, then adds its terms.
-template <typename Term, typename Before>
-double blocked_sum(std::size_t count, Term term, Before before) {
-  double sum = 0;
-  for (std::size_t at = 0; at < count; at += kSumBlock) {
-    float lanes[kLanes] = {};
-    const std::size_t end = std::min(count, at + kSumBlock);
-    before(at, end);
-    for (std::size_t i = at; i + kLanes <= end; i += kLanes)
-      for (std::size_t l = 0; l < kLanes; ++l) lanes[l] += term(i + l);
-    for (std::size_t i = end - (end - at) % kLanes; i < end; ++i) lanes[0] += term(i);
-    for (const float lane : lanes) sum += static_cast<double>(lane);
-  }
-  return sum;
+/// Adds the absolute values of x, or the values themselves, to `sum`; [kStretch].
+template <bool Absolute>
+void add_stretch(const float* x, double& sum) {
+  using Four = float __attribute__((vector_size(16)));
+  using Bits = std::uint32_t __attribute__((vector_size(16)));
+  constexpr std::size_t kVectors = kLanes / 4;
+  Four lanes[kBlocksAtOnce][kVectors] = {};
+  for (std::size_t i = 0; i < kSumBlock; i += kLanes)
+    for (std::size_t block = 0; block < kBlocksAtOnce; ++block)
+      for (std::size_t v = 0; v < kVectors; ++v) {
+        Bits bits;
+        std::memcpy(&bits, x + block * kSumBlock + i + 4 * v, sizeof bits);
+        lanes[block][v] += std::bit_cast<Four>(Absolute ? bits & 0x7fffffffU : bits);
+      }
+  for (const auto& block : lanes)
+    for (std::size_t l = 0; l < kLanes; ++l) sum += static_cast<double>(block[l / 4][l % 4]);
 }
 
-template <typename Term>
-double blocked_sum(std::size_t count, Term term) {
-  return blocked_sum(count, term, [](std::size_t, std::size_t) {});
+/// Adds the values of x to `sum`, in the same order as add_stretch().
+void add_blocks(std::span<const float> x, double& sum) {
+  if (x.size() == kStretch) return add_stretch<false>(x.data(), sum);
+  for (std::size_t at = 0; at < x.size(); at += kSumBlock) {
+    float lanes[kLanes] = {};
+    const std::size_t end = std::min(x.size(), at + kSumBlock);
+    for (std::size_t i = at; i + kLanes <= end; i += kLanes)
+      for (std::size_t l = 0; l < kLanes; ++l) lanes[l] += x[i + l];
+    for (std::size_t i = end - (end - at) % kLanes; i < end; ++i) lanes[0] += x[i];
+    for (const float lane : lanes) sum += static_cast<double>(lane);
+  }
 }
 
 // Bits of a float: without the sign, infinity has this value, and NaNs larger ones.
 constexpr std::uint32_t kInfinity = 0x7f800000, kWithoutSign = 0x7fffffff;
 
-/// Scales x, [count], and returns the largest bit pattern of its values without the sign.
-std::uint32_t scale_block(float* x, float scale, std::size_t count) {
+/// Scales x and writes its products with `signs`, [count]. Returns the largest bit pattern of its
+/// values without the sign.
+std::uint32_t scale_block(float* __restrict x, float scale, const std::int8_t* __restrict signs,
+                          float* __restrict products, std::size_t count) {
   std::uint32_t largest = 0;
   for (std::size_t i = 0; i < count; ++i) {
     x[i] *= scale;
+    products[i] = x[i] * static_cast<float>(signs[i]);
     largest = std::max(largest, std::bit_cast<std::uint32_t>(x[i]) & kWithoutSign);
   }
   return largest;
 }
 
-/// Adds g to `sum`, and its signs to `signs`, [count]. With __restrict the compiler can vectorise:
-/// otherwise, storing a byte could change any other variable.
+/// From the bits, so that 32-bit ARM can use NEON. A NaN gets a sign, but its vote is not sent.
+std::int8_t sign_of(float value) {
+  const auto bits = std::bit_cast<std::int32_t>(value);
+  return static_cast<std::int8_t>((bits & INT32_MAX) == 0 ? 0 : bits >> 31 | 1);
+}
+
+/// Adds g to `sum`, and its signs to `signs`, [count]. The first gradient replaces both, which
+/// saves a pass that clears them. With __restrict the compiler can vectorise: otherwise, storing a
+/// byte could change any other variable.
 void add_block(const float* __restrict g, float* __restrict sum, std::int8_t* __restrict signs,
-               std::size_t count) {
+               std::size_t count, bool is_first) {
   for (std::size_t i = 0; i < count; ++i) {
-    sum[i] += g[i];
-    signs[i] = static_cast<std::int8_t>(signs[i] + (g[i] > 0.0F ? 1 : 0) - (g[i] < 0.0F ? 1 : 0));
+    sum[i] = (is_first ? 0.0F : sum[i]) + g[i];
+    signs[i] = static_cast<std::int8_t>((is_first ? 0 : signs[i]) + sign_of(g[i]));
   }
 }
 
@@ -70,7 +93,7 @@ void add_rows(const float* __restrict g, std::size_t rows, std::array<float, kLa
 }
 
 /// Adds the absolute values of entries first to first + count of a gradient to lanes, as
-/// blocked_sum() does: to the same ones for any pieces. Entries from `last` on belong to the first.
+/// add_blocks() does: to the same ones for any pieces. Entries from `last` on belong to the first.
 void add_sizes(const float* g, std::size_t first, std::size_t count, std::size_t last,
                std::array<float, kLanes>& lanes) {
   const std::size_t before = std::min(count, (kLanes - first % kLanes) % kLanes);
@@ -106,8 +129,6 @@ std::array<std::span<const float>, 2> SignStatistics::halves() const {
 }
 
 void SignStatistics::clear() {
-  std::ranges::fill(gradient_, 0.0F);
-  std::ranges::fill(signs_, std::int8_t{0});
   for (auto& half : halves_) std::ranges::fill(half, 0.0F);
   count_ = 0;
   l1_sum_ = 0;
@@ -124,9 +145,16 @@ void SignStatistics::add(std::span<const float> piece) {
                "clear() begins a new round; signs are kept in a byte");
   add_to_half(piece);
   while (!piece.empty()) {
+    if (added_ % kSumBlock == 0 && piece.size() >= kStretch) {
+      add_block(piece.data(), &gradient_[added_], &signs_[added_], kStretch, count_ == 0);
+      add_stretch<true>(piece.data(), l1_);
+      piece = piece.subspan(kStretch);
+      added_ += kStretch;
+      continue;
+    }
     const std::size_t end = std::min(dimension, (added_ / kSumBlock + 1) * kSumBlock);
     const std::size_t size = std::min(piece.size(), end - added_);
-    add_block(piece.data(), &gradient_[added_], &signs_[added_], size);
+    add_block(piece.data(), &gradient_[added_], &signs_[added_], size, count_ == 0);
     add_sizes(piece.data(), added_, size, end - end % kLanes, lanes_);
     piece = piece.subspan(size);
     added_ += size;
@@ -144,12 +172,14 @@ std::span<float> SignStatistics::mean_gradient() {
   if (is_mean_) return gradient_;
   const float scale = 1.0F / static_cast<float>(count_);
   std::uint32_t largest = 0;
-  dot_signs_ = blocked_sum(
-      gradient_.size(),
-      [this](std::size_t i) { return gradient_[i] * static_cast<float>(signs_[i]); },
-      [&](std::size_t at, std::size_t end) {
-        largest = std::max(largest, scale_block(&gradient_[at], scale, end - at));
-      });
+  dot_signs_ = 0;
+  std::array<float, kStretch> products;
+  for (std::size_t at = 0; at < gradient_.size(); at += kStretch) {
+    const std::size_t size = std::min(kStretch, gradient_.size() - at);
+    largest =
+        std::max(largest, scale_block(&gradient_[at], scale, &signs_[at], products.data(), size));
+    add_blocks(std::span(products).first(size), dot_signs_);
+  }
   finite_ = largest < kInfinity;
   is_mean_ = true;
   return gradient_;
