@@ -1,89 +1,129 @@
-// follow(): the outcome of a running mean of the votes. Needs votes_counters.inc. The loops over the
-// 32 coordinates of half a word are plain, so that the compiler vectorises them for each
-// instruction set.
+// follow(): the outcome of a running mean of the votes. Needs votes_counters.inc. The loops over
+// the 64 coordinates of a word are plain, so that the compiler vectorises them for each instruction
+// set. They use 16 bits wherever these suffice, because a vector then holds twice as many values.
 
-constexpr std::size_t kHalfWord = 32;
+constexpr std::size_t kGroupSize = 64, kQuarter = 16;
 
-struct LaneBits {
-  std::uint32_t of[kHalfWord];
-  constexpr LaneBits() : of() {
-    for (std::size_t i = 0; i < kHalfWord; ++i) of[i] = std::uint32_t{1} << i;
+struct LaneTables {
+  std::uint16_t bit[kGroupSize];     // of a coordinate, in its quarter of the word
+  std::uint16_t dither[kGroupSize];  // relative to the first coordinate
+  constexpr LaneTables() : bit(), dither() {
+    for (std::size_t i = 0; i < kGroupSize; ++i) {
+      bit[i] = static_cast<std::uint16_t>(1U << i % kQuarter);
+      dither[i] = static_cast<std::uint16_t>(signet::kDitherStep * i % signet::kFactorOne);
+    }
   }
 };
-constexpr LaneBits kLaneBits;
+constexpr LaneTables kLane;
 
-// The counters of the 32 coordinates that begin at byte `at` of a block.
+// The counters of the 64 coordinates that begin at byte `at` of a block.
 SIGNET_INLINE void read_counts(const CounterBlock& block, std::size_t planes, std::size_t at,
-                               std::int32_t* __restrict counts) {
-  for (std::size_t i = 0; i < kHalfWord; ++i) counts[i] = 0;
-  for (std::size_t p = planes; p-- > 0;) {
-    std::uint32_t bits = 0;
-    __builtin_memcpy(&bits, plane_of(block, p) + at, sizeof bits);
-#pragma GCC unroll 1
-    for (std::size_t i = 0; i < kHalfWord; ++i)
-      counts[i] = 2 * counts[i] + ((bits & kLaneBits.of[i]) != 0 ? 1 : 0);
-  }
+                               std::uint16_t* __restrict counts) {
+  constexpr std::size_t kLanes = kWidth >= 32 ? kQuarter : kQuarter / 2, kParts = kQuarter / kLanes;
+  using Shorts = std::uint16_t __attribute__((vector_size(2 * kLanes)));
+  Shorts sums[kGroupSize / kLanes] = {}, bits[kParts];
+  __builtin_memcpy(bits, kLane.bit, sizeof bits);
+  for (std::size_t p = planes; p-- > 0;)
+#pragma GCC unroll 8
+    for (std::size_t v = 0; v < kGroupSize / kLanes; ++v) {
+      std::uint16_t quarter = 0;
+      __builtin_memcpy(&quarter, plane_of(block, p) + at + 2 * (v / kParts), sizeof quarter);
+      const auto is_set = (bits[v % kParts] & quarter) == bits[v % kParts];  // -1 or 0
+      sums[v] += sums[v] - __builtin_convertvector(is_set, Shorts);
+    }
+  __builtin_memcpy(counts, sums, sizeof sums);
 }
 
-struct HalfWordSums {
-  std::uint32_t outcome = 0, squares = 0, margin = 0;
+template <typename T>
+SIGNET_INLINE T clamped(T value, T low, T high) {
+  const T above = value < low ? low : value;
+  return above > high ? high : above;
+}
+
+// The arguments of a MeanPass for one group.
+struct GroupPass {
+  std::int32_t total_votes, gain;
+  std::int16_t keep;
+  std::uint16_t dither;
 };
 
-// `size`: coordinates that exist, at most 32. The others become 0.
-SIGNET_INLINE HalfWordSums follow_half_word(const std::int32_t* __restrict counts,
-                                            std::int32_t total_votes, std::int32_t keep,
-                                            std::int32_t gain, std::uint32_t dither,
-                                            std::int32_t size, std::int16_t* __restrict packed) {
-  const auto bounded = [](std::int32_t value, std::int32_t low, std::int32_t high) {
-    const std::int32_t above = value < low ? low : value;
-    return above > high ? high : above;
-  };
-  constexpr std::int32_t kStep = signet::kMeanStep, kMeanMax = signet::kMeanMax;
-  std::uint32_t outcome = 0, squares = 0, margin = 0;
+struct GroupSums {
+  Word outcome = 0;
+  std::uint32_t squares = 0, margin = 0;
+};
+
+// `size`: coordinates that exist, at most 64. The others become 0.
+SIGNET_INLINE GroupSums follow_group(const std::uint16_t* __restrict counts, const GroupPass pass,
+                                     std::size_t size, const std::int16_t* __restrict before,
+                                     std::int16_t* __restrict after) {
+  using Short = std::int16_t;
+  constexpr Short kStep = signet::kMeanStep;
+  Short means[kGroupSize];
+  std::uint32_t squares = 0, margin = 0;
 #pragma GCC unroll 1
-  for (std::int32_t i = 0; i < static_cast<std::int32_t>(kHalfWord); ++i) {
-    const std::int32_t exists = i < size ? -1 : 0;
-    const std::int32_t sum = (2 * counts[i] - total_votes) & exists;
-    const auto noise = static_cast<std::int32_t>(
-        (dither + signet::kDitherStep * static_cast<std::uint32_t>(i)) % signet::kFactorOne);
-    const std::int32_t before = packed[i];
+  for (std::size_t i = 0; i < size; ++i) {
+    const std::int32_t sum = 2 * counts[i] - pass.total_votes;
+    const auto noise =
+        static_cast<std::uint16_t>((pass.dither + kLane.dither[i]) & (signet::kFactorOne - 1));
     const std::int32_t mean =
-        bounded(((before >> 7) * keep + sum * gain + noise) >> 12, -kMeanMax, kMeanMax);
-    const std::int32_t owed = ((before & 127) ^ kStep) - kStep + mean;
-    const std::int32_t left = bounded(owed + (owed >= 0 ? -kStep : kStep), -kStep, kStep - 1);
-    packed[i] = static_cast<std::int16_t>((mean * 128 + (left & 127)) & exists);
-    outcome |= kLaneBits.of[i] & static_cast<std::uint32_t>((owed >= 0 ? -1 : 0) & exists);
-    squares += static_cast<std::uint32_t>((mean * mean) & exists);
+        (static_cast<Short>(before[i] >> 7) * pass.keep + sum * pass.gain + noise) >> 12;
+    means[i] = static_cast<Short>(clamped(mean, -signet::kMeanMax, signet::kMeanMax));
     margin += static_cast<std::uint32_t>(sum < 0 ? -sum : sum);
   }
-  return {outcome, squares, margin};
+  for (std::size_t i = size; i < kGroupSize; ++i) means[i] = 0;
+  std::uint16_t ups[kGroupSize];
+#pragma GCC unroll 1
+  for (std::size_t i = 0; i < kGroupSize; ++i) {
+    const auto owed = static_cast<Short>(((before[i] & 127) ^ kStep) - kStep + means[i]);
+    const auto down = static_cast<Short>(owed >> 15);  // -1 or 0
+    const auto rest = static_cast<Short>(owed - kStep + (down & 2 * kStep));
+    after[i] = static_cast<Short>(means[i] * 128 + (clamped<Short>(rest, -kStep, kStep - 1) & 127));
+    ups[i] = static_cast<std::uint16_t>(kLane.bit[i] & ~down);
+    squares += static_cast<std::uint32_t>(means[i] * means[i]);
+  }
+  for (std::size_t i = size; i < kGroupSize; ++i) after[i] = 0;
+  for (std::size_t i = size; i < kGroupSize; ++i) ups[i] = 0;
+  GroupSums sums{0, squares, margin};
+  for (std::size_t quarter = 0; quarter < kGroupSize; quarter += kQuarter) {
+    Word fours[4];
+    __builtin_memcpy(fours, ups + quarter, sizeof fours);
+    // The product adds the four values of a word in its highest 16 bits.
+    sums.outcome |= ((fours[0] | fours[1] | fours[2] | fours[3]) * 0x0001000100010001U >> 48)
+                    << quarter;
+  }
+  return sums;
 }
 
 void follow(const Counters& counters, std::uint64_t total_votes, const signet::MeanPass& pass,
             const Outcome& outcome) {
-  const auto* const before = reinterpret_cast<const std::byte*>(pass.before);
-  auto* const after = reinterpret_cast<std::byte*>(pass.after);
   std::uint64_t margin = 0;
+  // `size` is a constant for whole groups. Means are padded with 0 to a multiple of 32.
+  const auto follow_at = [&](const CounterBlock& block, std::size_t at, std::size_t size)
+      __attribute__((always_inline)) {
+    const std::size_t first = 8 * (block.at + at), stored = (size + 31) / 32 * 32;
+    std::uint16_t counts[kGroupSize];
+    std::int16_t before[kGroupSize], after[kGroupSize];
+    read_counts(block, counters.planes, at, counts);
+    __builtin_memcpy(before, pass.before + first / 4, 2 * stored);
+    for (std::size_t i = stored; i < kGroupSize; ++i) before[i] = 0;
+    const GroupPass group{static_cast<std::int32_t>(total_votes), pass.gains[first / 64],
+                          static_cast<std::int16_t>(pass.keep),
+                          static_cast<std::uint16_t>(pass.dither + signet::kDitherStep * first)};
+    const GroupSums sums = follow_group(counts, group, size, before, after);
+    __builtin_memcpy(pass.after + first / 4, after, 2 * stored);
+    __builtin_memcpy(outcome.majority + first / 8, &sums.outcome, (size + 7) / 8);
+    pass.squares[first / 64] = sums.squares;
+    margin += sums.margin;
+  };
   for (std::size_t b = 0; b < blocks_of(counters); ++b) {
     const CounterBlock block = block_of(counters, b);
-    for (std::size_t at = 0; at < block.bytes; at += kHalfWord / 8) {
-      const std::size_t first = 8 * (block.at + at), rest = counters.dimension - first;
-      std::int32_t counts[kHalfWord];
-      std::int16_t packed[kHalfWord];
-      read_counts(block, counters.planes, at, counts);
-      __builtin_memcpy(packed, before + 2 * first, sizeof packed);
-      const HalfWordSums sums = follow_half_word(
-          counts, static_cast<std::int32_t>(total_votes), pass.keep, pass.gains[first / 64],
-          pass.dither + signet::kDitherStep * static_cast<std::uint32_t>(first),
-          static_cast<std::int32_t>(rest < kHalfWord ? rest : kHalfWord), packed);
-      __builtin_memcpy(after + 2 * first, packed, sizeof packed);
-      if (rest >= kHalfWord) {
-        __builtin_memcpy(outcome.majority + first / 8, &sums.outcome, sizeof sums.outcome);
+    for (std::size_t at = 0; at < block.bytes; at += kGroupSize / 8) {
+      const std::size_t rest = counters.dimension - 8 * (block.at + at);
+      if (rest >= kGroupSize) {
+        follow_at(block, at, kGroupSize);
       } else {
-        __builtin_memcpy(outcome.majority + first / 8, &sums.outcome, (rest + 7) / 8);
+        follow_at(block, at, rest);
       }
-      pass.squares[first / 64] = (first % 64 == 0 ? 0 : pass.squares[first / 64]) + sums.squares;
-      margin += sums.margin;
     }
   }
   if (outcome.margin != nullptr) *outcome.margin += margin;
