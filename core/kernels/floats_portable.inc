@@ -1,21 +1,27 @@
 // Gradients to signs and signs to parameters as plain loops. They define the results of all other
 // instruction sets. Must not call std:: functions; see kernels.hpp.
 
+// The bits of up to 32 values. Shifts of 64 bits would take 32-bit boards twice as long.
+inline void pack_half(const float* x, std::size_t count, unsigned shift, Word& positive,
+                      Word& zero) {
+  std::uint32_t up = 0, none = 0;
+  for (std::size_t i = count; i-- > 0;) {
+    up = 2 * up + (x[i] > 0.0F ? 1U : 0U);
+    none = 2 * none + (__builtin_islessgreater(x[i], 0.0F) != 0 ? 0U : 1U);
+  }
+  positive |= Word{up} << shift;
+  zero |= Word{none} << shift;
+}
+
 bool pack_signs(const float* x, std::size_t count, Word* positive, Word* zero) {
   Word any = 0;
   for (std::size_t at = 0; at < count; at += 64) {
     const std::size_t n = count - at < 64 ? count - at : 64;
-    Word p = 0, nonzero = 0;
-    for (std::size_t i = 0; i < n; ++i) {
-      const Word up = x[at + i] > 0.0F ? 1U : 0U;
-      const Word down = x[at + i] < 0.0F ? 1U : 0U;
-      p |= up << i;
-      nonzero |= (up | down) << i;
-    }
-    const Word used = n == 64 ? ~Word{0} : (Word{1} << n) - 1;
-    positive[at / 64] = p;
-    zero[at / 64] = ~nonzero & used;
-    any |= ~nonzero & used;
+    Word up = 0, none = 0;
+    pack_half(x + at, n < 32 ? n : 32, 0, up, none);
+    if (n > 32) pack_half(x + at + 32, n - 32, 32, up, none);
+    positive[at / 64] = up;
+    any |= zero[at / 64] = none;
   }
   return any != 0;
 }

@@ -57,7 +57,9 @@ void pack_rows(const RightMatrix& from, std::size_t depth, std::size_t width, fl
     const std::size_t count = std::min(width, from.columns - column);
     const float* row = from.data + column;
     // With a known count, the compiler needs no call of memcpy.
-    if (count == 8 && width == 8) {
+    if (count == 4 && width == 4) {
+      pack_panel<4>(row, from.row_step, depth, into);
+    } else if (count == 8 && width == 8) {
       pack_panel<8>(row, from.row_step, depth, into);
     } else if (count == 16 && width == 16) {
       pack_panel<16>(row, from.row_step, depth, into);

@@ -13,6 +13,10 @@ constexpr std::string_view kName = "avx2";
 #elif defined(__aarch64__)
 constexpr std::size_t kBytes = 16, kTileRows = 8;
 constexpr std::string_view kName = "neon";
+#elif defined(__arm__) && !defined(__ARM_NEON)
+// Without vectors, the 16 sums of a tile and its factors must fit into 32 registers.
+constexpr std::size_t kBytes = 8, kTileRows = 4;
+constexpr std::string_view kName = "portable";
 #else
 constexpr std::size_t kBytes = 16, kTileRows = 4;
 constexpr std::string_view kName = "portable";
@@ -20,6 +24,23 @@ constexpr std::string_view kName = "portable";
 constexpr std::size_t kLanes = kBytes / sizeof(float), kTileVectors = 2;
 constexpr std::size_t kWidth = kTileVectors * kLanes;
 
+#if defined(__arm__) && !defined(__ARM_NEON)
+/// gcc would keep its own vector types in memory here.
+struct Vector {
+  float first, second;
+  friend Vector operator+(Vector a, Vector b) { return {a.first + b.first, a.second + b.second}; }
+  friend Vector operator*(float a, Vector b) { return {a * b.first, a * b.second}; }
+  void operator+=(Vector other) { *this = *this + other; }
+};
+
+inline Vector load(const float* from) {
+  return {from[0], from[1]};
+}
+inline void store(Vector values, float* to) {
+  to[0] = values.first;
+  to[1] = values.second;
+}
+#else
 using Vector = float __attribute__((vector_size(kBytes)));
 
 // For values at any address.
@@ -31,6 +52,7 @@ inline Vector load(const float* from) {
 inline void store(Vector values, float* to) {
   __builtin_memcpy(to, &values, kBytes);
 }
+#endif
 
 /// A tile of the product: some rows of the left factor and a panel of the right one.
 struct Place {

@@ -66,6 +66,8 @@ void pack_patches(const Window& window, std::span<const std::uint32_t> offsets, 
         copy_columns<16>(corner, offsets, count, width, panel);
       } else if (count == 8) {
         copy_columns<8>(corner, offsets, count, width, panel);
+      } else if (count == 4) {
+        copy_columns<4>(corner, offsets, count, width, panel);
       } else {
         copy_columns<0>(corner, offsets, count, width, panel);
       }
