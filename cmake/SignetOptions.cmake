@@ -57,6 +57,15 @@ function(signet_hot)
   endforeach()
 endfunction()
 
+# signet_neon_floats(SOURCE...): 32-bit NEON flushes denormals to 0, so gcc uses it for floats only on request. Not for
+# code that affects replicas. The order of sums and the exact division stay.
+function(signet_neon_floats)
+  if(CMAKE_SYSTEM_PROCESSOR MATCHES "armv7" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    set_property(SOURCE ${ARGN} APPEND PROPERTY COMPILE_OPTIONS
+      -funsafe-math-optimizations -fno-associative-math -fno-reciprocal-math -fsigned-zeros)
+  endif()
+endfunction()
+
 # gcc 12 reports undefined registers of its own AVX-512 intrinsics as uninitialised (gcc bug 105593).
 set(signet_old_gcc $<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>)
 set(signet_avx512_warnings $<${signet_old_gcc}:-Wno-uninitialized> $<${signet_old_gcc}:-Wno-maybe-uninitialized>)

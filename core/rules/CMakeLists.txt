@@ -4,3 +4,4 @@ add_library(signet::rules ALIAS signet_rules)
 target_link_libraries(signet_rules
   PUBLIC signet::core_vote signet::job signet::optim signet::wire PRIVATE signet::warnings)
 signet_hot(signet_rules)
+signet_neon_floats(weight_decay.cpp)
