@@ -64,6 +64,13 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64")
   target_link_libraries(signet_mca_loops PRIVATE signet::base signet::warnings PkgConfig::XXHASH)
 endif()
 
+# For instructions.py. ./dev compiles the plugin by itself, because it runs on the machine of the emulator.
+add_executable(counted_work EXCLUDE_FROM_ALL counted_work.cpp ${PROJECT_SOURCE_DIR}/agent/bench/models.cpp)
+target_link_libraries(counted_work PRIVATE signet::agent_trainer signet::predict signet::backbone signet::pictures
+  signet::sound signet_made_networks signet_made_pictures signet::warnings)
+add_library(instruction_plugin MODULE EXCLUDE_FROM_ALL instruction_plugin.cpp)
+target_link_libraries(instruction_plugin PRIVATE signet::warnings)
+
 # Reads a table for table.py.
 add_executable(bench_table EXCLUDE_FROM_ALL table_load.cpp)
 target_link_libraries(bench_table PRIVATE signet::board_data signet::platform signet::warnings)

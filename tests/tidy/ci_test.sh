@@ -25,19 +25,14 @@ case "$*" in
     echo "tested in 300.2 s; every test is in build/dev.ctest.log"
     echo "12 passed, 0 failed, 1 skipped"
     ;;
-  bench*--json*) printf '{}' >"$(sed 's/.*--json //' <<<"$*")" ;;
   kills*) echo "a round was lost" && exit "${FAKE_KILLS:-0}" ;;
   "${FAKE_FAILING:-none}"*) exit 1 ;;
   "${FAKE_SLOW:-none}"*) sleep 60 ;;
 esac
 DEV
 chmod +x "$folder/dev"
-mkdir -p "$folder/tests/bench" "$folder/tests/library"
+mkdir -p "$folder/tests/library"
 : >"$folder/tests/library/library_page_test.py"
-cat >"$folder/tests/bench/gradients.py" <<'PY'
-import sys
-open(sys.argv[sys.argv.index("--json") + 1], "w").write("{}")
-PY
 export PATH=$folder/bin:$PATH
 mkdir "$folder/bin"
 printf '#!/bin/sh\nexit 1\n' >"$folder/bin/ninja"
@@ -82,7 +77,7 @@ tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not r
 [[ $(head -n 6 "$folder/asked" | paste -sd ,) == 'test --complete,format --check,lint,page --check,neon,test parsers' ]] ||
   fail 'the required steps do not come first, or lint is limited'
 
-for command in format lint 'page --check' neon 'test parsers'; do
+for command in format lint 'page --check' neon 'test parsers' 'bench --preset dev quick' 'bench arm arm64'; do
   FAKE_FAILING=$command run 1
 done
 

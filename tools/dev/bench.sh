@@ -70,6 +70,51 @@ bench_gradients() { # ARGUMENT...
   /usr/bin/python3 "$root/tests/bench/gradients.py" --build "$root/build/$bench_preset" "$@"
 }
 
+# Checks that each benchmark runs and that its report can be read, not how fast it is.
+bench_quick() {
+  local report=$root/build/bench_quick.json line arguments
+  while read -r line; do
+    read -ra arguments <<<"$line"
+    rm -f "$report"
+    run_benchmarks "${arguments[@]/REPORT/$report}" </dev/null
+    if [[ $line == *REPORT* ]]; then python3 -m json.tool "$report" >/dev/null; fi
+  done <<'QUICK'
+vote --quick --json REPORT
+closing --seconds 0.01 --json REPORT
+products
+privacy
+trainer --benchmark_min_time=0.01
+gradients --seconds 0.01 --repeats 1 --json REPORT
+table --rows 20000 --repeats 1 --no-peer --json REPORT
+predict --rows 20 --old 2000
+rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
+page --seconds 1 --repeats 1 --starts 1 --json REPORT
+fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
+QUICK
+}
+
+# Counts instructions on ARM. The compiler and the emulator are those of Debian 12, as for the packages.
+bench_arm() { # [ARCH...] [OPTION...]
+  local architectures=() arch
+  while [[ ${1:-} =~ ^(arm64|armhf|armv6)$ ]]; do
+    architectures+=("$1")
+    shift
+  done
+  ((${#architectures[@]} > 0)) || architectures=(arm64 armhf armv6)
+  require_packaging_system
+  if ! is_bookworm; then
+    dev_in_bookworm "build test qemu plugin ${architectures[*]}" bench arm "${architectures[@]}" "$@"
+    return
+  fi
+  need_packages build test qemu plugin "${architectures[@]}"
+  for arch in "${architectures[@]}"; do
+    make_sysroot "$arch"
+    build_preset "$arch" counted_work
+  done
+  g++ -std=c++20 -O2 -shared -fPIC "$root/tests/bench/instruction_plugin.cpp" -o "$root/build/instruction_plugin.so"
+  /usr/bin/python3 "$root/tests/bench/instructions.py" --build "$root/build" "${architectures[@]}" "$@"
+}
+
 run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   if [[ ${1:-} == --preset ]]; then
     bench_preset=${2:?"./dev bench --preset P"}
@@ -78,13 +123,17 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   fi
   local name=${1:-} targets target arguments=()
   if (($# > 1)); then mapfile -t arguments < <(with_absolute_json "${@:2}"); fi
+  if [[ $name == arm ]]; then
+    bench_arm "${arguments[@]}"
+    return
+  fi
   need_packages_of_preset bench
   configure_preset "$bench_preset"
   # It was configured before the packages of benchmarks were installed.
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | fleet | page | table | gradients | predict)
+    rounds | fleet | page | table | gradients | predict | quick)
       "bench_$name" "${arguments[@]}"
       return
       ;;

@@ -89,6 +89,7 @@ arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
 armhf g++-arm-linux-gnueabihf  compiler for 32-bit boards
 armv6 g++-arm-linux-gnueabi    compiler for the Raspberry Pi 1 and Zero
 qemu  qemu-user-static         runs the programs of the boards here
+plugin qemu-user               counts their instructions; the static one takes no plugins
 device mmdebstrap              makes small Debian systems for builds and tests
 device systemd-container       boots it
 device python3                 serves the packages that it installs
