@@ -240,7 +240,7 @@ std::array<int, 64> CheckedRound::sums_of(std::size_t group) const {
   std::array<int, 64> all{};
   for (const Voter* voter : voters) {
     const Word none = voter->abstained.empty() ? 0 : voter->abstained.words()[group];
-    for (std::size_t at = 0; at < all.size(); at += kStep) {
+    for (std::size_t at = 0; at < 64; at += kStep) {
       const auto up = static_cast<std::uint32_t>(voter->signs.words()[group] >> at);
       const auto counts = ~static_cast<std::uint32_t>(none >> at);
       add_up(voter->weight, up & counts, ~up & counts, std::span(all).subspan(at, kStep));

@@ -29,7 +29,9 @@ def run(build: pathlib.Path, arch: str, *arguments: str) -> subprocess.Completed
                "-plugin", f"{build / 'instruction_plugin.so'},mark={mark}",
                "./counted_work", *arguments]
     # The environment moves the stack, and with it the alignment of arrays.
-    done = subprocess.run(command, cwd=build / arch / "tests/bench", env={}, capture_output=True, text=True, check=False)
+    empty: dict[str, str] = {}
+    done = subprocess.run(command, cwd=build / arch / "tests/bench", env=empty, capture_output=True, text=True,
+                          check=False)
     if done.returncode != 0:
         sys.exit(f"{' '.join(command)} ended with {done.returncode}: {done.stderr[-500:]}")
     return done
