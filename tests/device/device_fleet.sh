@@ -97,7 +97,7 @@ step_ansible_join() {
   expect_play_refused '"msg": ".*token 2 has expired'
   in_home "no token" 'mv token.valid token'
   in_home "the data cannot be copied" "install -D -m 644 train.csv $agent_data/train.csv"
-  inside touch $fleet_ledger
+  inside tee $fleet_ledger <"$root/tests/golden/v3/privacy.ledger" >/dev/null
   expect_play "the first run"
   expect_soon "the board is not connected" 30 agent_is board idle
   run_guide thousands "$root" $fleet_guide
@@ -147,19 +147,19 @@ step_ansible_upgrade() {
 }
 
 step_ansible_rejoin() {
-  local budget='{signet_agent_config: {privacy: {epsilon_max: 4, delta: 1.0e-6}}}' ledger
+  local budget='{signet_agent_config: {privacy: {epsilon_max: 8, delta: 1.0e-6}}}' ledger
   begin_step "a board without its key joins again, and keeps its privacy budget"
   ledger=$(inside stat -c %i $fleet_ledger)
   expect_play "a privacy budget" -e "$budget"
   inside rm /etc/signet/agent.key
   run_guide many "$root" $fleet_guide
   expect_play_refused '"msg": ".*is enrolled already' -e "$budget"
-  expect "the budget is lost after a refusal" inside grep -qE '^epsilon_max = 4' /etc/signet/agent.toml
+  expect "the budget is lost after a refusal" inside grep -qE '^epsilon_max = 8' /etc/signet/agent.toml
   inside signet revoke board >/dev/null
   inside signet stop >/dev/null
   expect_play "joining again" -e "$budget"
   expect_soon "the board is not connected again" 30 agent_is board idle
-  expect "the budget is lost" inside grep -qx 'epsilon_max = 4' /etc/signet/agent.toml
+  expect "the budget is lost" inside grep -qx 'epsilon_max = 8' /etc/signet/agent.toml
   expect "the ledger was replaced" [ "$(inside stat -c %i $fleet_ledger)" = "$ledger" ]
   end_step
 }

@@ -129,7 +129,7 @@ step_chart_join() {
   for node in node-a node-b; do
     run_commands "$(commands_of "$fleet_guide" node | sed "s#^sudo ##; s# /var/lib/# $image_work/$node/var/lib/#")"
   done
-  install -o 10001 /dev/null "$(node_state node-a)/privacy.ledger"
+  install -o 10001 -m 600 "$root/tests/golden/v3/privacy.ledger" "$(node_state node-a)/privacy.ledger"
   # The first node has to wait for the Secret.
   start_pod node-a >"$image_work/waiting.log" 2>&1 &
   node=$!
