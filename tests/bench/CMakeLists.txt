@@ -64,7 +64,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64")
   target_link_libraries(signet_mca_loops PRIVATE signet::base signet::warnings PkgConfig::XXHASH)
 endif()
 
-# For instructions.py. ./dev compiles the plugin by itself, because it runs on the machine of the emulator.
+# For instructions.py. The plugin's target only serves clang-tidy: ./dev compiles it for the machine of the emulator.
 add_executable(counted_work EXCLUDE_FROM_ALL counted_work.cpp ${PROJECT_SOURCE_DIR}/agent/bench/models.cpp)
 target_link_libraries(counted_work PRIVATE signet::agent_trainer signet::predict signet::backbone signet::pictures
   signet::sound signet_made_networks signet_made_pictures signet::warnings)
