@@ -88,12 +88,12 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
         {judged.snapshot, judged.score, machine_.merger().tensors(), error_counts_}, judged.best);
 }
 
-// Without evaluations, snapshots are exported.
+// Without evaluations, snapshots are exported. The last one is left to final_model().
 void RunResults::on_snapshot(Instant now, const SaveSnapshot& snapshot) {
   const Job& job = machine_.job();
   const bool by_boards = job.evaluate.holdout && exports_.has_evaluations();
   const bool evaluates = (setup_.has_test_data || by_boards) && job.evaluate.every > 0;
-  if (evaluates || machine_.finished() || !exports_.wants_unevaluated(now)) return;
+  if (evaluates || machine_.rounds_over() || !exports_.wants_unevaluated(now)) return;
   const TensorMerger& merger = machine_.merger();
   if (merger.has_buffers()) {
     if (merger.snapshot()) exports_.add_unevaluated({merger.snapshot(), {}, merger.tensors()});

@@ -89,6 +89,8 @@ class RoundMachine {
   /// Needs begun().
   const Normalisation& normalisation() const { return *normalisation_; }
   bool finished() const { return phase_ == Phase::Done; }
+  /// True after the last round, also while the agents have yet to confirm the end.
+  bool rounds_over() const { return phase_ == Phase::Finishing || finished(); }
   std::uint16_t update_port() const { return admission_.update_port(); }
   /// State in one line for people: "round 412 of 705, loss 0.31, waiting for 2 of 4 agents".
   std::string status_line() const;

@@ -91,6 +91,22 @@ TEST_CASE("a best model is written before its evaluation is saved", "[coordinato
   CHECK(run.stored.ending == StoredEnding{How::Done, "8 rounds done", RoundId{8}, "m.safetensors"});
 }
 
+TEST_CASE("a run without evaluations writes its final model once", "[coordinator][results]") {
+  Job job = tested_job(4);
+  job.evaluate.every = 0;
+  job.state.snapshot_every = 2;
+  Words first{"write 2"};
+  SECTION("after an earlier snapshot") {}
+  SECTION("without one") {
+    job.state.snapshot_every = 100;
+    first.clear();
+  }
+  TestedRun run(job);
+  CHECK(run.train(0.5) == first);
+  CHECK(run.train(0.5).empty());
+  CHECK(run.finish() == Words{"test 4", "write 4", "save 4"});
+}
+
 TEST_CASE("a run is compared with the last one of its job that has trained",
           "[coordinator][results]") {
   std::vector<RunResult> runs{{"1", "room"}, {"2", "room"}, {"3", "other"},
