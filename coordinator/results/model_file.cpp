@@ -36,9 +36,8 @@ Status ModelFile::write(const ExportedModel& model, const Normalisation& normali
   ModelCard card = shared_card(job_, run_, model, normalisation);
   if (card.model.loss == LossKind::Reconstruction)
     card.normal_errors = quantiles_of_counts(model.error_counts);
-  return files_.write(
-      finished_model(std::move(card), {model.parameters.begin(), model.parameters.end()}, test),
-      {model.score, model.diverged});
+  if (test != nullptr) add_data_figures(card, model.parameters, *test);
+  return files_.write({card, network_of(card), model.parameters}, {model.score, model.diverged});
 }
 
 }  // namespace signet

@@ -24,7 +24,7 @@ class ModelFile {
   const std::string& path() const { return files_.path(); }
   /// The file with the best evaluated model of this run, if there is one.
   std::optional<KeptModel> best() const;
-  /// `test` are the test data, which the file describes (see finished_model()); null if there are
+  /// `test` are the test data, which the file describes (see add_data_figures()); null if there are
   /// none. Fails like ModelFiles::write().
   Status write(const ExportedModel& model, const Normalisation& normalisation,
                const Dataset* test) const;

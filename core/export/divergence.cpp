@@ -9,7 +9,7 @@
 
 namespace signet {
 
-bool has_diverged(const TrainedModel& model) {
+bool has_diverged(const ModelView& model) {
   if (external_parameters(model.card.model) > 0) return false;
   // With a normalisation, targets have a size of about 10 at most. Without one, they may have any
   // size whose square is a float.

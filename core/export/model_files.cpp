@@ -9,7 +9,6 @@
 #include "core/export/kept_file.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/dated_name.hpp"
-#include "core/platform/files/file_parts.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 
@@ -26,14 +25,14 @@ std::optional<ModelLabels> labels_of_run(const std::string& path, const std::str
   return labels && !run.empty() && labels->run() == run ? labels : std::nullopt;
 }
 
-ModelParts content_of(const TrainedModel& model, const ModelFiles::About& about) {
+ModelParts content_of(const ModelView& model, const ModelFiles::About& about) {
   Metadata metadata = to_metadata(model.card);
   add_score(about.score, metadata);
   metadata.insert(metadata.end(), about.more.begin(), about.more.end());
   return model_parts(model, metadata);
 }
 
-bool has_finite_parameters(const TrainedModel& model) {
+bool has_finite_parameters(const ModelView& model) {
   return std::ranges::all_of(model.parameters, [](float value) { return std::isfinite(value); });
 }
 
@@ -72,7 +71,7 @@ std::optional<ModelLabels> ModelFiles::best(const std::string& run) const {
   return found;
 }
 
-Status ModelFiles::write(const TrainedModel& model, const About& about) const {
+Status ModelFiles::write(const ModelView& model, const About& about) const {
   if (about.diverged || !has_finite_parameters(model) || has_diverged(model))
     return write_diverged(model, about);
   const std::string& run = model.card.run;
@@ -86,7 +85,7 @@ Status ModelFiles::write(const TrainedModel& model, const About& about) const {
   return write_onnx(model);
 }
 
-Status ModelFiles::write_copy(const TrainedModel& model, const About& about,
+Status ModelFiles::write_copy(const ModelView& model, const About& about,
                               const std::optional<ModelLabels>& original) const {
   const auto there = original ? labels_of_run(path_, original->run()) : std::nullopt;
   if (!there || there->round() > original->round()) return write(model, about);
@@ -99,7 +98,7 @@ Status ModelFiles::put(const std::string& path, const ModelParts& content) const
 }
 
 // Finite parameters are kept, because the training may have failed for another reason.
-Status ModelFiles::write_diverged(const TrainedModel& model, const About& about) const {
+Status ModelFiles::write_diverged(const ModelView& model, const About& about) const {
   const auto diverged = [this](const std::string& model_is) {
     return error_in({path_}, ErrorKind::Mismatch,
                     "the training has diverged, and its model " + model_is,
@@ -148,7 +147,7 @@ Status ModelFiles::continue_run(const ModelLabels& there, const ModelCard& card,
   return earlier ? replace_keeping(path_, *earlier, replace) : Status(earlier.error());
 }
 
-Status ModelFiles::write_onnx(const TrainedModel& model) const {
+Status ModelFiles::write_onnx(const ModelView& model) const {
   if (!options_.onnx || external_parameters(model.card.model) > 0) return {};
   const auto onnx = to_onnx(model, true);
   return write_file_parts(onnx_path(), std::array{view_bytes(onnx)}, options_.is_public);

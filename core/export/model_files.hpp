@@ -6,7 +6,7 @@
 
 #include "core/base/result.hpp"
 #include "core/export/model_labels.hpp"
-#include "core/model/file/model_parts.hpp"
+#include "core/model/file/trained_model.hpp"
 
 namespace signet {
 
@@ -48,19 +48,19 @@ class ModelFiles {
   std::optional<ModelLabels> best(const std::string& run) const;
 
   /// Fails with Cause::Diverged if the model has diverged, or like write_file_atomically().
-  Status write(const TrainedModel& model, const About& about) const;
+  Status write(const ModelView& model, const About& about) const;
   /// Like write(), for a file that repeats the newest of several others. Its earlier model is only
   /// kept if `original` lacks it.
-  Status write_copy(const TrainedModel& model, const About& about,
+  Status write_copy(const ModelView& model, const About& about,
                     const std::optional<ModelLabels>& original) const;
 
  private:
   Status put(const std::string& path, const ModelParts& content) const;
-  Status write_diverged(const TrainedModel& model, const About& about) const;
+  Status write_diverged(const ModelView& model, const About& about) const;
   Status begin_run(const std::string& run, const ModelParts& content) const;
   Status continue_run(const ModelLabels& there, const ModelCard& card, const ModelScore& score,
                       const ModelParts& content) const;
-  Status write_onnx(const TrainedModel& model) const;
+  Status write_onnx(const ModelView& model) const;
 
   std::string path_;
   Options options_;

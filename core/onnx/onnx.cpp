@@ -98,7 +98,7 @@ void add_ramps(GraphWriter& graph, std::size_t count) {
 }
 
 /// Adds all layers with their parameters, which have the order of the layers.
-void add_layers(GraphWriter& graph, const TrainedModel& model) {
+void add_layers(GraphWriter& graph, const ModelView& model) {
   const auto& blocks = model.network.blocks();
   const auto& layers = model.card.model.layers;
   std::size_t next = 0;
@@ -109,9 +109,9 @@ void add_layers(GraphWriter& graph, const TrainedModel& model) {
       auto shape = blocks[next].shape;
       // Samples in the graph have the height 1.
       if (is_one_dimensional(layers[i].kind) && shape.size() == 3) shape.insert(shape.end() - 1, 1);
-      weights.push_back(graph.constant(
-          blocks[next].name, shape,
-          std::span(model.parameters).subspan(blocks[next].offset, blocks[next].size)));
+      weights.push_back(
+          graph.constant(blocks[next].name, shape,
+                         model.parameters.subspan(blocks[next].offset, blocks[next].size)));
     }
     const LayerType& type = layer_type(layers[i].kind);
     if (layers[i].kind == LayerKind::Ramps) add_ramps(graph, layers[i].units);
@@ -161,7 +161,7 @@ void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& i
   graph.add("MatMul", {graph.constant("share", {width, 1}, share)}, {}, "score");
 }
 
-void add_graph(pbf_writer& file, const TrainedModel& model, bool missing) {
+void add_graph(pbf_writer& file, const ModelView& model, bool missing) {
   const ModelCard& card = model.card;
   const std::size_t outputs = model.network.outputs_count();
   pbf_writer graph(file, kGraph);
@@ -188,7 +188,7 @@ void add_graph(pbf_writer& file, const TrainedModel& model, bool missing) {
 
 }  // namespace onnx_detail
 
-std::string to_onnx(const TrainedModel& model, bool missing) {
+std::string to_onnx(const ModelView& model, bool missing) {
   using namespace onnx_detail;
   std::string bytes;
   bytes.reserve(model.parameters.size() * sizeof(float) + 65536);

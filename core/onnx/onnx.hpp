@@ -23,7 +23,7 @@ namespace signet {
 /// necessary operators (Equal and Where); without them, all values must exist. Data of bytes have
 /// no missing values and never need them. The metadata contain the card, with the keys of the model
 /// file. A card that was read from a file must have passed check_for_onnx().
-std::string to_onnx(const TrainedModel& model, bool missing);
+std::string to_onnx(const ModelView& model, bool missing);
 
 /// Fails with Malformed or Mismatch if the backbone or the settings of sounds do not lead to the
 /// model's input.

@@ -58,21 +58,25 @@ void describe_inputs(ModelCard& card, const FeatureRows& rows) {
 
 }  // namespace data_figures_detail
 
-TrainedModel with_data_figures(TrainedModel model, const Dataset& data) {
+void add_data_figures(ModelCard& card, std::span<const float> parameters, const Dataset& data) {
   using namespace data_figures_detail;
-  SIGNET_CHECK(data.features_count() == model.card.inputs_count(), "the features of the model");
-  if (data.size() == 0) return model;
-  model.card.rows = data.notes().rows;
+  SIGNET_CHECK(data.features_count() == card.inputs_count(), "the features of the model");
+  if (data.size() == 0) return;
+  card.rows = data.notes().rows;
   const Dataset& rows = data.window_rows() == nullptr ? data : *data.window_rows();
-  if (!rows.rows().are_bytes()) describe_inputs(model.card, rows.rows());
-  if (model.card.model.loss != LossKind::Reconstruction) return model;
+  if (!rows.rows().are_bytes()) describe_inputs(card, rows.rows());
+  if (card.model.loss != LossKind::Reconstruction) return;
 
-  Predictor predictor(std::move(model));
+  Predictor predictor(TrainedModel{card, network_of(card), {parameters.begin(), parameters.end()}});
   const std::size_t step = (data.size() + kSamplesMax - 1) / kSamplesMax;
   auto errors = step > 1 ? errors_on(predictor, data.shard(0, step)) : errors_on(predictor, data);
-  model = std::move(predictor).release();
-  model.card.normal_errors = quantiles_of(std::move(errors));
-  return model;
+  card.normal_errors = quantiles_of(std::move(errors));
+}
+
+Network network_of(const ModelCard& card) {
+  auto network = Network::create(card.model);
+  SIGNET_CHECK(network, "a run has made a network of this model");
+  return *std::move(network);
 }
 
 bool admit_training_figures(ModelCard& card) {
@@ -81,10 +85,9 @@ bool admit_training_figures(ModelCard& card) {
 }
 
 TrainedModel finished_model(ModelCard card, std::vector<float> parameters, const Dataset* data) {
-  auto network = Network::create(card.model);
-  SIGNET_CHECK(network, "a run has made a network of this model");
-  TrainedModel model{std::move(card), std::move(*network), std::move(parameters)};
-  return data == nullptr ? std::move(model) : with_data_figures(std::move(model), *data);
+  if (data != nullptr) add_data_figures(card, parameters, *data);
+  Network network = network_of(card);
+  return {std::move(card), std::move(network), std::move(parameters)};
 }
 
 }  // namespace signet

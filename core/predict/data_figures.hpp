@@ -1,5 +1,6 @@
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "core/data/dataset.hpp"
@@ -10,7 +11,10 @@ namespace signet {
 /// Adds figures of data that resemble the training data: the range of each input, the mean that
 /// replaces missing values, and the errors of a reconstruction. Of large data sets, 20,000 evenly
 /// spaced samples are used. The features of `data` must be those of the model.
-TrainedModel with_data_figures(TrainedModel model, const Dataset& data);
+void add_data_figures(ModelCard& card, std::span<const float> parameters, const Dataset& data);
+
+/// The network of a card that comes from a run, and is therefore valid.
+Network network_of(const ModelCard& card);
 
 /// The trained model with everything that its file contains. `card` describes the job, the run's
 /// normalisation and its origin. `data` resemble the training data; none if there are no such data.

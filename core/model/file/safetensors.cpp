@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/cause.hpp"
-#include "core/model/file/model_parts.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {

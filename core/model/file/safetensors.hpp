@@ -29,6 +29,9 @@ inline constexpr std::string_view kBackboneTensor = "backbone.onnx";
 /// are replaced by U+FFFD. A `backbone` follows the parameters.
 Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
                      const Metadata& metadata, ByteView backbone = {});
+/// The bytes of to_safetensors() before the parameters.
+Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
+                         std::size_t backbone_bytes);
 
 /// The texts in "__metadata__" of a file in their order; empty if it has none. Fails with Malformed
 /// if the file is not a safetensors file; the message names the actual format if it is known.

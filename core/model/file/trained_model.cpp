@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/model/file/external_file.hpp"
-#include "core/model/file/model_parts.hpp"
+#include "core/model/file/safetensors.hpp"
 
 namespace signet {
 
@@ -62,17 +62,17 @@ Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& bl
   return model_file_with(to_metadata(card), card, blocks, parameters);
 }
 
-Bytes to_model_file(const TrainedModel& model, const Metadata& metadata) {
+Bytes to_model_file(const ModelView& model, const Metadata& metadata) {
   return model_file_with(metadata, model.card, model.network.blocks(), model.parameters);
 }
 
-ModelParts model_parts(const TrainedModel& model, const Metadata& metadata) {
+ModelParts model_parts(const ModelView& model, const Metadata& metadata) {
   // The file of an external model has other values than its parameters.
   if (model.card.tensors) return {to_model_file(model, metadata)};
   SIGNET_CHECK(model.parameters.size() == model.network.dimension(), "a model has all parameters");
   const ByteView backbone = backbone_bytes_of(model.card);
   return {safetensors_header(model.network.blocks(), metadata, backbone.size()),
-          view_bytes(std::span<const float>(model.parameters)), backbone};
+          view_bytes(model.parameters), backbone};
 }
 
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <span>
 #include <vector>
 
@@ -17,12 +18,35 @@ struct TrainedModel {
   std::vector<float> parameters;  ///< network.dimension() finite values
 };
 
+/// A model whose parts belong to the caller, so that its parameters need no copy.
+struct ModelView {
+  ModelView(const ModelCard& its_card, const Network& its_network, std::span<const float> values)
+      : card(its_card), network(its_network), parameters(values) {}
+  ModelView(const TrainedModel& model)  // NOLINT: implicit
+      : ModelView(model.card, model.network, model.parameters) {}
+
+  const ModelCard& card;
+  const Network& network;
+  std::span<const float> parameters;
+};
+
+/// A model file without a copy of its parameters and its backbone. The model must outlive it.
+struct ModelParts {
+  Bytes start;
+  ByteView parameters = {}, backbone = {};
+
+  /// The file is these bytes, one after another.
+  std::array<ByteView, 3> views() const { return {start, parameters, backbone}; }
+};
+
 /// Writes a model file: safetensors with the card as metadata, and its backbone. `blocks` must be
 /// those of the card's network.
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters);
 /// The same with `metadata` in place of those of its card, from which they must come.
-Bytes to_model_file(const TrainedModel& model, const Metadata& metadata);
+Bytes to_model_file(const ModelView& model, const Metadata& metadata);
+/// The same bytes in parts.
+ModelParts model_parts(const ModelView& model, const Metadata& metadata);
 
 /// Reads a model file; for `known` see card_from_metadata(). Fails with Malformed, Mismatch or
 /// Missing like metadata_from_safetensors(), card_from_metadata(), Network::create() and

@@ -18,7 +18,6 @@
 #include <unistd.h>
 
 #include "core/base/error.hpp"
-#include "core/platform/files/file_parts.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {

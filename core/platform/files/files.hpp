@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +33,9 @@ Status write_file_atomically(const std::string& path, ByteView content,
                              unsigned permissions = 0644);
 /// Like write_file_atomically(), readable for all users regardless of the umask.
 Status write_public_file(const std::string& path, ByteView content);
+/// Like write_file_atomically(), or with `is_public` like write_public_file(), for a content that
+/// lies in several places of the memory.
+Status write_file_parts(const std::string& path, std::span<const ByteView> parts, bool is_public);
 /// Deletes the new files that a crash has left while `path` was being replaced. No other process or
 /// thread may be writing it.
 void remove_unfinished_writes(const std::string& path);
