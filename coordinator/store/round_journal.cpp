@@ -18,6 +18,11 @@ namespace round_journal {
 
 constexpr std::uint64_t kMagic = 0x31646e756f726773;  // "sground1"
 
+// Synchronising a file that has grown also writes some blocks of the file system's own journal. Up
+// to this size of a record, zeros that are written ahead cost the disk less than that.
+constexpr std::uint64_t kSmallRecord = 16 << 10;
+constexpr std::size_t kZerosAhead = 128 << 10;
+
 /// All members have 64 bits, so that there is no padding. Sizes are in bytes.
 struct Head {
   std::uint64_t magic = kMagic, run = 0, round = 0, rate = 0, digest = 0, train_loss = 0,
@@ -159,7 +164,7 @@ Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
 }
 
 Status RoundJournal::empty_out(Segment& segment) {
-  segment.end = 0;
+  segment.end = segment.size = 0;
   segment.first = segment.next = {};
   if (auto cut = segment.file->resize(0); !cut) return cut;
   return segment.file->synchronise();
@@ -186,6 +191,7 @@ Status RoundJournal::open(Segment& segment) {
     if (auto cut = file->resize(segment.end); !cut) return cut;
     if (auto done = file->synchronise(); !done) return done;
   }
+  segment.size = segment.end;
   segment.file = std::move(*file);
   return {};
 }
@@ -250,10 +256,13 @@ Status RoundJournal::append(const StoredRound& round) {
   if (auto written = segment.file->write_at(segment.end, parts); !written) {
     // Removes old data after the record: otherwise a partially written record could look complete
     // after a power cut.
+    segment.size = segment.end;
     if (segment.file->resize(segment.end)) std::ignore = segment.file->synchronise();
     return written;
   }
+  last_size_ = end - segment.end;
   segment.end = end;
+  segment.size = std::max(segment.size, end);
   if (segment.empty()) segment.first = round.round;
   segment.next = round.round.next();
   return {};
@@ -268,7 +277,15 @@ Status RoundJournal::synchronise() {
 
 Status RoundJournal::synchronise_newest() {
   Segment& segment = segments_[current_];
-  return segment.file ? segment.file->synchronise() : Status();
+  if (!segment.file) return {};
+  if (last_size_ <= round_journal::kSmallRecord && segment.end + last_size_ > segment.size) {
+    const Bytes zeros(round_journal::kZerosAhead);
+    // A disk without room for them may still have room for rounds, which then make the file grow.
+    if (!segment.file->write_at(segment.size, std::array{ByteView(zeros)}))
+      std::ignore = segment.file->resize(segment.size);
+    segment.size += zeros.size();
+  }
+  return segment.file->synchronise();
 }
 
 void RoundJournal::turn(RoundId oldest) {
@@ -281,7 +298,7 @@ void RoundJournal::turn(RoundId oldest) {
 
 Status RoundJournal::remove() {
   for (Segment& segment : segments_) {
-    segment = Segment{std::move(segment.path), std::nullopt, 0, {}, {}};
+    segment = Segment{std::move(segment.path), std::nullopt, 0, 0, {}, {}};
     if (auto gone = remove_file(segment.path); !gone) return gone;
   }
   return {};

@@ -55,7 +55,8 @@ class RoundJournal {
   Status append(const StoredRound& round);
   /// Returns when all appended rounds are on the disk.
   Status synchronise();
-  /// The same if all rounds except the last one are already on the disk.
+  /// The same if all rounds except the last one are already on the disk. For small records, it
+  /// writes zeros ahead, so that the file seldom grows.
   Status synchronise_newest();
   /// Call after a snapshot, when all rounds before `oldest` are in the state file and on the disk.
   void turn(RoundId oldest);
@@ -66,8 +67,9 @@ class RoundJournal {
   struct Segment {
     std::string path;
     std::optional<PlainFile> file;
-    std::uint64_t end = 0;  ///< used size in bytes
-    RoundId first, next;    ///< equal if there are no rounds
+    std::uint64_t end = 0;   ///< used size in bytes
+    std::uint64_t size = 0;  ///< with old records, and with the zeros that were written or tried
+    RoundId first, next;     ///< equal if there are no rounds
     bool empty() const { return first == next; }
   };
   Status open(Segment& segment);
@@ -76,6 +78,7 @@ class RoundJournal {
 
   std::optional<std::uint64_t> bytes_max_;
   RunId run_;
+  std::uint64_t last_size_ = 0;  ///< of the last record that was appended
   std::array<Segment, 2> segments_;
   std::size_t current_ = 0;  ///< the file for new rounds; the other one has earlier rounds
 };

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -87,6 +88,35 @@ TEST_CASE("RoundJournal gives rounds back as they were appended, in this process
   REQUIRE(journal.open(kRun));
   append_rounds(journal, 9, 12);
   CHECK(numbers_found(folder / "state") == numbers_from_to(3, 12));
+}
+
+TEST_CASE("RoundJournal seldom grows if each small round is synchronised", "[coordinator][store]") {
+  const TemporaryFolder folder;
+  const std::string path = RoundJournal::paths(folder / "state")[0];
+  // The second process finds zeros after the rounds of the first.
+  for (const std::uint64_t first : {0U, 20U}) {
+    RoundJournal journal(folder / "state");
+    REQUIRE(journal.open(kRun));
+    std::set<std::uintmax_t> sizes;
+    for (std::uint64_t k = first; k < first + 20; ++k) {
+      append_rounds(journal, k, k + 1);
+      REQUIRE(journal.synchronise_newest());
+      sizes.insert(std::filesystem::file_size(path));
+    }
+    CHECK(sizes.size() == 1);
+  }
+  CHECK(numbers_found(folder / "state") == numbers_from_to(0, 40));
+}
+
+TEST_CASE("RoundJournal writes no zeros ahead of large rounds", "[coordinator][store]") {
+  const TemporaryFolder folder;
+  RoundJournal journal(folder / "state");
+  REQUIRE(journal.open(kRun));
+  StoredRound round = sample_round(0);
+  round.signs.resize(20'000);
+  REQUIRE(journal.append(round));
+  REQUIRE(journal.synchronise_newest());
+  CHECK(std::filesystem::file_size(RoundJournal::paths(folder / "state")[0]) < 21'000);
 }
 
 TEST_CASE("RoundJournal cut off at any byte holds the rounds that are whole",
