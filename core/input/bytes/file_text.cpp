@@ -200,6 +200,11 @@ bool is_utf8(std::string_view text) {
     if (length == 0 || length > text.size() - i) return false;
     for (std::size_t k = 1; k < length; ++k)
       if ((static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80U) return false;
+    // These are longer forms than necessary, surrogates, and characters beyond U+10FFFF.
+    const int two = length > 2 ? first << 8 | static_cast<unsigned char>(text[i + 1]) : 0;
+    if ((two >= 0xE080 && two < 0xE0A0) || (two >= 0xEDA0 && two < 0xEE00) ||
+        (two >= 0xF080 && two < 0xF090) || two >= 0xF490)
+      return false;
     i += length;
   }
   return true;

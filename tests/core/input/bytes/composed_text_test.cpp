@@ -1,9 +1,19 @@
 #include "core/input/bytes/composed_text.hpp"
 
+#include "core/input/bytes/file_text.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
 namespace composed_text_test {
+
+TEST_CASE("UTF-8 has no surrogates, and no longer forms than necessary", "[data]") {
+  for (const char* text :
+       {"\xE0\xA0\x80", "\xED\x9F\xBF", "\xEE\x80\x80", "\xF0\x90\x80\x80", "\xF4\x8F\xBF\xBF"})
+    CHECK(is_utf8(text));
+  for (const char* text :
+       {"\xE0\x9F\xBF", "\xED\xA0\x80", "\xED\xBF\xBF", "\xF0\x8F\xBF\xBF", "\xF4\x90\x80\x80"})
+    CHECK_FALSE(is_utf8(text));
+}
 
 TEST_CASE("letters and combining marks become one character", "[data]") {
   CHECK(composed("Tu\u0308r") == "T\u00FCr");
