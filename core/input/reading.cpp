@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/independent_rows.hpp"
@@ -55,6 +57,26 @@ Status check_left_out(const std::vector<Error>& failures, std::size_t files) {
   const auto header = std::ranges::find(failures, Cause::ColumnNotInHeader, &Error::cause);
   if (header != failures.end()) return *header;
   return failures.empty() || failures.size() < files ? Status() : failures.front();
+}
+
+/// Any file of a long table may lack the sensor of a label or a target, but one must have it.
+Status check_sensors(const Reading& reading, const Sources& sources) {
+  const DataSpec& spec = reading.spec;
+  if (!reading.answers || sources.files.size() < 2 || has_independent_rows(spec)) return {};
+  std::vector<std::string> absent, present;
+  for (const auto& [name, appeared] : reading.sensors) {
+    if (appeared) {
+      present.push_back(name);
+    } else if (name == spec.label_column || std::ranges::count(spec.target_columns, name) > 0) {
+      absent.push_back(name);
+    }
+  }
+  if (absent.empty() || present.empty()) return {};
+  return error_in({sources.files.front().path}, ErrorKind::Mismatch,
+                  "neither this file nor the others have the sensor " + quoted_text(absent[0]) +
+                      "; their sensors are " + names_text(present),
+                  "correct the job, or translate the name with data.rename on the board",
+                  Cause::ColumnNotInHeader);
 }
 
 }  // namespace
@@ -108,6 +130,7 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   reading.notes.rows.units = reading.units;
   if (reading.notes.lines == 0)
     if (auto read = check_left_out(failures, sources.files.size()); !read) return read;
+  if (auto checked = check_sensors(reading, sources); !checked) return checked;
   return first->finish();
 }
 

@@ -62,7 +62,9 @@ struct Reading {
   std::int64_t usual_interval_ms = 0;  ///< between the rows of a forecast's series; 0: unknown
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
-  FeatureCache* cache = nullptr;                  ///< for the features of a backbone; may be null
+  /// The sensors that the job names, and some others; false for those that no file has had so far.
+  std::map<std::string, bool> sensors = {};
+  FeatureCache* cache = nullptr;  ///< for the features of a backbone; may be null
 
   bool has_labels() const { return answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.

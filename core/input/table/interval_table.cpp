@@ -110,11 +110,18 @@ class IntervalTable final : public Table {
     wide_.clear();
     for (std::size_t i = 0; !columns_.is_long() && i < columns_.names.size(); ++i) {
       if (i == columns_.group || std::ranges::count(columns_.times, i) > 0) continue;
+      note_sensor(columns_.names[i]);
       const auto place = place_of(columns_.names[i]);
       if (!place) return place.error();
       if (*place) wide_.emplace_back(i, **place);
     }
     return {};
+  }
+
+  void note_sensor(const std::string& written) {
+    const std::string* named = named_index_.find(written);
+    if (named != nullptr || reading_.sensors.size() < kOtherSensorsMax)
+      reading_.sensors[named != nullptr ? *named : written] = true;
   }
 
   Result<Place> place_of(const std::string& written) {
@@ -141,8 +148,10 @@ class IntervalTable final : public Table {
     Cells absent;
     for (const std::string& name : wanted_)
       if (named_index_.find(name) != nullptr && !places_.contains(name)) absent.push_back(name);
-    for (const std::string& name : absent)
+    for (const std::string& name : absent) {
+      reading_.sensors.try_emplace(name, false);
       if (auto place = place_of(name); !place) return place.error();
+    }
     if (!absent.empty())
       reading_.remark("the sensors " + names_text(absent) + " are not in " + bytes_.name() +
                       ", and are missing values until they appear; check their names");
@@ -163,6 +172,7 @@ class IntervalTable final : public Table {
     // column_names() takes time for each name of the job, so it only gets them to find a code page.
     if (named_index_.find(names[0]) == nullptr)
       names = is_utf8(names[0]) ? column_names(names, {}) : column_names(names, named_);
+    note_sensor(names[0]);
     auto place = place_of(names[0]);
     if (place && spellings_.size() < 2 * kSensorsMax) spellings_.emplace(written, *place);
     return place;

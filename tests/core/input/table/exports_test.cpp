@@ -133,6 +133,22 @@ TEST_CASE("a sensor may first appear in a later file", "[input][exports]") {
   CHECK(data.notes().remarks.at(0).starts_with("the sensors 'door', 'h' are not in d/1.jsonl"));
 }
 
+TEST_CASE("a label or target that no file has is named", "[input][exports]") {
+  DataFiles files = text_files({{"d/1.jsonl", written(message("00:00", "t", "1"))},
+                                {"d/2.jsonl", written(message("01:00", "gate", "1"))}});
+  DataSpec spec = each_minute({"t"});
+  SECTION("label") {
+    spec = with_label(spec, "door", {});
+  }
+  SECTION("target") {
+    spec.target_columns = {"door"};
+  }
+  check_fails(load_dataset(spec, "d", Part::Train, files), ErrorKind::Mismatch,
+              {"have the sensor 'door'; their sensors are 'gate', 't'", "data.rename"});
+  files.renamed = {{"gate", "door"}};
+  CHECK(taken(load_dataset(spec, "d", Part::Train, files)).size() == 1);
+}
+
 TEST_CASE("sensors that the job does not list have no limit", "[input][exports]") {
   std::string text = "time,sensor,value\n";
   for (int i = 0; i < 5000; ++i) text += "@00:00,s" + std::to_string(i) + ",1\n";
