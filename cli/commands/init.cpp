@@ -4,8 +4,10 @@
 #include <array>
 
 #include "cli/commands/commands.hpp"
+#include "core/base/name.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
+#include "core/config/rules.hpp"
 #include "core/data/steps.hpp"
 #include "core/job/job.hpp"
 
@@ -79,6 +81,9 @@ struct InitOptions {
     if (ahead) read_ahead(*ahead, command, errors);
     if (!command.known.empty() && command.forecast.ahead_rows > 0)
       append_line(errors, "--known needs --ahead as a time, such as 24h or 1h..24h");
+    if (command.name && !is_name(*command.name))
+      append_line(errors, "--name: is " + quoted_text(*command.name) +
+                              "; allowed: " + config::name_rule().allowed);
     if (interval) read_interval(*interval, command, errors);
     if (label_from) read_label_from(*label_from, command, errors);
     command.window = count_of("--window", window, kRowsMax, errors);
@@ -122,6 +127,7 @@ void add_init_command(CommandLine& line) {
   command.flag("--boards", into.boards, "DATA has a file or folder for each board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
   command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
+  command.option("--name", into.name, "NAME", "Name of the job, its model files and its services");
   command.examples({"signet init cellar.csv --label state > job.toml",
                     "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
                     "signet init home.csv --forecast kw --ahead 1h..24h --known celsius > job.toml",

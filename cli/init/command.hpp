@@ -14,7 +14,7 @@ namespace signet {
 /// Command line of `signet init`. It names at most one task: a label, targets or anomalies.
 struct InitCommand {
   std::string data;
-  std::optional<std::string> label, group, backbone;
+  std::optional<std::string> label, group, backbone, name;
   LabelSource label_from = LabelSource::Column;
   std::vector<std::string> targets, ignored;
   SeriesSpec forecast;  ///< has only the steps, if the targets are a forecast

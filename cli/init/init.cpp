@@ -258,6 +258,7 @@ ExitCode run_init(const InitCommand& command) {
   const std::size_t boards = found->paths.size();
   const std::size_t agents = command.agents == 0 && boards > 1 ? boards : command.agents;
   draft->samples /= boards;
+  draft->given_name = command.name;
   if (boards > 1)
     findings.lines.insert(findings.lines.begin(),
                           printable(command.data) + " has the data of " + counted(boards, "board"));

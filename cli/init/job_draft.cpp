@@ -57,7 +57,8 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
              "{}  # boards that a run waits for\nstop.rounds = {}\nevaluate.holdout = {}  # "
              "fraction of each board's samples held out for evaluation\n",
-             job_name(draft.name), agents > 0 ? agents : RoundSpec().agents, draft.rounds,
+             draft.given_name.value_or(job_name(draft.name)),
+             agents > 0 ? agents : RoundSpec().agents, draft.rounds,
              draft.samples < kFewSamples ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +
          table_text("training", draft.training);

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,7 @@ struct JobDraft {
   std::size_t samples = 0;  ///< independent ones of this board, about; they decide the holdout
   /// Labels that data.missing has, too, so that only a list of the classes keeps them.
   std::vector<std::string> kept_classes = {};
+  std::optional<std::string> given_name = {};  ///< a valid name that replaces `name`
 };
 
 /// The report of `signet init`, as printable lines.

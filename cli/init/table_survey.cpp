@@ -293,16 +293,24 @@ std::vector<std::string> TableSurvey::names() const {
   return all;
 }
 
+std::vector<std::string> names_ending_with(const std::vector<std::string>& names,
+                                           const std::string& text) {
+  const std::string lower = lower_case(text);
+  std::vector<std::string> found;
+  std::ranges::copy_if(names, std::back_inserter(found), [&](const std::string& name) {
+    return !text.empty() &&
+           (lower_case(name).ends_with("." + lower) || lower_case(name).ends_with("/" + lower));
+  });
+  return found;
+}
+
 std::optional<std::size_t> find_name(const std::vector<std::string>& names,
                                      const std::string& text) {
-  const std::string lower = lower_case(text);
-  const auto ends_so = [&](const std::string& name) {
-    return lower_case(name).ends_with("." + lower) || lower_case(name).ends_with("/" + lower);
-  };
   auto at = std::ranges::find(names, text);
-  if (at == names.end()) at = std::ranges::find(names, lower, lower_case);
-  if (at == names.end() && !text.empty() && std::ranges::count_if(names, ends_so) == 1)
-    at = std::ranges::find_if(names, ends_so);
+  if (at == names.end()) at = std::ranges::find(names, lower_case(text), lower_case);
+  if (at == names.end())
+    if (const auto ending = names_ending_with(names, text); ending.size() == 1)
+      at = std::ranges::find(names, ending.front());
   if (at == names.end()) return std::nullopt;
   return static_cast<std::size_t>(at - names.begin());
 }

@@ -52,8 +52,12 @@ struct TableSurvey {
   std::size_t rows_per_board() const { return rows / board_starts.size(); }
 };
 
+/// The names that end with `text` after a dot or a slash, in any letter case.
+std::vector<std::string> names_ending_with(const std::vector<std::string>& names,
+                                           const std::string& text);
+
 /// The place of the name that is `text`, in any letter case, or else of the only one that ends with
-/// `text` after a dot or a slash.
+/// `text`.
 std::optional<std::size_t> find_name(const std::vector<std::string>& names,
                                      const std::string& text);
 

@@ -99,6 +99,18 @@ class InitOnLogs(Workbench):
         self.assertEqual(self.data("letters.csv", "--label", "y")["classes"], "gather")
         self.assertIn("differ only in letter case", self.simulate("--boards", "boards", "--rounds", "2")["log"])
 
+    def test_the_job_takes_a_given_name(self) -> None:
+        self.write_table("a.csv", ["a", "y"], ([self.noise(), self.noise()] for _ in range(200)))
+        self.data("a.csv", "--target", "y", "--name", "hall.2")
+        self.assertEqual(self.job["name"], "hall.2")
+        self.assertIn("--name: is 'a/b'; allowed: 1 to 64 characters",
+                      self.signet("init", "a.csv", "--target", "y", "--name", "a/b", code=2).stderr)
+
+    def test_the_end_of_several_names_is_ambiguous(self) -> None:
+        self.write_table("a.csv", ["a.watts", "b.watts"], ([self.noise(), self.noise()] for _ in range(200)))
+        self.assertIn("--target: 'Watts' fits several columns: 'a.watts', 'b.watts'; give the whole name of one",
+                      self.signet("init", "a.csv", "--target", "Watts", code=4).stderr)
+
     def test_the_folder_of_all_boards(self) -> None:
         for board in ("hall", "loft", "shed"):
             more = ["co2"] if board == "hall" else []
