@@ -193,7 +193,9 @@ CLI::App* add_record(CLI::App& app, RecordOptions& options) {
       ->type_name("FOLDER")
       ->required();
   record
-      ->add_option("topics", options.topics, "Topics; + stands for one level, # for all last ones")
+      ->add_option("topics", options.topics,
+                   "Topics; + stands for one level, # for all last ones. NAME=TOPIC records a "
+                   "topic under that name")
       ->type_name("TOPIC");
   record
       ->add_option("--mqtt", options.mqtt,

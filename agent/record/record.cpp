@@ -4,6 +4,7 @@
 #include <atomic>
 #include <csignal>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <system_error>
 
@@ -11,9 +12,9 @@
 
 #include "agent/record/daily_files.hpp"
 #include "agent/record/record_line.hpp"
+#include "agent/record/recorded_topics.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/mqtt/mqtt_client.hpp"
 #include "core/mqtt/mqtt_link.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/plain_file.hpp"
@@ -28,8 +29,10 @@ namespace {
 /// Decides which messages are written, and reports those that are not.
 class Recorder {
  public:
-  Recorder(const std::vector<std::string>& topics, const std::string& folder)
-      : files_(folder), wants_signet_(std::ranges::any_of(topics, is_of_signet)) {}
+  Recorder(const RecordedTopics& topics, const std::string& folder)
+      : files_(folder),
+        names_(topics.names),
+        wants_signet_(std::ranges::any_of(topics.filters, is_of_signet)) {}
 
   void receive(const MqttMessage& message) {
     // A model must not learn from its own predictions because of a wildcard.
@@ -54,7 +57,9 @@ class Recorder {
     return topic.starts_with("homeassistant/") && topic.ends_with("/config");
   }
 
-  void write(const MqttMessage& message) {
+  void write(MqttMessage message) {
+    if (const auto named = names_.find(message.topic); named != names_.end())
+      message.topic = named->second;
     if (const Status written = files_.add(wall_clock(), message); !written) {
       if (lost_++ == 0)
         log_error("{}; messages are lost until the file can be written", written.error().message);
@@ -72,6 +77,7 @@ class Recorder {
   }
 
   DailyFiles files_;
+  std::map<std::string, std::string> names_;
   bool wants_signet_;
   std::set<std::string> skipped_;
   std::atomic<std::size_t> recorded_ = 0, lost_ = 0;
@@ -91,11 +97,11 @@ Result<PlainFile> lock_folder(const std::string& folder) {
 
 }  // namespace
 
-ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& topics,
+ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& words,
                 const std::string& folder) {
-  if (const auto wrong = std::ranges::find_if_not(topics, is_topic_filter); wrong != topics.end()) {
-    log_error("{} is not an MQTT topic; + stands for a whole level, and # for all last levels",
-              quoted_text(*wrong));
+  const auto topics = parse_topics(words);
+  if (!topics) {
+    log_error_lines(topics.error().message);
     return ExitCode::Usage;
   }
   const auto lock = lock_folder(folder);
@@ -107,11 +113,13 @@ ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& top
   Waker waker;
   const StopSignals signals(waker);
   ServiceManager manager;
-  Recorder recorder(topics, folder);
-  MqttLink link(
-      {broker, "", {}, "recording messages in " + folder, topics, [&](const MqttMessage& message) {
-         recorder.receive(message);
-       }});
+  Recorder recorder(*topics, folder);
+  MqttLink link({broker,
+                 "",
+                 {},
+                 "recording messages in " + folder,
+                 topics->filters,
+                 [&](const MqttMessage& message) { recorder.receive(message); }});
   manager.ready();
   while (signals.received() == 0) {
     manager.say(steady_now(), recorder.status());

@@ -8,9 +8,10 @@
 
 namespace signet {
 
-/// Writes the messages of `topics`, which may have wildcards, into daily files of `folder` until a
-/// signal stops it. It outlasts an absent broker and a full disk. docs/recording.md has the rules.
-ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& topics,
+/// Writes the messages of the topics in `words` (see parse_topics()) into daily files of `folder`
+/// until a signal stops it. It outlasts an absent broker and a full disk. docs/recording.md has the
+/// rules.
+ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& words,
                 const std::string& folder);
 
 }  // namespace signet

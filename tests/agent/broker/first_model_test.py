@@ -21,9 +21,9 @@ def commands(name: str, page: str = "first-model.md") -> str:
     return str(block)
 
 
-def message(board: str, time: datetime, rng: random.Random) -> str:
+def message(time: datetime, rng: random.Random) -> str:
     watts = 500 - 400 * math.cos(2 * math.pi * time.hour / 24) + rng.gauss(0, 60)
-    return json.dumps({"time": time.isoformat(), "topic": f"tele/{board}/SENSOR",
+    return json.dumps({"time": time.isoformat(), "topic": "meter",
                        "payload": {"ENERGY": {"Power": round(watts), "Voltage": rng.randint(228, 232)}}}) + "\n"
 
 
@@ -37,7 +37,7 @@ class FirstModel(BrokerScene):
         self.addCleanup(os.killpg, program.process.pid, signal.SIGKILL)
         return program
 
-    def train(self, data: str, after_join: str = "") -> None:
+    def train(self, data: str) -> None:
         """Steps 3 to 5, with fewer rounds."""
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 200/' job.toml")
         self.assertRegex(self.shell(commands("simulate")), "trivial +alone +federated +pooled Adam +adapted")
@@ -45,7 +45,6 @@ class FirstModel(BrokerScene):
         self.wait_for_words(self.terminal(commands("serve").replace("0.0.0.0:7300", local)), "agents may join")
         for board, token in zip(BOARDS, self.shell(commands("tokens")).split(), strict=True):
             self.shell(commands("join").replace("TOKEN", token).replace("log.csv", data), board)
-            self.shell(after_join.replace("office", board), board)
             self.terminal(commands("agent"), board)
         self.wait_for(lambda: self.shell("signet agents").count(" idle") == 3)
         self.assertEqual(len(re.findall(r"^kw-forecast +\w+ +1 .* current", self.shell(commands("start")), re.M)), 3)
@@ -78,16 +77,16 @@ class FirstModel(BrokerScene):
         self.publish("tele/office/SENSOR", "{}", "-r")
         recorder = commands("recorder", "recording.md").replace("homeassistant.local", f"127.0.0.1:{self.port}")
         self.start(*recorder.split())
-        self.wait_for(lambda: any("tele/office" in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
+        self.wait_for(lambda: any('"topic":"meter"' in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
         for board in BOARDS:
             folder = self.folder / board / "readings"
             folder.mkdir(parents=True)
-            (folder / "2025-03-01.jsonl").write_text("".join(message(board, time, rng) for time in times))
+            (folder / "2025-03-01.jsonl").write_text("".join(message(time, rng) for time in times))
             shutil.copytree(folder, self.folder / "boards" / board)
         self.shell(commands("init", "recording.md"))
-        self.train("readings", commands("rename", "recording.md"))
+        self.train("readings")
         service = self.predict_after(self.folder / "office/readings/2025-03-01.jsonl",
-                                     message("office", times[-1] + timedelta(minutes=20), rng))
+                                     message(times[-1] + timedelta(minutes=20), rng))
         self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.output())
 
 

@@ -64,6 +64,12 @@ class Recorder(BrokerScene):
         self.publish("signet/pi/room/prediction", "{}")
         self.expect([("signet/pi/room/prediction", {}, False)])
 
+    def test_a_topic_is_recorded_under_its_name(self) -> None:
+        self.record("room/state", "meter=tele/plug/SENSOR", "odd=a=b", "c/d=e")
+        for topic in "tele/plug/SENSOR", "a=b", "c/d=e":
+            self.publish(topic, "1")
+        self.expect([("meter", 1, False), ("odd", 1, False), ("c/d=e", 1, False)])
+
     def test_recording_continues_after_the_brokers_restart(self) -> None:
         recorder = self.record("room/#")
         self.broker.kill()
@@ -92,6 +98,9 @@ class Recorder(BrokerScene):
         for words, code, text in [(["other"], 2, "TOPIC is required"), (["other", "a"], 3, "there is no broker"),
                                   (["other", "a", "--mqtt", "me:password@host"], 2, "is not the address of a broker"),
                                   (["other", "a/#/b", "--mqtt", self.url], 2, "'a/#/b' is not an MQTT topic"),
+                                  (["other", "a=", "--mqtt", self.url], 2, "'' is not an MQTT topic"),
+                                  (["other", "a=b/+", "--mqtt", self.url], 2, "would mix the messages of several"),
+                                  (["other", "a=c", "b=c", "--mqtt", self.url], 2, "'c' has two names"),
                                   (["users/room", "a", "--mqtt", self.url], 5, "users/room: cannot be created"),
                                   (["room", "a", "--mqtt", self.url], 5, "give each recorder its own folder")]:
             log = self.run_command("signet-agent", "record", *words, code=code)
