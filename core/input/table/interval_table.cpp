@@ -47,6 +47,15 @@ class NameIndex {
   std::map<std::string, std::string> similar_;
 };
 
+/// Applies data.rename to the longest part of `sensor` that a dot follows, such as its MQTT topic.
+std::string with_topic_renamed(const DataFiles& files, const std::string& sensor) {
+  for (std::size_t dot = sensor.rfind('.'); dot != std::string::npos && dot > 0;
+       dot = sensor.rfind('.', dot - 1))
+    if (const auto at = files.renamed.find(sensor.substr(0, dot)); at != files.renamed.end())
+      return at->second + sensor.substr(dot);
+  return sensor;
+}
+
 class IntervalTable final : public Table {
  public:
   IntervalTable(Reading& reading, ByteStream& bytes)
@@ -169,6 +178,8 @@ class IntervalTable final : public Table {
       return known->second;
     Cells names{written};
     rename_columns(reading_.files, names);
+    if (names[0] == written && named_index_.find(written) == nullptr)
+      names[0] = with_topic_renamed(reading_.files, written);
     // column_names() takes time for each name of the job, so it only gets them to find a code page.
     if (named_index_.find(names[0]) == nullptr)
       names = is_utf8(names[0]) ? column_names(names, {}) : column_names(names, named_);

@@ -133,6 +133,16 @@ TEST_CASE("a sensor may first appear in a later file", "[input][exports]") {
   CHECK(data.notes().remarks.at(0).starts_with("the sensors 'door', 'h' are not in d/1.jsonl"));
 }
 
+TEST_CASE("a renamed topic renames its values, unless the job or another entry names them",
+          "[input][exports]") {
+  DataFiles files =
+      text_files({{"d/1.jsonl", written(message("00:00", "tele/a", "{'e':{'w':1},'v':2,'t':3}") +
+                                        message("00:00", "tele/ab", "{'v':4}"))}});
+  files.renamed = {{"tele/a", "meter"}, {"tele/a.v", "volts"}};
+  const DataSpec spec = each_minute({"meter.e.w", "volts", "tele/a.t", "tele/ab.v"});
+  CHECK(raw_features(taken(load_dataset(spec, "d", Part::Train, files))) == Floats{1, 2, 3, 4});
+}
+
 TEST_CASE("a label or target that no file has is named", "[input][exports]") {
   DataFiles files = text_files({{"d/1.jsonl", written(message("00:00", "t", "1"))},
                                 {"d/2.jsonl", written(message("01:00", "gate", "1"))}});
