@@ -12,6 +12,7 @@
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
 
 namespace signet {
 namespace run_waiting_detail {
@@ -32,18 +33,42 @@ class Pause {
   Duration length_ = kLookFirst;
 };
 
+/// Logs why a run makes no progress: after a few seconds, and then when the reason changes.
+class WaitReport {
+ public:
+  void look_at(const StatusAnswer& status) {
+    const Instant now = steady_now();
+    if (std::exchange(round_, status.round) != status.round) due_ = now + kFirstAfter;
+    if (now < due_ || status.waiting.empty() || status.waiting == logged_) return;
+    logged_ = status.waiting;
+    due_ = now + kAgainAfter;
+    log_info("run {}: {}; `signet agents` has the details", status.id, logged_);
+  }
+
+ private:
+  static constexpr Duration kFirstAfter = std::chrono::seconds(5),
+                            kAgainAfter = std::chrono::minutes(1);
+
+  Instant due_ = steady_now() + kFirstAfter;
+  std::uint64_t round_ = 0;
+  std::string logged_;
+};
+
 struct EndedRun {
   RunResult result;
   std::string problem;  ///< see StatusAnswer
 };
 
 /// Nothing while the run goes on. Fails with Missing if it is not listed.
-Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, const std::string& id) {
+Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, const std::string& id,
+                                        WaitReport& report) {
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
   const bool is_shown = status->id == id;
-  if (is_shown && (status->state == "starting" || is_open_state(status->state)))
+  if (is_shown && (status->state == "starting" || is_open_state(status->state))) {
+    report.look_at(*status);
     return std::optional<EndedRun>();
+  }
   auto runs = coordinator.ask(runs_question(id), read_runs);
   if (!runs) return runs.error();
   if (runs->empty()) return Error{ErrorKind::Missing, "run " + id + " was deleted"};
@@ -52,9 +77,10 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
 
 Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
   Pause pause;
+  WaitReport report;
   auto coordinator = connect_to(asked);
   for (Instant answered = steady_now();; pause()) {
-    auto ended = coordinator ? look_at(*coordinator, id) : coordinator.error();
+    auto ended = coordinator ? look_at(*coordinator, id, report) : coordinator.error();
     if (ended && *ended) return **std::move(ended);
     if (ended) {
       answered = steady_now();

@@ -140,6 +140,15 @@ class Retraining(unittest.TestCase):
         self.assertEqual(self.states(), {"a": ("current", "1")})
         self.assertEqual([run["good"] for run in self.fleet.ask("runs")["runs"]], [True, False, False, False, False])
 
+    def test_a_start_says_what_its_run_waits_for(self):
+        self.open()
+        self.write_job()
+        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
+            self.assertIn("run 1 is started", waiting.stderr.readline())
+            self.assertRegex(waiting.stderr.readline(), r"run 1: waiting for \d more agent")
+            self.fleet.ask("stop")
+            self.assertEqual(waiting.wait(), STOPPED)
+
     def test_run_gives_its_boards_the_best_model_and_compares_the_next(self):
         fleet = self.fleet = RetrainedFleet(self.folder, tempfile.mkdtemp(dir=self.folder))
         write(fleet.log("a"), rows(60, 1, wrong=0.5))
