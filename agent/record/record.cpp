@@ -26,6 +26,9 @@
 namespace signet {
 namespace {
 
+// Twice the time between the reports of a Tasmota device.
+constexpr Duration kSilenceMax = std::chrono::minutes(10);
+
 /// Decides which messages are written, and reports those that are not.
 class Recorder {
  public:
@@ -40,14 +43,15 @@ class Recorder {
     is_reading(message) ? write(message) : skip(message.topic);
   }
 
-  /// For any thread.
+  // For any thread:
+  bool is_silent() const { return recorded_ == 0 && lost_ == 0; }
   std::string status() const {
     return counted(recorded_, "message") + " recorded" +
            (lost_ > 0 ? "; writing fails, see the log" : "");
   }
 
  private:
-  static constexpr std::size_t kSkippedTopicsMax = 20;
+  static constexpr std::size_t kLoggedTopicsMax = 20;
 
   static bool is_of_signet(const std::string& topic) { return topic.starts_with("signet/"); }
   static bool is_prediction(const std::string& topic) {
@@ -58,6 +62,8 @@ class Recorder {
   }
 
   void write(MqttMessage message) {
+    if (announced_.size() < kLoggedTopicsMax && announced_.insert(message.topic).second)
+      log_info("{}: the first message has arrived", printable(message.topic));
     if (const auto named = names_.find(message.topic); named != names_.end())
       message.topic = named->second;
     if (const Status written = files_.add(wall_clock(), message); !written) {
@@ -71,7 +77,7 @@ class Recorder {
   }
 
   void skip(const std::string& topic) {
-    if (skipped_.size() < kSkippedTopicsMax && skipped_.insert(topic).second)
+    if (skipped_.size() < kLoggedTopicsMax && skipped_.insert(topic).second)
       log_warning("{}: binary messages and those of more than {} bytes are not recorded",
                   printable(topic), kReadingBytesMax);
   }
@@ -79,7 +85,7 @@ class Recorder {
   DailyFiles files_;
   std::map<std::string, std::string> names_;
   bool wants_signet_;
-  std::set<std::string> skipped_;
+  std::set<std::string> announced_, skipped_;
   std::atomic<std::size_t> recorded_ = 0, lost_ = 0;
 };
 
@@ -121,7 +127,12 @@ ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& wor
                  topics->filters,
                  [&](const MqttMessage& message) { recorder.receive(message); }});
   manager.ready();
+  Instant warn_at = steady_now() + kSilenceMax;
   while (signals.received() == 0) {
+    if (steady_now() >= warn_at && recorder.is_silent()) {
+      log_warning("no message has arrived in ten minutes; check the spelling of the topics");
+      warn_at = kNever;
+    }
     manager.say(steady_now(), recorder.status());
     manager.alive(steady_now());
     pollfd source{waker.descriptor(), POLLIN, 0};

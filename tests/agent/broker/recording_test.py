@@ -65,10 +65,11 @@ class Recorder(BrokerScene):
         self.expect([("signet/pi/room/prediction", {}, False)])
 
     def test_a_topic_is_recorded_under_its_name(self) -> None:
-        self.record("room/state", "meter=tele/plug/SENSOR", "odd=a=b", "c/d=e")
+        recorder = self.record("room/state", "meter=tele/plug/SENSOR", "odd=a=b", "c/d=e")
         for topic in "tele/plug/SENSOR", "a=b", "c/d=e":
             self.publish(topic, "1")
         self.expect([("meter", 1, False), ("odd", 1, False), ("c/d=e", 1, False)])
+        self.assertIn("tele/plug/SENSOR: the first message has arrived", recorder.output())
 
     def test_recording_continues_after_the_brokers_restart(self) -> None:
         recorder = self.record("room/#")
