@@ -168,14 +168,17 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   if (!options) return wrong(options.error().message);
   if (!follow.path && !follow.config_file) {
     if (follow.mqtt || follow.name)
-      return wrong("--mqtt and --name need --follow PATH, or --follow - for the standard input");
+      return wrong(
+          "--mqtt and --name need --follow PATH or --config FILE; --follow - reads the standard "
+          "input");
     return std::move(*options);
   }
   follow.once = !arguments.data.empty();
   if (follow.once && (follow.path || follow.mqtt || follow.name))
-    return wrong(
-        "DATA: is not allowed with --follow, --mqtt or --name; give one path to --follow, and put "
-        "a pattern in quotes");
+    return wrong(follow.path ? "DATA: is not allowed with --follow; give one path to --follow, and "
+                               "put a pattern in quotes"
+                             : "DATA: is not allowed with --mqtt or --name; leave it out to "
+                               "predict the new rows of the data in --config");
   if (follow.mqtt && !parse_broker_address(*follow.mqtt))
     return wrong("--mqtt: " + std::string(kBrokerAddressRule));
   AgentConfig scratch;
@@ -207,9 +210,10 @@ CLI::App* add_record(CLI::App& app, RecordOptions& options) {
 
 AgentCommand record_command(RecordOptions options) {
   if (options.topics.empty())
-    return usage_error("signet-agent",
-                       "TOPIC is required; the service signet-record@NAME takes TOPICS from "
-                       "/etc/signet/record.NAME.env");
+    return usage_error(
+        "signet-agent",
+        "TOPIC is required after FOLDER; the service signet-record@NAME takes TOPICS from "
+        "/etc/signet/record.NAME.env");
   if (options.mqtt && !parse_broker_address(*options.mqtt))
     return usage_error("signet-agent", "--mqtt: " + std::string(kBrokerAddressRule));
   return options;

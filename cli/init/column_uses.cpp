@@ -30,11 +30,13 @@ Error mismatch(const char* option, const std::string& what) {
 Error no_column(const char* option, const TableSurvey& survey, const std::string& name) {
   const std::vector<std::string> names = survey.names();
   if (const auto several = names_ending_with(names, name); !several.empty())
-    return mismatch(option, quoted_text(name) + " fits several columns: " + names_text(several) +
-                                (survey.board_starts.size() > 1
-                                     ? "; give the whole name of one, which all boards must have "
-                                       "(see docs/recording.md)"
-                                     : "; give the whole name of one"));
+    return mismatch(
+        option,
+        quoted_text(name) + " fits several columns: " + names_text(several) +
+            (survey.board_starts.size() > 1
+                 ? "; give the whole name of one. If the boards have recorded different topics, "
+                   "first give these one name (docs/recording.md)"
+                 : "; give the whole name of one"));
   const auto meant = config::nearest_word(name, names);
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
                               names_text(names) +

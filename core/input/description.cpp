@@ -14,7 +14,7 @@
 namespace signet {
 namespace {
 
-constexpr std::size_t kRowsMax = 24, kWordsMax = 12, kNameMax = 24;
+constexpr std::size_t kRowsMax = 24, kWordsMax = 12, kNameMax = 64;
 
 /// Name, role, values, missing values.
 using TextRow = std::vector<std::string>;

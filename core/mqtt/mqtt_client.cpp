@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <mosquitto.h>
+#include <mqtt_protocol.h>
 #include <poll.h>
 
 #include "core/base/check.hpp"
@@ -107,6 +108,9 @@ bool MqttClient::is_sending() const {
 }
 
 std::string MqttClient::error_text() const {
+  if (refused_ == CONNACK_REFUSED_BAD_USERNAME_PASSWORD ||
+      refused_ == CONNACK_REFUSED_NOT_AUTHORIZED)
+    return "not authorised; check USER and PASSWORD in mqtt://USER:PASSWORD@HOST";
   if (refused_ != 0) return mosquitto_connack_string(refused_);
   if (wrong_host_)
     return "the broker's certificate is not for the host '" + broker_.host +

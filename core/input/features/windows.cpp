@@ -92,7 +92,7 @@ class WindowStep final : public RowFilter {
         gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
     const std::string remedy = 2 * backwards_ > count_ ? disorder
                                : !reading().answers    ? more_rows
-                               : gap.empty() ? "set fewer data.window.rows, or give more data"
+                               : gap.empty() ? "collect more data, or set fewer data.window.rows"
                                              : "a series ends at a gap" + gap +
                                                    ": set data.gap_s, or fewer data.window.rows";
     reading().notes.series = "samples of " + std::to_string(series_.rows) + " rows, from " +

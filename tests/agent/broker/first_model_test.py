@@ -82,6 +82,9 @@ class FirstModel(BrokerScene):
             folder = self.folder / board / "readings"
             folder.mkdir(parents=True)
             (folder / "2025-03-01.jsonl").write_text("".join(message(time, rng) for time in times))
+            if board == "school":  # It has recorded under a topic of its own.
+                self.shell("sed -i 's#meter#tele/office/SENSOR#' readings/*.jsonl", board)
+                self.shell(commands("repair", "recording.md"), board)
             shutil.copytree(folder, self.folder / "boards" / board)
         self.shell(commands("init", "recording.md"))
         self.train("readings")
