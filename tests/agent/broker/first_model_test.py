@@ -24,7 +24,8 @@ def commands(name: str, page: str = "first-model.md") -> str:
 def message(time: datetime, rng: random.Random) -> str:
     watts = 500 - 400 * math.cos(2 * math.pi * time.hour / 24) + rng.gauss(0, 60)
     return json.dumps({"time": time.isoformat(), "topic": "meter",
-                       "payload": {"ENERGY": {"Power": round(watts), "Voltage": rng.randint(228, 232)}}}) + "\n"
+                       "payload": {"ENERGY": {"Power": round(watts), "Voltage": rng.randint(228, 232)}}},
+                      separators=(",", ":")) + "\n"
 
 
 class FirstModel(BrokerScene):
