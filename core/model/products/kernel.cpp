@@ -159,8 +159,8 @@ void ProductKernel::multiply(const LeftMatrix& left, std::size_t rows, const Rig
   }
 }
 
-void ProductKernel::add_sparse(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
-                               const ProductTarget& target) {
+void ProductKernel::multiply_sparse(const LeftMatrix& left, std::size_t rows,
+                                    const RightMatrix& right, const ProductTarget& target) {
   const std::size_t slices = (left.depth() + kSparseDepth - 1) / kSparseDepth;
   const std::size_t depth = (left.depth() + slices - 1) / slices;
   for (std::size_t row = 0; row < rows; row += kSparseRows)
@@ -168,14 +168,15 @@ void ProductKernel::add_sparse(const LeftMatrix& left, std::size_t rows, const R
       LeftMatrix block = left;
       block.data += row * left.row_step + k * left.step;
       block.run_length = std::min(depth, left.depth() - k);
-      add_sparse_block(block, std::min(kSparseRows, rows - row),
-                       {right.data + k * right.row_step, right.row_step, 1, right.columns},
-                       {target.data + row * target.row_step, target.row_step});
+      multiply_sparse_block(
+          block, std::min(kSparseRows, rows - row),
+          {right.data + k * right.row_step, right.row_step, 1, right.columns},
+          {target.data + row * target.row_step, target.row_step, 1, target.adds || k > 0});
     }
 }
 
-void ProductKernel::add_sparse_block(const LeftMatrix& left, std::size_t rows,
-                                     const RightMatrix& right, const ProductTarget& target) {
+void ProductKernel::multiply_sparse_block(const LeftMatrix& left, std::size_t rows,
+                                          const RightMatrix& right, const ProductTarget& target) {
   const std::size_t depth = left.depth();
   terms_.resize(std::max(terms_.size(), rows * depth));
   std::array<std::size_t, kSparseRows + 1> first{};  // term of each row
@@ -190,8 +191,8 @@ void ProductKernel::add_sparse_block(const LeftMatrix& left, std::size_t rows,
     const std::size_t columns = std::min(kSparseColumns, right.columns - column);
     pack_rows({right.data + column, right.row_step, 1, columns}, depth, kSparseColumns, panel);
     for (std::size_t row = 0; row < rows; ++row)
-      level_->add_terms(terms_.data() + first[row], first[row + 1] - first[row], panel, columns,
-                        target.data + row * target.row_step + column);
+      level_->sum_terms(terms_.data() + first[row], first[row + 1] - first[row], panel, columns,
+                        target.data + row * target.row_step + column, target.adds);
   }
 }
 

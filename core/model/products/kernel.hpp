@@ -52,10 +52,10 @@ struct ProductLevel {
   std::size_t width;
   void (*multiply)(const LeftMatrix& left, std::size_t rows, const float* panels,
                    std::size_t columns, const ProductTarget& target);
-  /// target[i] += sum of factor * from[offset + i] over `count` terms in order, for i < length. May
-  /// read kReadsBeyond more values of each row.
-  void (*add_terms)(const SparseTerm* terms, std::size_t count, const float* from,
-                    std::size_t length, float* target);
+  /// target[i] += or = sum of factor * from[offset + i] over `count` terms in order, for i <
+  /// length. May read kReadsBeyond more values of each row.
+  void (*sum_terms)(const SparseTerm* terms, std::size_t count, const float* from,
+                    std::size_t length, float* target, bool adds);
 };
 inline constexpr std::size_t kReadsBeyond = 15;
 
@@ -91,15 +91,15 @@ class ProductKernel {
     level_->multiply(left, rows, memory_.data() + first_panel_, columns, target);
   }
 
-  /// target += left * right, without the work for the zeros of `left`. The rows of `right` and
+  /// target += or = left * right, without the work for the zeros of `left`. The rows of `right` and
   /// `target` are contiguous, and `left` is a plain matrix.
-  void add_sparse(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
-                  const ProductTarget& target);
+  void multiply_sparse(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
+                       const ProductTarget& target);
 
  private:
   /// The same for sizes that fit into the caches.
-  void add_sparse_block(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
-                        const ProductTarget& target);
+  void multiply_sparse_block(const LeftMatrix& left, std::size_t rows, const RightMatrix& right,
+                             const ProductTarget& target);
 
   const ProductLevel* level_;
   std::vector<SparseTerm> terms_;

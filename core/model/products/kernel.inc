@@ -164,8 +164,8 @@ void multiply(const LeftMatrix& left, std::size_t rows, const float* panels, std
 constexpr std::size_t kSumsMax = 10;
 
 template <std::size_t Vectors>
-void add_vectors(const SparseTerm* terms, std::size_t count, const float* from, std::size_t last,
-                 float* target) {
+void sum_vectors(const SparseTerm* terms, std::size_t count, const float* from, std::size_t last,
+                 float* target, bool adds) {
   Vector sums[Vectors] = {};
 #pragma GCC unroll 10
   for (std::size_t i = 0; i < Vectors * kLanes; i += 16) __builtin_prefetch(target + i);
@@ -176,34 +176,35 @@ void add_vectors(const SparseTerm* terms, std::size_t count, const float* from, 
   }
 #pragma GCC unroll 10
   for (std::size_t v = 0; v + 1 < Vectors; ++v)
-    store(load(target + v * kLanes) + sums[v], target + v * kLanes);
+    store(adds ? load(target + v * kLanes) + sums[v] : sums[v], target + v * kLanes);
   target += (Vectors - 1) * kLanes;
   if (last == kLanes) {
-    store(load(target) + sums[Vectors - 1], target);
+    store(adds ? load(target) + sums[Vectors - 1] : sums[Vectors - 1], target);
   } else {
     // A copy, because a variable index would move all sums from registers to memory.
     float rest[kLanes];
     store(sums[Vectors - 1], rest);
-    for (std::size_t i = 0; i < last; ++i) target[i] += rest[i];
+    for (std::size_t i = 0; i < last; ++i) target[i] = adds ? target[i] + rest[i] : rest[i];
   }
 }
 
 template <std::size_t Vectors = kSumsMax>
-void add_some(std::size_t vectors, const SparseTerm* terms, std::size_t count, const float* from,
-              std::size_t last, float* target) {
+void sum_some(std::size_t vectors, const SparseTerm* terms, std::size_t count, const float* from,
+              std::size_t last, float* target, bool adds) {
   if constexpr (Vectors > 1) {
-    if (vectors < Vectors) return add_some<Vectors - 1>(vectors, terms, count, from, last, target);
+    if (vectors < Vectors)
+      return sum_some<Vectors - 1>(vectors, terms, count, from, last, target, adds);
   }
-  add_vectors<Vectors>(terms, count, from, last, target);
+  sum_vectors<Vectors>(terms, count, from, last, target, adds);
 }
 
-void add_terms(const SparseTerm* terms, std::size_t count, const float* from, std::size_t length,
-               float* target) {
+void sum_terms(const SparseTerm* terms, std::size_t count, const float* from, std::size_t length,
+               float* target, bool adds) {
   constexpr std::size_t kPiece = kSumsMax * kLanes;
   for (std::size_t at = 0; at < length; at += kPiece) {
     const std::size_t size = length - at < kPiece ? length - at : kPiece;
     const std::size_t vectors = (size + kLanes - 1) / kLanes;
-    add_some(vectors, terms, count, from + at, size - (vectors - 1) * kLanes, target + at);
+    sum_some(vectors, terms, count, from + at, size - (vectors - 1) * kLanes, target + at, adds);
   }
 }
 

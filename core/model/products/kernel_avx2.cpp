@@ -3,6 +3,6 @@
 namespace signet {
 
 extern const ProductLevel kProductsAvx2;
-const ProductLevel kProductsAvx2 = {kName, available, kLanes, kWidth, multiply, add_terms};
+const ProductLevel kProductsAvx2 = {kName, available, kLanes, kWidth, multiply, sum_terms};
 
 }  // namespace signet

@@ -3,6 +3,6 @@
 namespace signet {
 
 extern const ProductLevel kProductsAvx512;
-const ProductLevel kProductsAvx512 = {kName, available, kLanes, kWidth, multiply, add_terms};
+const ProductLevel kProductsAvx512 = {kName, available, kLanes, kWidth, multiply, sum_terms};
 
 }  // namespace signet

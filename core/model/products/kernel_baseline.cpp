@@ -3,6 +3,6 @@
 namespace signet {
 
 extern const ProductLevel kProductsBaseline;
-const ProductLevel kProductsBaseline = {kName, available, kLanes, kWidth, multiply, add_terms};
+const ProductLevel kProductsBaseline = {kName, available, kLanes, kWidth, multiply, sum_terms};
 
 }  // namespace signet

@@ -91,7 +91,7 @@ ProductMethod Products::method_for(const Product& product) const {
   const auto& [a, b, c, adds] = product;
   const std::size_t lanes = kernel_.level().lanes;
   // A sparse product loads a vector for each multiplication; its gain is only known for AVX2.
-  const bool is_large = a.rows >= 32 && a.columns >= 48 && b.columns >= 512;
+  const bool is_large = a.rows >= 32 && a.columns >= 16 && b.columns >= 512;
   if (lanes == 8 && is_large && b.column_step == 1 && is_sparse(a))
     return ProductMethod::SparseKernel;
   // Eigen has the instructions of the build. The kernel has wider ones in packages for x86-64, with
@@ -108,12 +108,13 @@ void Products::compute(const Product& product, ProductMethod method) {
                "the sizes of a product fit");
   SIGNET_CHECK(c.column_step == 1, "the rows of a product are contiguous");
   if (method == ProductMethod::Kernel) return multiply_by_kernel(product, kernel_);
+  if (method == ProductMethod::SparseKernel)
+    return kernel_.multiply_sparse({a.data, a.row_step, nullptr, a.columns, a.column_step}, a.rows,
+                                   {b.data, b.row_step, 1, b.columns},
+                                   {c.data, c.row_step, 1, product.adds});
   auto C = Matrix::Map(c.data, to_index(c.rows), to_index(c.columns),
                        Eigen::OuterStride<>(to_index(c.row_step)));
   if (!product.adds) C.setZero();
-  if (method == ProductMethod::SparseKernel)
-    return kernel_.add_sparse({a.data, a.row_step, nullptr, a.columns, a.column_step}, a.rows,
-                              {b.data, b.row_step, 1, b.columns}, {c.data, c.row_step});
   with_view(a, [&](const auto& A) { with_view(b, [&](const auto& B) { add_blocks(A, B, C); }); });
 }
 

@@ -43,8 +43,8 @@ void SparseConvolution::add_weight_gradient(const float* image, const float* y_g
         count += *y_gradient != 0 ? 1 : 0;
       }
     for (std::size_t ky = 0; ky < window_.kernel.height; ++ky)
-      level_->add_terms(terms_.data(), count, &image_[ky * row()], run(),
-                        &weight_gradient_[o * window_.patch_size() + ky * run()]);
+      level_->sum_terms(terms_.data(), count, &image_[ky * row()], run(),
+                        &weight_gradient_[o * window_.patch_size() + ky * run()], true);
   }
 }
 
@@ -65,8 +65,8 @@ void SparseConvolution::write_image_gradient(const float* y_gradient, float* ima
     }
     for (std::size_t x = 0; x < width; ++x)
       for (std::size_t ky = 0; ky < window_.kernel.height; ++ky)
-        level_->add_terms(&terms_[x * room], counts_[x], &weight_[ky * run()], run(),
-                          &image_[corner(y, x) + ky * row()]);
+        level_->sum_terms(&terms_[x * room], counts_[x], &weight_[ky * run()], run(),
+                          &image_[corner(y, x) + ky * row()], true);
   }
   const std::size_t pixels = window_.height * window_.width;
   transpose(image_.data(), window_.channels, pixels, window_.channels, image_gradient, pixels);

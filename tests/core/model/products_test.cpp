@@ -111,7 +111,8 @@ TEST_CASE("a product has the same bits at any address", "[core][model]") {
   });
 }
 
-TEST_CASE("sparse rows are added at every level as their definition says", "[core][model]") {
+TEST_CASE("sparse rows are added or written at every level as their definition says",
+          "[core][model]") {
   const std::vector<float> from = whole_numbers(2000, 5);
   for (const ProductLevel& level : product_levels()) {
     if (!level.available()) continue;
@@ -123,10 +124,14 @@ TEST_CASE("sparse rows are added at every level as their definition says", "[cor
           terms[i] = {static_cast<std::uint32_t>(211 * i), static_cast<float>(i) - 3};
         // What lies behind the target stays.
         std::vector<float> target = whole_numbers(length + 40, 6), wanted = target;
-        for (const SparseTerm& term : terms)
-          for (std::size_t i = 0; i < length; ++i) wanted[i] += term.factor * from[term.offset + i];
-        level.add_terms(terms.data(), count, from.data(), length, target.data());
-        CHECK(target == wanted);
+        for (const bool adds : {true, false}) {
+          if (!adds) std::fill_n(wanted.begin(), length, 0.0F);
+          for (const SparseTerm& term : terms)
+            for (std::size_t i = 0; i < length; ++i)
+              wanted[i] += term.factor * from[term.offset + i];
+          level.sum_terms(terms.data(), count, from.data(), length, target.data(), adds);
+          CHECK(target == wanted);
+        }
       }
   }
 }
