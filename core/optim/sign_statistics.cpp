@@ -22,19 +22,25 @@ constexpr std::size_t kHalfMax = 1024;
 /// Adds the absolute values of x, or the values themselves, to `sum`; [kStretch].
 template <bool Absolute>
 void add_stretch(const float* x, double& sum) {
-  using Four = float __attribute__((vector_size(16)));
-  using Bits = std::uint32_t __attribute__((vector_size(16)));
-  constexpr std::size_t kVectors = kLanes / 4;
-  Four lanes[kBlocksAtOnce][kVectors] = {};
+#if defined(__AVX2__)
+  constexpr std::size_t kWidth = 8;
+#else
+  constexpr std::size_t kWidth = 4;
+#endif
+  using Floats = float __attribute__((vector_size(4 * kWidth)));
+  using Bits = std::uint32_t __attribute__((vector_size(4 * kWidth)));
+  constexpr std::size_t kVectors = kLanes / kWidth;
+  Floats lanes[kBlocksAtOnce][kVectors] = {};
   for (std::size_t i = 0; i < kSumBlock; i += kLanes)
     for (std::size_t block = 0; block < kBlocksAtOnce; ++block)
       for (std::size_t v = 0; v < kVectors; ++v) {
         Bits bits;
-        std::memcpy(&bits, x + block * kSumBlock + i + 4 * v, sizeof bits);
-        lanes[block][v] += std::bit_cast<Four>(Absolute ? bits & 0x7fffffffU : bits);
+        std::memcpy(&bits, x + block * kSumBlock + i + kWidth * v, sizeof bits);
+        lanes[block][v] += std::bit_cast<Floats>(Absolute ? bits & 0x7fffffffU : bits);
       }
   for (const auto& block : lanes)
-    for (std::size_t l = 0; l < kLanes; ++l) sum += static_cast<double>(block[l / 4][l % 4]);
+    for (std::size_t l = 0; l < kLanes; ++l)
+      sum += static_cast<double>(block[l / kWidth][l % kWidth]);
 }
 
 /// Adds the values of x to `sum`, in the same order as add_stretch().
@@ -66,10 +72,11 @@ std::uint32_t scale_block(float* __restrict x, float scale, const std::int8_t* _
   return largest;
 }
 
-/// From the bits, so that 32-bit ARM can use NEON. A NaN gets a sign, but its vote is not sent.
+/// From the bits, so that 32-bit ARM can use NEON. The sum turns -0 into 0. A NaN gets a sign, but
+/// its vote is not sent.
 std::int8_t sign_of(float value) {
-  const auto bits = std::bit_cast<std::int32_t>(value);
-  return static_cast<std::int8_t>((bits & INT32_MAX) == 0 ? 0 : bits >> 31 | 1);
+  return static_cast<std::int8_t>(
+      std::min(std::max(std::bit_cast<std::int32_t>(value + 0.0F), -1), 1));
 }
 
 /// Adds g to `sum`, and its signs to `signs`, [count]. The first gradient replaces both, which
@@ -77,9 +84,16 @@ std::int8_t sign_of(float value) {
 /// byte could change any other variable.
 void add_block(const float* __restrict g, float* __restrict sum, std::int8_t* __restrict signs,
                std::size_t count, bool is_first) {
+  if (is_first) {
+    for (std::size_t i = 0; i < count; ++i) {
+      sum[i] = g[i] + 0.0F;
+      signs[i] = sign_of(g[i]);
+    }
+    return;
+  }
   for (std::size_t i = 0; i < count; ++i) {
-    sum[i] = (is_first ? 0.0F : sum[i]) + g[i];
-    signs[i] = static_cast<std::int8_t>((is_first ? 0 : signs[i]) + sign_of(g[i]));
+    sum[i] += g[i];
+    signs[i] = static_cast<std::int8_t>(signs[i] + sign_of(g[i]));
   }
 }
 

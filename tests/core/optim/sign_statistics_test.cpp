@@ -21,6 +21,7 @@ Gradients noisy_gradients(std::size_t count, std::size_t d, double signal, std::
   for (auto& g : gradients)
     for (std::size_t i = 0; i < d; ++i)
       g[i] = i % 11 == 0 ? 0.0F : static_cast<float>(signal * (i % 2 == 0 ? 1 : -1) + rng.normal());
+  for (std::size_t i = 0; i < d; i += 22) gradients[i % count][i] = -0.0F;
   return gradients;
 }
 
