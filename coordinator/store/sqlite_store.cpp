@@ -19,7 +19,8 @@
 namespace signet {
 namespace sqlite_store {
 
-constexpr std::size_t kPartFloats = (8U << 20U) / sizeof(float);  // 8 MiB
+// SQLite copies each part of a snapshot that it writes.
+constexpr std::size_t kPartFloats = (1U << 20U) / sizeof(float);  // 1 MiB
 // Approximate size in the log of changing one row: pages of 4 KiB.
 constexpr std::size_t kRowSize = std::size_t{2} << 12;
 // Size at which the log is merged into the file, while no agent waits.
