@@ -265,9 +265,9 @@ void warn_of_odd_holdout(const Job& job, const SimulatedBoards& boards) {
 
 ExitCode train(const SimulateCommand& command, const Job& job, const Network& network,
                const std::vector<BoardPath>& paths) {
-  // Measured bytes per parameter; docs/performance.md has the same formula.
+  // Measured bytes per parameter with a carry; docs/performance.md has the same formula.
   const std::uint64_t needed_mb =
-      (80 + std::uint64_t{9} * job.round.agents) * network.dimension() / 1'000'000 + 1;
+      (100 + std::uint64_t{13} * job.round.agents) * network.dimension() / 1'000'000 + 1;
   exit_when_out_of_memory(static_cast<int>(ExitCode::Configuration),
                           "the " + std::to_string(network.dimension()) + " parameters need about " +
                               std::to_string(needed_mb) +
