@@ -286,7 +286,7 @@ ExitCode check_ledger(const AgentOptions& options, const AgentConfig& config) {
   const bool of_service = service_state_folder().empty() && user_exists(kServiceUser) &&
                           (is_root() || options.config_file == DoctorOptions{}.config_file);
   if (of_service && !check_ledger_path(config.privacy, ""))
-    log_info("only the service can use this file, because privacy.ledger is not set");
+    log_info("this configuration works only for the service, because privacy.ledger is not set");
   const auto found =
       look_at_budget(config.privacy, of_service ? kServiceFolder : service_state_folder(),
                      of_service && !is_root());
@@ -302,8 +302,10 @@ ExitCode run_agent(const AgentOptions& options) {
     return fail(ExitCode::Configuration, set.error());
   warn_about_storage(*config, service_state_folder());
   if (parse_memory(config->data_memory).value_or(0) > memory_total())
-    log_warning("data.memory: exceeds the {} MB that this process may use; large data will end it",
-                memory_total() / 1'000'000);
+    log_warning(
+        "data.memory: exceeds the {} MB that this process may use; with large data, the agent will "
+        "run out of memory",
+        memory_total() / 1'000'000);
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());

@@ -23,14 +23,15 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
 Status check_budget(const AgentConfig& config) {
   if (!config.privacy.epsilon_max) return {};
   if (!config.shard.empty())
-    return make_error(ErrorKind::Mismatch,
-                      "data.shard: conflicts with privacy.epsilon_max, because one row more would "
-                      "move all later rows to other shards",
-                      "give each board its own files");
+    return make_error(
+        ErrorKind::Mismatch,
+        "data.shard: conflicts with privacy.epsilon_max, because adding one row would "
+        "move all later rows to other shards",
+        "give each board its own files");
   if (config.keep.samples > 0)
     return make_error(ErrorKind::Mismatch,
                       "data.keep: a number of samples conflicts with privacy.epsilon_max, because "
-                      "one sample would displace another",
+                      "each new sample would displace an old one",
                       "give an age, such as \"90 days\"");
   return {};
 }

@@ -313,7 +313,9 @@ void BoardData::keep_file(const Dataset& data, const std::string& key) {
     const auto saved = save_dataset(data, key, **file);
     kept = saved ? (*file)->keep(path) : Status(saved.error());
   }
-  if (!kept) log_warning("the data will be read again at the next start: {}", kept.error().message);
+  if (!kept)
+    log_warning("the data are not cached, and will be read again at the next start: {}",
+                kept.error().message);
 }
 
 }  // namespace signet

@@ -51,7 +51,7 @@ Status DataFile::write(std::uint64_t at, ByteView bytes) {
   if (at + bytes.size() > bytes_max_)
     return error_in({file_.path()}, ErrorKind::Full,
                     "the data need more than " + main_data_file::in_megabytes(bytes_max_) +
-                        ", half of the free space on this disk",
+                        ", which is half of the free space on this disk",
                     "free some space, or use less data with data.shard");
   const std::array parts{bytes};
   return file_.write_at(at, parts);
@@ -76,10 +76,9 @@ Result<std::string> data_file_folder() {
   if (const std::string state = service_state_folder(); !state.empty()) return state;
   std::string folder = user_cache_folder();
   if (folder.empty())
-    return Error{
-        ErrorKind::Missing,
-        "the data exceed data.memory, and there is no folder for a file: set XDG_CACHE_HOME, "
-        "or increase data.memory"};
+    return Error{ErrorKind::Missing,
+                 "the data exceed data.memory, and there is no folder to hold them on disk; set "
+                 "XDG_CACHE_HOME, or increase data.memory"};
   folder += "/signet-agent";
   std::error_code failed;
   std::filesystem::create_directories(folder, failed);

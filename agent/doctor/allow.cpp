@@ -95,8 +95,8 @@ Status allow(const std::string& path) {
                place);
     if (*changed && rights == kMayRead)
       log_warning(
-          "a new file that replaces {} may be private again; let its program write with the umask "
-          "022",
+          "a new file that replaces {} may be private again; make the program that writes it use "
+          "the umask 022",
           place);
   }
   return in_home ? show_homes_to_services() : Status();

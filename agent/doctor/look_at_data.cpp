@@ -106,8 +106,9 @@ Finding look_at_files(const std::string& path, const Format& format, DataSpec sp
       spec.table.interval_ms = *ms;
   Finding finding = look_at_rows(path, format, spec, sources, files);
   if (spec.table.interval_ms > 0)
-    finding.details.push_back("a long table: the job needs data.interval, such as \"" +
-                              time_span_text(spec.table.interval_ms) + "\"");
+    finding.details.push_back(
+        "this is a long table (one reading per row), so the job needs data.interval, such as \"" +
+        time_span_text(spec.table.interval_ms) + "\"");
   return finding;
 }
 

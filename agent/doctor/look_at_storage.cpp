@@ -14,8 +14,8 @@ Findings look_at_storage(const AgentConfig& config, const std::string& state_fol
     findings.push_back(
         {"storage", Finding::Level::Warning,
          "the key " + key + " is in RAM, so this board has to join again after each reboot",
-         "join with a folder on a disk; if the root is an overlay in RAM, switch that off, join, "
-         "and switch it on again"});
+         "keep the key on a disk; if the root file system is an overlay in RAM, switch the overlay "
+         "off, join, and switch it on again"});
   const PrivacyRules& rules = config.privacy;
   const std::string ledger = ledger_path(rules, rules.epsilon_max ? state_folder : "");
   if (!ledger.empty() && writes_stay_in_ram(ledger))

@@ -225,7 +225,7 @@ void PredictionService::note_last_values(const Predictions& predictions,
            ", because the model has been clearly worse in the last days; "
            "train it again with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
-      log_info("the forecast{} is the model's again", of);
+      log_info("the forecast{} comes from the model again", of);
   }
 }
 
@@ -259,10 +259,10 @@ void PredictionService::publish(const Predictions& predictions,
     std::string message = prediction_message(card(), format_, predictions, sample, place, errors);
     if (spec_.series.is_curve() && message.size() > kAttributeBytesMax &&
         !std::exchange(told_long_, true))
-      warn(fmt::format(
-          "a forecast has {} bytes, and Home Assistant shows it, but keeps no history of "
-          "attributes beyond {}; use fewer steps, or one job for each target",
-          message.size(), kAttributeBytesMax));
+      warn(
+          fmt::format("a forecast has {} bytes; Home Assistant shows it, but keeps no history of "
+                      "attributes beyond {} bytes; use fewer steps, or one job for each target",
+                      message.size(), kAttributeBytesMax));
     publisher_->publish(place.group, std::move(message));
   }
 }

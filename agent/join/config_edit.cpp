@@ -104,7 +104,8 @@ Result<std::string> joined_config_text(std::string text, const std::string& file
   if (!edited && plain) edited = with_values(*plain, *before, joined);
   if (edited) return *std::move(edited);
   return error_in({file}, ErrorKind::Malformed, "its keys cannot be changed",
-                  "write them as `signet-agent sample-config` does, and join with the same token");
+                  "lay out the file like the output of `signet-agent sample-config`, and join "
+                  "again with the same token");
 }
 
 }  // namespace signet

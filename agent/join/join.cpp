@@ -90,7 +90,7 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
         "set path in [data] of {} to this board's training data, then start the agent: {}. For a "
-        "model of your own, add --trainer COMMAND instead",
+        "model of your own, add --trainer COMMAND instead of setting path",
         options.config_file, by_hand);
     return ExitCode::Done;
   }
@@ -244,7 +244,7 @@ ExitCode join_with_file(JoinOptions& options) {
     return join_failed(
         ExitCode::Configuration,
         error_in({options.config_file}, ErrorKind::Denied, "this board has joined a fleet already",
-                 "to move it to another one, run `signet-agent join TOKEN` on it"));
+                 "to move the board to another fleet, run `signet-agent join TOKEN` on the board"));
   } else if (const auto code = enrol_and_configure(options, *token, *config);
              code != ExitCode::Done) {
     return code;

@@ -28,8 +28,8 @@ constexpr const char* kTrivial =
     "on this board's data, it is not clearly better than the trivial answer";
 
 constexpr const char* kDoubtful =
-    "the board's data have become much harder to predict, as with broken labels, and it is not far "
-    "better than the model in use, with ";
+    "the board's data have become much harder to predict, as with broken labels, and the new model "
+    "is not far better, with ";
 constexpr double kErrorOfDoubtfulMax = 0.75, kHighSkill = 0.4;
 
 /// If many labels are broken, a model that has learned from them fits the board's samples as well
@@ -61,15 +61,15 @@ std::optional<StoredModel> read_stored(const std::optional<ModelLabels>& labels)
   return std::nullopt;
 }
 
-/// Such as "an accuracy of 61.2 % against 93.0 %".
+/// Such as "an accuracy of 61.2 % against the old model's 93.0 %".
 std::string figures_text(const ModelScore& offered, const ModelScore& in_use) {
   if (offered.accuracy && in_use.accuracy)
-    return fmt::format("an accuracy of {:.1f} % against {:.1f} %", 100 * *offered.accuracy,
-                       100 * *in_use.accuracy);
+    return fmt::format("an accuracy of {:.1f} % against the old model's {:.1f} %",
+                       100 * *offered.accuracy, 100 * *in_use.accuracy);
   if (offered.mean_error && in_use.mean_error)
-    return fmt::format("a mean error of {:.3g} against {:.3g}", *offered.mean_error,
+    return fmt::format("a mean error of {:.3g} against the old model's {:.3g}", *offered.mean_error,
                        *in_use.mean_error);
-  return fmt::format("a loss of {:.3g} against {:.3g}", offered.loss.value_or(0),
+  return fmt::format("a loss of {:.3g} against the old model's {:.3g}", offered.loss.value_or(0),
                      in_use.loss.value_or(0));
 }
 
@@ -223,7 +223,9 @@ class Chooser {
     const auto earlier_skill = skill_of(in_use.labels);
     if (skill == 0.0 && (earlier_skill != 0.0 || !candidate_.run_score.known()))
       return declined(kTrivial);
-    if (!same_task) return {OfferOutcome::Taken, "not compared: the job has another task now"};
+    if (!same_task)
+      return {OfferOutcome::Taken,
+              "it was not compared with the old model, because the job has another task now"};
     if (is_external()) return by_results_of_runs(in_use, Standing::Alike, "");
 
     const bool paired = have_same_inputs(own.model.card, card);
@@ -253,7 +255,8 @@ class Chooser {
     }
     const auto [offered, used] = measure(true);
     if (!offered.all || !used.all)
-      return {OfferOutcome::Taken, "not compared: the board's data do not suit both models"};
+      return {OfferOutcome::Taken,
+              "it was not compared with the old model, because the board's data do not suit both"};
     return by_results_of_runs(in_use, standing_of(*offered.all, *used.all, paired),
                               figures_text(offered.all->score, used.all->score) + " on " +
                                   counted(offered.all->errors.size(), "training sample"));
@@ -269,7 +272,9 @@ class Chooser {
     if (runs == Standing::Worse && on_board != Standing::Better)
       return declined("its run has a worse result than that of the model in use, with " +
                       figures_text(candidate_.run_score, earlier));
-    return {OfferOutcome::Taken, figures.empty() ? "not compared on this board's data" : figures};
+    return {OfferOutcome::Taken, figures.empty()
+                                     ? "it was not compared with the old model on this board's data"
+                                     : figures};
   }
 
   Choice compare_without_data(const OwnCandidate& own, const StoredModel& in_use,

@@ -20,10 +20,11 @@ constexpr Duration kWaitStep = std::chrono::milliseconds(100);
 void complete_adaptation(const BoardModels& files, const ModelLabels& file,
                          const std::string& agent_name, const TrainerFactory& make_trainer,
                          WriteQueue& queue) {
-  log_info("{}: completing its adaptation, which was interrupted", file.path);
+  log_info("{}: completing the interrupted adaptation of this model", file.path);
   auto model = load_unfinished(file.path, file.text(kJobToAdaptKey), agent_name, make_trainer);
   if (!model)
-    return log_warning("{}: keeps the shared model for now: {}", file.path, model.error().message);
+    return log_warning("{}: the model cannot be adapted for now: {}", file.path,
+                       model.error().message);
   // The parameters include the board's local layers, and the card of a file marks no layer as
   // local.
   WriteQueue::Order order{files, std::move(model->job), std::move(model->shared.card),

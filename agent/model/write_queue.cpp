@@ -73,7 +73,8 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
                  const Cancelled& cancelled) {
   if (order.job.privacy.enabled()) {
     if (trainer == nullptr)
-      return log_warning("the last model was not written: a gradient still uses the data");
+      return log_warning(
+          "the last model was not written, because a gradient is still being computed");
     const std::string doubt = doubt_of_learning(order.card, order.parameters, trainer->data());
     if (!doubt.empty())
       return log_warning("the model of round {} is not saved: {}", order.card.round, doubt);
@@ -83,7 +84,8 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
   about.more.insert(about.more.begin(), labels.begin(), labels.end());
   if (has_local_layers(order.card.model)) {
     if (trainer == nullptr)
-      return log_warning("the last model was not written: a gradient still uses its local layers");
+      return log_warning(
+          "the last model was not written, because a gradient is still being computed");
     about.more.emplace_back(kLocalStartKey, local_start_digest(order.card.model, order.parameters));
     if (!trainer->put_own_layers(order.parameters))
       return log_info("no model is written: this board has not trained its local layers yet");

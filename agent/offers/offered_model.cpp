@@ -26,7 +26,8 @@ Result<Candidate> read_candidate(ByteView file, Job job) {
   auto model = read_shared_model(file);
   if (!model) return model.error();
   ModelCard& card = model->card;
-  if (!is_model_of(job, card)) return Error{ErrorKind::Mismatch, "it is not a model of its job"};
+  if (!is_model_of(job, card))
+    return Error{ErrorKind::Mismatch, "the model in the file does not fit the offered job"};
   if (external_parameters(card.model) > 0) {
     auto external = read_external_file(file, model->parameters.size());
     if (!external) return external.error();
@@ -69,7 +70,8 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   const ModelOffer& offer = fetched.offer;
   auto job = parse_job(fetched.job_text, "job");
   if (!job || job->name != offer.job)
-    return result_of(OfferOutcome::Failed, "the agent cannot read the model's job; update it");
+    return result_of(OfferOutcome::Failed,
+                     "the agent cannot read the model's job; update the agent");
   ByteView file = *fetched.file;
   Bytes with_backbone;
   if (file.size() < offer.bytes) {
@@ -82,7 +84,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   }
   if (digest(file) != offer.digest)
     return result_of(OfferOutcome::Failed,
-                     "the file is damaged: it has another digest than offered");
+                     "the file is damaged: its digest differs from the one in the offer");
   const bool is_private = board.has_privacy_limit || job->privacy.enabled();
   auto candidate = read_candidate(file, *std::move(job));
   if (!candidate)

@@ -68,8 +68,9 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
   if (!learner && has_limit_ && !is_independent_of_samples(learner.error())) {
     log_error_lines(learner.error().message);
     log_error(
-        "this board votes on noise alone, and spends its privacy budget, because reporting the "
-        "error could reveal a sample; correct the data or the job, and restart the agent");
+        "the error above is not sent to the coordinator, because it could reveal a sample. To hide "
+        "the error, this board votes on noise alone, which still spends its privacy budget. "
+        "Correct the data or the job, and restart the agent");
     learner = Learner::without_data(job, name);
   }
   if (!learner) return learner;
@@ -82,15 +83,16 @@ void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   const PrivacyPlan& plan = learner.plan_of_privacy();
   log_info("private job: epsilon {} and delta {} over {} votes; sample rate {}, noise {}{}",
            plan.epsilon, plan.delta, plan.votes, short_number(plan.mechanism.sample_rate),
-           plan.mechanism.noise, has_file_ ? "" : "; set privacy.ledger to keep a record of it");
+           plan.mechanism.noise,
+           has_file_ ? "" : "; set privacy.ledger to record the spent budget");
   if (const auto votes = budget_->affordable(plan); votes && *votes < plan.votes)
-    log_warning("privacy.epsilon_max allows {} more votes, and the run has {} rounds", *votes,
+    log_warning("privacy.epsilon_max allows {} more votes, but the run has {} rounds", *votes,
                 plan.votes);
   const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
         "this board has too few samples for the job: the noise will hide most of what its {} "
-        "samples could teach. It needs at least {}, and ten times as many for a good model; "
+        "samples could teach. The job needs at least {}, and ten times as many for a good model; "
         "collect more, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);
 }

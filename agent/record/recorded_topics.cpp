@@ -15,7 +15,7 @@ Result<RecordedTopics> parse_topics(const std::vector<std::string>& words) {
     const std::string topic = named ? word.substr(name.size() + 1) : word;
     if (!is_topic_filter(topic))
       return make_error(ErrorKind::Malformed, quoted_text(topic) + " is not an MQTT topic",
-                        "+ stands for a whole level, and # for all last levels");
+                        "+ must be a whole level, and # must be the whole last level");
     topics.filters.push_back(topic);
     if (!named) continue;
     if (topic.find_first_of("+#") != std::string::npos)

@@ -38,7 +38,7 @@ void AgentSession::rejoin_after_silence(Instant now) {
               "a vote of " + std::to_string(unconfirmed_.bytes) +
                   " bytes was not acknowledged within round.silence_s, " +
                   std::to_string(unconfirmed_.silences) +
-                  " times in a row: if the link is that slow, raise round.silence_s in the job");
+                  " times in a row; if the link is that slow, raise round.silence_s in the job");
   }
   rejoin(now, "the coordinator is silent");
 }

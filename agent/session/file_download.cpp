@@ -58,7 +58,8 @@ Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileCh
   File file = std::make_shared<const Bytes>(std::move(file_));
   cancel();
   if (!intact)
-    return Error{ErrorKind::Corrupt, "the coordinator's backbone has another digest than its job"};
+    return Error{ErrorKind::Corrupt,
+                 "the coordinator's backbone does not match the digest in the job"};
   return file;
 }
 

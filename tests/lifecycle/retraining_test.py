@@ -96,7 +96,8 @@ class Retraining(unittest.TestCase):
         self.assertGreater(self.fleet.models()["a"]["accuracy"], 0.9)
         table = self.fleet.signet("models").stdout
         self.assertRegex(table, r"j +a +2 +\S+ \S+ +9\d\.\d % +declined run 3 +connected")
-        self.assertRegex(table, r"a, run 3: it is worse .* [4-7]\d\.\d % against 9\d\.\d % on \d+0 held-out samples")
+        self.assertRegex(table, r"a, run 3: it is worse .* "
+                                r"[4-7]\d\.\d % against the old model's 9\d\.\d % on \d+0 held-out samples")
 
         self.add("late")
         self.assertEqual(self.await_state("late", "declined")["id"], "2")
