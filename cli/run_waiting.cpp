@@ -89,7 +89,7 @@ Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
     if (coordinator && ended.error().kind != ErrorKind::Unavailable) return ended.error();
     if (steady_now() - answered > kRestartMax)
       return Error{ErrorKind::Unavailable, "the coordinator has not answered for a minute; run " +
-                                               id + " continues when it is started again"};
+                                               id + " continues when the coordinator restarts"};
     coordinator = connect_to(asked);
   }
 }

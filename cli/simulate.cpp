@@ -133,7 +133,7 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
                       std::optional<Dataset> test, SimulateReport& report) {
   if (test)
     if (auto aligned = test->align(report.trace.model.normalisation); !aligned) return aligned;
-  log_info("comparing with Adam{}, on all data and on each board alone",
+  log_info("for comparison, training with Adam{}, on all data and on each board alone",
            job.privacy.enabled() ? " without privacy" : "");
   auto comparison = compare(job, fleet, std::move(test), report.trace, options);
   if (!comparison) return comparison.error();
@@ -212,7 +212,7 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
   if (has_test && has_local_layers(job.model))
     return Error{ErrorKind::Mismatch,
                  "test data cannot evaluate a model with per-board layers (trainable = \"local\"); "
-                 "leave them out, and set evaluate.holdout = 0.1"};
+                 "leave out the test data, and set evaluate.holdout = 0.1"};
   if (has_test || job.evaluate.holdout) return {};
   const std::string remedy = job.privacy.enabled()
                                  ? "give --test"
@@ -234,7 +234,7 @@ Result<Job> job_for(const SimulateCommand& command, const Job& job,
   if (job.round.quorum > paths.size())
     return Error{ErrorKind::Mismatch, "round.quorum is " + std::to_string(job.round.quorum) +
                                           ", but --boards has only " +
-                                          std::to_string(paths.size()) + "; lower it"};
+                                          std::to_string(paths.size()) + "; lower round.quorum"};
   if (job.round.agents > paths.size())
     log_info(
         "the job has round.agents = {}, but --boards has {}: a real run waits for {} boards unless "
@@ -251,8 +251,8 @@ void warn_of_small_boards(const Job& job, const Network& network, const Simulate
       boards, [&](const SimulatedBoard& board) { return board.data->size() < needed; });
   if (small > 0)
     log_warning(
-        "{} of {} boards have too few samples for this private job: each needs at least {}, and "
-        "ten times as many for a good model",
+        "{} of {} boards have too few samples for this private job: each needs at least {} "
+        "samples, and ten times that for a good model",
         small, boards.size(), needed);
 }
 

@@ -32,8 +32,8 @@ Result<LiarSpec> parse_liars(std::string_view text) {
       if (text.substr(colon + 1) == name) return LiarSpec{*share, kind};
   return Error{ErrorKind::Malformed,
                "is " + quoted_text(text) +
-                   "; expected SHARE:KIND with a share of the agents from 0 to 1 and one of flip, "
-                   "random, constant, collude, bias, reverse, boast, such as 0.33:flip"};
+                   "; expected SHARE:KIND, such as 0.33:flip. SHARE is a share of the agents from "
+                   "0 to 1; KIND is one of flip, random, constant, collude, bias, reverse, boast"};
 }
 
 std::string to_text(const LiarSpec& spec) {

@@ -36,10 +36,9 @@ Result<RoundRange> parse_away(std::string_view text) {
     const auto last = number_in<std::uint64_t>(text.substr(dash + 1));
     if (first && last && *first <= *last) return RoundRange{*first, *last};
   }
-  return Error{ErrorKind::Malformed,
-               "is " + quoted_text(text) +
-                   "; expected FROM-TO, the first and the last round without the first board, such "
-                   "as 17-51"};
+  return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
+                                         "; expected FROM-TO, the range of rounds in which the "
+                                         "first board is away, such as 17-51"};
 }
 
 Presence::Presence(const PresenceSpec& spec, std::size_t agents, std::uint64_t seed)
@@ -81,7 +80,7 @@ Status Presence::check(std::size_t least, std::uint64_t rounds) const {
   if (away_) look(away_->first, std::min(rounds, std::max(away_->last, away_->last + 1)));
   if (at_most >= least) return {};
   return Error{ErrorKind::Mismatch,
-               "in round " + std::to_string(fewest) + " " + std::to_string(at_most) + " of " +
+               "in round " + std::to_string(fewest) + ", only " + std::to_string(at_most) + " of " +
                    std::to_string(offsets_.size()) + " boards are online, but the round needs " +
                    std::to_string(least) + "; reduce the absences, or use more boards"};
 }

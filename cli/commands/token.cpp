@@ -42,10 +42,11 @@ ExitCode make_token(const CoordinatorLink& coordinator, const MakeToken& order, 
   }
   if (json) return show_answer(new_token_json(*made));
   const std::string holder = order.name.empty() ? counted(order.uses, "board") : order.name;
-  log_info("join token {} is for {}{}, at {}; on the board: sudo signet-agent join TOKEN",
-           made->number, holder,
-           order.expires_in_s ? " and " + expiry_text(*order.expires_in_s) : "",
-           config::join(made->addresses));
+  log_info(
+      "join token {} is for {}{}; the coordinator is at {}. On the board, run: sudo signet-agent "
+      "join TOKEN",
+      made->number, holder, order.expires_in_s ? " and " + expiry_text(*order.expires_in_s) : "",
+      config::join(made->addresses));
   return show_answer(made->token + "\n");
 }
 
@@ -95,9 +96,9 @@ void read_token_limits(const std::optional<std::string>& uses,
   if (order.uses < 1 || order.uses > kFleetKeysMax)
     append_line(errors, "--uses: must be 1 to " + std::to_string(kFleetKeysMax) + " boards");
   else if (order.uses > 1 && !order.name.empty())
-    append_line(
-        errors,
-        "--name: is for one board; with --uses, give it on each board: signet-agent join --name");
+    append_line(errors,
+                "--name: is for one board; with --uses, name each board when it joins: "
+                "signet-agent join --name");
   if (!expires) return;
   order.expires_in_s = token_life_of(*expires);
   if (!order.expires_in_s)
@@ -117,7 +118,9 @@ struct TokenOptions {
     const Asked asked = asking.checked(errors);
     const bool makes = !make.name.empty() || !make.addresses.empty() || uses || expires;
     if ((list ? 1 : 0) + (withdraw ? 1 : 0) + (makes ? 1 : 0) > 1)
-      append_line(errors, "--list, --revoke and the options of a new token cannot be combined");
+      append_line(
+          errors,
+          "--list and --revoke cannot be combined with each other or with options for a new token");
     if (!withdraw) return {asked, list ? Order(ListTokens{}) : Order(make)};
     std::optional<std::int64_t> number;
     if (*withdraw != "all") parse_integer("--revoke", withdraw, number, errors);

@@ -35,7 +35,7 @@ Error no_column(const char* option, const TableSurvey& survey, const std::string
         quoted_text(name) + " fits several columns: " + names_text(several) +
             (survey.board_starts.size() > 1
                  ? "; give the whole name of one. If the boards have recorded different topics, "
-                   "first give these one name (docs/recording.md)"
+                   "first rename the topics to match (docs/recording.md)"
                  : "; give the whole name of one"));
   const auto meant = config::nearest_word(name, names);
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
@@ -237,8 +237,8 @@ class Chooser {
     if (counts) return "it is a row number or a counter";
     if (!single_rows || !uses_.times.columns.empty() || names_total(column)) return "it only rises";
     uses_.warnings.push_back("the column " + quoted_text(column.name) +
-                             " only rises. Unless the rows are sorted by it, later values will be "
-                             "unknown to the model; then leave it out with --ignore");
+                             " only rises. Leave it out with --ignore, unless you sorted the rows "
+                             "by it: its later values will be new to the model");
     return "";
   }
 

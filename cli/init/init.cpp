@@ -158,8 +158,8 @@ void note_rare_class(const Dataset& data, Findings& findings) {
       std::ranges::minmax_element(counts, {}, [](auto& c) { return c.second; });
   if (rare->second * kRareBelow >= usual->second) return;
   findings.lines.push_back(
-      fmt::format("the class {} has only {}; to find it more often, with more false alarms, add "
-                  "training.balance_classes = \"yes\"",
+      fmt::format("the class {} has only {}; with training.balance_classes = \"yes\", the model "
+                  "finds it more often, but gives more false alarms",
                   quoted_text(data.notes().classes.at(static_cast<std::size_t>(rare->first))),
                   counted(rare->second, "sample")));
 }

@@ -243,14 +243,13 @@ Status check_steps(const InitCommand& command, const TableSurvey& survey, const 
   }
   if (command.known.empty() || regular_ms > 0) return {};
   return Error{ErrorKind::Mismatch,
-               "--known needs rows at a regular interval; combine them with --interval, such as "
-               "--interval 15min"};
+               "--known needs rows at a regular interval; set one, such as --interval 15min"};
 }
 
 Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
   if (command.forecast.ahead_ms > 0 && uses.times.columns.empty())
     return Error{ErrorKind::Mismatch,
-                 "--ahead is a time, but no column holds times; give it as a number of rows"};
+                 "--ahead is a time, but no column holds times; give --ahead as a number of rows"};
   if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
   return Error{ErrorKind::Mismatch,
                std::string("no numeric column is left to learn from; ") +

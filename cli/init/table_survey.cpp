@@ -267,8 +267,8 @@ void keep_classes(TableSurvey& survey, const SurveyedColumn& label) {
     if (std::ranges::count(label.cells, code, plain_word) == 0) continue;
     survey.kept_classes.push_back(code);
     survey.warnings.push_back(quoted_text(code) +
-                              " is a class in the column of the labels, and a missing value in the "
-                              "others; if it is no class, remove it from data.classes");
+                              " is read as a class in the label column, but as a missing value in "
+                              "other columns; if it is not a class, remove it from data.classes");
   }
 }
 

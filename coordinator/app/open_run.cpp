@@ -229,8 +229,9 @@ StartTerms take_start_terms(Run& run, const RunState& state) {
   const Status read = read_given(run);
   if (read && run.given->parameters == state.parameters) return std::move(run.given->terms);
   log_warning(
-      "{}; the run keeps the starting model's parameters, but not its normalisation or its order "
-      "of columns and classes: restore the file, or start over with --fresh",
+      "{}. The run still has the starting model's parameters, but has lost that model's "
+      "normalisation and order of columns and classes. Restore the file, or start over with "
+      "--fresh",
       read ? "model.start: " + run.job.start + " has changed" : read.error().message);
   return {};
 }

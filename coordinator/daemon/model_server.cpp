@@ -51,8 +51,10 @@ Status ModelServer::keep_in(const std::string& folder) {
   if (!record && record.error().kind == ErrorKind::Corrupt) {
     const auto kept = keep_under_date(folder + "/" + kDeploymentsFile);
     if (!kept) return kept.error();
-    log_warning("{}, and is now {}; boards keep their models, and `signet deploy` offers one again",
-                record.error().message, *kept);
+    log_warning(
+        "{}; the file was renamed to {}. Boards keep their models, and `signet deploy` offers one "
+        "again",
+        record.error().message, *kept);
     record = DeploymentRecord();
   }
   if (!record) return record.error();

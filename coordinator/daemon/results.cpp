@@ -88,8 +88,8 @@ void CoordinatorDaemon::spare_disk() {
   next_disk_look_ = Instant::min();
   if (!std::exchange(held_logged_, true))
     log_warning(
-        "the coordinator has written as much as it may in a day, so rounds are delayed; to write "
-        "more, raise writes_gb_per_day in its configuration");
+        "the coordinator has reached its daily limit of disk writes, so rounds are delayed; to "
+        "write more, raise writes_gb_per_day in its configuration");
   step(RoundsHeld{full_until});
 }
 

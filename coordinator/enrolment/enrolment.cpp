@@ -57,7 +57,7 @@ Status check_limits(const TokenLimits& limits, const std::string& name) {
                  "a token is for 1 to " + std::to_string(kFleetKeysMax) + " boards"};
   if (limits.uses > 1 && !name.empty())
     return Error{ErrorKind::Malformed,
-                 "a token for several boards cannot have a name; give it on each board, with "
+                 "a token for several boards cannot have a name; name each board with "
                  "`signet-agent join --name`"};
   return {};
 }

@@ -35,7 +35,7 @@ std::vector<std::string> describe_start(const StartingPoint& start, const std::s
   std::vector<std::string> lines{"starting from " + file + ": loaded the layers " + listed(taken)};
   if (!start.random.empty())
     lines.push_back("initialised at random: the layers " + listed(start.random) +
-                    ", because no other layer of the file has their shape");
+                    ", because the file has no unused layer of their shape");
   if (!start.not_needed.empty())
     lines.push_back("unused in " + file + ": " + listed(start.not_needed));
   return lines;

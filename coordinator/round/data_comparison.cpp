@@ -138,7 +138,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                                    : "; no majority of boards agrees, so the normalisation may be "
                                      "wrong for all of them") +
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
-                         "its data are right, set data.normalise = \"board\""});
+                         "the agent's data are right, set data.normalise = \"board\""});
   }
   compare_spellings(members, notes);
   return parts;
@@ -148,8 +148,8 @@ std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member
   const std::string few = "agent " + member.name + " has fewer than " + std::to_string(kGroupMin);
   std::vector<Note> notes;
   if (!member.data.magnitude.empty())
-    notes.push_back(
-        {NoteLevel::Info, few + " values of some inputs, and sends only their order of magnitude"});
+    notes.push_back({NoteLevel::Info,
+                     few + " values for some inputs, so it sends only their order of magnitude"});
   if (job.evaluate.holdout && member.data.samples > 0 && member.data.held_out == 0U)
     notes.push_back({NoteLevel::Warning, few + " held-out samples, and sends no results on them; "
                                                "give it more data, or raise evaluate.holdout"});

@@ -122,7 +122,7 @@ bool Evaluations::close() {
   judged.enough = enough;
   if (!enough)
     run_.out.note(NoteLevel::Info,
-                  "after round " + std::to_string(closed.round.value) + " only " +
+                  "after round " + std::to_string(closed.round.value) + ", only " +
                       counted(closed.boards.size(), "board") +
                       " evaluated the model, so stop conditions ignore the result");
   // As with test data, the evaluation at the end of the run does not count, unless it was due.
@@ -138,9 +138,8 @@ bool Evaluations::compare(const BoardEvaluation& closed) {
   const auto verdict = holdout_best_.judge(run_.job.model.loss, closed.boards);
   if (verdict == HoldoutBest::Verdict::Anew)
     run_.out.note(NoteLevel::Info, "after round " + std::to_string(closed.round.value) +
-                                       " the set of boards that evaluate the model has changed, so "
-                                       "the search for the best model "
-                                       "starts again");
+                                       ", a different set of boards evaluated the model, so "
+                                       "the search for the best model starts again");
   best_ = holdout_best_.evaluation();
   run_.out.add(SaveHoldout{holdout_best_.state()});
   return verdict != HoldoutBest::Verdict::NotBetter;

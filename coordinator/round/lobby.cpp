@@ -257,7 +257,7 @@ void Lobby::note_other_shapes(const DataSizes& usual) {
   out_.note(NoteLevel::Warning,
             "the model is made for samples of the shape " + shape_text(usual.shape) +
                 ", but those of " + names_text(others) +
-                " differ; give all boards the same columns, or list them in data.features");
+                " differ; give all boards the same columns, or list the columns in data.features");
 }
 
 }  // namespace signet

@@ -74,20 +74,22 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
   const Normalisation& file = start.of_file;
   const std::vector<bool> known = keep_column_order(file.columns, run);
   if (std::ranges::count(known, false) > 0)
-    notes.push_back({NoteLevel::Warning,
-                     "the starting model was trained on the columns " + names_text(file.columns) +
-                         ", but this run has " + names_text(run.columns) +
-                         ": give them the same names, or the first layer must be retrained"});
+    notes.push_back({NoteLevel::Warning, "the starting model was trained on the columns " +
+                                             names_text(file.columns) + ", but this run has " +
+                                             names_text(run.columns) +
+                                             ". Use the starting model's names in your data, or "
+                                             "the first layer must be retrained"});
   if (!start.keeps_scales) return;
   const Normalisation of_data = run;
   keep_scales(known, file.mean, file.deviation, run.mean, run.deviation);
   if (const auto far = far_input(of_data, run)) {
     const bool named = run.columns.size() == run.mean.size();
-    notes.push_back({NoteLevel::Warning,
-                     "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
-                         " are far from those that the starting model was trained on, whose "
-                         "normalisation this run keeps: convert them to the same unit, or leave "
-                         "out model.start"});
+    notes.push_back(
+        {NoteLevel::Warning,
+         "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
+             " are far from those that the starting model was trained on, and this run keeps that "
+             "model's normalisation. Convert the values to that model's unit, or leave out "
+             "model.start"});
   }
 }
 

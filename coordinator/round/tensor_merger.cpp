@@ -190,9 +190,9 @@ void TensorMerger::warn_of_positions(CoordinatorActions& out) {
       std::exchange(positions_logged_, true))
     return;
   out.emplace_back(Note{NoteLevel::Warning,
-                        "the tensors of model.start are sorted by name, but not all boards have "
-                        "confirmed that they match tensors by name; update their agent and "
-                        "signet.py, or write the file with signet.save"});
+                        "the tensors of model.start are sorted by name, but some boards may load "
+                        "tensors by position; update the agent and signet.py on the boards, or "
+                        "write the file with signet.save"});
 }
 
 void TensorMerger::warn_of_report(const std::string& agent, const std::string& why,

@@ -45,8 +45,8 @@ Status check_job(Store& store, const RunHeader& header, const Job& job, std::siz
   }
   if (header.dimension != dimension)
     return Error{ErrorKind::Mismatch, "the saved run has dimension " +
-                                          std::to_string(header.dimension) + ", the job's model " +
-                                          std::to_string(dimension)};
+                                          std::to_string(header.dimension) +
+                                          ", but the job's model has " + std::to_string(dimension)};
   return {};
 }
 

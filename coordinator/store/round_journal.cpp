@@ -160,7 +160,7 @@ Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
       make_error(ErrorKind::Corrupt,
                  earlier.path + " ends before round " + std::to_string(earlier.next.value) + ", " +
                      current.path + " begins with round " + std::to_string(current.first.value),
-                 "restore a copy, or move both and the state file away to start over"));
+                 "restore a copy, or move both files and the state file away to start over"));
 }
 
 Status RoundJournal::empty_out(Segment& segment) {

@@ -115,7 +115,7 @@ TEST_CASE("targets keep their rows and scales of the starting model", "[start]")
   CHECK(swapped.run == Normalisation{{0}, {1}, {200, 100}, {20, 10}});
   const Continued other(earlier, old, job_with("targets = ['q', 'r']", 2), of_data);
   CHECK(other.run == Normalisation{{0}, {1}, {200, 8}, {20, 3}});
-  CHECK(other.warns("predicts 'p', 'q', but this run 'q', 'r'"));
+  CHECK(other.warns("predicts 'p', 'q', but this run predicts 'q', 'r'"));
   CHECK(Continued(earlier, {{0}, {1}}, earlier, of_data).run.target_mean.empty());
 }
 
