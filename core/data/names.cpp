@@ -28,11 +28,12 @@ Error names_differ(const std::vector<std::string>& wanted, const std::vector<std
   // The difference comes first, because remarks on agents are shortened.
   std::string text;
   const auto only_there = missing_from(there, wanted), only_here = missing_from(wanted, there);
-  if (!only_there.empty()) text += "missing here: " + names_text(only_there) + "; ";
-  if (!only_here.empty()) text += "only here: " + names_text(only_here) + "; ";
-  text += std::string("the ") + what + " here are " + names_text(there) + ", the others' are " +
-          names_text(wanted);
-  return make_error(ErrorKind::Mismatch, text, "give them the same names everywhere");
+  if (!only_there.empty())
+    text += std::string(what) + " missing here: " + names_text(only_there) + "; ";
+  if (!only_here.empty()) text += std::string(what) + " only here: " + names_text(only_here) + "; ";
+  text += std::string("the ") + what + " here are " + names_text(there) + "; the expected " + what +
+          " are " + names_text(wanted);
+  return make_error(ErrorKind::Mismatch, text, "use the same names everywhere");
 }
 
 /// For the letters that have two bytes in UTF-8.

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/names.hpp"
 
@@ -116,12 +117,12 @@ std::optional<Error> check_parts(std::span<const DataSummary> parts) {
                                             " variances; these numbers must be equal"};
     if (part.mean.size() != parts[0].mean.size())
       return Error{ErrorKind::Mismatch, name + " has " + std::to_string(part.mean.size()) +
-                                            " entries, summary 0 has " +
+                                            " entries, but summary 0 has " +
                                             std::to_string(parts[0].mean.size()) +
                                             "; all agents must use data of the same shape"};
     if (part.samples > std::numeric_limits<std::uint64_t>::max() - total)
       return Error{ErrorKind::Mismatch, name + " claims " + std::to_string(part.samples) +
-                                            " samples; together that is more than 2^64"};
+                                            " samples, which brings the total above 2^64"};
     total += part.samples;
   }
   if (total == 0)
@@ -384,12 +385,12 @@ Status check_normalisation(const DataSummary& summary, const Normalisation& norm
   if (entries > 1 && entries != features)
     return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(entries) +
                                           " features does not fit data with " +
-                                          std::to_string(features)};
+                                          counted(features, "feature")};
   const std::size_t scaled = normalisation.target_mean.size();
   if (scaled != 0 && scaled != targets)
     return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(scaled) +
                                           " targets does not fit data with " +
-                                          std::to_string(targets)};
+                                          counted(targets, "target")};
   if (auto ordered = in_order(summary, normalisation.columns); !ordered) return ordered.error();
   return {};
 }

@@ -203,7 +203,7 @@ Result<std::vector<std::string>> describe_tables(const Sources& sources, const D
   std::vector<std::string> lines = aligned(std::move(rows));
   if (broken > 0)
     lines.push_back(std::to_string(broken) + (broken == 1 ? " line has" : " lines have") +
-                    " a different number of columns");
+                    " a different number of columns than the header");
   return lines;
 }
 

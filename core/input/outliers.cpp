@@ -129,11 +129,11 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
     if (fence.outside == 0) continue;
     const float farthest = readings.front() < fence.low ? readings.front() : readings.back();
     const bool keeps = rule == OutlierRule::Auto && may_be_events(readings, fence);
-    remarks.push_back(
-        remark_on(names[column], fence, farthest) +
-        (keeps ? ", and kept as rare events; if they are errors, set data.missing or data.outliers "
-                 "= \"replace\""
-               : ", and clipped to that range; to keep such values, set data.outliers = \"keep\""));
+    remarks.push_back(remark_on(names[column], fence, farthest) +
+                      (keeps ? "; such values are kept as rare events; if they are errors, set "
+                               "data.missing or data.outliers = \"replace\""
+                             : "; such values are clipped to that range; to keep them, set "
+                               "data.outliers = \"keep\""));
     if (keeps) continue;
     Status changed = pass([&](std::span<float> values) {
       bool any = false;

@@ -98,7 +98,7 @@ void Reading::remark(const FilePlace& place, const std::string& text) {
 
 Error out_of_memory(const std::string& file) {
   return error_in({file}, ErrorKind::Full, "there is not enough memory to read it",
-                  "use less data, or on a board lower data.memory");
+                  "use less data, or lower data.memory if this is a board");
 }
 
 Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {

@@ -112,7 +112,8 @@ void RotatedLogs::remove_copies(Sources& sources) const {
       }
       copies.insert(path);
       if (std::ranges::count(*start, '\n') > 1)
-        sources.remarks.push_back(path + " is ignored, because " + whole->first + " has its rows");
+        sources.remarks.push_back(path + " is ignored, because " + whole->first +
+                                  " already contains its rows");
     }
   }
   std::erase_if(sources.files, [&](const Source& file) { return copies.contains(file.path); });

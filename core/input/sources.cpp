@@ -44,7 +44,7 @@ class Finder {
     if (names.error().kind == ErrorKind::Denied) return names.error();
     if (part == Part::Test && (format_.archive.empty() || !path.ends_with(format_.archive)))
       return error_in({path}, ErrorKind::Missing,
-                      "must be a folder to hold both training and test data");
+                      "must be a folder, because it has to hold both training and test data");
     const std::string folder = folder_part(path), name = name_part(path);
     const auto& beside = listing(folder);
     const bool exists = beside && std::ranges::binary_search(*beside, name);

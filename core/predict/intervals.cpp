@@ -69,7 +69,7 @@ Status check_coverage(const ModelCard& card, double coverage, const std::string&
   const auto rows = card.held_out_errors.find(group_key(""));
   if (rows == card.held_out_errors.end())
     return error_in({path}, ErrorKind::Missing, "has no held-out errors, which intervals need",
-                    "use a board's own model of a job with evaluate.holdout");
+                    "train with evaluate.holdout in the job, and use a board's own model file");
   const std::size_t needed = intervals_detail::errors_min(coverage);
   if (rows->second.size() >= needed) return {};
   return error_in({path}, ErrorKind::Missing,

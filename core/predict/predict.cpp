@@ -183,7 +183,7 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
 Status check_options(const PredictOptions& options, const ModelCard& card) {
   if (options.known && card.data.series.known_columns.empty())
     return error_in({options.model}, ErrorKind::Mismatch, "has no inputs that are known in advance",
-                    "leave out --known, or train a job of `signet init --known COLUMN`");
+                    "leave out --known, or train a job made with `signet init --known COLUMN`");
   return options.coverage ? check_coverage(card, *options.coverage, options.model) : Status();
 }
 

@@ -248,9 +248,10 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
       is_checked = true;
     }
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)
-      return make_error(ErrorKind::Mismatch,
-                        "has more than 256 MiB, which only uncompressed WAV, RF64 and AU may have",
-                        "convert or split it");
+      return make_error(
+          ErrorKind::Mismatch,
+          "has more than 256 MiB, the limit for all but uncompressed WAV, RF64 and AU",
+          "convert or split it");
     const auto read = read_more(from, bytes);
     if (!read) return read.error();
     more = *read;

@@ -84,7 +84,7 @@ class Checks(Workbench):
         self.assertEqual(json.loads(self.signet("evaluate", "m.safetensors", "odd.csv", "--json").stdout)["samples"], 3)
         self.write("unit.csv", "lux,celsius,room\n10,68.9 °F,a\n")
         for command in ("predict", "evaluate"):
-            self.assertIn("column 'celsius' has the unit '°F', but '°C' in the model's training data",
+            self.assertIn("column 'celsius' has the unit '°F', but '°C' is used in the model's training data",
                           self.signet(command, "m.safetensors", "unit.csv", code=4).stderr)
 
     def test_the_time_alone_is_an_input_but_not_for_the_service(self):

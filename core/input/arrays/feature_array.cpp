@@ -60,8 +60,8 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
   const auto wrong_shape = [&](std::string_view remedy) {
     return error_in(
         {file}, ErrorKind::Mismatch,
-        "samples have " + found + ", the job's model has the input " + shape_text(input), remedy,
-        Cause::WrongInputShape);
+        "samples have " + found + ", but the job's model has the input " + shape_text(input),
+        remedy, Cause::WrongInputShape);
   };
   if (count != element_count(input))
     return wrong_shape("use data of that shape, or correct the job");
@@ -141,7 +141,7 @@ Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
         std::ranges::count(codes, static_cast<float>(label)) == 0)
       return error_in({file}, ErrorKind::Mismatch,
                       "label " + std::to_string(kept.size()) + " is " + std::to_string(label) +
-                          ", allowed are 0 to " + std::to_string(largest),
+                          ", but the labels allowed are 0 to " + std::to_string(largest),
                       "number the classes from 0, or correct the job's number of classes",
                       Cause::UnknownClass);
     kept.push_back(is_class ? static_cast<std::int32_t>(label) : -1);
@@ -154,9 +154,9 @@ Result<std::string> file_beside(const std::string& path, const std::string& own,
   std::string name = without_gz(name_part(path));
   const std::size_t at = lower_case(name).rfind(own);
   if (at != std::string::npos) return folder_part(path) + name.replace(at, own.size(), other);
-  return error_in(
-      {path}, ErrorKind::Missing, "cannot find the matching file of labels or targets",
-      "give both the same name, with '" + own + "' in this one and '" + other + "' in the other");
+  return error_in({path}, ErrorKind::Missing, "cannot find the matching file of labels or targets",
+                  "name both files alike, with '" + own + "' in this file's name and '" + other +
+                      "' in the other's");
 }
 
 Status begin_array(Reading& reading, const std::string& file, FeatureArray& array, RowSink& sink) {

@@ -32,7 +32,7 @@ Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   if (magic >> 16 != 0 || rank == 0)
     return error_in({file}, ErrorKind::Malformed,
                     "starts with the number " + std::to_string(magic) +
-                        ", not as an IDX file does (2051 for images, 2049 for labels)",
+                        ", but an IDX file starts with 2051 (images) or 2049 (labels)",
                     "check that it is the right file, and not compressed");
   if (type != kIdxByte && type != kIdxFloat)
     return error_in({file}, ErrorKind::Mismatch,

@@ -151,7 +151,7 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
   const int major = std::to_integer<int>(bytes[6]);
   if (major < 1 || major > 3)
     return error_in({file}, ErrorKind::Malformed,
-                    ".npy version " + std::to_string(major) + " is not known, only 1 to 3",
+                    ".npy version " + std::to_string(major) + " is not known (only 1 to 3 are)",
                     "write it again with numpy.save");
   const std::size_t start = major == 1 ? 10 : 12;
   const std::size_t length = major == 1 ? load_number<std::uint16_t>(bytes.data() + 8, false)
@@ -177,7 +177,7 @@ Result<NpyFile> open_npy(ByteView bytes, const std::string& file) {
   if (type == kNpyTypes.end())
     return error_in(
         {file}, ErrorKind::Mismatch, "its numbers are of type " + quoted_text(header->type),
-        "save one of f2 to f8, i1 to i8, u1 to u8, b1, for example with astype('float32')");
+        "save them as f2 to f8, i1 to i8, u1 to u8 or b1, for example with astype('float32')");
   const auto start = static_cast<std::size_t>(
       reinterpret_cast<const std::byte*>(text->data() + text->size()) - bytes.data());
   if (auto fits = check_file_size(file, bytes.size(), start, header->shape, type->width); !fits)

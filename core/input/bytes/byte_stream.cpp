@@ -93,7 +93,7 @@ Result<Bytes> ByteStream::rest(std::size_t expanded_max) {
     if (expanded_ > expanded_max)
       return error_in({name_}, ErrorKind::Mismatch,
                       "expands to more than " + std::to_string(expanded_max) + " bytes",
-                      "expand it with gunzip and keep that");
+                      "expand it with gunzip and use the expanded file");
     all.insert(all.end(), piece->begin(), piece->end());
   }
 }

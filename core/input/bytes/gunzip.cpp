@@ -106,10 +106,9 @@ Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
                         state.inflater.message() + "): copy it again",
                     "", Cause::Damaged);
   } else if (last && packed.empty() && expanded.empty()) {
-    return error_in(
-        {state.file}, ErrorKind::Malformed,
-        "the gzip data end after " + std::to_string(state.used) + " bytes, in the middle",
-        "the file is truncated: copy it again", Cause::Truncated);
+    return error_in({state.file}, ErrorKind::Malformed,
+                    "the gzip data end too early, after " + std::to_string(state.used) + " bytes",
+                    "the file is truncated: copy it again", Cause::Truncated);
   }
   return expanded;
 }

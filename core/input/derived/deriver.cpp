@@ -4,6 +4,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
@@ -43,10 +44,10 @@ Result<Deriver> Deriver::create(const DataSpec& spec, std::vector<std::string> c
                             " inputs for the columns " + names_text(deriver.columns_);
   if (count != wanted)
     return error_in({file}, ErrorKind::Mismatch,
-                    found + ", but the model has " + std::to_string(wanted),
+                    found + ", but the model has " + counted(wanted, "input"),
                     "give all boards the same columns, or list them in data.features");
   return error_in({file}, ErrorKind::Mismatch,
-                  found + ", and a model needs 1 to " + std::to_string(kInputsMax),
+                  found + ", but a model needs 1 to " + std::to_string(kInputsMax) + " inputs",
                   "change data.features or data.window");
 }
 

@@ -72,7 +72,7 @@ class PhotoStep final : public RowFilter {
     }
     return error_in({photo.file}, ErrorKind::Mismatch,
                     "the backbone gives features that are not finite",
-                    "check model.backbone_pixels, or export it again");
+                    "check model.backbone_pixels, or export the backbone again");
   }
 
   Status pass_on() {

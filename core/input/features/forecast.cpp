@@ -68,9 +68,10 @@ class ForecastStep final : public RowFilter {
     for (const std::string& name : spec().series.known_columns)
       if (std::ranges::count(layout.columns, name) == 0 &&
           std::ranges::count(spec().table.categories, name, &Category::column) == 0)
-        return error_in({file_}, ErrorKind::Mismatch,
-                        "the known column " + quoted_text(name) + " is not a numeric column",
-                        "correct data.known, or name it in data.categories, too");
+        return error_in(
+            {file_}, ErrorKind::Mismatch,
+            "the column " + quoted_text(name) + " in data.known is not a numeric column",
+            "correct data.known, or also name the column in data.categories");
     return {};
   }
 

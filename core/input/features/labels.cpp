@@ -181,7 +181,7 @@ class LabelStep final : public RowFilter {
     if (!classes().empty())
       return make_error(ErrorKind::Mismatch,
                         start + " is none of the job's classes " + names_text(classes()),
-                        "correct it, or data.classes in the job", Cause::UnknownClass);
+                        "correct it, or correct data.classes in the job", Cause::UnknownClass);
     const std::string range = "0 to " + std::to_string(largest_label(spec().classes));
     if (whole_number(label))
       return make_error(ErrorKind::Mismatch, start + " is outside " + range,

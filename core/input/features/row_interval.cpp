@@ -45,7 +45,7 @@ class RowIntervalStep final : public RowFilter {
       return RowFilter::add(row);
     if (++thinned_ == 3)
       reading().remark("the rows are closer than the " + time_span_text(wanted_ms) + " that " +
-                       owner() + " needs, so one row of each " + time_span_text(wanted_ms) +
+                       owner() + " needs, so only one row of each " + time_span_text(wanted_ms) +
                        " is used");
     return {};
   }

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/running.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -92,15 +93,15 @@ class WindowStep final : public RowFilter {
         gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
     const std::string remedy = 2 * backwards_ > count_ ? disorder
                                : !reading().answers    ? more_rows
-                               : gap.empty() ? "collect more data, or set fewer data.window.rows"
+                               : gap.empty() ? "collect more data, or lower data.window.rows"
                                              : "a series ends at a gap" + gap +
-                                                   ": set data.gap_s, or fewer data.window.rows";
+                                                   ": set data.gap_s, or lower data.window.rows";
     reading().notes.series = "samples of " + std::to_string(series_.rows) + " rows, from " +
                              std::to_string(count_) + " series without a gap" + gap;
     if (longest_ < needed_ && reading().answers)
       return error_in(
           {file_}, ErrorKind::Missing, "no " + length + " consecutive rows for a sample",
-          "the longest series has " + std::to_string(longest_) + "; " + remedy, Cause::NoSamples);
+          "the longest series has " + counted(longest_, "row") + "; " + remedy, Cause::NoSamples);
     if (backwards_ > 0) reading().notes.remarks.push_back(disorder);
     if (unused_ > rows_ / 20)
       reading().notes.remarks.push_back(

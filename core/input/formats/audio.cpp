@@ -62,7 +62,7 @@ class Recording {
         if (!(passed_ = add(*clip, sound.rate()))) return passed_;
     }
     if (clips_ == 0)
-      return make_error(ErrorKind::Malformed, "is too short for a sample", "remove it");
+      return make_error(ErrorKind::Malformed, "is too short to give one sample", "remove it");
     if (sound.lacking() > 0)
       reading_.remark({bytes_.name()},
                       "is cut short by " + seconds_of_samples(sound.lacking(), sound.rate()) +

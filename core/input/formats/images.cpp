@@ -32,9 +32,10 @@ Status read_image(Reading& reading, const Source& source, ByteStream& bytes, Row
   if (reading.spec.media.has_backbone()) return pass_photo(source, bytes, sink);
   const std::vector<std::size_t>& input = reading.spec.input;
   if (const std::string needed(picture_input(input)); !needed.empty())
-    return error_in({bytes.name()}, ErrorKind::Mismatch,
-                    "pictures need model.input = " + needed + ", and it is " + shape_text(input),
-                    "", Cause::WrongInputShape);
+    return error_in(
+        {bytes.name()}, ErrorKind::Mismatch,
+        "pictures need model.input = " + needed + ", but model.input is " + shape_text(input), "",
+        Cause::WrongInputShape);
   const auto file = bytes.rest();
   const auto values =
       file ? read_picture(*file, bytes.name(), {input[0], input[1], input[2]}) : file.error();

@@ -74,7 +74,7 @@ class NpyArrays {
     return make_error(
         ErrorKind::Missing,
         path_ + " has no array " + quoted_text(names[0]) + ", only " + names_text(there),
-        "save it under that name");
+        "save the array as " + quoted_text(names[0]));
   }
 
   const DataFiles& files_;
@@ -98,7 +98,7 @@ Result<std::vector<float>> npy_targets(Reading& reading, NpyArrays& arrays,
   const std::size_t width = targets->values.size() / rows;
   if (width == 0 || (named > 0 && width != named))
     return error_in({file->name}, ErrorKind::Mismatch,
-                    std::to_string(width) + " targets for each sample, the job " +
+                    std::to_string(width) + " targets for each sample, but the job " +
                         (named > 0 ? "names " + std::to_string(named) : "needs at least 1"),
                     "correct the file or the job");
   if (auto finite = accept_values(reading, file->name, targets->values, width); !finite)

@@ -52,8 +52,9 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
 Result<BackboneGraph> backbone_graph_of(const MediaSpec& media) {
   const std::string& path = media.backbone_path;
   if (!media.backbone_file || media.backbone_input.size() != 3 || !media.backbone_pixels)
-    return about_backbone(path, make_error(ErrorKind::Missing, "has not been read",
-                                           "use the job's file, with the backbone beside it"));
+    return about_backbone(path,
+                          make_error(ErrorKind::Missing, "has not been read",
+                                     "give the job file, and put the backbone file beside it"));
   auto graph = read_backbone_graph(*media.backbone_file);
   if (!graph) return about_backbone(path, graph.error());
   if (graph->channels == media.backbone_input[0]) return graph;

@@ -209,13 +209,14 @@ class ColumnFinder {
       const bool of_model =
           reading_.trained != nullptr && reading_.trained->rows.units.contains(column.name);
       if (!unit_factor(unit, first))
-        return error_in(start_.place(), ErrorKind::Mismatch,
-                        "column " + quoted_text(column.name) + " has the unit " +
-                            quoted_text(unit) + ", but " + quoted_text(first) +
-                            (of_model ? " in the model's training data" : " in the files before"),
-                        "convert them to one unit");
+        return error_in(
+            start_.place(), ErrorKind::Mismatch,
+            "column " + quoted_text(column.name) + " has the unit " + quoted_text(unit) + ", but " +
+                quoted_text(first) +
+                (of_model ? " is used in the model's training data" : " is used in earlier files"),
+            "convert the values to one unit");
       if (first != unit) column.unit = first;
-      reading_.remark("column " + quoted_text(column.name) + " is read as numbers of " +
+      reading_.remark("column " + quoted_text(column.name) + " is read as numbers with the unit " +
                       quoted_text(first));
     }
     return {};
@@ -311,11 +312,12 @@ class ColumnFinder {
                       "and without gaps; set data.time_column to the time column");
     }
     if (columns_.times.empty() && spec_.series.ahead_ms > 0)
-      return mismatch("data.ahead is a time, but no column holds times",
-                      "name it in data.time_column, or give data.ahead as a number of rows");
+      return mismatch(
+          "data.ahead is a time, but no column holds times",
+          "name the time column in data.time_column, or give data.ahead as a number of rows");
     if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
     return mismatch("data.time needs times, but no column holds times",
-                    "name it in data.time_column");
+                    "name the time column in data.time_column");
   }
 
   void note_unused() {

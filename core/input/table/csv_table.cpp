@@ -301,7 +301,8 @@ Status CsvTable::take_json_header(TableStart& start) {
   if (!later.empty() && (has_independent_rows(reading_.spec) ||
                          (!is_whole_ && later.size() < wanted_columns(reading_).size()))) {
     reading_.remark("the keys " + names_text(later) + " are not in the first lines of " +
-                    start.file + ", and are missing values until they appear; check their names");
+                    start.file +
+                    ", and count as missing values until they appear; check their names");
     for (const std::string& name : later) {
       start.header.push_back(name);
       json_columns_.push_back(name);
@@ -346,8 +347,8 @@ Result<TableStart> CsvTable::read_start() {
   if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
     return error_in(start.place(), ErrorKind::Malformed,
                     "the line holds values (" + names_text(header->cells) + ")",
-                    "a header line with the names of the columns is required above it, or these "
-                    "names in data.header",
+                    "a header line with the names of the columns is required above it; add one, or "
+                    "list the names in data.header",
                     Cause::NoHeader);
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
@@ -381,7 +382,7 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   if (!more) return more;
   if (json_ && !json_->other_key().empty() && reading_.spec.feature_columns.empty())
     reading_.remark("keys that are not in the first lines of a file are ignored, such as " +
-                    quoted_text(json_->other_key()) + "; data.features can name them");
+                    quoted_text(json_->other_key()) + "; list them in data.features to use them");
   return !ended_;
 }
 

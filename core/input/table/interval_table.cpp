@@ -163,7 +163,7 @@ class IntervalTable final : public Table {
     }
     if (!absent.empty())
       reading_.remark("the sensors " + names_text(absent) + " are not in " + bytes_.name() +
-                      ", and are missing values until they appear; check their names");
+                      ", and count as missing values until they appear; check their names");
     return {};
   }
 
@@ -242,11 +242,11 @@ class IntervalTable final : public Table {
     const bool ends_in_value = record.unfinished && record.fields.size() == columns_.value + 1;
     if (record.fields.size() < (ends_in_value ? width : columns_.width_min) ||
         (record.fields.size() > width && !record.fields.back().empty()))
-      return add_timeless(
-          record, make_error(ErrorKind::Malformed,
-                             std::to_string(record.fields.size()) + " columns, the header has " +
-                                 std::to_string(width),
-                             "correct the line, and quote fields that hold the separator"));
+      return add_timeless(record,
+                          make_error(ErrorKind::Malformed,
+                                     std::to_string(record.fields.size()) +
+                                         " columns, but the header has " + std::to_string(width),
+                                     "correct the line, and quote fields that hold the separator"));
     const auto time = time_in(record.fields, columns_.times, spec_.series.dates);
     const std::string_view cell = record.fields[columns_.times[0]];
     if (!time || !time->has_date)
@@ -254,7 +254,7 @@ class IntervalTable final : public Table {
           record,
           make_error(ErrorKind::Malformed,
                      quoted_text(cell) + " is not a date and time, which data.interval needs",
-                     "correct it, or data.time_column"));
+                     "correct it, or correct data.time_column"));
     ++records_;
     if (time->is_ambiguous() || time->against_order) return leave_out(record, ambiguous_date(cell));
     return add_readings(record, {.ms = time->latest_utc_ms(0),

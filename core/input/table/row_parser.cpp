@@ -95,7 +95,7 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
   if (!fits(record))
     return error_in(
         place(record), ErrorKind::Malformed,
-        counted(count, "column") + ", the header has " + std::to_string(columns_.all.size()),
+        counted(count, "column") + ", but the header has " + std::to_string(columns_.all.size()),
         "correct the line, and quote fields that hold the separator");
   const auto text_of = [&](std::string_view cell, std::string& buffer) -> std::string_view {
     if (columns_.page == nullptr) return cell;
@@ -290,7 +290,7 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
 Status RowParser::check_numbers() const {
   if (auto ambiguity = forms_.ambiguity(start_.file)) {
     if (!has_independent_rows(reading_.spec)) return *std::move(ambiguity);
-    reading_.remark("such numbers are read as decimal fractions: " + ambiguity->message);
+    reading_.remark("ambiguous numbers are read as decimal fractions: " + ambiguity->message);
   }
   // Notes beside a table need no name, nor do columns that the job does not ask for.
   if (!reading_.spec.feature_columns.empty() ||

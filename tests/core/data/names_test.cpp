@@ -13,7 +13,7 @@ TEST_CASE("order_of returns the position of each name", "[core][data]") {
 
 TEST_CASE("order_of names both lists and their difference", "[core][data]") {
   test::check_fails(order_of({"a", "b"}, {"a", "c"}, "columns"), ErrorKind::Mismatch,
-                    {"the columns here are 'a', 'c'", "the others' are 'a', 'b'",
+                    {"the columns here are 'a', 'c'", "the expected columns are 'a', 'b'",
                      "missing here: 'b'", "only here: 'c'"});
   test::check_fails(order_of({"a"}, {"a", "c"}, "columns"), ErrorKind::Mismatch,
                     {"only here: 'c'"});
