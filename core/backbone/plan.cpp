@@ -136,7 +136,7 @@ class Planner {
       if ((other.shape.height != in.height || other.shape.width != in.width) &&
           !(broadcasts && is_pixel(other)))
         return misfit("joins values of different sizes",
-                      "set model.backbone_input to the size that it was made for");
+                      "set model.backbone_input to the size that the network was made for");
     if (node.op == BackboneOp::Mean) return MapShape{1, 1, node.channels};
     const MapShape out{positions(in.height, node.rows, node.rounds_up),
                        positions(in.width, node.columns, node.rounds_up), node.channels};

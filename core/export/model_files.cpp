@@ -108,7 +108,7 @@ Status ModelFiles::write_diverged(const ModelView& model, const About& about) co
   const std::string path = marked_path(path_, "diverged");
   if (auto moved = move_away_unless_of_run(path, model.card.run); !moved) return moved;
   if (auto written = put(path, content_of(model, about)); !written) return written;
-  return diverged("is only in " + path);
+  return diverged("was saved only in " + path);
 }
 
 // The other files go first, so that they are never beside the model of another run.

@@ -78,7 +78,7 @@ void add_external_keys(config::KeyTable<Job>& keys) {
         .allowed = config::allowed_text(config::IntegerRange{1, kElementsMax, "parameters"})},
        [](Job& /*job*/, const config::Value& /*value*/, const config::Place& place) {
          place.refuse(
-             "is given, but model.type is not \"external\": set it, or leave this key out");
+             "is given, but model.type is not \"external\": set that type, or leave this key out");
        },
        never_written});
 }

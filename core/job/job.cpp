@@ -274,9 +274,9 @@ Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
   const auto text = read_file(file);
   if (!text) return text.error();
   if (text->empty())
-    return Error{
-        ErrorKind::Malformed,
-        file + ": is empty; `signet init` or `signet-coordinator sample-job` prints a job"};
+    return Error{ErrorKind::Malformed, file +
+                                           ": is empty; `signet init` or `signet-coordinator "
+                                           "sample-job` prints a job to start from"};
   auto job = job_detail::parse(to_text(*text), file, overrides.agents);
   if (!job) return job.error();
   if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();

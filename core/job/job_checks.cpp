@@ -120,7 +120,7 @@ void check_formats(const Job& job, Rules& rules) {
   const DataSpec& data = job.data;
   const Format& format = format_named(data.format);
   rules.need(!data.gathers_classes || format.has_class_names(), {"data.classes", "data.format"},
-             "is gather, but the labels of data.format = \"" + data.format +
+             "is \"gather\", but the labels of data.format = \"" + data.format +
                  "\" have no names: give the number of classes");
   const std::string input(format.input_needed == nullptr || data.media.has_backbone()
                               ? ""
@@ -128,14 +128,16 @@ void check_formats(const Job& job, Rules& rules) {
   rules.need(input.empty(), {"model.input", "data.format"},
              "must be " + input + " with data.format = \"" + data.format + "\"");
   rules.need(!data.channels_last || job.model.input.size() != 1, {"data.channels", "model.input"},
-             "is last, but model.input has no channels: give it as [channels, height, width]");
+             "is \"last\", but model.input has no channels: give model.input as [channels, height, "
+             "width]");
   for (const auto& column : data.feature_columns) {
     const auto names = [&](const auto& list) { return std::ranges::count(list, column) > 0; };
     rules.need(column != data.label_column &&
                    (data.series.forecasts() || !names(data.target_columns)) &&
                    !names(data.ignored_columns),
                {"data.features", "data.label", "data.targets", "data.ignore"},
-               "names " + quoted_text(column) + ", which has another role");
+               "names " + quoted_text(column) +
+                   ", which has another role, such as target or ignored column");
   }
 }
 
@@ -148,7 +150,8 @@ void check_tables(const DataSpec& data, Rules& rules) {
     rules.need(category.column != data.label_column && !names(data.target_columns) &&
                    !names(data.ignored_columns),
                {"data.categories", "data.label", "data.targets", "data.ignore"},
-               "names " + quoted_text(category.column) + ", which has another role");
+               "names " + quoted_text(category.column) +
+                   ", which has another role, such as target or ignored column");
   }
   rules.need(
       table.interval_ms > 0 || (table.sensor_columns.empty() && table.value_column.empty()),
@@ -159,7 +162,7 @@ void check_tables(const DataSpec& data, Rules& rules) {
       !data.target_columns.empty(), {"data.ahead", "data.targets"},
       "is given, but a forecast needs data.targets, and model.loss = \"mean_squared_error\"");
   rules.need(data.series.windows(), {"data.ahead", "data.window"},
-             "is given, but a forecast needs data.window for the rows that it sees, such as { rows "
+             "is given, but a forecast needs data.window (its input rows), such as { rows "
              "= 24 }");
   const auto is_multiple = [&](std::int64_t ms) { return ms % table.interval_ms == 0; };
   rules.need(table.interval_ms == 0 || data.series.ahead_rows > 0 ||
@@ -182,15 +185,16 @@ void check_known(const DataSpec& data, Rules& rules) {
   if (series.known_columns.empty()) return;
   rules.need(series.derive == Derive::Changes && series.ahead_ms > 0 && series.row_interval_ms > 0,
              {"data.known", "data.ahead", "data.derive", "data.row_interval"},
-             "is given, but it needs a time in data.ahead, data.derive = \"changes\" and "
-             "data.row_interval");
+             "is given, but it needs data.derive = \"changes\", data.row_interval, and "
+             "a time in data.ahead");
   for (const std::string& column : series.known_columns) {
     const auto names = [&](const auto& list) { return std::ranges::count(list, column) > 0; };
     rules.need(!names(data.target_columns) && !names(data.ignored_columns) &&
                    !names(series.time_columns) && !names(time_feature_names(series)) &&
                    column != series.group_column,
                {"data.known", "data.targets", "data.ignore"},
-               "names " + quoted_text(column) + ", which has another role");
+               "names " + quoted_text(column) +
+                   ", which has another role, such as target or ignored column");
   }
 }
 
@@ -200,16 +204,16 @@ void check_derive(const Job& job, Rules& rules) {
   rules.need(!series.derives() || series.windows(), {"data.derive", "data.window"},
              "is given, but there are no rows to compute inputs from: add data.window");
   rules.need(!series.derives() || job.model.input.size() <= 1, {"model.input", "data.derive"},
-             "must be the number of inputs with data.derive: leave it out");
+             "must be a single number (the count of inputs) when data.derive is set: leave it out");
   rules.need(!series.derives() || changes == series.forecasts(), {"data.derive", "data.ahead"},
-             changes ? "is changes, which is for forecasts: add data.ahead"
-                     : "must be changes in a forecast");
+             changes ? "is \"changes\", which is for forecasts: add data.ahead"
+                     : "must be \"changes\" in a forecast");
   rules.need(
       !changes || series.step == 1, {"data.window", "data.derive"},
       "must have the step 1 with data.derive = \"changes\": for fewer rows, set data.interval");
   const bool running = series.derive == Derive::Running;
   rules.need(!running || job.model.loss == LossKind::Reconstruction, {"data.derive", "model.loss"},
-             "is running, which is for anomalies: set model.loss = \"reconstruction\"");
+             "is \"running\", which is for anomalies: set model.loss = \"reconstruction\"");
   rules.need(!running || !series.windows() || series.rows >= kRunningRowsMin,
              {"data.window", "data.derive"},
              "must have at least " + std::to_string(kRunningRowsMin) +
@@ -253,8 +257,8 @@ void check_model(const Job& job, Rules& rules) {
   const std::size_t features = columns_count(job);
   rules.need(job.normalise != Normalise::Feature || features <= kOwnStatisticsMax,
              {"data.normalise", "model.input"},
-             "is feature, which is for at most " + std::to_string(kOwnStatisticsMax) +
-                 " features, and model.input has " + std::to_string(features) + ": use all");
+             "is \"feature\", which is for at most " + std::to_string(kOwnStatisticsMax) +
+                 " features, and model.input has " + std::to_string(features) + ": use \"all\"");
 }
 
 void check_training(const Job& job, Rules& rules) {
@@ -274,7 +278,7 @@ void check_training(const Job& job, Rules& rules) {
                  ? "is yes, but agents cannot train a copy of an external model: leave it out"
                  : "is yes, which would give a reconstruction more false alarms: leave it out");
   rules.need(job.normalise != Normalise::Board || !external, {"data.normalise"},
-             "is board, which does not work with an external model, whose trainer reads the data: "
+             "is \"board\", but the trainer of an external model reads the data itself: "
              "leave it out");
   const auto kind = job.rate.controller;
   const bool told = kind == ControllerKind::Fixed || kind == ControllerKind::Cosine;
@@ -288,26 +292,28 @@ void check_training(const Job& job, Rules& rules) {
              "it: leave it out");
   const bool carries = vote_feedback(job) == FeedbackKind::Carry;
   rules.need(!carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
-             "is mismatch, which cannot be combined with votes with a carry: use equal");
-  rules.need(!carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
-             "is abstain, but votes with a carry have a sign for each parameter: use random");
+             "is \"mismatch\", which cannot be combined with votes with a carry: use \"equal\"");
+  rules.need(
+      !carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
+      "is \"abstain\", but votes with a carry have a sign for each parameter: use \"random\"");
   // With auto, the data may be found to be unequal.
   const bool automatic = job.distribution == Distribution::Auto;
   const bool gradients =
       vote_plan(automatic ? decided(job, Distribution::Unequal) : job).local_steps == 1;
-  rules.need(kind != ControllerKind::Paper || gradients,
-             {"rate.controller", "training.local_steps", "data.distribution"},
-             "is paper, whose equation (1) needs votes on gradients, but agents take local steps: "
-             "use guarded, or training.local_steps = 1");
+  rules.need(
+      kind != ControllerKind::Paper || gradients,
+      {"rate.controller", "training.local_steps", "data.distribution"},
+      "is \"paper\", whose equation (1) needs votes on gradients, but agents take local steps: "
+      "use \"guarded\", or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
-             "is secant, which is not used with local steps: leave it out, or use "
+             "is \"secant\", which is not used with local steps: leave it out, or use "
              "training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) ||
                  kind == ControllerKind::Paper || kind == ControllerKind::Guarded,
              {"rate.smoothness", "rate.controller"},
-             "is secant, which has no effect here: only rate.controller = \"guarded\" and "
-             "\"paper\" divide by L");
+             "is \"secant\", which has no effect here: only rate.controller = \"guarded\" and "
+             "\"paper\" use the smoothness");
 }
 
 void check_round(const Job& job, Rules& rules) {
@@ -323,11 +329,13 @@ void check_round(const Job& job, Rules& rules) {
   constexpr std::size_t kComparedMax = 1000;
   rules.need(job.weights == VoteWeights::Equal || round.agents <= kComparedMax,
              {"vote.weights", "round.agents"},
-             "is mismatch, which is for at most " + std::to_string(kComparedMax) +
-                 " agents, and round.agents is " + std::to_string(round.agents) + ": use equal");
+             "is \"mismatch\", which is for at most " + std::to_string(kComparedMax) +
+                 " agents, and round.agents is " + std::to_string(round.agents) +
+                 ": use \"equal\"");
   rules.need(round.silence >= 2 * round.heartbeat, {"round.silence_s", "round.heartbeat_s"},
-             "is " + seconds_text(round.silence) + "; it must be twice round.heartbeat_s = " +
-                 seconds_text(round.heartbeat) + " at least, or healthy agents are dropped");
+             "is " + seconds_text(round.silence) +
+                 "; it must be at least twice round.heartbeat_s = " +
+                 seconds_text(round.heartbeat) + ", or healthy agents are dropped");
 }
 
 void check_stop(const Job& job, Rules& rules) {

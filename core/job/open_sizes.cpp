@@ -53,12 +53,12 @@ Result<std::size_t> add_words(std::span<const DataSizes> boards, DataSpec& data)
     std::ranges::sort(column.words);
     column.words.erase(std::unique(column.words.begin(), column.words.end()), column.words.end());
     const std::string start = "data.categories: the column " + quoted_text(column.column) + " has ";
-    if (column.words.empty()) return misfit(start + "no word on any board; leave it out");
+    if (column.words.empty()) return misfit(start + "no word on any board; leave the column out");
     if (column.words.size() > kCategoryWordsMax)
       return misfit(start + std::to_string(column.words.size()) +
                     " different words on all boards together, and the limit is " +
                     std::to_string(kCategoryWordsMax) +
-                    "; list the words that matter, or leave it out");
+                    "; list the words that matter, or leave the column out");
     added.categories.push_back(column);
   }
   return input_names(data, category_feature_names(added)).size();

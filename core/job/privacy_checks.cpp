@@ -75,19 +75,19 @@ void check_overlap(const DataSpec& data, Conflicts& conflicts) {
   const SeriesSpec& series = data.series;
   const std::size_t span = series.rows + series.ahead_rows;
   conflicts.refuse(series.ahead_ms > 0, "data.ahead", "a target may lie in another window",
-                   "give it as a number of rows");
+                   "give data.ahead as a number of rows");
   conflicts.refuse(series.windows() && series.step < span, "data.window",
                    "a row would be part of several samples",
-                   "set its step to " + std::to_string(span) + " or more");
+                   "set the window's step to " + std::to_string(span) + " or more");
   conflicts.refuse(series.row_interval_ms > 0, "data.row_interval",
                    "one row would decide which others are used", "remove it");
-  conflicts.refuse(series.derives(), "data.derive", "privacy.ranges cannot scale its inputs",
+  conflicts.refuse(series.derives(), "data.derive", "privacy.ranges cannot scale derived inputs",
                    "remove it");
   conflicts.refuse(data.table.interval_ms > 0, "data.interval", "one reading may fill many rows",
                    "use a table with one row for each sample");
   const SoundSpec& sound = data.media.sound;
   conflicts.refuse(sound.step_s > 0 && sound.step_s < sound.seconds, "data.sound",
-                   "the clips overlap", "leave out its step_s");
+                   "the clips overlap", "leave out step_s");
 }
 
 void check_other_uses(const Job& job, Conflicts& conflicts) {
@@ -107,7 +107,7 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
   conflicts.refuse(job.training.balance_classes, "training.balance_classes",
                    "it uses exact counts of the classes", "remove it");
   conflicts.refuse(std::holds_alternative<BySecant>(job.rate.smoothness), "rate.smoothness",
-                   "secant uses gradients without noise", "remove it");
+                   "\"secant\" uses gradients without noise", "remove it");
 }
 
 void check_rule(const Job& job, Conflicts& conflicts) {
@@ -124,9 +124,9 @@ void check_rule(const Job& job, Conflicts& conflicts) {
   own_rule(training.error_feedback > 0.0, "training.error_feedback");
   own_rule(training.weight_decay > 0.0, "training.weight_decay");
   conflicts.refuse(job.rate.controller == ControllerKind::Paper, "rate.controller",
-                   "paper needs estimates without noise", "remove it");
+                   "\"paper\" needs estimates without noise", "remove it");
   conflicts.refuse(job.rate.horizon == Horizon::Open, "rate.horizon",
-                   "the budget is divided among stop.rounds", "remove it");
+                   "the privacy budget needs a fixed number of rounds", "remove it");
   conflicts.refuse(job.stop.rounds > kRoundsMax, "stop.rounds",
                    "the budget is divided among at most " + std::to_string(kRoundsMax) + " rounds",
                    "lower it");

@@ -74,8 +74,8 @@ std::uint64_t tensor_bytes(const ExternalTensors& tensors) {
 
 Status check_tensors(const ExternalTensors& tensors, std::size_t dimension) {
   if (const std::uint64_t bytes = tensor_bytes(tensors); bytes > kTensorBytesMax)
-    return Error{ErrorKind::Malformed, "names and buffers take " + std::to_string(bytes) +
-                                           " bytes; the limit is " +
+    return Error{ErrorKind::Malformed, "the tensors' names and the buffers take " +
+                                           std::to_string(bytes) + " bytes; the limit is " +
                                            std::to_string(kTensorBytesMax)};
   std::set<std::string_view> names;
   for (const auto* list : {&tensors.parameters, &tensors.buffers})
@@ -88,7 +88,8 @@ Status check_tensors(const ExternalTensors& tensors, std::size_t dimension) {
   for (const NamedTensor& tensor : tensors.parameters) count += elements_of(tensor.shape);
   if (names.empty() || count == dimension) return {};
   return Error{ErrorKind::Malformed, "the tensors have " + std::to_string(count) +
-                                         " parameters, the model " + std::to_string(dimension)};
+                                         " parameters, but the model has " +
+                                         std::to_string(dimension)};
 }
 
 bool same_layout(const std::vector<NamedTensor>& a, const std::vector<NamedTensor>& b) {

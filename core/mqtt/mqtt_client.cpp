@@ -114,14 +114,14 @@ std::string MqttClient::error_text() const {
   if (refused_ != 0) return mosquitto_connack_string(refused_);
   if (wrong_host_)
     return "the broker's certificate is not for the host '" + broker_.host +
-           "'; use a name from the certificate in the setting mqtt";
+           "'; in the setting mqtt, use a host name that the certificate lists";
   // Newer versions of libmosquitto report a failed handshake as EPROTO.
   if (outcome_ == MOSQ_ERR_TLS ||
       (broker_.encrypted && outcome_ == MOSQ_ERR_ERRNO && errno_ == EPROTO))
-    return "encryption failed: this system does not trust the broker's certificate (on Debian, "
-           "copy it into /usr/local/share/ca-certificates as a .crt file and run "
-           "update-ca-certificates), or "
-           "this port is not encrypted";
+    return "encryption failed: either this port is not encrypted, or this system does not trust "
+           "the broker's certificate (on Debian, copy it into "
+           "/usr/local/share/ca-certificates as a .crt file and run "
+           "update-ca-certificates)";
   // libmosquitto puts the result of getaddrinfo() into errno.
   if (outcome_ == MOSQ_ERR_EAI) return unknown_name(broker_.host, errno_).message;
   if (outcome_ == MOSQ_ERR_ERRNO && errno_ != 0) return std::generic_category().message(errno_);

@@ -105,8 +105,9 @@ void MqttLink::Shared::announce(MqttClient& client, bool online) {
 
 void MqttLink::Shared::receive(MqttClient& client) {
   for (const std::string& filter : client.take_refused_filters())
-    log_warning("{}: the broker refuses the subscription to {}; allow this user to read it",
-                setup.broker.text(), quoted_text(filter));
+    log_warning(
+        "{}: the broker refuses the subscription to {}; allow this MQTT user to read that topic",
+        setup.broker.text(), quoted_text(filter));
   for (const MqttMessage& message : client.take_received()) {
     const std::lock_guard lock(messages_mutex);
     if (message.topic != setup.availability_topic) {
@@ -168,7 +169,7 @@ void MqttLink::Shared::on_failure(const std::string& why, bool was_connected) {
 
 void MqttLink::Shared::log_failure(const std::string& why, bool was_connected) {
   if (std::exchange(logged, why) == why) return;
-  log_warning("{}: {}: {}; trying again", setup.broker.text(),
+  log_warning("{}: {} ({}); trying again", setup.broker.text(),
               was_connected ? "the connection to the MQTT broker was lost"
                             : "no connection to an MQTT broker",
               why);

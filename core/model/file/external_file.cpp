@@ -114,7 +114,7 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
     return Error{ErrorKind::Mismatch,
                  "has " + std::to_string(model->parameters.size()) +
                      " values, and model.parameters is " + std::to_string(dimension) +
-                     "; correct that number, or, if the file has tensors that are not trained, "
+                     "; correct model.parameters. If the file has untrained tensors, instead "
                      "read it with signet.load and write it with signet.save"};
   if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "has values that are not finite"};

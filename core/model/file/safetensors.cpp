@@ -74,8 +74,8 @@ Result<SplitFile> split_file(ByteView file) {
   const ByteView rest = file.subspan(sizeof(header_size));
   if (header_size > rest.size() || header_size > kTensorHeaderMax) {
     return file_error(ErrorKind::Malformed,
-                      "a header of " + std::to_string(header_size) + " bytes in a file of " +
-                          std::to_string(file.size()) +
+                      "the header claims " + std::to_string(header_size) +
+                          " bytes, and the file has " + std::to_string(file.size()) +
                           "; the file is incomplete or not a safetensors file",
                       Cause::WrongHeaderLength);
   }
@@ -125,8 +125,9 @@ Result<Extent> read_extent(const Json& tensor, const ParameterBlock& block, std:
   if (begin > end || end > data_size || end - begin != block.size * sizeof(float)) {
     return tensor_error(ErrorKind::Malformed, block.name,
                         "has data_offsets " + std::to_string(begin) + " to " + std::to_string(end) +
-                            ", but " + shape_text(block.shape) + " floats within " +
-                            std::to_string(data_size) + " bytes are needed");
+                            ", which must hold " + shape_text(block.shape) +
+                            " floats and lie within the " + std::to_string(data_size) +
+                            " bytes of data");
   }
   return Extent{begin, end};
 }

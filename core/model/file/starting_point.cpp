@@ -153,7 +153,7 @@ Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock
   if (auto taken = detail::take_all(left, sources, start, any); !taken) return taken.error();
   if (start.taken.empty())
     return Error{ErrorKind::Mismatch, "none of its layers (" + detail::shapes_text(sources) +
-                                          ") has the shape of one of the job's (" +
+                                          ") has the shape of a layer of the job (" +
                                           detail::shapes_text(all) + ")"};
   for (const auto& [layer, source] : start.taken) {
     start.has_first |= layer == all.front().name && source == sources.front().name;

@@ -83,12 +83,12 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
   if (card->scales_on_boards)
     return Error{ErrorKind::Mismatch,
                  "the file has no normalisation, because each board has its own (data.normalise = "
-                 "\"board\"); use the model that the board stores, whose path is in its log"};
+                 "\"board\"); use the model that the board stores; the board's log gives the path"};
   if (card->shared_layers_only)
     return Error{
         ErrorKind::Mismatch,
         "the file only has the layers that all boards share; each board stores its complete "
-        "model, as /var/lib/signet-agent/model.safetensors"};
+        "model in /var/lib/signet-agent/model.safetensors"};
   return with_parameters(*std::move(card), file);
 }
 

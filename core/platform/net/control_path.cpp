@@ -35,8 +35,8 @@ Result<std::string> control_endpoint_of(const std::string& path) {
   // ZeroMQ interprets "@..." and "*" differently, and neither creates a file with our permissions.
   const std::string plain = path.front() == '@' || path.front() == '*' ? "./" + path : path;
   if (plain.size() > kPathMax)
-    return Error{ErrorKind::Malformed, path + ": a control socket's path has at most " +
-                                           std::to_string(kPathMax) + " bytes, this one has " +
+    return Error{ErrorKind::Malformed, path + ": a control socket's path may have at most " +
+                                           std::to_string(kPathMax) + " bytes, but this one has " +
                                            std::to_string(plain.size()) +
                                            "; choose a shorter one with --control"};
   return "ipc://" + plain;

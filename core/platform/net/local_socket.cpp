@@ -48,7 +48,7 @@ bool fits_address(const std::string& path) {
 }
 
 Error too_long(const std::string& path) {
-  return Error{ErrorKind::Malformed, "'" + path + "': the path of a socket has 1 to " +
+  return Error{ErrorKind::Malformed, "'" + path + "': the path of a socket must have 1 to " +
                                          std::to_string(sizeof(sockaddr_un::sun_path) - 1) +
                                          " bytes; choose another"};
 }
@@ -172,7 +172,7 @@ Status LocalConnection::send(ByteView first, ByteView second, Instant deadline) 
       done += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
       if (!local_socket_detail::wait_for(fd_, POLLOUT, deadline))
-        return Error{ErrorKind::Unavailable, "did not take a message in time"};
+        return Error{ErrorKind::Unavailable, "did not accept a message in time"};
     } else if (errno != EINTR) {
       return local_socket_detail::connection_closed();
     }

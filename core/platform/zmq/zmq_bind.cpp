@@ -29,7 +29,7 @@ Error bind_error(int number, const std::string& address, const std::string& opti
     case EACCES:
       return Error{ErrorKind::Denied, address +
                                           ": the system refuses this port; ports below 1024 "
-                                          "need a privilege, choose another with " +
+                                          "need a privilege, so choose another with " +
                                           option};
     default: return Error{kind_of_errno(number), address + ": " + zmq_strerror(number)};
   }
@@ -63,9 +63,9 @@ Result<Endpoint> address_beside(const std::string& given, const Endpoint& main, 
   if (!given.empty()) return parse_endpoint(given);
   if (chosen_by_system) return Endpoint{main.host, 0};
   if (main.port > UINT16_MAX - steps)
-    return Error{ErrorKind::Malformed,
-                 "address \"" + main.text() +
-                     "\": the next ports are needed too; choose a lower port with --listen"};
+    return Error{ErrorKind::Malformed, "address \"" + main.text() +
+                                           "\": the next ports are needed too, but ports end at "
+                                           "65535; choose a lower port with --listen"};
   return Endpoint{main.host, static_cast<std::uint16_t>(main.port + steps)};
 }
 

@@ -74,10 +74,10 @@ Result<std::unique_ptr<ControlClient>> ControlClient::open(const std::string& pa
         path +
             ": is not a socket; the control socket's path is the state file's path plus .control"};
   if (*found == ControlPeer::Stale)
-    return Error{ErrorKind::Missing,
-                 path +
-                     ": the coordinator that created this socket was killed; it replaces the "
-                     "socket when it starts again"};
+    return Error{ErrorKind::Missing, path +
+                                         ": the coordinator that created this socket was killed; "
+                                         "start the coordinator again, which replaces the "
+                                         "socket"};
   auto client = std::make_unique<zeromq::Client>();
   if (auto started = client->start(path); !started) return started.error();
   return std::unique_ptr<ControlClient>(std::move(client));

@@ -89,9 +89,10 @@ class Asker {
   }
 
   Error other_key() const {
-    return {ErrorKind::Denied, address_ +
-                                   ": the server's key does not match the token; the token is from "
-                                   "a different coordinator, or its keys have changed"};
+    return {ErrorKind::Denied,
+            address_ +
+                ": the server's key does not match the token; the token is from "
+                "a different coordinator, or the coordinator's keys have changed"};
   }
   Error no_answer() const {
     return {ErrorKind::Unavailable, address_ +

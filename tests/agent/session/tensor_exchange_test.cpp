@@ -74,7 +74,7 @@ TEST_CASE("an agent waits for the final merge, but not for ever", "[agent][sessi
   }
   SECTION("its answer is invalid") {
     agent.hear(Tensors{agent.run, {0}, 0, {{{"weight", {1}}}, {}}});
-    CHECK(agent.warned("the tensors have 1 parameters, the model 21"));
+    CHECK(agent.warned("the tensors have 1 parameters, but the model has 21"));
   }
   agent.measured();
   REQUIRE(agent.exit);

@@ -178,16 +178,16 @@ TEST_CASE("a job without data.distribution is auto, unless a key belongs to anot
 TEST_CASE("votes with a carry are refused with learned weights or abstentions", "[core][job]") {
   const std::string carry = "vote.feedback = 'carry'\n";
   CHECK(job_test::error_after_smallest(carry + "vote.weights = 'mismatch'")
-            .message.ends_with("use equal"));
+            .message.ends_with("use \"equal\""));
   CHECK(job_test::error_after_smallest(carry + "training.zero = 'abstain'")
-            .message.ends_with("use random"));
+            .message.ends_with("use \"random\""));
 }
 
 TEST_CASE("equation (1) alone is refused where agents do not vote on gradients", "[core][job]") {
-  check_contradiction(
-      "data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
-      "jobs/x.toml:6: rate.controller: is paper, whose equation (1) needs votes on gradients, but "
-      "agents take local steps: use guarded, or training.local_steps = 1");
+  check_contradiction("data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
+                      "jobs/x.toml:6: rate.controller: is \"paper\", whose equation (1) needs "
+                      "votes on gradients, but "
+                      "agents take local steps: use \"guarded\", or set training.local_steps = 1");
   // The data may turn out to be unequal.
   const std::string automatic =
       test::smallest_job() + "data.distribution = \"auto\"\nrate.controller = \"paper\"\n";
@@ -352,12 +352,14 @@ TEST_CASE("an empty job file is refused with all required keys", "[core][job]") 
 
 TEST_CASE("a smoothness by secant is for rates that divide by it", "[core][job]") {
   const std::string secant = "[rate]\nsmoothness = \"secant\"\n";
-  CHECK(error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
-        "jobs/x.toml:6: rate.smoothness: is secant, which is not used with local steps: leave it "
-        "out, or use training.local_steps = 1");
+  CHECK(
+      error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
+      "jobs/x.toml:6: rate.smoothness: is \"secant\", which is not used with local steps: leave it "
+      "out, or use training.local_steps = 1");
   CHECK(error_after_smallest(secant + "controller = \"fixed\"\nvalue = 0.1\n").message ==
-        "jobs/x.toml:6: rate.smoothness: is secant, which has no effect here: only rate.controller "
-        "= \"guarded\" and \"paper\" divide by L");
+        "jobs/x.toml:6: rate.smoothness: is \"secant\", which has no effect here: only "
+        "rate.controller "
+        "= \"guarded\" and \"paper\" use the smoothness");
 }
 
 TEST_CASE("all errors of a job file are reported together", "[core][job]") {
@@ -447,27 +449,31 @@ TEST_CASE("features of their own are refused where their figures would not fit a
   };
   CHECK(parse_job(job_with("all"), "x.toml"));
   const auto error = error_of(job_with("feature"));
-  CHECK(error.message.find("data.normalise: is feature, which is for at most 250000 features, and "
-                           "model.input has 262144: use all") != std::string::npos);
+  CHECK(error.message.find(
+            "data.normalise: is \"feature\", which is for at most 250000 features, and "
+            "model.input has 262144: use \"all\"") != std::string::npos);
 }
 
 TEST_CASE("weighted votes are refused for more agents than can be compared", "[core][job]") {
-  check_contradiction("vote.weights = \"mismatch\"\nround.agents = 1001\n",
-                      "jobs/x.toml:5: vote.weights: is mismatch, which is for at most 1000 agents, "
-                      "and round.agents is 1001: use equal");
+  check_contradiction(
+      "vote.weights = \"mismatch\"\nround.agents = 1001\n",
+      "jobs/x.toml:5: vote.weights: is \"mismatch\", which is for at most 1000 agents, "
+      "and round.agents is 1001: use \"equal\"");
 }
 
 TEST_CASE("waits that contradict each other are refused", "[core][job]") {
   check_contradiction("round.deadline_min_s = 3\nround.deadline_max_s = 2.5\n",
                       "jobs/x.toml:5: round.deadline_min_s: is 3 s, more than round.deadline_max_s "
                       "= 2.5 s");
-  check_contradiction("round.silence_s = 1\n",
-                      "jobs/x.toml:5: round.silence_s: is 1 s; it must be twice round.heartbeat_s "
-                      "= 1 s at least, or healthy agents are dropped");
+  check_contradiction(
+      "round.silence_s = 1\n",
+      "jobs/x.toml:5: round.silence_s: is 1 s; it must be at least twice round.heartbeat_s "
+      "= 1 s, or healthy agents are dropped");
   // Beats come up to a quarter later than they are told to.
-  check_contradiction("round.heartbeat_s = 10\nround.silence_s = 11\n",
-                      "jobs/x.toml:6: round.silence_s: is 11 s; it must be twice round.heartbeat_s "
-                      "= 10 s at least, or healthy agents are dropped");
+  check_contradiction(
+      "round.heartbeat_s = 10\nround.silence_s = 11\n",
+      "jobs/x.toml:6: round.silence_s: is 11 s; it must be at least twice round.heartbeat_s "
+      "= 10 s, or healthy agents are dropped");
 }
 
 TEST_CASE("stopping by accuracy needs a loss and evaluations that give one", "[core][job]") {

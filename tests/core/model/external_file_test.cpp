@@ -60,7 +60,7 @@ TEST_CASE("invalid tensors are refused with the reason", "[core][model]") {
   const NamedTensor w{"w", {2}};
   CHECK(why({{w}, {}}).empty());
   CHECK(why({{w, w}, {}}) == "two tensors have the name 'w'");
-  CHECK(why({{{"w", {3}}}, {}}) == "the tensors have 3 parameters, the model 2");
+  CHECK(why({{{"w", {3}}}, {}}) == "the tensors have 3 parameters, but the model has 2");
   CHECK(why({{{"w", {2}, {0}, 2}}, {}}) == "tensor 'w' has values that do not fit its shape");
   CHECK(why({{w}, {{"b", {2}, {0}}}}) == "tensor 'b' has values that do not fit its shape");
   CHECK(why({{{"w", {65536, 65536}}}, {}}) == "tensor 'w' is too large");
