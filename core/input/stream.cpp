@@ -216,7 +216,7 @@ class SampleBatcher final : public RowSink {
       reading_.remark("missing values are replaced by the running mean of their column");
     if (later_) later_->add_row(SeriesPlace::of(row, false), values);
     if (row.ends_sample && inputs.empty() && !row.is_future && reading_.spec.series.forecasts())
-      reading_.remark("rows that lack the value of any target get no forecast");
+      reading_.remark("rows in which a target has no value get no forecast");
     row.ends_sample = !inputs.empty();
     features_.insert(features_.end(), inputs.begin(), inputs.end());
   }
