@@ -42,7 +42,7 @@ class WaitReport {
     if (now < due_ || status.waiting.empty() || status.waiting == logged_) return;
     logged_ = status.waiting;
     due_ = now + kAgainAfter;
-    log_info("run {}: {}; `signet agents` has the details", status.id, logged_);
+    log_info("run {}: {}", status.id, logged_);
   }
 
  private:

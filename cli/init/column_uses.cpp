@@ -31,12 +31,11 @@ Error no_column(const char* option, const TableSurvey& survey, const std::string
   const std::vector<std::string> names = survey.names();
   if (const auto several = names_ending_with(names, name); !several.empty())
     return mismatch(
-        option,
-        quoted_text(name) + " fits several columns: " + names_text(several) +
-            (survey.board_starts.size() > 1
-                 ? "; give the whole name of one. If the boards have recorded different topics, "
-                   "first rename the topics to match (docs/recording.md)"
-                 : "; give the whole name of one"));
+        option, quoted_text(name) + " fits several columns: " + names_text(several) +
+                    (survey.board_starts.size() > 1
+                         ? ". If the boards have recorded different topics, rename the topics to "
+                           "match (docs/recording.md); otherwise give the whole name of one column"
+                         : "; give the whole name of one"));
   const auto meant = config::nearest_word(name, names);
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
                               names_text(names) +

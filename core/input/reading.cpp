@@ -75,7 +75,8 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
   return error_in({sources.files.front().path}, ErrorKind::Mismatch,
                   "neither this file nor the others have the sensor " + quoted_text(absent[0]) +
                       "; their sensors are " + names_text(present),
-                  "correct the job or the files, or use data.rename in the board's agent.toml",
+                  "correct the job or the files (docs/recording.md), or use data.rename in the "
+                  "board's agent.toml",
                   Cause::ColumnNotInHeader);
 }
 

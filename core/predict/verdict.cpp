@@ -48,7 +48,7 @@ std::string advice(const Quality& q, const LossCurve& curve) {
     return "The boards' adapted models are better: use those, and not the shared model.";
   const LossCurve::Trend trend = curve.trend();
   if (trend == LossCurve::Trend::Falling)
-    return "Its loss is still falling: train for more rounds.";
+    return "Its loss is still falling: train for more rounds (stop.rounds).";
   if (trend == LossCurve::Trend::Rising)
     return "Its loss on the evaluated samples has risen since round " +
            std::to_string(curve.lowest_round()) +
