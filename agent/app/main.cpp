@@ -119,7 +119,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (external_parameters(job.model) > 0)
       return external_trainer(job, name, command, socket, waker);
     if (!command.empty())
-      log_warning("--trainer is not used: the model of job '{}' is not external", job.name);
+      log_warning("--trainer is ignored, because the model of job '{}' is not external", job.name);
     kept->use_path(config.data_path_of(job.name));
     if (config.data_path_of(job.name).empty())
       return make_error(
@@ -150,8 +150,10 @@ TrainerFactory saving_name(TrainerFactory make, const AgentConfig& config, std::
   return [make = std::move(make), file = EnrolledName(config.key_file, service_state_folder()),
           key = std::move(public_key)](const Job& job, const std::string& name) {
     if (auto saved = file.save(name, key); !saved)
-      log_warning("predictions will not be published under the name {}: {}", name,
-                  saved.error().message);
+      log_warning(
+          "cannot save this board's name {}, so predictions will not be published under that name: "
+          "{}",
+          name, saved.error().message);
     return make(job, name);
   };
 }
@@ -160,7 +162,8 @@ TrainerFactory saving_name(TrainerFactory make, const AgentConfig& config, std::
 Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& config) {
   using Encryption = std::optional<AgentTransport::Encryption>;
   const bool off = config.encryption == config::EncryptionMode::Off;
-  if (off) log_warning("encryption is off: anyone on the network can read the traffic and vote");
+  if (off)
+    log_warning("encryption is off: anyone on the network can read the traffic and can vote");
   if (off || config.key_file.empty()) return Encryption();
   auto keys = read_key_file(config.key_file);
   if (!keys) return keys.error();
@@ -286,7 +289,9 @@ ExitCode check_ledger(const AgentOptions& options, const AgentConfig& config) {
   const bool of_service = service_state_folder().empty() && user_exists(kServiceUser) &&
                           (is_root() || options.config_file == DoctorOptions{}.config_file);
   if (of_service && !check_ledger_path(config.privacy, ""))
-    log_info("this configuration works only for the service, because privacy.ledger is not set");
+    log_info(
+        "privacy.ledger is not set, so this configuration works only when the agent runs as a "
+        "systemd service");
   const auto found =
       look_at_budget(config.privacy, of_service ? kServiceFolder : service_state_folder(),
                      of_service && !is_root());

@@ -44,8 +44,8 @@ std::string board_of(const FollowOptions& options, const AgentConfig& config) {
   const std::string state = of_service ? kServiceState : folder_of(options.predict.model);
   if (auto name = EnrolledName(config.key_file, state).read()) return *std::move(name);
   log_warning(
-      "the topics have the host name {}, because the board's enrolled name is not saved yet; "
-      "restart this service after the agent's next run, or give --name",
+      "the MQTT topics use the host name {}, because the agent has not yet saved this board's "
+      "enrolled name; restart this service after the next training run, or give --name",
       host);
   return host;
 }

@@ -164,8 +164,7 @@ Status check_encryption(const AgentConfig& config) {
   if (looks_for_coordinator(config.coordinator) &&
       (config.server_key.empty() || config.encryption == EncryptionMode::Off))
     return mismatch("coordinator: mdns needs server_key, but there are no keys",
-                    "get them with `signet-agent "
-                    "join TOKEN`, or give an address");
+                    "get the keys with `signet-agent join TOKEN`, or replace mdns with an address");
   if (config.encryption == EncryptionMode::Off) return {};
   if (config.server_key.empty() != config.key_file.empty())
     return mismatch("server_key and key_file: must be set together",
@@ -176,10 +175,10 @@ Status check_encryption(const AgentConfig& config) {
                     "get them with `signet-agent join TOKEN`");
   for (const auto address : config::split_addresses(config.coordinator))
     if (!config::is_loopback(address))
-      return mismatch(
-          "coordinator: " + std::string(address) + " is another machine, but there are no keys",
-          "get them with `signet-agent join TOKEN`, or "
-          "set encryption = \"off\" (--encryption off) in a trusted network");
+      return mismatch("coordinator: " + std::string(address) +
+                          " is another machine, but there are no keys to encrypt the connection",
+                      "get them with `signet-agent join TOKEN`, or "
+                      "set encryption = \"off\" (--encryption off) in a trusted network");
   return {};
 }
 

@@ -29,10 +29,11 @@ Status check_budget(const AgentConfig& config) {
         "move all later rows to other shards",
         "give each board its own files");
   if (config.keep.samples > 0)
-    return make_error(ErrorKind::Mismatch,
-                      "data.keep: a number of samples conflicts with privacy.epsilon_max, because "
-                      "each new sample would displace an old one",
-                      "give an age, such as \"90 days\"");
+    return make_error(
+        ErrorKind::Mismatch,
+        "data.keep: a limit on the number of samples conflicts with privacy.epsilon_max, because "
+        "each new sample would displace an old one",
+        "limit their age instead, such as \"90 days\"");
   return {};
 }
 

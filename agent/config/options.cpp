@@ -210,10 +210,9 @@ CLI::App* add_record(CLI::App& app, RecordOptions& options) {
 
 AgentCommand record_command(RecordOptions options) {
   if (options.topics.empty())
-    return usage_error(
-        "signet-agent",
-        "TOPIC is required after FOLDER; the service signet-record@NAME takes TOPICS from "
-        "/etc/signet/record.NAME.env");
+    return usage_error("signet-agent",
+                       "TOPIC is required after FOLDER; for the service signet-record@NAME, set "
+                       "TOPICS in /etc/signet/record.NAME.env");
   if (options.mqtt && !parse_broker_address(*options.mqtt))
     return usage_error("signet-agent", "--mqtt: " + std::string(kBrokerAddressRule));
   return options;

@@ -83,7 +83,7 @@ void AgentDaemon::find_by(Find find) {
 }
 
 ExitCode AgentDaemon::run() {
-  log_info("{}{} looks for its coordinator at {}, {}", software(),
+  log_info("{}{} looks for its coordinator at {}; the connection is {}", software(),
            config_.name.empty() ? "" : " '" + config_.name + "'", config_.coordinator,
            config_.server_key.empty() ? "not encrypted" : "encrypted");
   service_.ready();
@@ -242,13 +242,13 @@ void AgentDaemon::look_for_trouble() {
       handshakes_failed_ > 1 ? " (" + std::to_string(handshakes_failed_) + " times so far)" : "";
   if (trouble == Trouble::Silent)
     return log_warning(
-        "the connection to {} is accepted, but nothing answers{}: the coordinator hangs, or "
-        "another program has its port",
+        "the connection to {} is accepted, but nothing answers{}: either the coordinator hangs, or "
+        "another program listens on that port",
         config_.coordinator, times);
   log_warning(
       "each connection to {} is closed at once{}: the coordinator's key does not match server_key, "
-      "or only one side uses encryption; start the coordinator in the folder of its signet.fleet, "
-      "or join again",
+      "or only one side uses encryption; start the coordinator in the folder that contains "
+      "signet.fleet, or run `signet-agent join` again",
       config_.coordinator, times);
 }
 
@@ -457,8 +457,8 @@ void AgentDaemon::report_status() {
   if (steady_now() < next_status_) return;
   next_status_ = steady_now() + kStatusEvery;
   const Traffic traffic = transport_.traffic();
-  log_info("{}; {} votes, {} bytes sent, {} received", session_.status_line(), session_.votes(),
-           traffic.sent, traffic.received);
+  log_info("{}; {} votes cast, {} bytes sent, {} bytes received", session_.status_line(),
+           session_.votes(), traffic.sent, traffic.received);
 }
 
 }  // namespace signet

@@ -50,8 +50,9 @@ void DataWatch::take(const Found& found, const Tell& tell) {
     if (found.changed)
       log_warning("new data: {}", found.remark);
     else
-      log_warning("new data are not used; training continues with the previous data: {}",
-                  found.remark);
+      log_warning(
+          "training continues with the previous data, because the new data are not usable: {}",
+          found.remark);
   }
   if (found.changed || !found.remark.empty()) remark_ = found.remark;
   if (found.changed) {

@@ -32,7 +32,7 @@ bool keep_backbone(MediaSpec& media) {
     const Status stored =
         folder ? store_backbone(*folder, name, *media.backbone_file) : folder.error();
     if (!stored)
-      log_warning("the backbone is not stored, and will be fetched again after a restart: {}",
+      log_warning("cannot store the backbone, so it will be fetched again after a restart: {}",
                   stored.error().message);
     return true;
   }

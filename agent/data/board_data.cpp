@@ -217,8 +217,9 @@ bool BoardData::allows_deleting(Sources& sources) const {
     const std::string name = name_part(file.path);
     if (with_rotation_last(name) == name || (named && std::ranges::count(named->files, file) > 0))
       continue;
-    sources.remarks.push_back("data.delete_old deletes nothing, because data.path does not name " +
-                              file.path + "; give a pattern that matches all files of the log");
+    sources.remarks.push_back("data.delete_old deletes nothing, because data.path does not match " +
+                              file.path +
+                              "; set data.path to a pattern that matches all files of the log");
     return false;
   }
   return true;
@@ -314,7 +315,7 @@ void BoardData::keep_file(const Dataset& data, const std::string& key) {
     kept = saved ? (*file)->keep(path) : Status(saved.error());
   }
   if (!kept)
-    log_warning("the data are not cached, and will be read again at the next start: {}",
+    log_warning("cannot cache the data, so they will be read again at the next start: {}",
                 kept.error().message);
 }
 

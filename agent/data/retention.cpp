@@ -100,10 +100,9 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
   for (const File& file : files_)
     if (file.selected) files.push_back({file.stamp.path});
   if (!files.empty()) return {};
-  return Error{
-      ErrorKind::Missing,
-      files_.back().stamp.path +
-          ": even the newest file is older than data.keep allows; check the logger and the clock"};
+  return Error{ErrorKind::Missing, files_.back().stamp.path +
+                                       ": even the newest file is older than data.keep allows; "
+                                       "check the clock, and that the logger still writes data"};
 }
 
 std::string Retention::doubt_of_contents(const File& file,

@@ -57,7 +57,7 @@ Status show_homes_to(const std::string& unit) {
     return system_error(errno, folder, "cannot be created");
   const std::string text = "# Written by signet-agent allow.\n[Service]\nProtectHome=read-only\n";
   Status written = write_public_file(file, view_bytes(text));
-  if (written) log_info("{} lets {} see home folders", file, unit);
+  if (written) log_info("wrote {}, so that {} can see home folders", file, unit);
   return written;
 }
 
@@ -80,7 +80,7 @@ Status show_homes_to_services() {
 
 Status allow(const std::string& path) {
   if (!is_root())
-    return make_error(ErrorKind::Denied, "only root can change the access of the services",
+    return make_error(ErrorKind::Denied, "only root can give Signet's services access to files",
                       "run this command with sudo");
   std::error_code failed;  // The empty result cannot be accessed.
   const auto needs = needs_of(fs::absolute(path, failed));
@@ -95,8 +95,8 @@ Status allow(const std::string& path) {
                place);
     if (*changed && rights == kMayRead)
       log_warning(
-          "a new file that replaces {} may be private again; make the program that writes it use "
-          "the umask 022",
+          "if a new file replaces {}, the agent may lose access again; use the umask 022 in the "
+          "program that writes the file",
           place);
   }
   return in_home ? show_homes_to_services() : Status();
@@ -109,7 +109,7 @@ ExitCode run_allow(const AllowOptions& options) {
     log_error_lines(allowed.error().message);
     return ExitCode::Other;
   }
-  log_info("done; `sudo signet-agent doctor` checks the data");
+  log_info("done; run `sudo signet-agent doctor` to check the data");
   return ExitCode::Done;
 }
 

@@ -38,7 +38,10 @@ LastRefusal::LastRefusal(const std::optional<std::string>& config_file,
 void LastRefusal::forget() const {
   if (path_.empty() || !is_visible(path_)) return;
   if (const auto removed = remove_file(path_); !removed)
-    log_warning("doctor will report an outdated problem: {}", removed.error().message);
+    log_warning(
+        "cannot delete the record of an earlier problem, so `signet-agent doctor` may still report "
+        "it: {}",
+        removed.error().message);
 }
 
 void LastRefusal::record(ExitCode code, const std::string& reason) const {
@@ -49,7 +52,9 @@ void LastRefusal::record(ExitCode code, const std::string& reason) const {
       (code == ExitCode::Data ? "data\n" : "refused\n") + reason.substr(0, reason.find('\n'));
   // The reason may quote the data.
   if (const auto written = write_file_atomically(path_, view_bytes(note), 0600); !written)
-    log_warning("doctor will not be able to report this error: {}", written.error().message);
+    log_warning(
+        "cannot record why the agent stops, so `signet-agent doctor` will not show the reason: {}",
+        written.error().message);
 }
 
 std::optional<Finding> LastRefusal::finding() const {

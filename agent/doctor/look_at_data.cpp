@@ -165,7 +165,9 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps
   Finding current = look_at_path(path, files, false, false);
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;
   current.level = Finding::Level::Warning;
-  current.details.push_back("rotated files are left out if they do not fit the job: " + all.text);
+  current.details.push_back(
+      "rotated files are left out if they do not fit the job. With them, the check reports: " +
+      all.text);
   return current;
 }
 

@@ -19,10 +19,11 @@ Findings look_at_storage(const AgentConfig& config, const std::string& state_fol
   const PrivacyRules& rules = config.privacy;
   const std::string ledger = ledger_path(rules, rules.epsilon_max ? state_folder : "");
   if (!ledger.empty() && writes_stay_in_ram(ledger))
-    findings.push_back({"storage", Finding::Level::Warning,
-                        "the privacy ledger " + ledger +
-                            " is written to RAM, so each reboot forgets the budget that was spent",
-                        "set privacy.ledger to a file on a writable disk"});
+    findings.push_back(
+        {"storage", Finding::Level::Warning,
+         "the privacy ledger " + ledger +
+             " is written to RAM, so the record of the spent budget is lost at each reboot",
+         "set privacy.ledger to a file on a writable disk"});
   return findings;
 }
 

@@ -31,9 +31,9 @@ Result<std::vector<std::string>> find_coordinator(const std::string& server_key)
   if (!browsed) return cannot_browse(browsed.error());
   auto found = announced_addresses(*browsed, server_key);
   if (!found.empty()) return found;
-  return make_error(
-      ErrorKind::Missing, "no coordinator with this server_key was found by mDNS",
-      "set up `signet-coordinator announce` on its machine, or give its address instead of mdns");
+  return make_error(ErrorKind::Missing, "no coordinator with this server_key was found by mDNS",
+                    "set up `signet-coordinator announce` on the coordinator's machine, or replace "
+                    "mdns with that machine's address");
 }
 
 }  // namespace signet

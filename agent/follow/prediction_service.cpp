@@ -225,7 +225,7 @@ void PredictionService::note_last_values(const Predictions& predictions,
            ", because the model has been clearly worse in the last days; "
            "train it again with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
-      log_info("the forecast{} comes from the model again", of);
+      log_info("the model is used again for the forecast{}", of);
   }
 }
 
@@ -237,7 +237,7 @@ void PredictionService::note_lacks(const Predictions& predictions,
     if (lacks && lacking_.insert(place.group).second)
       warn("the forecast" + of + " lacks " + lacking_known_text(card(), known_table(), place));
     if (!lacks && lacking_.erase(place.group) > 0)
-      log_info("the forecast{} has all known inputs again", of);
+      log_info("all known inputs of the forecast{} are available again", of);
   }
   if (std::ranges::any_of(predictions.low, [](float low) { return std::isnan(low); }) &&
       !std::exchange(told_unbounded_, true))

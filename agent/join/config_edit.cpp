@@ -103,7 +103,8 @@ Result<std::string> joined_config_text(std::string text, const std::string& file
   auto edited = with_values(std::move(text), *before, joined);
   if (!edited && plain) edited = with_values(*plain, *before, joined);
   if (edited) return *std::move(edited);
-  return error_in({file}, ErrorKind::Malformed, "its keys cannot be changed",
+  return error_in({file}, ErrorKind::Malformed,
+                  "has an unusual layout, so its keys cannot be changed automatically",
                   "lay out the file like the output of `signet-agent sample-config`, and join "
                   "again with the same token");
 }

@@ -151,7 +151,7 @@ class Predictions(BrokerScene):
 
         (self.folder / "cellar/state/agent.name").unlink()
         host = self.name_in_topics("cellar")
-        self.assertIn(f"the topics have the host name {host},", self.programs[-1].output())
+        self.assertIn(f"the MQTT topics use the host name {host},", self.programs[-1].output())
 
 
 if __name__ == "__main__":
