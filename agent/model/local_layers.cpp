@@ -34,8 +34,8 @@ std::optional<std::vector<float>> read_parameters(const std::string& path, std::
   const auto bytes = read_file(path);
   auto model = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
   if (model && model->parameters.size() == dimension) return std::move(model->parameters);
-  log_warning("{}: its local layers are not used: {}", path,
-              model ? "it contains a different model" : model.error().message);
+  log_warning("the local layers in {} are not used: {}", path,
+              model ? "the file contains a different model" : model.error().message);
   return std::nullopt;
 }
 

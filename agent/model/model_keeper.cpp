@@ -75,7 +75,9 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
           "the model is not saved, so the local layers of this board will be lost: set "
           "model.every_s above 0");
     if (job_.training.adapt)
-      log_warning("the model is not saved, so it is not adapted either: set model.every_s above 0");
+      log_warning(
+          "training.adapt has no effect, because this board saves no model: set model.every_s "
+          "above 0");
     return;
   }
   if (std::exchange(agent_name_, agent_name) != agent_name && files_)

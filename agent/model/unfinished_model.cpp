@@ -35,7 +35,7 @@ Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer) {
     return fits;
   const Dataset* data = trainer.data();
   if (data != nullptr && data->notes().classes_gathered && !has_sample_of(*data, scales.classes))
-    return Error{ErrorKind::Mismatch, "no sample has a class of the model"};
+    return Error{ErrorKind::Mismatch, "no sample belongs to any of the model's classes"};
   trainer.set_normalisation(scales);
   return {};
 }
@@ -49,7 +49,7 @@ Result<UnfinishedModel> load_unfinished(const std::string& path, const std::stri
   auto shared = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
   if (!shared) return shared.error();
   if (!job->training.adapt || !is_model_of(*job, shared->card))
-    return Error{ErrorKind::Mismatch, "the job in the file does not fit its model"};
+    return Error{ErrorKind::Mismatch, "the job and the model in the file do not match"};
   job->data.media.backbone_file = shared->card.data.media.backbone_file;
   auto trainer = make_trainer(*job, agent_name);
   if (!trainer) return trainer.error();

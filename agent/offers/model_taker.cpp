@@ -170,7 +170,10 @@ void ModelTaker::save_decisions() const {
   const std::string path = files_->path_with(model_taker_detail::kDecisionsSuffix);
   remove_unfinished_writes(path);
   if (auto written = write_file_atomically(path, encode_model_message(saved)); !written)
-    log_warning("the offer will be considered again after a restart: {}", written.error().message);
+    log_warning(
+        "cannot save the decision on an offered model, so the agent will decide again after a "
+        "restart: {}",
+        written.error().message);
 }
 
 /// Whether a board uses a model depends on its data. A board with a privacy limit therefore reports

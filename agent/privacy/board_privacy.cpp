@@ -43,9 +43,9 @@ std::string ledger_path(const PrivacyRules& rules, const std::string& state_fold
 Status check_ledger_path(const PrivacyRules& rules, const std::string& state_folder) {
   if (!rules.epsilon_max || !ledger_path(rules, state_folder).empty()) return {};
   return make_error(ErrorKind::Missing,
-                    "privacy.ledger: is not set, but privacy.epsilon_max needs it when the agent "
-                    "does not run as a service",
-                    "set it to the file that records the spent budget");
+                    "privacy.ledger: is not set, but is required with privacy.epsilon_max unless "
+                    "the agent runs as a service",
+                    "name a file in which to record the spent budget");
 }
 
 Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {
@@ -91,9 +91,9 @@ void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
-        "this board has too few samples for the job: the noise will hide most of what its {} "
-        "samples could teach. The job needs at least {}, and ten times as many for a good model; "
-        "collect more, use a smaller model, or raise privacy.epsilon",
+        "this board has too few samples for the job ({}), so privacy noise will dominate its "
+        "votes. It needs at least {} samples, and ten times that for a good model. Collect more "
+        "samples, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);
 }
 

@@ -78,7 +78,7 @@ class Recorder {
 
   void skip(const std::string& topic) {
     if (skipped_.size() < kLoggedTopicsMax && skipped_.insert(topic).second)
-      log_warning("{}: binary messages and those of more than {} bytes are not recorded",
+      log_warning("{}: binary messages and messages larger than {} bytes are not recorded",
                   printable(topic), kReadingBytesMax);
   }
 

@@ -15,13 +15,13 @@ Result<RecordedTopics> parse_topics(const std::vector<std::string>& words) {
     const std::string topic = named ? word.substr(name.size() + 1) : word;
     if (!is_topic_filter(topic))
       return make_error(ErrorKind::Malformed, quoted_text(topic) + " is not an MQTT topic",
-                        "+ must be a whole level, and # must be the whole last level");
+                        "a wildcard must fill a whole level, and # must come last, as in a/+/b/#");
     topics.filters.push_back(topic);
     if (!named) continue;
     if (topic.find_first_of("+#") != std::string::npos)
       return make_error(ErrorKind::Malformed,
                         quoted_text(word) + " would mix the messages of several topics",
-                        "give the name to a topic without + and #");
+                        "only a topic without wildcards (+, #) can have a name");
     if (!topics.names.emplace(topic, name).second)
       return make_error(ErrorKind::Malformed, "the topic " + quoted_text(topic) + " has two names",
                         "remove one");

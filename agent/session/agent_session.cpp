@@ -84,9 +84,9 @@ void AgentSession::note_private_vote(Instant now, const Contribution& c, bool re
   // The last update comes before the end of the run is announced, and seems to open another round.
   if (c.round.value >= job_->stop.rounds) return;
   if (std::exchange(private_problem_, c.reason) == c.reason || c.reason.empty()) return;
-  out_.note(
-      NoteLevel::Warning,
-      (c.finite ? "some samples cannot be read, and are left out: " : "abstains: ") + c.reason);
+  out_.note(NoteLevel::Warning, (c.finite ? "some samples cannot be read, and are left out: "
+                                          : "this board abstains: ") +
+                                    c.reason);
 }
 
 void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
@@ -112,7 +112,7 @@ void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
     if (std::has_single_bit(++not_finite_))
       out_.note(
           NoteLevel::Warning,
-          "abstains from round " + std::to_string(c.round.value) + ": " + c.reason +
+          "this board abstains from round " + std::to_string(c.round.value) + ": " + c.reason +
               (not_finite_ > 1 ? " (" + std::to_string(not_finite_) + " times in a row)" : ""));
   }
 }
@@ -236,7 +236,7 @@ void AgentSession::apply_pending(Instant now) {
     }
     replica_bad_ = true;
     ++resyncs_;
-    out_.note(NoteLevel::Warning, "this replica differs at round " +
+    out_.note(NoteLevel::Warning, "this board's copy of the shared model differs at round " +
                                       std::to_string(replica_->next_round().value) +
                                       "; fetching the coordinator's model");
     return;
@@ -305,8 +305,8 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
           : kAskFirst;
   if (!catch_up_.active && broadcast_.due() != kNever && broadcast_.missed(replica_->next_round()))
     out_.note(NoteLevel::Warning,
-              "no updates arrive from the coordinator's port " + std::to_string(update_port_) +
-                  ", which slows down the rounds; open that port in the firewall");
+              "the rounds are slowed down, because no updates arrive from the coordinator's port " +
+                  std::to_string(update_port_) + "; open that port in the firewall");
   broadcast_.settle();
   catch_up_.active = true;
   catch_up_.requested_from = replica_->next_round();

@@ -35,10 +35,9 @@ void AgentSession::send_hello(Instant now) {
 void AgentSession::rejoin_after_silence(Instant now) {
   if (unconfirmed_.bytes > 0 && ++unconfirmed_.silences >= 2) {
     out_.note(NoteLevel::Warning,
-              "a vote of " + std::to_string(unconfirmed_.bytes) +
-                  " bytes was not acknowledged within round.silence_s, " +
-                  std::to_string(unconfirmed_.silences) +
-                  " times in a row; if the link is that slow, raise round.silence_s in the job");
+              "the coordinator failed " + std::to_string(unconfirmed_.silences) +
+                  " times in a row to acknowledge a vote of " + std::to_string(unconfirmed_.bytes) +
+                  " bytes in time; if the link is slow, raise round.silence_s in the job");
   }
   rejoin(now, "the coordinator is silent");
 }
@@ -207,7 +206,7 @@ Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
       trains = true;
   }
   if (unknown.empty()) return {};
-  const std::string why = "the run began with the classes " + names_text(of_run) + ", not with " +
+  const std::string why = "the run's classes (" + names_text(of_run) + ") do not include " +
                           names_text(unknown) + "; correct the labels, or begin a new run";
   if (!trains)
     return Error{ErrorKind::Mismatch, "no sample has a class of the run: " + why,

@@ -48,10 +48,10 @@ Result<bool> SnapshotAssembly::add(const SnapshotChunk& chunk) {
   const std::size_t from = std::size_t{chunk.chunk} * kChunkBytes;
   if (chunk.chunks != chunks || from > bytes ||
       chunk.data.size() != std::min(kChunkBytes, bytes - from))
-    return Error{ErrorKind::Mismatch, "a snapshot of " + std::to_string(chunk.chunks) +
-                                          " chunks; a model of dimension " +
-                                          std::to_string(dimension_) + " has " +
-                                          std::to_string(chunks)};
+    return Error{ErrorKind::Mismatch, "received a snapshot of " + std::to_string(chunk.chunks) +
+                                          " chunks whose size does not fit this board's model (" +
+                                          std::to_string(dimension_) + " parameters in " +
+                                          std::to_string(chunks) + " chunks)"};
   if (chunk.chunk == 0) {
     round_ = chunk.next_round;
     digest_ = chunk.digest;
@@ -73,8 +73,8 @@ Result<Replica> SnapshotAssembly::finish() {
   chunks_ = next_ = 0;
   if (replica.digest() != digest_)
     return Error{ErrorKind::Corrupt, "the snapshot of round " + std::to_string(round_.value) +
-                                         " has digest " + to_hex(replica.digest()) + ", not " +
-                                         to_hex(digest_)};
+                                         " is damaged: it has digest " + to_hex(replica.digest()) +
+                                         " instead of " + to_hex(digest_)};
   return replica;
 }
 

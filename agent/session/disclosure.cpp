@@ -143,7 +143,8 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
                       "nearly every sample has a label of its own (" +
                           std::to_string(exact.classes.size()) + " labels, " +
                           std::to_string(exact.samples) +
-                          " samples), and \"gather\" would send them all",
+                          " samples), and data.classes = \"gather\" would send all these labels to "
+                          "the coordinator",
                       "correct data.label in the job, or list the classes in data.classes",
                       Cause::LabelsAreFreeText);
   hello.ready = true;

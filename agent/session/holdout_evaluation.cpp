@@ -22,7 +22,8 @@ bool HoldoutEvaluation::begin_final(Instant now, const Job& job, RunId run,
 
 bool HoldoutEvaluation::expire(Instant now) {
   if (!is_open() || !result_.adapted || now < adapts_until_) return false;
-  out_.note(NoteLevel::Info, "the adapted model is not evaluated, because that takes too long");
+  out_.note(NoteLevel::Info,
+            "the evaluation of the adapted model is skipped, because it takes too long");
   final_digest_ = result_.digest;
   parameters_.reset();
   return true;

@@ -38,7 +38,8 @@ ExitCode run_export(const ExportCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   if (!model->card.adapted_from.empty())
-    log_info("{} is adapted to the samples of one board, and may reveal them", command.model);
+    log_info("{} is adapted to the samples of one board, so the exported model may reveal them",
+             command.model);
   if (command.normal)
     if (const Status learned = learn_normal_data(*command.normal, *model); !learned)
       return failed_with(ExitCode::Data, learned.error());

@@ -37,9 +37,10 @@ void read_ahead(const std::string& text, InitCommand& command, std::string& erro
   } else if (const auto ms = parse_time_span(text)) {
     command.forecast.ahead_ms = *ms;
   } else {
-    append_line(errors, "--ahead: is " + quoted_text(text) +
-                            "; allowed: a time such as 24h or 10min, or a number of rows, or steps "
-                            "such as 1h..24h");
+    append_line(
+        errors,
+        "--ahead: is " + quoted_text(text) +
+            "; allowed: a time (24h, 10min), a number of rows, or a range of steps (1h..24h)");
   }
 }
 
@@ -70,7 +71,7 @@ struct InitOptions {
     if (std::ranges::count(tasks, true) > 1)
       append_line(
           errors,
-          "a model has one task: give one of --label, --label-from, --target, --forecast and "
+          "a model has one task: give only one of --label, --label-from, --target, --forecast and "
           "--anomalies");
     if (forecasts != ahead.has_value())
       append_line(errors,
@@ -80,7 +81,8 @@ struct InitOptions {
     if (forecasts) command.targets = forecast;
     if (ahead) read_ahead(*ahead, command, errors);
     if (!command.known.empty() && command.forecast.ahead_rows > 0)
-      append_line(errors, "--known needs --ahead as a time, such as 24h or 1h..24h");
+      append_line(errors,
+                  "with --known, --ahead must be a time (24h, 1h..24h), not a number of rows");
     if (command.name && !is_name(*command.name))
       append_line(errors, "--name: is " + quoted_text(*command.name) +
                               "; allowed: " + config::name_rule().allowed);

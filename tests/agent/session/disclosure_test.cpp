@@ -167,7 +167,7 @@ TEST_CASE("a board with a new class joins if it also has a class of the run", "[
     load(fixture, with_classes({"fire", "flood", "on"}), true);
     fixture.welcome(0);
     CHECK(fixture.training);
-    CHECK(fixture.warned("not with 'fire', 'flood'"));
+    CHECK(fixture.warned("do not include 'fire', 'flood'"));
   }
   SECTION("it has none") {
     load(fixture, with_classes({"fire", "flood", "storm"}), true);
