@@ -14,6 +14,7 @@
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/holdout_warning.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/accuracy.hpp"
@@ -126,15 +127,17 @@ void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
     if (const auto possible = check_adaptation(job, *board.data);
         !possible && ++count <= kWarningsMax)
       log_info("{} keeps the shared model: {}", board.name, possible.error().message);
-  if (count > kWarningsMax) log_info("in all, {} boards keep the shared model", count);
+  if (count > kWarningsMax)
+    log_info("in all, {} boards cannot adapt the shared model and keep it unchanged", count);
 }
 
 Status add_comparison(const Job& job, const SimulateOptions& options, const ReadyFleet& fleet,
                       std::optional<Dataset> test, SimulateReport& report) {
   if (test)
     if (auto aligned = test->align(report.trace.model.normalisation); !aligned) return aligned;
-  log_info("for comparison, training with Adam{}, on all data and on each board alone",
-           job.privacy.enabled() ? " without privacy" : "");
+  log_info(
+      "for comparison, training with Adam{}, both on the pooled data and on each board's own data",
+      job.privacy.enabled() ? " without privacy" : "");
   auto comparison = compare(job, fleet, std::move(test), report.trace, options);
   if (!comparison) return comparison.error();
   report.comparison = *std::move(comparison);
@@ -223,7 +226,7 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
   if (job.stop.target_accuracy || job.stop.patience)
     return Error{ErrorKind::Mismatch,
                  "stop.target_accuracy and stop.patience need test data: " + remedy};
-  log_info("there are no test data, and the result is not measured: {}", remedy);
+  log_info("the model's quality is not measured, because there are no test data; {}", remedy);
   return {};
 }
 
@@ -234,12 +237,12 @@ Result<Job> job_for(const SimulateCommand& command, const Job& job,
   if (job.round.quorum > paths.size())
     return Error{ErrorKind::Mismatch, "round.quorum is " + std::to_string(job.round.quorum) +
                                           ", but --boards has only " +
-                                          std::to_string(paths.size()) + "; lower round.quorum"};
+                                          counted(paths.size(), "board") + "; lower round.quorum"};
   if (job.round.agents > paths.size())
     log_info(
-        "the job has round.agents = {}, but --boards has {}: a real run waits for {} boards unless "
-        "you change that key",
-        job.round.agents, paths.size(), job.round.agents);
+        "the job has round.agents = {}, but --boards has {}; unlike this simulation, a real run "
+        "waits for {} boards unless you lower round.agents",
+        job.round.agents, counted(paths.size(), "board"), job.round.agents);
   return with_overrides(job, {static_cast<std::int64_t>(paths.size()), {}, {}});
 }
 

@@ -158,9 +158,10 @@ Result<std::string> data_folder(const SimulateCommand& command, const Job& job) 
     return Error{ErrorKind::Missing,
                  "--data or --boards is needed; only jobs with format idx have default data"};
   if (exists(kFashionMnist)) return std::string(kFashionMnist);
-  return Error{ErrorKind::Missing, std::string("there is no ") + kFashionMnist +
-                                       "; install Debian's package dataset-fashion-mnist, or give "
-                                       "another folder with --data DIR"};
+  return Error{ErrorKind::Missing,
+               std::string("the default data folder ") + kFashionMnist +
+                   " is missing; install Debian's package dataset-fashion-mnist, or give "
+                   "another folder with --data DIR"};
 }
 
 Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, const Job& job) {

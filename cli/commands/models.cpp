@@ -29,7 +29,8 @@ ExitCode run_models(const Asked& asked) {
   if (!boards)
     return coordinator ? not_done(boards.error()) : failed_with(ExitCode::State, boards.error());
   if (!coordinator && boards->empty()) return asking_failed(coordinator.error());
-  if (!coordinator) log_warning("no coordinator is running; these are the boards' last reports");
+  if (!coordinator)
+    log_warning("no coordinator is running; showing the models that the boards last reported");
   return show_answer(asked.json ? models_json(*boards) : models_table(*boards));
 }
 

@@ -39,8 +39,8 @@ ExitCode run_page(const Asked& asked) {
   if (!links) return failed_with(ExitCode::Other, links.error());
   if (links->empty()) {
     log_error(
-        "this coordinator serves no page; check its log, and whether its configuration has page = "
-        "\"\"");
+        "this coordinator serves no page; either page = \"\" in its configuration turns the page "
+        "off, or its log gives the reason");
     return ExitCode::Other;
   }
   return show_answer(asked.json ? links_json(*links) : page_text(*links));

@@ -143,13 +143,13 @@ ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
     if (!coordinator && !may_restart) return asking_failed(coordinator.error());
     if (coordinator) {
       if (!busy_at && is_too_old(*coordinator))
-        return failed_with(
-            ExitCode::Refused,
-            {ErrorKind::Denied, "--wait: the coordinator is too old for it; update it"});
+        return failed_with(ExitCode::Refused,
+                           {ErrorKind::Denied,
+                            "the coordinator is too old for --wait; upgrade signet-coordinator"});
       Starter starter(*coordinator);
       const auto number = starter.start(request, uploads);
       if (number) {
-        log_info("run {} is started; waiting for its end", *number);
+        log_info("run {} has started; waiting for it to end", *number);
         return wait_for_run(asked, *number);
       }
       if (!starter.was_busy()) return not_done(number.error());

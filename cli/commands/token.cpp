@@ -97,14 +97,14 @@ void read_token_limits(const std::optional<std::string>& uses,
     append_line(errors, "--uses: must be 1 to " + std::to_string(kFleetKeysMax) + " boards");
   else if (order.uses > 1 && !order.name.empty())
     append_line(errors,
-                "--name: is for one board; with --uses, name each board when it joins: "
-                "signet-agent join --name");
+                "--name: is for one board and cannot be combined with --uses; name each board with "
+                "`signet-agent join --name`");
   if (!expires) return;
   order.expires_in_s = token_life_of(*expires);
   if (!order.expires_in_s)
-    append_line(errors,
-                "--expires: is " + quoted_text(*expires) +
-                    "; give a whole number with s, m, h, d or w, such as 7d, of at most 3650 days");
+    append_line(errors, "--expires: is " + quoted_text(*expires) +
+                            "; give a whole number and a unit (s, m, h, d or w), such as 7d; the "
+                            "maximum is 3650 days");
 }
 
 struct TokenOptions {
@@ -124,7 +124,8 @@ struct TokenOptions {
     if (!withdraw) return {asked, list ? Order(ListTokens{}) : Order(make)};
     std::optional<std::int64_t> number;
     if (*withdraw != "all") parse_integer("--revoke", withdraw, number, errors);
-    if (number && *number < 1) append_line(errors, "--revoke: a token's number is 1 or more");
+    if (number && *number < 1)
+      append_line(errors, "--revoke: the token's number must be 1 or more");
     return {asked, WithdrawToken{static_cast<std::uint64_t>(number.value_or(0))}};
   }
 };

@@ -23,7 +23,7 @@ bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& 
         std::exchange(spellings[text_width(label) > 1 ? lower_case(label) : label], label);
     if (!other.empty())
       merged.push_back("the labels " + names_text({other, label}) +
-                       " differ only in letter case, and are one class");
+                       " differ only in letter case, so they count as one class");
   }
   classes.reserve(spellings.size());
   for (const auto& [lower, label] : spellings) classes.push_back(label);

@@ -235,9 +235,10 @@ class Chooser {
       return "";
     if (counts) return "it is a row number or a counter";
     if (!single_rows || !uses_.times.columns.empty() || names_total(column)) return "it only rises";
-    uses_.warnings.push_back("the column " + quoted_text(column.name) +
-                             " only rises. Leave it out with --ignore, unless you sorted the rows "
-                             "by it: its later values will be new to the model");
+    uses_.warnings.push_back(
+        "the column " + quoted_text(column.name) +
+        " only rises, so its later values will be new to the model. Leave it out with --ignore, "
+        "unless it rises because you sorted the rows by it");
     return "";
   }
 

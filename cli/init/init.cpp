@@ -103,8 +103,9 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
                          find_board_paths(command, whole ? whole->format : nullptr,
                                           whole ? whole->sources : Sources(), files, findings)};
   if (boards.paths.empty() && command.boards)
-    return Error{ErrorKind::Missing, "--boards: " + command.data +
-                                         " is no folder with a file or folder for each board"};
+    return Error{ErrorKind::Missing,
+                 "--boards: " + command.data +
+                     " must be a folder that contains one file or subfolder per board"};
   if (boards.paths.empty() && !whole) return whole.error();
   if (boards.paths.empty()) return FoundBoards{whole->format, {command.data}, {whole->sources}};
   InitCommand one = command;
@@ -159,7 +160,7 @@ void note_rare_class(const Dataset& data, Findings& findings) {
   if (rare->second * kRareBelow >= usual->second) return;
   findings.lines.push_back(
       fmt::format("the class {} has only {}; with training.balance_classes = \"yes\", the model "
-                  "finds it more often, but gives more false alarms",
+                  "detects this class more often, but gives more false alarms",
                   quoted_text(data.notes().classes.at(static_cast<std::size_t>(rare->first))),
                   counted(rare->second, "sample")));
 }

@@ -45,7 +45,8 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
                     "a sample with a large reconstruction error is an anomaly"});
   std::string layers = "[\n";
   for (const std::string& line : draft.layers) layers += "  " + line + ",\n";
-  keys.push_back({"layers", layers + "  { type = \"dense\" },  # the data determine its size\n]"});
+  keys.push_back(
+      {"layers", layers + "  { type = \"dense\" },  # the data determine this layer's size\n]"});
   return keys;
 }
 

@@ -49,8 +49,8 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   std::map<std::string, std::size_t> counts;
   for (const Source& file : sources.files) ++counts[file.label];
   if (const auto loose = counts.extract(""))
-    findings.warnings.push_back("ignored, because they are not in a class folder: " +
-                                counted(loose.mapped(), "file"));
+    findings.warnings.push_back("ignoring " + counted(loose.mapped(), "file") +
+                                " outside the class folders");
   std::size_t shown = 0;
   for (const auto& [label, count] : counts)
     if (++shown <= kShown)
@@ -72,8 +72,9 @@ void note_sounds(const InitCommand& command, const DataFiles& files, Findings& f
       find_sources(std::string(audio.name), {command.data}, Part::Train, files.list);
   // Files and patterns are found for any format.
   if (!sounds || !audio.has_ending(sounds->files.front().path)) return;
-  findings.warnings.push_back("the job ignores " + counted(sounds->files.size(), "sound") +
-                              "; for a job on sounds, give a pattern such as 'DATA/*/*.wav'");
+  findings.warnings.push_back(
+      "the job ignores " + counted(sounds->files.size(), "sound") +
+      "; to train on sounds instead of photos, give init a pattern such as 'DATA/*/*.wav'");
 }
 
 std::string describe_sounds(const SoundSurvey& survey) {
@@ -99,8 +100,8 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
   const bool scales =
       media.backbone_pixels == PixelScale::Raw || media.backbone_pixels == PixelScale::Unit;
   findings.lines.push_back(fmt::format(
-      "the backbone gives {}{}; check that model.backbone_pixels = \"{}\" matches the "
-      "pixel range it was trained with",
+      "the backbone gives {}{}; check that model.backbone_pixels = \"{}\" matches the pixel range "
+      "that the backbone was trained with",
       counted(*features, "feature"), scales ? ", and scales its pixels itself" : "", pixels));
   return {};
 }
@@ -158,8 +159,8 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
   note_sounds(command, files, findings);
   if (!classes)
     return Error{ErrorKind::Mismatch,
-                 "anomaly detection in photos needs --backbone FILE.onnx; for classification, use "
-                 "one folder per class"};
+                 "without classes, init sets up anomaly detection, which needs --backbone "
+                 "FILE.onnx for photos; to classify the photos instead, use one folder per class"};
   draft.model.push_back({"input", fmt::format("[3, {0}, {0}]", kPictureSide),
                          "colours, height, width; photos are cropped and scaled"});
   draft.layers = picture_network();

@@ -242,8 +242,9 @@ Status check_steps(const InitCommand& command, const TableSurvey& survey, const 
                                           interval + ".." + time_span_text(last_ms)};
   }
   if (command.known.empty() || regular_ms > 0) return {};
-  return Error{ErrorKind::Mismatch,
-               "--known needs rows at a regular interval; set one, such as --interval 15min"};
+  return Error{
+      ErrorKind::Mismatch,
+      "--known needs rows at a regular interval; add --interval, such as --interval 15min"};
 }
 
 Status check_inputs(const InitCommand& command, const ColumnUses& uses) {

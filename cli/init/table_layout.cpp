@@ -163,7 +163,7 @@ class LayoutFinder {
     if (command_.interval_ms == 0 && usual < *interval && !mostly_fresh(times.fill(usual)))
       survey->notes.push_back(fmt::format(
           "most readings are {} apart, but at that interval {} % of the rows would only repeat "
-          "earlier values; a longer interval is used, which --interval can change",
+          "earlier values; init chose a longer interval, which you can change with --interval",
           time_span_text(usual), percent_repeated(times.fill(usual))));
     return survey;
   }

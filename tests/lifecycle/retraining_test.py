@@ -145,7 +145,7 @@ class Retraining(unittest.TestCase):
         self.open()
         self.write_job()
         with self.fleet.begin("start", "job.toml", "--wait") as waiting:
-            self.assertIn("run 1 is started", waiting.stderr.readline())
+            self.assertIn("run 1 has started", waiting.stderr.readline())
             self.assertRegex(waiting.stderr.readline(), r"run 1: waiting for \d more agent")
             self.fleet.ask("stop")
             self.assertEqual(waiting.wait(), STOPPED)
