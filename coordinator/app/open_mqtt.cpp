@@ -29,8 +29,9 @@ void warn_if_readable(const std::string& file) {
   std::error_code failed;
   const auto mode = std::filesystem::status(file, failed).permissions();
   if (!failed && (mode & std::filesystem::perms::others_read) != std::filesystem::perms::none)
-    log_warning("{}: every user of this machine can read the MQTT broker's password; chmod o-r {}",
-                file, file);
+    log_warning(
+        "{}: every user of this machine can read the MQTT broker's password; run `chmod o-r {}`",
+        file, file);
 }
 
 }  // namespace

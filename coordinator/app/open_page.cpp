@@ -50,8 +50,9 @@ Result<std::string> page_key(const std::string& path) {
   std::string key = to_text(*read);
   while (key.ends_with('\n') || key.ends_with('\r') || key.ends_with(' ')) key.pop_back();
   if (!is_page_key(key))
-    return Error{ErrorKind::Malformed,
-                 path + " is not a valid page key; delete it and restart to create a new one"};
+    return Error{
+        ErrorKind::Malformed,
+        path + " holds no valid page key; delete the file and restart to create a new key"};
   return key;
 }
 
@@ -103,7 +104,7 @@ Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_
   if (address.port != setup.address.port && setup.address.port != 0)
     log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
   log_info("a browser shows this run at {}{}", address.text(),
-           address.is_loopback() ? "" : "; `signet page` prints the link with its key");
+           address.is_loopback() ? "" : "; `signet page` prints a link that includes the page key");
   return {};
 }
 
@@ -131,7 +132,7 @@ std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
   if (!opened)
     log_warning(
         "cannot serve the status page: {}; choose another address with page = \"http://HOST:PORT\" "
-        "(--page), or \"\" for no page",
+        "(--page), or turn the page off with page = \"\"",
         opened.error().message);
   if (page->server == nullptr && config.mqtt.empty()) return nullptr;
   return page;

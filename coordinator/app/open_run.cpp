@@ -31,8 +31,8 @@ Result<std::optional<Evaluator>> load_evaluator(const Job& job, const std::strin
   if (path.empty()) return std::optional<Evaluator>();
   if (external_parameters(job.model) > 0) {
     log_warning(
-        "{}: the test data are not used, because the job's model is external; only boards can "
-        "evaluate it (evaluate.holdout)",
+        "{}: the test data are not used, because the job's model is external; set evaluate.holdout "
+        "to evaluate the model on the boards",
         path);
     return std::optional<Evaluator>();
   }
@@ -51,11 +51,11 @@ Status explain_board_scales(const Run& run) {
                  ".onnx; set model.onnx in an agent's configuration"};
   log_info(
       "each board normalises with its own statistics and stores its complete model; the "
-      "coordinator's file has no normalisation, and is only useful as model.start");
+      "coordinator's model file has no normalisation, and is only useful as model.start");
   if (run.evaluator)
     log_info(
-        "the test data are normalised with their own statistics, like an extra board; to evaluate "
-        "on each board, use evaluate.holdout");
+        "the test data are normalised with their own statistics, as if they came from one more "
+        "board; to evaluate on each board, use evaluate.holdout");
   return {};
 }
 
@@ -229,8 +229,8 @@ StartTerms take_start_terms(Run& run, const RunState& state) {
   const Status read = read_given(run);
   if (read && run.given->parameters == state.parameters) return std::move(run.given->terms);
   log_warning(
-      "{}. The run still has the starting model's parameters, but has lost that model's "
-      "normalisation and order of columns and classes. Restore the file, or start over with "
+      "{}. The run still has the starting model's parameters, but no longer knows how that model "
+      "normalises data or orders its columns and classes. Restore the file, or start over with "
       "--fresh",
       read ? "model.start: " + run.job.start + " has changed" : read.error().message);
   return {};
@@ -326,19 +326,20 @@ std::optional<Failure> prepare_run(Run& run) {
                       "with per-board layers (trainable = \"local\"), only boards have a complete "
                       "model to write as .onnx; set model.onnx in an agent's configuration"}};
     log_info(
-        "each board has its own layers and stores its complete model; the coordinator's file has "
-        "only the shared layers, for use as model.start");
+        "each board has its own layers and stores its complete model; the coordinator's model file "
+        "has only the shared layers, for use as model.start");
   }
   if (run.job.normalise == Normalise::Board)
     if (const auto possible = explain_board_scales(run); !possible)
       return Failure{ExitCode::Configuration, possible.error()};
   if (!run.evaluator && run.job.privacy.enabled())
-    log_info("there are no test data, so the model will not be evaluated: give some with --data");
+    log_info(
+        "there are no test data, so the model will not be evaluated: give test data with --data");
   else if (!run.evaluator && !run.job.evaluate.holdout)
     log_info(
         "there are no test data, so the model will not be evaluated: {}set evaluate.holdout = 0.1 "
         "in the job",
-        external_parameters(run.job.model) > 0 ? "" : "give some with --data, or ");
+        external_parameters(run.job.model) > 0 ? "" : "give test data with --data, or ");
   if (!run.evaluator && !run.job.evaluate.holdout && run.job.model.loss == LossKind::Reconstruction)
     log_warning(
         "without test data or evaluate.holdout, only the boards' copies of the model get a "

@@ -19,7 +19,9 @@ std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) 
         {ErrorKind::Denied,
          "this coordinator was started with `run`, and trains only that job; `signet-coordinator "
          "serve` takes one job after another, and deploys their models"});
-  log_info("stopping the run on request; the same command continues it");
+  log_info(
+      "stopping the run on request; to continue the run, start the coordinator with the same "
+      "command as before");
   service.order_stop(true);
   return std::nullopt;
 }
@@ -70,7 +72,8 @@ void offer_model(Service& service, const Run& run) {
   if (saved && !is_good_run(saved->status)) return;
   auto offer = saved ? offer_of(*saved) : saved.error();
   const Status offered = offer ? service.models().offer(*std::move(offer)) : offer.error();
-  if (!offered) return log_warning("the model is not offered: {}", offered.error().message);
+  if (!offered)
+    return log_warning("cannot offer the model to the boards: {}", offered.error().message);
   service.models().close_run();
   LoopParts parts = service.loop_parts();
   parts.page = nullptr;  // It keeps the last state of the run.

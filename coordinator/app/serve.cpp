@@ -129,7 +129,7 @@ std::optional<Failure> Server::begin() {
   const auto& last = idle_->last_run();
   service_.open_mqtt({!last || last->result.score.accuracy || !last->result.score.loss,
                       last && last->result.score.loss.has_value()});
-  log_info("`signet start JOB` begins a run; agents may join at {}",
+  log_info("ready to begin a run with `signet start JOB`; agents may join at {}",
            service_.transport().agent_endpoint());
   ServiceManager().ready();
   return std::nullopt;

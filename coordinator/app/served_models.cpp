@@ -15,7 +15,10 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
   const auto run = folders.read(number);
   if (!run) return run.error();
   if (!is_good_run(run->status)) {
-    log_info("the model of run {} is not offered; the boards keep theirs", number);
+    log_info(
+        "the model of run {} is not offered, because the run did not finish with a useful model; "
+        "the boards keep their models",
+        number);
     return {};
   }
   auto offer = offer_of(*run, folders.offered_file(number));
@@ -38,7 +41,7 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
   offer->offer.forced = order.force;
   log_info("offering the model of run {} to {}{}", order.number,
            order.boards.empty() ? "all boards" : names_text(order.boards),
-           order.force ? ", without a comparison" : "");
+           order.force ? ", without a comparison with the model in use" : "");
   return models.offer(*std::move(offer));
 }
 

@@ -24,7 +24,8 @@ void warn_of_plain_network(const CoordinatorConfig& config) {
         "encryption is off: any machine that reaches {} can vote and read the traffic; use this "
         "only in a trusted network",
         config.listen);
-  log_info("not encrypted: {} only accepts connections from this machine", config.listen);
+  log_info("traffic is not encrypted, because {} only accepts connections from this machine",
+           config.listen);
 }
 
 CoordinatorConfig with_state(CoordinatorConfig config, std::string state) {

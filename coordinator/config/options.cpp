@@ -137,7 +137,7 @@ Status check_host(const char* key, const std::string& address, const std::string
   for (const std::string_view any : {"*", "0.0.0.0", "[::]"})
     if (own->host == any) return {};
   return Error{ErrorKind::Mismatch, std::string(key) + ": has the host " + std::string(own->host) +
-                                        ", and listen has " + host +
+                                        ", but listen has " + host +
                                         "; use the same host as listen, or *"};
 }
 
@@ -153,8 +153,8 @@ Status check_addresses(const CoordinatorConfig& config) {
   if (auto same = check_host("listen_enrolment", config.listen_enrolment, host); !same) return same;
   if (listen->port == 65535 && config.listen_updates.empty())
     return Error{ErrorKind::Mismatch,
-                 "listen: is port 65535, but the next port is needed for updates; choose a lower "
-                 "port or set listen_updates"};
+                 "listen: is port 65535, but updates use the port after it, which does not exist; "
+                 "choose a lower port or set listen_updates"};
   return {};
 }
 

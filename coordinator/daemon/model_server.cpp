@@ -52,8 +52,8 @@ Status ModelServer::keep_in(const std::string& folder) {
     const auto kept = keep_under_date(folder + "/" + kDeploymentsFile);
     if (!kept) return kept.error();
     log_warning(
-        "{}; the file was renamed to {}. Boards keep their models, and `signet deploy` offers one "
-        "again",
+        "{}; the file was renamed to {}. Boards keep their current models; run `signet deploy` to "
+        "offer a model again",
         record.error().message, *kept);
     record = DeploymentRecord();
   }

@@ -54,7 +54,7 @@ std::string why_closed(const FleetToken& token, std::int64_t unix_time) {
 Status check_limits(const TokenLimits& limits, const std::string& name) {
   if (limits.uses < 1 || limits.uses > kFleetKeysMax)
     return Error{ErrorKind::Malformed,
-                 "a token is for 1 to " + std::to_string(kFleetKeysMax) + " boards"};
+                 "a token must be for 1 to " + std::to_string(kFleetKeysMax) + " boards"};
   if (limits.uses > 1 && !name.empty())
     return Error{ErrorKind::Malformed,
                  "a token for several boards cannot have a name; name each board with "
@@ -209,7 +209,7 @@ Result<std::vector<FleetChange>> Enrolment::make_token(const SecretHash& hash,
 Result<FleetChange> Enrolment::drop_token(std::uint64_t number) const {
   if (!open_numbers_.contains(number))
     return Error{ErrorKind::Missing, "there is no open token " + std::to_string(number) +
-                                         "; `signet token --list` lists them"};
+                                         "; `signet token --list` lists the open tokens"};
   return FleetChange{TokenDropped{tokens_.at(number).hash}};
 }
 

@@ -34,8 +34,9 @@ std::vector<std::string> describe_start(const StartingPoint& start, const std::s
     taken.push_back(layer == source ? layer : layer + " (in the file: " + source + ")");
   std::vector<std::string> lines{"starting from " + file + ": loaded the layers " + listed(taken)};
   if (!start.random.empty())
-    lines.push_back("initialised at random: the layers " + listed(start.random) +
-                    ", because the file has no unused layer of their shape");
+    lines.push_back(
+        "the layers " + listed(start.random) +
+        " are initialised at random, because the file has no unused layer of their shape");
   if (!start.not_needed.empty())
     lines.push_back("unused in " + file + ": " + listed(start.not_needed));
   return lines;
@@ -82,14 +83,15 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
   if (!start) return about_start(start.error());
   GivenModel given{{}, detail::describe_start(*start, path), {}};
   if (const auto card = detail::card_of(*file, job); !card) {
-    given.reservations.push_back("the normalisation and the names in " + path +
+    given.reservations.push_back("the normalisation and the column and class names in " + path +
                                  " are not used: " + card.error().message);
   } else if (*card) {
     given.terms = match_start(job, network.blocks(), **card, *start, given.reservations);
     if (!(*card)->adapted_from.empty())
-      given.reservations.push_back(path +
-                                   " is adapted to the samples of one board, and all boards will "
-                                   "get it; the coordinator's file has the shared model");
+      given.reservations.push_back(
+          path +
+          " is adapted to the samples of one board, but all boards will start from it; to start "
+          "from the shared model, use the coordinator's model file");
   }
   if (given.terms.keeps_scales) given.about.push_back("inputs are normalised as in " + path);
   given.parameters = std::move(start->parameters);

@@ -92,10 +92,10 @@ std::vector<std::size_t> match_targets(const Job& job, const ModelCard& card, St
     terms.of_file.target_deviation.push_back(scales.deviation[from % scales.mean.size()]);
   }
   if (std::ranges::count(known, false) > 0)
-    warnings.push_back(
-        "the starting model predicts " + names_text(of_file) + ", but this run predicts " +
-        names_text(wanted) +
-        ". Use the starting model's names in your data, or the last layer must be retrained");
+    warnings.push_back("the starting model predicts " + names_text(of_file) +
+                       ", but this run predicts " + names_text(wanted) +
+                       ". If these are the same quantities, use the starting model's names in your "
+                       "data; otherwise the last layer must be retrained");
   if (can_keep_scales(job, card)) terms.keeps_target = std::move(known);
   return order;
 }

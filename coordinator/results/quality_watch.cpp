@@ -96,15 +96,16 @@ Quality QualityWatch::with_warnings(Quality quality) const {
     quality.warnings.push_back(
         "The model is worse than before training: the training loss rose from " +
         short_number(*first) + " to " + short_number(losses_.back()) +
-        ". Train again with a lower learning rate, and look for remarks in signet agents.");
+        ". Train again with a lower learning rate, and run `signet agents` to see remarks on the "
+        "boards.");
   const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {
     return rare.recall < kRecallLow && rare.samples >= kGroupMin;
   });
   if (!balanced_ && missed != quality.rare_classes.end())
     quality.warnings.push_back("The model finds only " + percent_text(missed->recall) +
-                               " of the rare class '" + missed->name +
-                               "'. With training.balance_classes = \"yes\" it finds more, and "
-                               "gives more false alarms.");
+                               " of the samples of the rare class '" + missed->name +
+                               "'. With training.balance_classes = \"yes\" the model finds more of "
+                               "them, but gives more false alarms.");
   return quality;
 }
 

@@ -244,9 +244,10 @@ std::optional<ExportedModel> RunResults::final_model() {
     return model;
   const SharedSnapshot& last = merger.snapshot();
   if (!last) return model_path_.empty() ? std::optional(model) : std::nullopt;
-  actions_.emplace_back(Note{
-      NoteLevel::Info, "the model file is from round " + std::to_string(last->next_round.value) +
-                           ", the last one with merged BatchNorm statistics"});
+  actions_.emplace_back(
+      Note{NoteLevel::Info,
+           "the model file is from round " + std::to_string(last->next_round.value) +
+               ", the last round in which the boards' BatchNorm statistics were merged"});
   return run_results_detail::exported({last, {}, merger.tensors()});
 }
 

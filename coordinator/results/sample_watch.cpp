@@ -47,21 +47,23 @@ bool SampleWatch::add(const std::string& board, std::uint64_t samples) {
 std::string SampleWatch::warning_of(const std::string& board) const {
   return "Board " + board + " has far fewer samples than in run " + earlier_.id + ": " +
          sample_watch_detail::figures(boards_.at(board), earlier_.boards.at(board)) +
-         ". Check its data files with signet-agent doctor.";
+         ". Check its data files with `signet-agent doctor`.";
 }
 
 std::vector<std::string> SampleWatch::warnings() const {
   constexpr std::size_t kBoardsNamed = 5;
   std::vector<std::string> texts;
   if (sample_watch_detail::is_far_fewer(total_, earlier_total_))
-    texts.push_back("This run has far fewer samples than run " + earlier_.id + ": " +
-                    sample_watch_detail::figures(total_, earlier_total_) +
-                    ". Look for missing boards and data in signet agents.");
+    texts.push_back(
+        "This run has far fewer samples than run " + earlier_.id + ": " +
+        sample_watch_detail::figures(total_, earlier_total_) +
+        ". Run `signet agents` to see which boards are missing or have too little data.");
   std::size_t named = 0;
   for (auto board = few_.begin(); board != few_.end() && named < kBoardsNamed; ++board, ++named)
     texts.push_back(warning_of(*board));
   if (few_.size() > named)
-    texts.push_back("The same holds for " + counted(few_.size() - named, "more board") + ".");
+    texts.push_back("The number of samples also fell sharply on " +
+                    counted(few_.size() - named, "more board") + ".");
   return texts;
 }
 

@@ -21,16 +21,17 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
                              Duration taken_for) {
   if (!is_name(name))
     return Error{ErrorKind::Malformed,
-                 "an agent's name is 1 to 64 characters of A-Z a-z 0-9 . _ -"};
+                 "an agent's name must have 1 to 64 characters from A-Z a-z 0-9 . _ -"};
   const auto known = members_.find(name);
   if (known != members_.end() && known->second.live && known->second.peer != peer &&
       !known->second.disconnected && now - known->second.last_heard < taken_for)
     return Error{ErrorKind::Denied, "another agent named '" + name +
                                         "' is in this run; give each board a name of its own "
-                                        "(--name, or name in its configuration)"};
+                                        "(with --name, or the key `name` in its configuration)"};
   if (known == members_.end() && members_.size() >= kMembersMax)
-    return Error{ErrorKind::Full, "this run has seen " + std::to_string(kMembersMax) +
-                                      " agents, which is the limit"};
+    return Error{ErrorKind::Full,
+                 "this run has seen " + std::to_string(kMembersMax) +
+                     " different agents, which is the limit; no new agent can join"};
   if (Member* before = find(peer); before != nullptr && before->name != name) leave(*before);
   if (known == members_.end()) forget_unready();
   Member& member = members_[name];

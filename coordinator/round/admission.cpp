@@ -274,11 +274,10 @@ void Admission::refuse_data(Instant now, Member& member, std::string why) {
 void Admission::note_no_holdout(const Member& member) {
   if (!run_.job.evaluate.holdout || member.data.held_out || std::exchange(old_agent_logged_, true))
     return;
-  run_.out.note(
-      NoteLevel::Info,
-      "agent " + member.name +
-          " trains on all of its samples and does not evaluate the model, because it is "
-          "too old for evaluate.holdout; upgrade it (only the first such agent is logged)");
+  run_.out.note(NoteLevel::Info,
+                "agent " + member.name +
+                    " is too old for evaluate.holdout, so it trains on all of its samples and does "
+                    "not evaluate the model; upgrade it (only the first such agent is logged)");
 }
 
 void Admission::note_no_adaptation(const Member& member, const Hello& hello) {
@@ -346,7 +345,7 @@ void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye
 void Admission::expire(Instant now) {
   if (now < expected_.until()) return;
   run_.out.note(NoteLevel::Warning, "continuing without " + counted(expected_.count(), "agent") +
-                                        " from before the restart");
+                                        " from before the restart that did not reconnect in time");
   expected_.clear();
 }
 

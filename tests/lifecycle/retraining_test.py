@@ -385,7 +385,7 @@ class Retraining(unittest.TestCase):
         self.fleet.coordinator.stop(signal.SIGKILL)
         write(self.fleet.path("signet.deployments"), "{")
         self.fleet.serve()
-        self.assertIn("`signet deploy` offers one again", self.fleet.coordinator.text())
+        self.assertIn("`signet deploy` to offer a model again", self.fleet.coordinator.text())
         self.assertEqual(self.await_state("a", "current")["id"], "1")
 
 

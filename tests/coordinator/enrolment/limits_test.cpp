@@ -116,7 +116,7 @@ TEST_CASE("invalid limits of a token are refused", "[coordinator][enrolment]") {
   const Enrolment fleet;
   for (const std::uint64_t uses : {0U, 65'536U})
     CHECK(fleet.make_token({}, "", TokenLimits{uses}, 0).error().message ==
-          "a token is for 1 to 65535 boards");
+          "a token must be for 1 to 65535 boards");
   CHECK(fleet.make_token({}, "ada", TokenLimits{2}, 0).error().message.find("cannot have a name") !=
         std::string::npos);
 }

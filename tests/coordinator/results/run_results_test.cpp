@@ -125,7 +125,7 @@ TEST_CASE("a run is compared with the last one of its job that has trained",
   CHECK_FALSE(watch.add("new", 5));
   CHECK(watch.add("ada", 49));
   CHECK(watch.warnings() == Words{"Board ada has far fewer samples than in run 2: 49 instead of "
-                                  "100. Check its data files with signet-agent doctor."});
+                                  "100. Check its data files with `signet-agent doctor`."});
 }
 
 TEST_CASE("the warnings about few samples are saved with the result", "[coordinator][results]") {
