@@ -97,10 +97,10 @@ void compare_spellings(const std::vector<Member*>& members, std::vector<Note>& n
       // A board that has both spellings reports them itself.
       if (other == name || std::ranges::count(member->data.classes, other) > 0) continue;
       notes.push_back({NoteLevel::Warning,
-                       "the class " + names_text({other}) + " of agent " + agent + " and " +
-                           names_text({name}) + " of agent " + member->name +
-                           " differ only in letter case, and are two classes; to make them one, "
-                           "list the classes in data.classes, and begin a new run"});
+                       "the class " + names_text({other}) + " of agent " + agent +
+                           " and the class " + names_text({name}) + " of agent " + member->name +
+                           " differ only in letter case, but count as two classes; to merge them, "
+                           "list the classes in data.classes and begin a new run"});
       return;
     }
 }
@@ -136,7 +136,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                      "agent " + member.name + ": " + member.outlying +
                          (left_out ? "; these statistics are left out of the normalisation"
                                    : "; no majority of boards agrees, so the normalisation may be "
-                                     "wrong for all of them") +
+                                     "wrong for all boards") +
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
                          "the agent's data are right, set data.normalise = \"board\""});
   }
@@ -148,11 +148,14 @@ std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member
   const std::string few = "agent " + member.name + " has fewer than " + std::to_string(kGroupMin);
   std::vector<Note> notes;
   if (!member.data.magnitude.empty())
-    notes.push_back({NoteLevel::Info,
-                     few + " values for some inputs, so it sends only their order of magnitude"});
+    notes.push_back(
+        {NoteLevel::Info,
+         few +
+             " values for some inputs, so it reports only the order of magnitude of those inputs"});
   if (job.evaluate.holdout && member.data.samples > 0 && member.data.held_out == 0U)
-    notes.push_back({NoteLevel::Warning, few + " held-out samples, and sends no results on them; "
-                                               "give it more data, or raise evaluate.holdout"});
+    notes.push_back(
+        {NoteLevel::Warning, few + " held-out samples, so it sends no evaluation results; give it "
+                                   "more data, or raise evaluate.holdout"});
   return notes;
 }
 
@@ -161,7 +164,7 @@ std::pair<Distribution, Note> DataComparison::find_distribution(
   const auto samples = class_samples_of(participants);
   const auto separation = class_separation(samples);
   const auto because = [](const char* why, const char* found) {
-    return Note{NoteLevel::Info, std::string(why) + ": data.distribution = \"auto\" means \"" +
+    return Note{NoteLevel::Info, std::string(why) + ", so data.distribution = \"auto\" means \"" +
                                      found + "\" in this run"};
   };
   if (!separation)
@@ -181,8 +184,8 @@ std::optional<Note> DataComparison::compare_losses(const Roster::Participants& p
   if (!advises_ || !likeness_.unequal()) return std::nullopt;
   advises_ = false;
   return Note{NoteLevel::Warning,
-              "the agents' data seem to differ: some consistently have a larger loss than "
-              "others; data.distribution = \"unequal\" or \"auto\" handles this"};
+              "the agents' data seem to differ: some agents consistently have a larger loss than "
+              "others; for such data, set data.distribution = \"unequal\" or \"auto\""};
 }
 
 }  // namespace signet

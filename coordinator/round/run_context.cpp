@@ -49,7 +49,7 @@ void RunOutbox::count_garbage(const std::string& why) {
   // Limits the log lines in a flood of invalid messages.
   if (std::has_single_bit(garbage_))
     note(NoteLevel::Warning,
-         "unreadable message (" + why + "); " + std::to_string(garbage_) + " so far");
+         "ignored an unreadable message (" + why + "); total so far: " + std::to_string(garbage_));
 }
 
 }  // namespace signet

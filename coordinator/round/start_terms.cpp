@@ -77,8 +77,8 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
     notes.push_back({NoteLevel::Warning, "the starting model was trained on the columns " +
                                              names_text(file.columns) + ", but this run has " +
                                              names_text(run.columns) +
-                                             ". Use the starting model's names in your data, or "
-                                             "the first layer must be retrained"});
+                                             ". Rename your columns to match the starting model; "
+                                             "otherwise its first layer must be retrained"});
   if (!start.keeps_scales) return;
   const Normalisation of_data = run;
   keep_scales(known, file.mean, file.deviation, run.mean, run.deviation);
@@ -87,8 +87,8 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
     notes.push_back(
         {NoteLevel::Warning,
          "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
-             " are far from those that the starting model was trained on, and this run keeps that "
-             "model's normalisation. Convert the values to that model's unit, or leave out "
+             " are far from the starting model's training data, whose normalisation this run "
+             "keeps. Convert the values to the unit of the training data, or leave out "
              "model.start"});
   }
 }

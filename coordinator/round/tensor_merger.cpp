@@ -67,7 +67,8 @@ Status TensorMerger::check(const ExternalTensors& report) const {
   if (auto valid = check_tensors(report, dimension_); !valid) return valid;
   if (!report.parameters.empty() && !tensors_->parameters.empty() &&
       !same_layout(report.parameters, tensors_->parameters))
-    return Error{ErrorKind::Mismatch, "its parameters have other names or shapes than the run's"};
+    return Error{ErrorKind::Mismatch,
+                 "its parameters differ in name or shape from the run's model"};
   if (open_->bytes + tensor_bytes(report) > kReportBytesMax)
     return Error{ErrorKind::Full, "merging the tensors would exceed the memory limit"};
   return {};

@@ -74,9 +74,9 @@ Result<std::shared_ptr<Store>> open_unless_running(const std::string& state_file
 Result<SavedRun> read_saved_run(const std::string& state_file) {
   auto store = open_unless_running(state_file);
   if (!store && store.error().kind == ErrorKind::Unavailable)
-    return error_in({state_file}, ErrorKind::Unavailable,
-                    "is in use by a coordinator that does not answer",
-                    "wait if it is still starting, or give its control socket with --control");
+    return error_in(
+        {state_file}, ErrorKind::Unavailable, "is in use by a coordinator that does not answer",
+        "wait if that coordinator is still starting, or name its control socket with --control");
   if (!store) return store.error();
   auto status = answer_saved_status(**store);
   if (!status) return with_place({state_file}, status.error());

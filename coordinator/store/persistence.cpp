@@ -44,9 +44,9 @@ Status check_job(Store& store, const RunHeader& header, const Job& job, std::siz
     if (auto saved_text = store.save_job(text); !saved_text) return saved_text;
   }
   if (header.dimension != dimension)
-    return Error{ErrorKind::Mismatch, "the saved run has dimension " +
-                                          std::to_string(header.dimension) +
-                                          ", but the job's model has " + std::to_string(dimension)};
+    return Error{ErrorKind::Mismatch,
+                 "the saved run's model has " + std::to_string(header.dimension) +
+                     " parameters, but the job's model has " + std::to_string(dimension)};
   return {};
 }
 
@@ -128,8 +128,8 @@ Status check_same_job(const Job& saved, const Job& job) {
       names += (names.empty() ? "" : ", ") + key;
   if (names.empty()) return {};
   return Error{ErrorKind::Mismatch,
-               "the job was changed since the run was saved: " + names +
-                   "; restore these keys, give another --state, or start over with --fresh"};
+               "the job was changed since the run was saved, in these keys: " + names +
+                   "; restore their old values, give another --state, or start over with --fresh"};
 }
 
 Result<Job> job_of_saved_run(Store& store, Job job) {
@@ -168,7 +168,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   if (!snapshot) return snapshot.error();
   if (snapshot->has_value()) {
     if ((*snapshot)->parameters.size() != state.parameters.size())
-      return Error{ErrorKind::Corrupt, "the saved snapshot has the wrong dimension"};
+      return Error{ErrorKind::Corrupt, "the saved snapshot has the wrong number of parameters"};
     state.next_round = (*snapshot)->next_round;
     state.parameters = std::move((*snapshot)->parameters);
   } else if (plan.given_parameters) {  // ended between its first two steps

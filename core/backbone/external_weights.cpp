@@ -69,7 +69,8 @@ class WeightsMerger {
         std::ranges::any_of(name, [](unsigned char c) { return c == '/' || c < ' '; }))
       return Error{
           ErrorKind::Malformed,
-          weights + ", which is not in the same folder; export it with external_data=False"};
+          weights +
+              ", which is not in the same folder; export the network with external_data=False"};
     auto file = files_.find(name);
     if (file == files_.end()) {
       auto bytes = read_(name);

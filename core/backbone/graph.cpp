@@ -105,7 +105,7 @@ class GraphReader {
     for (const auto name : unknown) names += (names.empty() ? "" : ", ") + quoted_text(name);
     return Error{
         ErrorKind::Mismatch,
-        "has operators that are not supported before its last global mean: " + names + kRemedy};
+        "has unsupported operators in the part before its last global mean: " + names + kRemedy};
   }
 
   static Error no_picture() {
@@ -145,8 +145,8 @@ class GraphReader {
     if (!holds && !error_)
       error_ = Error{
           kind,
-          "the operator " + std::string(node_->op) + " for " + quoted_text(node_->outputs[0]) +
-              " " + otherwise +
+          "the operator " + std::string(node_->op) + " that computes " +
+              quoted_text(node_->outputs[0]) + " " + otherwise +
               (kind == ErrorKind::Mismatch ? kRemedy : "; the file is damaged, export it again"),
           kind == ErrorKind::Mismatch ? Cause::None : Cause::Damaged};
     return holds;

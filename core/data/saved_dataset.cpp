@@ -203,7 +203,7 @@ Result<Dataset> restore_dataset(std::shared_ptr<const ValueFile> file, std::uint
   auto record = read_record(*file, length, start);
   if (!record) return record.error();
   if (record->key != key)
-    return Error{ErrorKind::Mismatch, "the saved data set belongs to other data"};
+    return Error{ErrorKind::Mismatch, "the saved data set was made from other data"};
   const std::vector<std::size_t> shape(record->shape.begin(), record->shape.end());
   const std::uint64_t width = element_count(shape).value_or(0);
   if (!fits_before(*record, width, start)) return incomplete();

@@ -110,14 +110,14 @@ std::optional<Error> check_parts(std::span<const DataSummary> parts) {
   std::uint64_t total = 0;
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const DataSummary& part = parts[i];
-    const std::string name = "data summary " + std::to_string(i);
+    const std::string name = "agent number " + std::to_string(i + 1);
     if (part.variance.size() != part.mean.size())
-      return Error{ErrorKind::Mismatch, name + " has " + std::to_string(part.mean.size()) +
-                                            " means and " + std::to_string(part.variance.size()) +
+      return Error{ErrorKind::Mismatch, name + " reports " + std::to_string(part.mean.size()) +
+                                            " means but " + std::to_string(part.variance.size()) +
                                             " variances; these numbers must be equal"};
     if (part.mean.size() != parts[0].mean.size())
-      return Error{ErrorKind::Mismatch, name + " has " + std::to_string(part.mean.size()) +
-                                            " entries, but summary 0 has " +
+      return Error{ErrorKind::Mismatch, name + " reports " + std::to_string(part.mean.size()) +
+                                            " features, but the first agent reports " +
                                             std::to_string(parts[0].mean.size()) +
                                             "; all agents must use data of the same shape"};
     if (part.samples > std::numeric_limits<std::uint64_t>::max() - total)
@@ -126,9 +126,8 @@ std::optional<Error> check_parts(std::span<const DataSummary> parts) {
     total += part.samples;
   }
   if (total == 0)
-    return Error{ErrorKind::Mismatch,
-                 "none of " + std::to_string(parts.size()) +
-                     " data summaries has any samples; give at least one agent data"};
+    return Error{ErrorKind::Mismatch, "none of the " + std::to_string(parts.size()) +
+                                          " agents has any samples; add data to at least one"};
   return std::nullopt;
 }
 
@@ -383,14 +382,13 @@ Status check_normalisation(const DataSummary& summary, const Normalisation& norm
                            std::size_t features, std::size_t targets) {
   const std::size_t entries = normalisation.mean.size();
   if (entries > 1 && entries != features)
-    return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(entries) +
-                                          " features does not fit data with " +
+    return Error{ErrorKind::Mismatch, "the normalisation is for " + std::to_string(entries) +
+                                          " features, but the data have " +
                                           counted(features, "feature")};
   const std::size_t scaled = normalisation.target_mean.size();
   if (scaled != 0 && scaled != targets)
-    return Error{ErrorKind::Mismatch, "a normalisation of " + std::to_string(scaled) +
-                                          " targets does not fit data with " +
-                                          counted(targets, "target")};
+    return Error{ErrorKind::Mismatch, "the normalisation is for " + counted(scaled, "target") +
+                                          ", but the data have " + counted(targets, "target")};
   if (auto ordered = in_order(summary, normalisation.columns); !ordered) return ordered.error();
   return {};
 }

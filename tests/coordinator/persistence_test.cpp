@@ -367,7 +367,7 @@ TEST_CASE("a run of another dimension is refused", "[coordinator][store]") {
   const auto refused = recover(**store, plan);
   REQUIRE_FALSE(refused);
   CHECK(refused.error().kind == ErrorKind::Mismatch);
-  CHECK(refused.error().message.find("dimension 21") != std::string::npos);
+  CHECK(refused.error().message.find("has 21 parameters") != std::string::npos);
 }
 
 TEST_CASE("a round that does not lead to its digest is an error that names it",

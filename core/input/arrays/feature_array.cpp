@@ -28,16 +28,16 @@ Status check_file_size(const std::string& file, std::size_t there, std::size_t h
   if (!count || *count > room / element_bytes)
     return error_in(
         {file}, ErrorKind::Malformed,
-        "its header gives the shape " + shape_text(shape) + ", more than this machine can address",
+        "its header gives the shape " + shape_text(shape) + ", which is too large for this machine",
         "the header is damaged: copy the file again", Cause::Damaged);
   const std::size_t expected = header_bytes + *count * element_bytes;
   if (there == expected) return {};
-  return error_in({file}, ErrorKind::Malformed,
-                  std::to_string(expected) + " bytes expected from its header, " +
-                      std::to_string(there) + " found",
-                  there < expected ? "the file is truncated: copy it again"
-                                   : "the file has extra bytes at its end: copy it again",
-                  there < expected ? Cause::Truncated : Cause::None);
+  return error_in(
+      {file}, ErrorKind::Malformed,
+      "has " + std::to_string(there) + " bytes, but its header implies " + std::to_string(expected),
+      there < expected ? "the file is truncated: copy it again"
+                       : "the file has extra bytes at its end: copy it again",
+      there < expected ? Cause::Truncated : Cause::None);
 }
 
 Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
@@ -52,16 +52,16 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
   if (!count || *count == 0)
     return error_in({file}, ErrorKind::Mismatch,
                     "samples of shape " + shape_text(sample) + " hold no features",
-                    "at least one is needed");
+                    "a sample needs at least one feature");
   if (input.empty()) return sample;
 
   const std::string found =
       sample.size() > 1 ? "the shape " + shape_text(sample) : counted(*count, "feature");
   const auto wrong_shape = [&](std::string_view remedy) {
-    return error_in(
-        {file}, ErrorKind::Mismatch,
-        "samples have " + found + ", but the job's model has the input " + shape_text(input),
-        remedy, Cause::WrongInputShape);
+    return error_in({file}, ErrorKind::Mismatch,
+                    "samples have " + found + ", but the job's model expects the input shape " +
+                        shape_text(input),
+                    remedy, Cause::WrongInputShape);
   };
   if (count != element_count(input))
     return wrong_shape("use data of that shape, or correct the job");
@@ -103,8 +103,8 @@ Status accept_values(Reading& reading, const std::string& file, std::span<float>
       continue;
     }
     return error_in({file}, ErrorKind::Malformed,
-                    "sample " + std::to_string(i / width) + ", value " + std::to_string(i % width) +
-                        " is infinite or above 3.4e38",
+                    "value " + std::to_string(i % width) + " of sample " +
+                        std::to_string(i / width) + " is infinite or above 3.4e38",
                     "replace it or leave the sample out", Cause::NotFinite);
   }
   return {};
@@ -119,7 +119,7 @@ std::int64_t largest_label(std::size_t classes) {
 Error count_mismatch(const std::string& file, std::size_t count, const char* what,
                      const std::string& features, std::size_t samples) {
   return make_error(ErrorKind::Mismatch,
-                    file + " has " + std::to_string(count) + " " + what + ", " + features +
+                    file + " has " + std::to_string(count) + " " + what + ", but " + features +
                         " has " + std::to_string(samples) + " samples",
                     "both must come from the same data set: copy both again");
 }
@@ -139,11 +139,11 @@ Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,
     const bool is_class = label >= 0 && label <= largest;
     if (!is_class && label != kMissingLabel && !has_independent_rows(spec) &&
         std::ranges::count(codes, static_cast<float>(label)) == 0)
-      return error_in({file}, ErrorKind::Mismatch,
-                      "label " + std::to_string(kept.size()) + " is " + std::to_string(label) +
-                          ", but the labels allowed are 0 to " + std::to_string(largest),
-                      "number the classes from 0, or correct the job's number of classes",
-                      Cause::UnknownClass);
+      return error_in(
+          {file}, ErrorKind::Mismatch,
+          "the label of sample " + std::to_string(kept.size()) + " is " + std::to_string(label) +
+              ", but the labels allowed are 0 to " + std::to_string(largest),
+          "number the classes from 0, or correct the job's number of classes", Cause::UnknownClass);
     kept.push_back(is_class ? static_cast<std::int32_t>(label) : -1);
   }
   return kept;

@@ -21,9 +21,10 @@ Result<IdxHeader> read_idx_header(ByteView bytes, const std::string& file) {
 
 Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   if (bytes.size() < 4)
-    return error_in({file}, ErrorKind::Malformed,
-                    std::to_string(bytes.size()) + " bytes, but an IDX header has at least 8",
-                    "the file is truncated: copy it again", Cause::Truncated);
+    return error_in(
+        {file}, ErrorKind::Malformed,
+        "has only " + std::to_string(bytes.size()) + " bytes, but an IDX header has at least 8",
+        "the file is truncated: copy it again", Cause::Truncated);
   const auto magic = load_number<std::uint32_t>(bytes.data(), true);
   IdxHeader header;
   const auto type = static_cast<std::uint8_t>(magic >> 8 & 0xffU);
@@ -41,8 +42,8 @@ Result<IdxHeader> parse_idx_header(ByteView bytes, const std::string& file) {
   header.size = 4 + 4 * rank;
   if (bytes.size() < header.size)
     return error_in({file}, ErrorKind::Malformed,
-                    std::to_string(header.size) + " bytes expected for its header, " +
-                        std::to_string(bytes.size()) + " found",
+                    "has only " + std::to_string(bytes.size()) + " bytes, but its header needs " +
+                        std::to_string(header.size),
                     "the file is truncated: copy it again", Cause::Truncated);
   for (std::size_t i = 0; i < rank; ++i)
     header.shape.push_back(load_number<std::uint32_t>(bytes.data() + 4 + 4 * i, true));
@@ -72,9 +73,10 @@ Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::st
   if (!header) return header.error();
   if (header->shape.size() != 1 || !header->of_bytes)
     return error_in({file}, ErrorKind::Mismatch, "labels must be one byte per sample (IDX 2049)",
-                    "this is IDX type " + std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) +
-                        " of shape " + shape_text(header->shape) +
-                        ": check that images and labels are not swapped");
+                    "this file has IDX type " +
+                        std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) +
+                        " and the shape " + shape_text(header->shape) +
+                        ", so check that images and labels are not swapped");
   std::vector<std::int64_t> labels;
   labels.reserve(bytes.size() - header->size);
   for (const std::byte b : bytes.subspan(header->size))

@@ -141,13 +141,15 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
   constexpr std::string_view magic = "\x93NUMPY";
   const std::string_view all(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   if (!all.starts_with(magic))
-    return error_in({file}, ErrorKind::Malformed, "not a .npy file, which starts with \\x93NUMPY",
+    return error_in({file}, ErrorKind::Malformed,
+                    "not a .npy file, because it does not start with \\x93NUMPY",
                     "write it with "
                     "numpy.save");
   if (all.size() < 12)
-    return error_in({file}, ErrorKind::Malformed,
-                    std::to_string(all.size()) + " bytes, but a .npy header has at least 12",
-                    "the file is truncated: copy it again", Cause::Truncated);
+    return error_in(
+        {file}, ErrorKind::Malformed,
+        "has only " + std::to_string(all.size()) + " bytes, but a .npy header has at least 12",
+        "the file is truncated: copy it again", Cause::Truncated);
   const int major = std::to_integer<int>(bytes[6]);
   if (major < 1 || major > 3)
     return error_in({file}, ErrorKind::Malformed,
@@ -158,8 +160,8 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
                                         : load_number<std::uint32_t>(bytes.data() + 8, false);
   if (length > all.size() - start)
     return error_in({file}, ErrorKind::Malformed,
-                    "a header of " + std::to_string(length) + " bytes expected, " +
-                        std::to_string(all.size() - start) + " found",
+                    "its header should have " + std::to_string(length) + " bytes, but has only " +
+                        std::to_string(all.size() - start),
                     "the file is truncated: copy it again", Cause::Truncated);
   return all.substr(start, length);
 }
@@ -175,9 +177,10 @@ Result<NpyFile> open_npy(ByteView bytes, const std::string& file) {
   const auto type = std::find_if(kNpyTypes.begin(), kNpyTypes.end(),
                                  [&](const NpyType& t) { return t.name == header->type; });
   if (type == kNpyTypes.end())
-    return error_in(
-        {file}, ErrorKind::Mismatch, "its numbers are of type " + quoted_text(header->type),
-        "save them as f2 to f8, i1 to i8, u1 to u8 or b1, for example with astype('float32')");
+    return error_in({file}, ErrorKind::Mismatch,
+                    "its numbers have the unsupported type " + quoted_text(header->type),
+                    "save them as floats (f2 to f8), integers (i1 to i8, u1 to u8) or booleans "
+                    "(b1), for example with astype('float32')");
   const auto start = static_cast<std::size_t>(
       reinterpret_cast<const std::byte*>(text->data() + text->size()) - bytes.data());
   if (auto fits = check_file_size(file, bytes.size(), start, header->shape, type->width); !fits)
@@ -216,7 +219,7 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
   if (none != labels.end()) {
     const auto at = static_cast<std::size_t>(none - labels.begin());
     return error_in({file}, ErrorKind::Mismatch,
-                    "label " + std::to_string(at) + " is " +
+                    "the label of sample " + std::to_string(at) + " is " +
                         value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
                         ", which is not an integer",
                     "number the classes from 0, or give the data as targets", Cause::UnknownClass);

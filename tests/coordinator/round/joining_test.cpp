@@ -303,7 +303,7 @@ TEST_CASE("garbage is counted for its sender and does not flood the log", "[coor
   fixture.step(PeerGarbage{"stranger", "no frames"});
   CHECK(fixture.member("ada").refusals[static_cast<std::size_t>(RefusalReason::Malformed)] == 1000);
   CHECK(fixture.warnings.size() == 10);  // 1, 2, 4, ... 512
-  CHECK(fixture.warned("512 so far"));
+  CHECK(fixture.warned("total so far: 512"));
   for (const Message& message : {Message{Welcome{}}, Message{Update{}}, Message{SnapshotChunk{}}})
     fixture.tell(RoundFixture::peer_of("ada"), message);
   CHECK(fixture.member("ada").refusals[static_cast<std::size_t>(RefusalReason::Malformed)] == 1003);

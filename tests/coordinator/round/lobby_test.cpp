@@ -158,7 +158,7 @@ TEST_CASE("Lobby waits for an agent that still reads, until it answers, leaves o
   SECTION("it answers") {
     fleet.hello("cy", DataSizes{{4}, {"idle"}});
     classes = 3;
-    CHECK(fleet.logged("the shape 3, but those of 'cy' differ"));
+    CHECK(fleet.logged("the shape 3, but the samples of 'cy' have another shape"));
   }
   SECTION("it leaves") {
     fleet.step(PeerMessage{"cy", Goodbye{{}, GoodbyeReason::Failed, "a file is damaged", {}}});

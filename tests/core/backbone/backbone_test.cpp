@@ -226,8 +226,8 @@ TEST_CASE("weights in a second file are merged into the first", "[core][backbone
   std::string elsewhere = to_text(file);
   elsewhere.replace(elsewhere.find("weights.data"), 3, "../");
   CHECK(with_external_weights(to_bytes(view_bytes(elsewhere)), beside).error().message ==
-        "keeps its weights in '../ghts.data', which is not in the same folder; export it with "
-        "external_data=False");
+        "keeps its weights in '../ghts.data', which is not in the same folder; export the network "
+        "with external_data=False");
   weights.pop_back();
   CHECK(with_external_weights(file, beside).error().message.ends_with("copy both files again"));
   weights.clear();

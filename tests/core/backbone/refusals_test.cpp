@@ -32,7 +32,7 @@ TEST_CASE("all unsupported operators of a backbone are named", "[core][backbone]
   const std::string x = net.node("Erf", {net.node("Slice", {net.node("Erf", {"picture"})})});
   net.node("Softmax", {net.node("GlobalAveragePool", {x})});
   CHECK(refusal(net.file()) ==
-        "has operators that are not supported before its last global mean: 'Erf', 'Slice'; "
+        "has unsupported operators in the part before its last global mean: 'Erf', 'Slice'; "
         "docs/photos.md lists the networks and operators that work");
 }
 
@@ -40,7 +40,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   const auto conv = [](const char* part, const MadeNetwork::Attributes& attributes) {
     check_refusal(part, [&](auto& net) { net.conv("picture", {4, 3, 3, 3}, attributes); });
   };
-  conv("the operator Conv for 'value0' has dilations", {{"dilations", Sizes{2, 2}}});
+  conv("the operator Conv that computes 'value0' has dilations", {{"dilations", Sizes{2, 2}}});
   conv("has an unknown auto_pad", {{"auto_pad", std::string("SAME")}});
   conv("each at most 64", {{"strides", Sizes{0, 1}}});
   conv("weights that do not fit its input", {{"group", std::int64_t{2}}});

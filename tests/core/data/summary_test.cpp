@@ -147,14 +147,14 @@ TEST_CASE("pool leaves an entry out where an agent has no value of it", "[core][
 
 TEST_CASE("pool refuses summaries that do not fit together", "[core][data][summary]") {
   check_fails(pool(std::vector<DataSummary>{{1, {0}, {1}}, {1, {0, 0}, {1, 1}}}),
-              ErrorKind::Mismatch, {"summary 1", "2 entries", "summary 0 has 1"});
+              ErrorKind::Mismatch, {"agent number 2", "2 features", "the first agent reports 1"});
   check_fails(pool(std::vector<DataSummary>{{1, {0, 1}, {1}}}), ErrorKind::Mismatch,
-              {"summary 0", "2 means", "1 variances"});
+              {"agent number 1", "2 means", "1 variances"});
   check_fails(pool(std::vector<DataSummary>{{0, {0}, {0}}, {0, {0}, {0}}}), ErrorKind::Mismatch,
-              {"none of 2", "samples"});
-  check_fails(pool({}), ErrorKind::Mismatch, {"none of 0"});
+              {"none of the 2", "samples"});
+  check_fails(pool({}), ErrorKind::Mismatch, {"none of the 0"});
   check_fails(pool(std::vector<DataSummary>{{~0ULL, {0}, {0}}, {2, {0}, {0}}}), ErrorKind::Mismatch,
-              {"summary 1", "2 samples"});
+              {"agent number 2", "2 samples"});
 }
 
 TEST_CASE("normalisation_from takes the root of the variance", "[core][data][summary]") {

@@ -103,11 +103,11 @@ TEST_CASE("A sample that does not fit the model's input is named with it", "[cor
 TEST_CASE("A label outside the classes is named with its index and the range",
           "[core][data][source]") {
   check_fails(load(spec_of("idx", 10), idx_folder({3, 2, 2}, {9, 10, 11})), ErrorKind::Mismatch,
-              {"dir/" + kLabels, "label 1 is 10", "0 to 9"});
+              {"dir/" + kLabels, "label of sample 1 is 10", "0 to 9"});
   const Folder npy = {{"train-features.npy", npy_of<float>("<f4", "(2, 1)", {1, 2})},
                       {"train-labels.npy", npy_of<std::int64_t>("<i8", "(2,)", {0, -7})}};
   check_fails(load(spec_of("npy", 2), npy), ErrorKind::Mismatch,
-              {"dir/train-labels.npy", "label 1 is -7", "0 to 1"});
+              {"dir/train-labels.npy", "label of sample 1 is -7", "0 to 1"});
 }
 
 TEST_CASE("Unequal numbers of labels and samples are both named", "[core][data][source]") {
@@ -240,7 +240,7 @@ TEST_CASE("Infinite values are named, rows without targets are skipped, missing 
   CHECK(load(spec_of("npy", 0), folder)->size() == 1);
   folder["train-features.npy"] = npy_of<float>("<f4", "(2, 2)", {1, nan, 3, -inf});
   check_fails(load(spec_of("npy", 0), folder), ErrorKind::Malformed,
-              {"dir/train-features.npy", "sample 1, value 1 is infinite"});
+              {"dir/train-features.npy", "value 1 of sample 1 is infinite"});
 }
 
 }  // namespace signet

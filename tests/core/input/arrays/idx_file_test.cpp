@@ -48,12 +48,12 @@ TEST_CASE("parse_idx names the bytes expected and found", "[core][data][idx]") {
   Bytes file = raw_idx({0, 0, 8, 3, 0, 0, 0xea, 0x60, 0, 0, 0, 28, 0, 0, 0, 28});
   file.resize(1234);
   check_fails(parse_idx(file, "train-images-idx3-ubyte.gz"), ErrorKind::Malformed,
-              {"train-images-idx3-ubyte.gz: 47040016 bytes expected from its header, 1234 found; "
+              {"train-images-idx3-ubyte.gz: has 1234 bytes, but its header implies 47040016; "
                "the file is truncated: copy it again"});
   Bytes longer = test::make_idx_labels(std::vector<std::uint8_t>{1, 2});
   longer.push_back(std::byte{0});
   check_fails(parse_idx(longer, "l"), ErrorKind::Malformed,
-              {"l: 10 bytes", "11 found", "extra bytes"});
+              {"l: has 11 bytes", "its header implies 10", "extra bytes"});
 }
 
 TEST_CASE("parse_idx refuses every shortened file", "[core][data][idx]") {

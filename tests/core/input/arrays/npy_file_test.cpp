@@ -147,7 +147,7 @@ TEST_CASE("parse_npy refuses every shortened file", "[core][data][npy]") {
   Bytes longer = whole;
   longer.push_back(std::byte{1});
   check_fails(parse_npy(longer, "a.npy"), ErrorKind::Malformed,
-              {"136 bytes expected", "137 found"});
+              {"has 137 bytes", "its header implies 136"});
 }
 
 TEST_CASE("parse_npy refuses sizes that overflow", "[core][data][npy]") {
@@ -178,7 +178,7 @@ TEST_CASE("parse_npy_labels wants one whole number a sample", "[core][data][npy]
   CHECK(*parse_npy_labels(npy_of<float>("<f4", "(2,)", {4, 0}), "l.npy") ==
         std::vector<std::int64_t>{4, 0});
   check_fails(parse_npy_labels(npy_of<double>("<f8", "(2,)", {4, 0.5}), "l.npy"),
-              ErrorKind::Mismatch, {"l.npy: label 1 is 0.5", "not an integer"});
+              ErrorKind::Mismatch, {"l.npy: the label of sample 1 is 0.5", "not an integer"});
   const auto huge = parse_npy_labels(npy_of<std::uint64_t>("<u8", "(1,)", {~0ULL}), "l.npy");
   REQUIRE(huge);
   CHECK(huge->at(0) == std::numeric_limits<std::int64_t>::max());

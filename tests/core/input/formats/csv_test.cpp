@@ -173,7 +173,7 @@ TEST_CASE("parse_csv compares the features with the model's input", "[core][data
   CHECK(parse_text(spec, "x,y,class\n1,2,0\n"));
   spec.input = {3};
   check_fails(parse_text(spec, "x,y,class\n1,2,0\n"), ErrorKind::Mismatch,
-              {"dir/t.csv", "2 features", "input 3", "'x', 'y'"});
+              {"dir/t.csv", "2 features", "input shape 3", "'x', 'y'"});
 }
 
 TEST_CASE("A table of blank lines and a wide header takes no more memory than its bytes",
