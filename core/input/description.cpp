@@ -155,9 +155,10 @@ std::vector<std::string> describe(const Dataset& data) {
 std::vector<std::string> reservations(const DataNotes& notes) {
   std::vector<std::string> lines;
   if (notes.lines_left_out > 0) {
-    lines.push_back(std::to_string(notes.lines_left_out) + " of " + std::to_string(notes.lines) +
-                    " " + notes.items + " cannot be used and are left out" +
-                    (notes.lines_left_out > notes.causes.size() ? "; the first are:" : ":"));
+    lines.push_back(
+        std::to_string(notes.lines_left_out) + " of " + std::to_string(notes.lines) + " " +
+        notes.items + " cannot be used and are left out" +
+        (notes.lines_left_out > notes.causes.size() ? "; the first problems are:" : ":"));
     lines.insert(lines.end(), notes.causes.begin(), notes.causes.end());
   }
   lines.insert(lines.end(), notes.remarks.begin(), notes.remarks.end());

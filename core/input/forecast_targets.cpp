@@ -163,7 +163,7 @@ Result<Futures> ForecastTargets::find(const std::string& file, std::span<const f
   if (interpolated_ > 0)
     reading_.remark(std::to_string(interpolated_) + " of " +
                     std::to_string(std::uint64_t{samples_} * steps_.size()) +
-                    " steps of the samples have no target, and are interpolated");
+                    " target values of the samples are missing, and are interpolated");
   reading_.notes.series += "; the targets are " + ahead_text() + " ahead";
   if (one_in_ > 1)
     reading_.notes.series += "; one sample in " + std::to_string(one_in_) + " is used";

@@ -84,7 +84,8 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
     table = read_with("");
   if (!table) return table;
   if (!table->newest_)
-    return error_in({path}, ErrorKind::Mismatch, "no row has a date and a known value",
+    return error_in({path}, ErrorKind::Mismatch,
+                    "no row has both a date and a value for data.known",
                     "give it a column of times such as 2025-03-01T10:00");
   table->path_ = path;
   for (auto& [group, columns] : table->groups_)

@@ -138,8 +138,8 @@ class DatasetBuilder final : public RowSink {
     const auto* values = std::get_if<std::span<const std::uint8_t>>(&features);
     if (values == nullptr)
       return error_in({file_}, ErrorKind::Mismatch,
-                      "has a different number type from the earlier files, which hold bytes",
-                      "save all files with one type");
+                      "holds floats, but the earlier files hold bytes",
+                      "save all files with the same number type");
     bytes_->tail().insert(bytes_->tail().end(), values->begin(), values->end());
     return bytes_->flush();
   }

@@ -130,8 +130,8 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
     const float farthest = readings.front() < fence.low ? readings.front() : readings.back();
     const bool keeps = rule == OutlierRule::Auto && may_be_events(readings, fence);
     remarks.push_back(remark_on(names[column], fence, farthest) +
-                      (keeps ? "; such values are kept as rare events; if they are errors, set "
-                               "data.missing or data.outliers = \"replace\""
+                      (keeps ? "; such values are kept as rare events; if they are errors, list "
+                               "them in data.missing, or set data.outliers = \"replace\""
                              : "; such values are clipped to that range; to keep them, set "
                                "data.outliers = \"keep\""));
     if (keeps) continue;

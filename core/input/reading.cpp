@@ -73,7 +73,7 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
   }
   if (absent.empty() || present.empty()) return {};
   return error_in({sources.files.front().path}, ErrorKind::Mismatch,
-                  "neither this file nor the others have the sensor " + quoted_text(absent[0]) +
+                  "none of the data files have the sensor " + quoted_text(absent[0]) +
                       "; their sensors are " + names_text(present),
                   "correct the job or the files (docs/recording.md), or use data.rename in the "
                   "board's agent.toml",

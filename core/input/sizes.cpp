@@ -61,7 +61,8 @@ Result<std::uint64_t> read_all(Reading& reading, const Sources& sources, SizesSi
 
 Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std::string& path) {
   const auto counts = [&](const std::vector<std::string>& names) {
-    return " (" + std::to_string(names.size()) + " in " + std::to_string(samples) + " samples)";
+    return " (" + std::to_string(names.size()) + " different ones in " + std::to_string(samples) +
+           " samples)";
   };
   if (is_free_text(sizes.classes.size(), samples))
     return error_in({path}, ErrorKind::Mismatch,

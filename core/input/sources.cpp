@@ -58,9 +58,9 @@ class Finder {
 
   Sources finish() && {
     if (others_ > 0)
-      found_.remarks.push_back(std::to_string(others_) + " files are not named like " +
-                               std::string(format_.has_columns() ? "tables" : format_.items) +
-                               ", and are ignored");
+      found_.remarks.push_back(std::to_string(others_) +
+                               " files are ignored, because their names lack the endings of " +
+                               std::string(format_.has_columns() ? "tables" : format_.items));
     return std::move(found_);
   }
 
@@ -211,7 +211,7 @@ class Finder {
     const std::string items(format_.has_columns() ? "tables" : format_.items);
     if (test.empty() && (part == Part::Test || (part == Part::Evaluation && !train.empty())))
       return error_in({folder + "test"}, ErrorKind::Missing, "there is no such folder",
-                      "put the test " + items + " there, a folder for each class");
+                      "put the test " + items + " there, in one subfolder per class");
     std::string root = part == Part::Train || test.empty() ? train : test;
     if (root.empty() || part == Part::Unlabelled) root = folder;
     const std::size_t before = found_.files.size();

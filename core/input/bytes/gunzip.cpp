@@ -71,7 +71,7 @@ struct Gunzipper::State {
     const bool sound = packed.size() > 1 ? is_gzip(packed) : !last;
     if (!sound)
       return error_in({file}, ErrorKind::Malformed,
-                      "the bytes after the end of the gzip data are not gzip",
+                      "unexpected bytes follow the end of the gzip data",
                       "the file is damaged: copy it again", Cause::Damaged);
     inflater.restart();
     member_over = false;
@@ -88,7 +88,7 @@ Result<Bytes> Gunzipper::expand(ByteView& packed, bool last) {
   State& state = *state_;
   if (!state.inflater.ready())
     return error_in({state.file}, ErrorKind::Full, "not enough memory to decompress it",
-                    "free some and try again");
+                    "free some memory and try again");
   const auto more = state.next_member(packed, last);
   if (!more) return more.error();
   if (!*more) return Bytes();

@@ -133,7 +133,7 @@ Result<Bytes> unzip(const ZipEntry& entry, const std::string& file) {
     z_stream stream{};
     if (inflateInit2(&stream, -MAX_WBITS) != Z_OK)  // negative: raw deflate data without a header
       return error_in({name}, ErrorKind::Full, "not enough memory to decompress it",
-                      "free some and try again");
+                      "free some memory and try again");
     // zlib does not modify its input; builds without ZLIB_CONST need the cast.
     stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(entry.packed.data()));
     stream.avail_in = static_cast<uInt>(entry.packed.size());

@@ -94,7 +94,7 @@ class Vocabulary {
         "column " + quoted_text(category_.column) + " has " +
             (is_long ? "a word of more than " + std::to_string(kCategoryWordBytesMax) + " bytes"
                      : "more than " + std::to_string(kCategoryWordsMax) + " different words") +
-            ", which is the limit of a category",
+            ", which is too much for a category",
         "list the words that matter in data.categories, or move the column to data.ignore");
   }
 

@@ -60,9 +60,9 @@ class LabelStep final : public RowFilter {
       of_path_ = name_part(folder.substr(0, folder.find_last_not_of('/') + 1));
     }
     if (source_ != LabelSource::Column && of_path_.find_first_not_of('.') == std::string::npos)
-      return error_in({file_}, ErrorKind::Mismatch, "the path gives no label for data.label_from",
-                      "put the file into the folder of its class, or name it after the class, and "
-                      "give the whole path");
+      return error_in(
+          {file_}, ErrorKind::Mismatch, "the path gives no label, but data.label_from needs one",
+          "name the file or its folder after the class, and include the folder in the path");
     return RowFilter::begin(layout);
   }
 
@@ -181,7 +181,7 @@ class LabelStep final : public RowFilter {
     if (!classes().empty())
       return make_error(ErrorKind::Mismatch,
                         start + " is none of the job's classes " + names_text(classes()),
-                        "correct it, or correct data.classes in the job", Cause::UnknownClass);
+                        "correct this name, or data.classes in the job", Cause::UnknownClass);
     const std::string range = "0 to " + std::to_string(largest_label(spec().classes));
     if (whole_number(label))
       return make_error(ErrorKind::Mismatch, start + " is outside " + range,

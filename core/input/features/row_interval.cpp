@@ -44,9 +44,9 @@ class RowIntervalStep final : public RowFilter {
     if (!pace.mostly(pace.shorter) || ms / wanted_ms != *before / wanted_ms)
       return RowFilter::add(row);
     if (++thinned_ == 3)
-      reading().remark("the rows are closer than the " + time_span_text(wanted_ms) + " that " +
-                       owner() + " needs, so only one row of each " + time_span_text(wanted_ms) +
-                       " is used");
+      reading().remark(owner() + " needs rows that are " + time_span_text(wanted_ms) +
+                       " apart, but these are closer, so only one row of each " +
+                       time_span_text(wanted_ms) + " is used");
     return {};
   }
 

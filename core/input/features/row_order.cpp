@@ -41,7 +41,7 @@ class RowOrderStep final : public RowFilter {
     if (is_reversed()) {
       std::ranges::reverse(held_);
       reading().remark(
-          "a table has its newest row first, and is read in the order of its times "
+          "a table has its newest row first, so its rows are read from oldest to newest "
           "(data.time_column)");
     }
     const Status released = release();

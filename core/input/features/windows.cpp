@@ -99,9 +99,9 @@ class WindowStep final : public RowFilter {
     reading().notes.series = "samples of " + std::to_string(series_.rows) + " rows, from " +
                              std::to_string(count_) + " series without a gap" + gap;
     if (longest_ < needed_ && reading().answers)
-      return error_in(
-          {file_}, ErrorKind::Missing, "no " + length + " consecutive rows for a sample",
-          "the longest series has " + counted(longest_, "row") + "; " + remedy, Cause::NoSamples);
+      return error_in({file_}, ErrorKind::Missing, "a sample needs " + length + " consecutive rows",
+                      "the longest series has only " + counted(longest_, "row") + "; " + remedy,
+                      Cause::NoSamples);
     if (backwards_ > 0) reading().notes.remarks.push_back(disorder);
     if (unused_ > rows_ / 20)
       reading().notes.remarks.push_back(

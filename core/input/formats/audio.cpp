@@ -86,13 +86,13 @@ class Recording {
   Status add(const Clip& clip, std::size_t recorded_rate) {
     if (clips_ == 0 && recorded_rate < spec_.rate)
       reading_.remark("recordings at " + std::to_string(recorded_rate) +
-                      " Hz lack high frequencies, because the job's sample rate is " +
+                      " Hz lack the high frequencies that the job expects at its sample rate of " +
                       std::to_string(spec_.rate) +
                       " Hz; record at the job's rate or more, or lower the rate in data.sound");
     if (clips_ == 0 && reading_.answers && log_mel_.empty_bands() > 0)
-      reading_.remark(std::to_string(log_mel_.empty_bands()) + " of the " +
-                      std::to_string(spec_.bands) +
-                      " bands are too narrow to contain a frequency; lower bands in data.sound");
+      reading_.remark(
+          std::to_string(log_mel_.empty_bands()) + " of the " + std::to_string(spec_.bands) +
+          " bands are too narrow to contain a frequency; use fewer bands in data.sound");
     const std::string start = seconds_of_samples(clip.start, spec_.rate);
     InputRow row{.line = ++clips_, .features = log_mel_.compute(clip.samples)};
     row.label_text = source_.label;

@@ -31,11 +31,11 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
   if (!graph) return about_backbone(path, graph.error());
   const std::string found = digest_of_backbone(*file);
   if (!media.backbone_digest.empty() && media.backbone_digest != found)
-    return about_backbone(path,
-                          make_error(ErrorKind::Mismatch,
-                                     "has the digest " + found + ", but model.backbone_digest is " +
-                                         media.backbone_digest,
-                                     "use the file with that digest, or leave the key out"));
+    return about_backbone(
+        path, make_error(ErrorKind::Mismatch,
+                         "has the digest " + found + ", but model.backbone_digest is " +
+                             media.backbone_digest,
+                         "use the file with that digest, or remove model.backbone_digest"));
   media.backbone_digest = found;
   media.backbone_file = std::make_shared<const Bytes>(*std::move(file));
   if (media.backbone_input.empty())
@@ -61,7 +61,7 @@ Result<BackboneGraph> backbone_graph_of(const MediaSpec& media) {
   return about_backbone(
       path, make_error(ErrorKind::Mismatch,
                        "takes pictures with " + std::to_string(graph->channels) + " channels",
-                       "begin model.backbone_input with that number"));
+                       "make this the first number of model.backbone_input"));
 }
 
 Result<Backbone> backbone_of(const MediaSpec& media) {

@@ -81,8 +81,8 @@ class ColumnFinder {
     Cells wanted = wanted_columns(reading_), ignored = spec_.ignored_columns;
     columns_.page = find_code_page({start_.header.begin(), start_.header.end()}, wanted);
     if (columns_.page != nullptr)
-      reading_.remark("names are read as " + std::string(name_of(*columns_.page)) +
-                      "; save the file as UTF-8 if they are wrong");
+      reading_.remark("the column names are read as " + std::string(name_of(*columns_.page)) +
+                      "; if they look wrong, save the file as UTF-8");
     names_ = column_names(start_.header, wanted);
     if (auto done = add_row_names(); !done) return done;
     ignored.insert(ignored.end(), spec_.target_columns.begin(), spec_.target_columns.end());
@@ -114,14 +114,15 @@ class ColumnFinder {
     // In a single line, an additional cell may be an error of that line.
     if (width != names_.size() + 1 || longer < 2) return {};
     if (!has_row_names(start_))
-      return error_in(
-          start_.place(), ErrorKind::Malformed,
-          "the rows have " + std::to_string(width) + " columns, but the header has " +
-              std::to_string(names_.size()),
-          "add the missing name to the header, and to data.ignore if the column is not a feature");
+      return error_in(start_.place(), ErrorKind::Malformed,
+                      "the rows have " + std::to_string(width) + " columns, but the header has " +
+                          std::to_string(names_.size()),
+                      "add the missing name to the header; if that column is not a feature, also "
+                      "list it in data.ignore");
     reading_.remark(
-        "the rows have one more column than the header, so the first is treated as a row index and "
-        "ignored; if that is wrong, add the missing name to the header and to data.ignore");
+        "the rows have one more column than the header, so the first column is ignored as a row "
+        "index; if the unnamed column is another one, name it in the header, and list it in "
+        "data.ignore unless it is a feature");
     names_.insert(names_.begin(), "");
     return {};
   }
@@ -143,7 +144,7 @@ class ColumnFinder {
       taken_ =
           mismatch("the " + what + " column " + quoted_text(name) + " is " +
                        (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
-                   count > 0 ? "rename the others"
+                   count > 0 ? "give each column its own name"
                    : reading_.answers
                        ? "correct the job or the header"
                        : "correct the header, or use the columns that the model was trained on",
@@ -305,11 +306,12 @@ class ColumnFinder {
       reading_.times_are_guessed = true;
       reading_.remark("the times of the rows are taken from " +
                       quoted_text(names_[choice.columns[0]]) + ", not from " +
-                      quoted_text(names_[*choice.other]) + "; set data.time_column to choose");
+                      quoted_text(names_[*choice.other]) +
+                      "; to use another column, set data.time_column");
     } else if (choice.other && spec_.series.windows()) {
       reading_.remark("column " + quoted_text(names_[*choice.other]) +
-                      " has no times that can be read, so rows are taken in the order of the file "
-                      "and without gaps; set data.time_column to the time column");
+                      " has no times that can be read, so the rows are used in file order, and "
+                      "gaps in time are not detected; set data.time_column to the time column");
     }
     if (columns_.times.empty() && spec_.series.ahead_ms > 0)
       return mismatch(

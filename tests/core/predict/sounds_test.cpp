@@ -57,7 +57,8 @@ TEST_CASE("recordings at different rates give the same features", "[data][sound]
   REQUIRE(features.size() == 96);
   for (std::size_t i = 32; i < 96; ++i) CHECK(features[i] == Approx(features[i % 32]).margin(0.05));
   CHECK(reservations(data->notes()) ==
-        Lines{"recordings at 4000 Hz lack high frequencies, because the job's sample rate is 8000 "
+        Lines{"recordings at 4000 Hz lack the high frequencies that the job expects at its sample "
+              "rate of 8000 "
               "Hz; record at the job's rate or more, or lower the rate in data.sound"});
 }
 
@@ -96,9 +97,8 @@ TEST_CASE("only a model that removes offsets has a format that earlier versions 
 TEST_CASE("bands without a frequency are reported", "[data][sound]") {
   const Job job = *media_job("data.format = 'audio'\ndata.sound = { rate = 8000, bands = 128 }\n");
   const auto data = load_dataset(job.data, "d", Part::Train, files_of({{"d/a/1.wav", beep(440)}}));
-  CHECK(
-      reservations(data->notes()) ==
-      Lines{"4 of the 128 bands are too narrow to contain a frequency; lower bands in data.sound"});
+  CHECK(reservations(data->notes()) == Lines{"4 of the 128 bands are too narrow to contain a "
+                                             "frequency; use fewer bands in data.sound"});
 }
 
 TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound]") {

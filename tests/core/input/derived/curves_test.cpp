@@ -139,7 +139,7 @@ TEST_CASE("a tenth of a curve's steps may be missing", "[input][curves]") {
   CHECK(std::vector<float>(data->targets().begin(), data->targets().end()) ==
         std::vector<float>{5, 12, (16 + 36) / 2.0F - 4, 32, 45, 60, 77, 96, 117, 140});
   CHECK(data->notes().remarks.back() ==
-        "1 of 10 steps of the samples have no target, and are interpolated");
+        "1 of 10 target values of the samples are missing, and are interpolated");
   for (const std::vector<int>& missing : {std::vector{5, 8}, {3}, {12}})
     CHECK(samples_without(missing).error().cause == Cause::NoSamples);
 }

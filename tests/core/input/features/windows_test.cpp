@@ -173,7 +173,8 @@ TEST_CASE("columns in another order give the same windows", "[core][data][window
 
 TEST_CASE("data without a window report the length of their series", "[core][data][windows]") {
   check_fails(parse_csv(series_spec(), view_bytes(kHeader + rows(1, 2) + rows(20, 21)), "t.csv"),
-              ErrorKind::Missing, {"t.csv: no 3 consecutive rows", "has 2", "3 s", "data.gap_s"});
+              ErrorKind::Missing,
+              {"t.csv: a sample needs 3 consecutive rows", "has only 2", "3 s", "data.gap_s"});
   DataSpec wide = series_spec();
   wide.input = {5, 1, 3};
   check_fails(parse_csv(wide, view_bytes(kHeader + rows(1, 9)), "t.csv"), ErrorKind::Mismatch,
