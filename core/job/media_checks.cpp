@@ -53,7 +53,7 @@ Status load_backbone(Job& job, const std::string& job_file, const ReadFile& read
   return Error{ErrorKind::Mismatch,
                job_file + ": model.input: is " + shape_text(job.model.input) +
                    ", but the backbone gives " + std::to_string(*features) +
-                   " features: leave it out; to size the photos, set model.backbone_input"};
+                   " features; remove model.input. To resize the photos, set model.backbone_input"};
 }
 
 }  // namespace signet

@@ -171,7 +171,9 @@ Status check_sizes(const DataSizes& sizes) {
   if (sizes.shape.size() <= 8 && sizes.classes.size() <= kClassesMax &&
       sizes.labels <= kClassesMax && std::ranges::all_of(sizes.words, are_words))
     return {};
-  return Error{ErrorKind::Malformed, "the sizes of the data exceed the limits of a job"};
+  return Error{
+      ErrorKind::Malformed,
+      "the shape, classes, labels or category words of the data exceed the limits of a job"};
 }
 
 Job with_sizes_of(Job job, const Job& saved) {

@@ -74,7 +74,7 @@ std::uint64_t tensor_bytes(const ExternalTensors& tensors) {
 
 Status check_tensors(const ExternalTensors& tensors, std::size_t dimension) {
   if (const std::uint64_t bytes = tensor_bytes(tensors); bytes > kTensorBytesMax)
-    return Error{ErrorKind::Malformed, "the tensors' names and the buffers take " +
+    return Error{ErrorKind::Malformed, "the model's buffers and tensor names take " +
                                            std::to_string(bytes) + " bytes; the limit is " +
                                            std::to_string(kTensorBytesMax)};
   std::set<std::string_view> names;

@@ -228,8 +228,9 @@ Status check_for_onnx(const ModelCard& card) {
     features = element_count(sound_shape(media.sound)).value_or(0);
   }
   if (features == card.inputs_count()) return {};
-  return Error{ErrorKind::Mismatch, "its layers do not take the " + std::to_string(features) +
-                                        " features of its sounds or photos; the file is damaged"};
+  return Error{ErrorKind::Mismatch,
+               "the model's layers do not take the " + std::to_string(features) +
+                   " features that each sound or photo gives; the file is damaged"};
 }
 
 }  // namespace signet

@@ -40,7 +40,8 @@ Bytes SmoothnessEstimate::state() const {
 Status SmoothnessEstimate::restore(ByteView state) {
   std::array<double, 2> saved{};
   if (state.size() != (secant_ ? sizeof saved : 0))
-    return Error{ErrorKind::Corrupt, "the saved estimate of the smoothness has the wrong size"};
+    return Error{ErrorKind::Corrupt,
+                 "cannot restore the saved smoothness estimate: it has the wrong number of bytes"};
   if (!secant_) return {};
   std::memcpy(saved.data(), state.data(), sizeof saved);
   seen_ = saved[0];

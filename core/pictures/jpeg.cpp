@@ -189,7 +189,7 @@ Result<Pixels> decode_jpeg(ByteView bytes, const std::string& file, const Pictur
                     std::to_string(decoder.width()) + "x" + std::to_string(decoder.height()) +
                         " pixels are too many" +
                         (decoder.has_many_scans() ? " for a progressive JPEG" : ""),
-                    "save it with fewer pixels");
+                    "save the picture with fewer pixels");
   if (!decoder.read_pixels()) return damaged_jpeg(file, decoder);
   return decoder.take();
 }

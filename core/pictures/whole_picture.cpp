@@ -10,8 +10,8 @@ Status check_whole_size(const std::string& file, std::size_t width, std::size_t 
   if (row_bytes <= kWholeBytesMax / height) return {};
   return error_in({file}, ErrorKind::Mismatch,
                   std::to_string(width) + "x" + std::to_string(height) + " pixels need more than " +
-                      std::to_string(kWholeBytesMax >> 20) + " MB",
-                  "save it with fewer pixels, or as JPEG");
+                      std::to_string(kWholeBytesMax >> 20) + " MB of memory",
+                  "save the picture with fewer pixels, or as JPEG");
 }
 
 void blend_with_white(std::vector<std::uint8_t>& values, std::size_t channels) {

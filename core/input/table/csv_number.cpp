@@ -312,7 +312,8 @@ Status NumberForms::judge_line() {
   for (std::optional<Seen>* kind : {&point_, &comma_, &either_point_, &either_comma_})
     if (*kind && (*kind)->line == line) text = std::exchange(*kind, std::nullopt)->text;
   return make_error(
-      ErrorKind::Malformed, quoted_text(text) + " may have a decimal or a thousands separator",
+      ErrorKind::Malformed,
+      quoted_text(text) + " is ambiguous: its separator may mark decimals or thousands",
       "write all numbers with one decimal separator, and without thousands separators");
 }
 

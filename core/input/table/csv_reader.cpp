@@ -79,7 +79,7 @@ Error CsvReader::too_large(const CsvRecord& record) const {
   const std::string what =
       record.fields.size() > kColumnsMax ? std::to_string(kColumnsMax) + " columns" : "16 MiB";
   return make_error(ErrorKind::Malformed, "the line has more than " + what + ", which is the limit",
-                    "remove it, or check that the file is a table");
+                    "remove the line, or check that the file is a table");
 }
 
 Result<bool> CsvReader::next(CsvRecord& record) {
@@ -191,9 +191,10 @@ CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std
   if (text_[at] == separator_ || is_line_end(text_[at])) return Split::Done;
   std::size_t end = at + 1;
   while (continues_character(text_[end])) ++end;
-  record.problem = make_error(ErrorKind::Malformed,
-                              quoted_text(text_.substr(at, end - at)) + " after a closing quote",
-                              "a separator or the line's end must follow it");
+  record.problem =
+      make_error(ErrorKind::Malformed,
+                 "unexpected " + quoted_text(text_.substr(at, end - at)) + " after a closing quote",
+                 "expected a separator or the end of the line");
   return Split::Broken;
 }
 

@@ -282,7 +282,7 @@ Status CsvTable::take_given_header(TableStart& start) {
   if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several)))
     return error_in(start.place(), ErrorKind::Mismatch,
                     "the rows have " + std::to_string(width) + " columns, but data.header names " +
-                        std::to_string(spec.table.header.size()),
+                        std::to_string(spec.table.header.size()) + " columns",
                     "correct the job, or add a header to the file");
   start.below = std::move(lines_);
   return {};
@@ -335,7 +335,7 @@ Result<TableStart> CsvTable::read_start() {
   if (lines_.empty())
     return error_in(
         {start.file}, ErrorKind::Malformed, "empty",
-        "a header line with the names of the columns is required, and a line for each sample",
+        "the file needs a header line with the column names, followed by one line per sample",
         Cause::EmptyTable);
   if (lacks_header() && borrow_header(start)) {
     start.below = std::move(lines_);
@@ -345,11 +345,10 @@ Result<TableStart> CsvTable::read_start() {
   const auto header = lines_.begin() + static_cast<std::ptrdiff_t>(header_index());
   start.header_line = header_line_ = header->number;
   if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
-    return error_in(start.place(), ErrorKind::Malformed,
-                    "the line holds values (" + names_text(header->cells) + ")",
-                    "a header line with the names of the columns is required above it; add one, or "
-                    "list the names in data.header",
-                    Cause::NoHeader);
+    return error_in(
+        start.place(), ErrorKind::Malformed,
+        "the line holds values (" + names_text(header->cells) + ") instead of column names",
+        "add a header line above it, or list the names in data.header", Cause::NoHeader);
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
   lines_.erase(lines_.begin(), header + 1);
@@ -381,8 +380,9 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
       if (auto visited = visit(record); !visited) return visited.error();
   if (!more) return more;
   if (json_ && !json_->other_key().empty() && reading_.spec.feature_columns.empty())
-    reading_.remark("keys that are not in the first lines of a file are ignored, such as " +
-                    quoted_text(json_->other_key()) + "; list them in data.features to use them");
+    reading_.remark("keys such as " + quoted_text(json_->other_key()) +
+                    " are ignored, because they are not in the first lines of the file; to use "
+                    "them, list them in data.features");
   return !ended_;
 }
 

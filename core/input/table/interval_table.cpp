@@ -170,7 +170,7 @@ class IntervalTable final : public Table {
   Error too_many_sensors() const {
     return error_in({bytes_.name()}, ErrorKind::Mismatch,
                     "has more than " + std::to_string(kSensorsMax) + " sensors, which is the limit",
-                    "export fewer, or correct data.sensor_column");
+                    "export fewer sensors, or correct data.sensor_column");
   }
 
   Result<Place> sensor_of(const std::string& written) {
@@ -244,7 +244,7 @@ class IntervalTable final : public Table {
         (record.fields.size() > width && !record.fields.back().empty()))
       return add_timeless(record,
                           make_error(ErrorKind::Malformed,
-                                     std::to_string(record.fields.size()) +
+                                     "the line has " + std::to_string(record.fields.size()) +
                                          " columns, but the header has " + std::to_string(width),
                                      "correct the line, and quote fields that hold the separator"));
     const auto time = time_in(record.fields, columns_.times, spec_.series.dates);
@@ -254,7 +254,7 @@ class IntervalTable final : public Table {
           record,
           make_error(ErrorKind::Malformed,
                      quoted_text(cell) + " is not a date and time, which data.interval needs",
-                     "correct it, or correct data.time_column"));
+                     "correct the cell, or set data.time_column to the time column"));
     ++records_;
     if (time->is_ambiguous() || time->against_order) return leave_out(record, ambiguous_date(cell));
     return add_readings(record, {.ms = time->latest_utc_ms(0),
@@ -311,9 +311,10 @@ class IntervalTable final : public Table {
     const auto factor = quantity ? unit_factor(unit, *sensor.unit) : std::optional(1.0);
     if (!factor)
       return make_error(ErrorKind::Malformed,
-                        quoted_text(cell) + " has another unit than the first number of " +
+                        quoted_text(cell) +
+                            " is in another unit than the first reading of the sensor " +
                             quoted_text(sensor.name),
-                        "convert its readings to one unit");
+                        "convert the sensor's readings to one unit");
     reading.sum = reading.last = *number * *factor;
     reading.numbers = 1;
     return {};
@@ -335,9 +336,10 @@ class IntervalTable final : public Table {
     std::string& known = group.tags.try_emplace(sensor, tags).first->second;
     if (known == tags) return;
     known = tags;
-    reading_.remark("the readings of " + quoted_text(sensors_[sensor].name) +
-                    " have different tags, and are combined; to keep them apart, add the tag to "
-                    "data.sensor_column, or name it in data.group");
+    reading_.remark(
+        "the readings of " + quoted_text(sensors_[sensor].name) +
+        " have different tags, and are combined; to keep them apart, add the tag's column to "
+        "data.sensor_column or data.group");
   }
 
   /// Returns true if a group has complete intervals.

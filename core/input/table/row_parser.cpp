@@ -93,10 +93,10 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
   if (record.problem) return with_place(place(record), *record.problem);
   const std::size_t count = record.fields.size();
   if (!fits(record))
-    return error_in(
-        place(record), ErrorKind::Malformed,
-        counted(count, "column") + ", but the header has " + std::to_string(columns_.all.size()),
-        "correct the line, and quote fields that hold the separator");
+    return error_in(place(record), ErrorKind::Malformed,
+                    "the line has " + counted(count, "column") + ", but the header has " +
+                        std::to_string(columns_.all.size()),
+                    "correct the line, and quote fields that hold the separator");
   const auto text_of = [&](std::string_view cell, std::string& buffer) -> std::string_view {
     if (columns_.page == nullptr) return cell;
     return buffer = to_utf8(cell, columns_.page);
@@ -175,10 +175,10 @@ Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const
   if (parse_number(text))
     return error_in(cell, ErrorKind::Malformed, start + " is not finite as a 32-bit float",
                     "correct it, or add it to data.missing", Cause::NotFinite);
-  const std::string remedy =
-      split_unit(text)
-          ? "write all numbers of the column with the same unit"
-          : "correct it, add it to data.missing, name a column of words in data.categories";
+  const std::string remedy = split_unit(text)
+                                 ? "write all numbers of the column with the same unit"
+                                 : "correct the value or add it to data.missing; if the column "
+                                   "holds words, name it in data.categories";
   return error_in(cell, ErrorKind::Malformed, start + " is not a number",
                   remedy + ", or add the column to data.ignore", Cause::NotANumber);
 }
@@ -193,8 +193,8 @@ bool RowParser::is_total(const CsvRecord& record) {
   if (std::ranges::count(words, lower_case(std::string(record.fields[0]))) == 0 ||
       !is_value(start_.below[0].cells[0]))
     return false;
-  reading_.remark("the line " + quoted_text(record.fields[0]) +
-                  " is ignored as a summary of the rows");
+  reading_.remark("the line that begins with " + quoted_text(record.fields[0]) +
+                  " is treated as a summary and ignored");
   return true;
 }
 
@@ -273,10 +273,10 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
   if (!lacking.empty()) {
     const std::string what = "a second header lacks the columns " + names_text(lacking);
     if (!has_independent_rows(reading_.spec))
-      return error_in(
-          place(record), ErrorKind::Mismatch, what,
-          "correct its names, split the file there, or name the common columns in data.features");
-    reading_.remark(place(record), what + ", and is ignored; correct its names");
+      return error_in(place(record), ErrorKind::Mismatch, what,
+                      "correct that header, split the file there, or list the columns that both "
+                      "headers have in data.features");
+    reading_.remark(place(record), what + ", so this line is ignored; correct its column names");
     return false;
   }
   reading_.remark(
@@ -300,7 +300,7 @@ Status RowParser::check_numbers() const {
   cell.column = first_stray_ + 1;
   return error_in(cell, ErrorKind::Malformed,
                   "column " + std::to_string(cell.column) + " has no name",
-                  "name it, or remove it");
+                  "name it in the header, or remove the column");
 }
 
 Status RowParser::idle() {

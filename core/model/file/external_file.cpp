@@ -113,9 +113,9 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
   if (model->parameters.size() != dimension)
     return Error{ErrorKind::Mismatch,
                  "has " + std::to_string(model->parameters.size()) +
-                     " values, and model.parameters is " + std::to_string(dimension) +
-                     "; correct model.parameters. If the file has untrained tensors, instead "
-                     "read it with signet.load and write it with signet.save"};
+                     " values, but model.parameters is " + std::to_string(dimension) +
+                     "; correct model.parameters. If the extra values are untrained tensors, "
+                     "rewrite the file with signet.load and signet.save instead"};
   if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "has values that are not finite"};
   if (is_unnamed(model->tensors.parameters)) model->tensors.parameters.clear();

@@ -88,7 +88,7 @@ Status copy(const TensorView& tensor, const ParameterBlock& block, std::vector<f
   if (!floats) return floats.error();
   if (!std::ranges::all_of(*floats, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "tensor '" + tensor.name +
-                                           "' has values that are not finite: its training failed "
+                                           "' has values that are not finite: the training failed "
                                            "or the file is damaged"};
   std::ranges::copy(*floats, into.begin() + static_cast<std::ptrdiff_t>(block.offset));
   return {};

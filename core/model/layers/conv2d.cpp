@@ -197,7 +197,7 @@ class Conv2d final : public Layer {
 
 MadeLayer make_conv2d(const LayerSpec& spec, const Shape& input, std::size_t) {
   if (spec.channels == 0) {
-    return Error{ErrorKind::Mismatch, "channels is 0, must be at least 1"};
+    return Error{ErrorKind::Mismatch, "channels is 0, but must be at least 1"};
   }
   const auto window = make_conv_window(spec, input);
   if (!window) return window.error();

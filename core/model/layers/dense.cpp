@@ -114,7 +114,7 @@ class Dense final : public Layer {
 
 MadeLayer make_dense(const LayerSpec& spec, const Shape& input, std::size_t) {
   if (spec.units == 0) {
-    return Error{ErrorKind::Mismatch, "units is 0, must be at least 1"};
+    return Error{ErrorKind::Mismatch, "units is 0, but must be at least 1"};
   }
   if (input.size() != 1) {
     return Error{ErrorKind::Mismatch, "needs a flat input, but gets " + shape_text(input) +

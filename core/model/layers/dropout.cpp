@@ -57,8 +57,8 @@ class Dropout final : public Layer {
 
 MadeLayer make_dropout(const LayerSpec& spec, const Shape& input, std::size_t index) {
   if (!(spec.rate >= 0 && spec.rate < 1)) {
-    return Error{ErrorKind::Mismatch,
-                 "rate is " + std::to_string(spec.rate) + ", must be at least 0 and less than 1"};
+    return Error{ErrorKind::Mismatch, "rate is " + std::to_string(spec.rate) +
+                                          ", but must be at least 0 and less than 1"};
   }
   return std::unique_ptr<Layer>(std::make_unique<Dropout>(input, spec.rate, index));
 }

@@ -50,7 +50,7 @@ class Ramps final : public Layer {
 };
 
 MadeLayer make_ramps(const LayerSpec& spec, const Shape& input, std::size_t) {
-  if (spec.units == 0) return Error{ErrorKind::Mismatch, "count is 0, must be at least 1"};
+  if (spec.units == 0) return Error{ErrorKind::Mismatch, "count is 0, but must be at least 1"};
   if (input.size() != 1)
     return Error{ErrorKind::Mismatch, "needs a flat input, but gets " + shape_text(input) +
                                           "; put a flatten layer before it"};

@@ -75,7 +75,7 @@ TEST_CASE("doctor warns of words among numbers, which the job may ignore", "[age
 TEST_CASE("the name of a folder does not change what doctor finds", "[agent][doctor]") {
   const auto torn = look_at_data("d; data.header", files({{"d; data.header/a.csv", "a,b\n1\n"}}));
   CHECK(torn.level == Level::Problem);
-  CHECK(torn.text == "d; data.header/a.csv:2: 1 column, but the header has 2");
+  CHECK(torn.text == "d; data.header/a.csv:2: the line has 1 column, but the header has 2");
   CHECK(torn.advice == "correct the line, and quote fields that hold the separator");
 }
 

@@ -31,7 +31,7 @@ TEST_CASE("a state_dict is divided into parameters and statistics", "[core][mode
         ExternalTensors{{{"n.bias", {1}}, {"n.weight", {1, 2}}}, {{"n.running_var", {1}, {9}}}});
   const auto fewer = read_external_file(file, 2);
   REQUIRE_FALSE(fewer);
-  CHECK(fewer.error().message.starts_with("has 3 values, and model.parameters is 2; correct"));
+  CHECK(fewer.error().message.starts_with("has 3 values, but model.parameters is 2; correct"));
 }
 
 TEST_CASE("an external model's file has names unless its trainers ignore them", "[core][model]") {

@@ -253,7 +253,7 @@ TEST_CASE("ramps give each input, and its position in each interval", "[core][mo
   };
   CHECK(refusal(ramps, {2, 1, 3}).ends_with("put a flatten layer before it"));
   CHECK(refusal(ramps, {kElementsMax / 2}).ends_with("set a lower count"));
-  CHECK(refusal({.kind = LayerKind::Ramps}, {2}).ends_with("count is 0, must be at least 1"));
+  CHECK(refusal({.kind = LayerKind::Ramps}, {2}).ends_with("count is 0, but must be at least 1"));
 }
 
 }  // namespace

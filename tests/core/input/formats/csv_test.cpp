@@ -138,9 +138,9 @@ TEST_CASE("parse_csv shows hostile text cut and without control bytes", "[core][
 
 TEST_CASE("parse_csv names the line whose columns are too few or too many", "[core][data][csv]") {
   check_fails(parse_text(DataSpec{}, "a,b\n1,2\n3\n"), ErrorKind::Malformed,
-              {"dir/t.csv:3: 1 column,", "header has 2"});
+              {"dir/t.csv:3: the line has 1 column,", "header has 2"});
   check_fails(parse_text(DataSpec{}, "a,b\n1,2,3\n"), ErrorKind::Malformed,
-              {"dir/t.csv:2: 3 columns", "header has 2"});
+              {"dir/t.csv:2: the line has 3 columns", "header has 2"});
 }
 
 TEST_CASE("parse_csv wants a header line that names the job's columns", "[core][data][csv]") {

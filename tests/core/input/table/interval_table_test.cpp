@@ -195,8 +195,8 @@ TEST_CASE("unreadable readings are counted against the lines of the file", "[inp
   CHECK(read(each_minute(), text + "@0")
             .notes()
             .remarks.at(0)
-            .starts_with(
-                "1 of 202 lines cannot be used and are left out; the first error: t:2: 2 columns"));
+            .starts_with("1 of 202 lines cannot be used and are left out; the first error: t:2: "
+                         "the line has 2 columns"));
 }
 
 TEST_CASE("a long table suggests a round interval", "[input][interval]") {
