@@ -80,7 +80,7 @@ Result<TrainerMessage> Session::receive() {
 Result<std::string> Session::receive_text(std::uint64_t size) {
   if (size > kTextMost)
     return Error{ErrorKind::Malformed,
-                 "the agent sent a text of " + std::to_string(size) + " bytes"};
+                 "the agent sent a text of " + std::to_string(size) + " bytes, which is too long"};
   std::string text(static_cast<std::size_t>(size), ' ');
   if (!connection_.receive(std::as_writable_bytes(std::span(text)), steady_now() + kMessageMost))
     return closed();
@@ -110,7 +110,8 @@ Status Session::greet() {
   const bool complete = about_.batch > 0 && about_.micro_batches > 0 && about_.local_steps > 0 &&
                         about_.local_rate >= 0;
   if (welcome->type == TrainerMessageType::Welcome && complete) return {};
-  return Error{ErrorKind::Malformed, "invalid welcome from the agent (docs/trainer.md)"};
+  return Error{ErrorKind::Malformed,
+               "the agent sent an invalid welcome message (see docs/trainer.md)"};
 }
 
 Result<bool> Session::answer() {
@@ -119,7 +120,7 @@ Result<bool> Session::answer() {
   const bool train = request->type == TrainerMessageType::Train;
   const auto bytes = std::as_writable_bytes(std::span(parameters_));
   if ((!train && request->type != TrainerMessageType::Evaluate) || request->bytes != bytes.size())
-    return Error{ErrorKind::Malformed, "invalid request from the agent (docs/trainer.md)"};
+    return Error{ErrorKind::Malformed, "the agent sent an invalid request (see docs/trainer.md)"};
   if (!connection_.receive(bytes, steady_now() + kMessageMost)) return closed();
   if (auto sent = train ? send_parts(*request) : send_result(); !sent) return sent.error();
   return train;
@@ -139,7 +140,7 @@ Status Session::send_parts(const TrainerMessage& request) {
     const GradientPart& part = parts[i];
     if (part.gradient.size() != settings_.parameters)
       return Error{ErrorKind::Mismatch, "the gradient has " + std::to_string(part.gradient.size()) +
-                                            " values, the model " +
+                                            " values, but the model has " +
                                             std::to_string(settings_.parameters) + " parameters"};
     message.type = i + 1 == parts.size() ? TrainerMessageType::Last : TrainerMessageType::Part;
     message.samples = part.samples;

@@ -23,10 +23,9 @@ constexpr std::uint64_t kPresenceCoin = 0x61776179;  // a separate random stream
 Result<double> parse_presence(std::string_view text) {
   const auto share = number_in<double>(text);
   if (share && *share >= kShareMin && *share <= 1) return *share;
-  return Error{ErrorKind::Malformed,
-               "is " + quoted_text(text) +
-                   "; expected the share of the rounds in which each board takes part, 0.001 to 1, "
-                   "such as 0.33"};
+  return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
+                                         "; expected the share of the rounds in which each board "
+                                         "takes part (0.001 to 1), such as 0.33"};
 }
 
 Result<RoundRange> parse_away(std::string_view text) {

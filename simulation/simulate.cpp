@@ -147,8 +147,8 @@ Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<
   if (!result.summary && !presence.always())
     return Error{ErrorKind::Unavailable,
                  "round " + std::to_string(result.rounds) +
-                     " cannot finish: the agents that are online cannot decide it, because their "
-                     "votes have no weight or their loss is not finite"};
+                     " cannot finish: the agents that are online have no voting weight or "
+                     "report a loss that is not finite"};
   if (!result.summary) return Error{ErrorKind::Unavailable, "the simulated run did not end"};
   return tracer.take(result, agents);
 }
@@ -162,8 +162,8 @@ Result<BatchRange> parse_batches(std::string_view text) {
     if (low && high && *low <= *high) return BatchRange{*low, *high};
   }
   return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
-                                         "; expected LOW-HIGH with 1 to 65536 samples, the smaller "
-                                         "number first, such as 8-256"};
+                                         "; expected LOW-HIGH, such as 8-256: two batch sizes from "
+                                         "1 to 65536, the smaller one first"};
 }
 
 std::vector<std::size_t> spread(const BatchRange& range, std::size_t agents) {

@@ -118,9 +118,9 @@ std::vector<Indices> deal_dirichlet(const std::vector<Indices>& classes, double 
 Result<std::vector<Indices>> deal_classes(const std::vector<Indices>& classes,
                                           std::size_t per_agent, std::size_t agents_count,
                                           std::uint64_t seed) {
-  const std::string said = std::to_string(agents_count) + " agents with " +
-                           std::to_string(per_agent) + " of " + std::to_string(classes.size()) +
-                           " classes each";
+  const std::string said = "cannot give " + std::to_string(per_agent) + " of the " +
+                           std::to_string(classes.size()) + " classes to each of " +
+                           std::to_string(agents_count) + " agents";
   if (per_agent > classes.size())
     return Error{ErrorKind::Mismatch, said + ": there are not enough classes"};
   // The division avoids an overflow of the product on 32-bit boards.
@@ -178,18 +178,18 @@ Result<std::vector<Dataset>> split(const Dataset& all, const SplitSpec& spec, st
                                    std::uint64_t seed) {
   SIGNET_CHECK(agents > 0, "samples are dealt out to somebody");
   if (all.size() < agents)
-    return Error{ErrorKind::Mismatch, std::to_string(all.size()) + " samples for " +
-                                          std::to_string(agents) +
-                                          " agents; every agent needs at least one"};
+    return Error{ErrorKind::Mismatch, "there are only " + std::to_string(all.size()) +
+                                          " samples for " + std::to_string(agents) +
+                                          " agents; every agent needs at least one sample"};
   std::vector<Dataset> shards;
   if (spec.kind == SplitKind::Equal) {
     for (std::size_t i = 0; i < agents; ++i) shards.push_back(all.shard(i, agents));
     return shards;
   }
   if (all.labels().empty())
-    return Error{ErrorKind::Mismatch, "split " + to_text(spec) +
-                                          " is by class, and these samples have no labels; use "
-                                          "equal"};
+    return Error{ErrorKind::Mismatch,
+                 "split " + to_text(spec) +
+                     " divides the samples by class, but they have no labels; use the split equal"};
   const auto classes = samples_by_class(all, seed);
   auto dealt = spec.kind == SplitKind::Dirichlet
                    ? deal_dirichlet(classes, spec.alpha, agents, seed)

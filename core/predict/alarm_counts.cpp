@@ -35,9 +35,9 @@ struct LabelReader final : SampleSink {
 Result<Labels> read_labels_of(DataSpec spec, const std::string& column, const Sources& sources,
                               const DataFiles& files) {
   if (std::ranges::count(spec.feature_columns, column) > 0)
-    return Error{ErrorKind::Mismatch,
-                 "--labels: " + quoted_text(column) +
-                     " is an input of the model; train again without this column"};
+    return Error{ErrorKind::Mismatch, "--labels: " + quoted_text(column) +
+                                          " is an input of the model, so it cannot hold the "
+                                          "labels; train again without this column"};
   spec.feature_columns = {column};
   std::erase(spec.ignored_columns, column);
   spec.input.clear();

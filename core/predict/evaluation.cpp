@@ -19,13 +19,14 @@ Status check_data(const ModelCard& card, const Dataset& data) {
   if (data.size() == 0) return mismatch("the data have no samples");
   if (data.features_count() != card.inputs_count())
     return mismatch("the data have " + std::to_string(data.features_count()) +
-                    " features per sample, but the model has " +
+                    " features per sample, but the model expects " +
                     std::to_string(card.inputs_count()));
   if (card.model.loss == LossKind::SoftmaxCrossEntropy && data.labels().empty())
-    return mismatch("the data have no labels to compare with");
+    return mismatch("the data have no labels to compare the predictions with");
   if (is_regression(card.model.loss) && data.targets_count() != card.model.outputs)
     return mismatch("the data have " + std::to_string(data.targets_count()) +
-                    " targets per sample, but the model has " + std::to_string(card.model.outputs));
+                    " targets per sample, but the model predicts " +
+                    std::to_string(card.model.outputs));
   return {};
 }
 

@@ -63,18 +63,20 @@ std::size_t rows_kept(const SeriesSpec& series, double coverage) {
 
 Status check_coverage(const ModelCard& card, double coverage, const std::string& path) {
   if (!is_regression(card.model.loss))
-    return error_in({path}, ErrorKind::Mismatch, "predicts no numbers, and so has no intervals",
+    return error_in({path}, ErrorKind::Mismatch,
+                    "is not a regression model, so it has no prediction intervals",
                     "leave out --coverage");
   if (card.forecasts_changes()) return {};
   const auto rows = card.held_out_errors.find(group_key(""));
   if (rows == card.held_out_errors.end())
-    return error_in({path}, ErrorKind::Missing, "has no held-out errors, which intervals need",
+    return error_in({path}, ErrorKind::Missing,
+                    "has no held-out errors, so intervals cannot be computed",
                     "train with evaluate.holdout in the job, and use a board's own model file");
   const std::size_t needed = intervals_detail::errors_min(coverage);
   if (rows->second.size() >= needed) return {};
   return error_in({path}, ErrorKind::Missing,
                   "has " + counted(rows->second.size(), "held-out error") +
-                      ", and this coverage needs " + std::to_string(needed),
+                      ", but this coverage needs at least " + std::to_string(needed),
                   "lower --coverage, or train with more data or a higher evaluate.holdout");
 }
 

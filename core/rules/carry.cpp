@@ -154,7 +154,7 @@ class CarryRule final : public CountingRule {
           {NoteLevel::Warning,
            "agent " + name +
                " keeps pulling the model in one direction while the loss rises; its votes are left "
-               "out until it stops. Check its data and its program",
+               "out until the pull ends. Check that agent's data and program",
            true});
     return outcome;
   }
@@ -206,8 +206,8 @@ class CarryRule final : public CountingRule {
                          " of the signs differ between agents, but only " +
                          mismatch_text(throughout ? disagreement.own : disagreement.highest) +
                          " within the batches of " + (throughout ? "each agent" : "one agent") +
-                         "; votes with a carry replace the plain majority from round " +
-                         std::to_string(round.value + 1 + VoteMeans::kProbes)});
+                         ". From round " + std::to_string(round.value + 1 + VoteMeans::kProbes) +
+                         ", votes with a carry replace the plain majority"});
   }
 
   Job job_;

@@ -78,7 +78,7 @@ Status check_form(std::size_t rate, std::size_t channels) {
   return make_error(
       ErrorKind::Mismatch,
       "has " + std::to_string(channels) + " channels at " + std::to_string(rate) + " Hz",
-      "convert it to 1 to 64 channels at 1000 to 768000 Hz");
+      "convert it so that it has 1 to 64 channels and a rate of 1000 to 768000 Hz");
 }
 
 /// libsndfile's name of the encoding, if each frame can be decoded alone; else 0.
@@ -250,8 +250,8 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)
       return make_error(
           ErrorKind::Mismatch,
-          "has more than 256 MiB, the limit for all but uncompressed WAV, RF64 and AU",
-          "convert or split it");
+          "has more than 256 MiB; only uncompressed WAV, RF64 and AU files may be larger",
+          "convert or split this file");
     const auto read = read_more(from, bytes);
     if (!read) return read.error();
     more = *read;

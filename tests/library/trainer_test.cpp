@@ -155,7 +155,7 @@ TEST_CASE("a trainer that an agent refuses, or whose gradient is wrong, says why
           agent.welcome();
           agent.send(TrainerMessageType::Train, kPayload);
           agent.receive();
-        }) == "the gradient has 3 values, the model 2 parameters");
+        }) == "the gradient has 3 values, but the model has 2 parameters");
   settings.gradient = nullptr;
   CHECK(error_of(settings, [] {}) == "a trainer needs parameters, samples and gradient");
 }

@@ -209,13 +209,14 @@ TEST_CASE("a split by class gives every agent its number of classes, shared equa
 TEST_CASE("a split that the samples do not allow is refused with the reason", "[fleet][split]") {
   const Dataset all = numbered(100, 10);
   CHECK(says(split_error(all, "equal", 101), "100 samples for 101 agents"));
-  CHECK(says(split_error(all, "classes:1", 9),
-             "9 agents with 1 of 10 classes each: some class would have no agent"));
+  CHECK(
+      says(split_error(all, "classes:1", 9),
+           "cannot give 1 of the 10 classes to each of 9 agents: some class would have no agent"));
   CHECK(says(split_error(all, "classes:11", 9), "there are not enough classes"));
   CHECK(says(split_error(numbered(20, 19), "classes:1", 20), "an agent would have no samples"));
   const Dataset without({1}, std::vector<float>{1, 2}, {}, {3, 4});
-  CHECK(says(split_error(without, "dirichlet:1", 2), "have no labels; use equal"));
-  CHECK(says(split_error(without, "classes:1", 2), "have no labels; use equal"));
+  CHECK(says(split_error(without, "dirichlet:1", 2), "have no labels; use the split equal"));
+  CHECK(says(split_error(without, "classes:1", 2), "have no labels; use the split equal"));
 }
 
 }  // namespace signet

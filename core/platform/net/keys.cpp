@@ -32,11 +32,11 @@ Status check_is_private(const std::string& path) {
   if ((about.st_mode & 077U) != 0)
     return error_in({path}, ErrorKind::Denied, "this secret key is accessible to other users",
                     "run chmod 600 " + path +
-                        ", or, if it may have leaked, delete it and join again (on a coordinator: "
-                        "start again)");
+                        ". If the key may have leaked, delete the file, then join again (board) or "
+                        "restart (coordinator)");
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
     return error_in({path}, ErrorKind::Denied, "belongs to another user",
-                    "start as that user, or chown it");
+                    "run Signet as that user, or chown the file");
   return {};
 }
 
@@ -97,12 +97,13 @@ Result<KeyPair> read_key_file(const std::string& path) {
   keys.secret_key = value_of(text, kSecret);
   wipe(text);
   if (keys.public_key.size() != kKeyText || keys.secret_key.size() != kKeyText)
-    return error_in({path}, ErrorKind::Malformed, "is not a Signet key file",
-                    "restore a copy, or delete it and join again (on a coordinator: start again)");
+    return error_in(
+        {path}, ErrorKind::Malformed, "is not a Signet key file",
+        "restore a copy, or delete the file and then join again (board) or restart (coordinator)");
   if (public_key_of(keys.secret_key) != keys.public_key)
-    return error_in({path}, ErrorKind::Corrupt, "its public and secret keys do not match",
-                    "restore a copy, or delete it and "
-                    "join again (on a coordinator: start again)");
+    return error_in(
+        {path}, ErrorKind::Corrupt, "its public and secret keys do not match",
+        "restore a copy, or delete the file and then join again (board) or restart (coordinator)");
   return keys;
 }
 

@@ -58,8 +58,8 @@ Error unknown_name(const std::string& host, int why) {
   const bool mdns = host.ends_with(".local");
   return make_error(
       ErrorKind::Missing, "the name " + host + " is not known (" + ::gai_strerror(why) + ")",
-      mdns ? "names that end with .local need nss-mdns (on Debian and Ubuntu: sudo apt install "
-             "libnss-mdns), and avahi-daemon on both machines; or use the machine's IP address"
+      mdns ? "use the IP address instead, or run avahi-daemon on both machines and install "
+             "nss-mdns here (on Debian and Ubuntu: sudo apt install libnss-mdns)"
            : "check the network and the spelling of the host name");
 }
 

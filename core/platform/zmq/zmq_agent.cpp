@@ -30,7 +30,7 @@ Result<Endpoint> address_of(const std::string& text) {
   auto address = parse_endpoint(text);
   if (address && (address->port == 0 || address->host == "*"))
     return Error{ErrorKind::Malformed, "address \"" + address->text() +
-                                           "\" names no machine to connect to; write it like "
+                                           "\" lacks a specific host or port; write it like "
                                            "tcp://192.168.1.10:7300"};
   return address;
 }

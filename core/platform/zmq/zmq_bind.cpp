@@ -9,27 +9,25 @@ namespace signet::zeromq {
 Error bind_error(int number, const std::string& address, const std::string& option) {
   switch (number) {
     case EADDRINUSE:
-      return Error{ErrorKind::Unavailable,
-                   address +
-                       ": the port is in use; stop the other coordinator or choose another "
-                       "with " +
-                       option};
+      return Error{
+          ErrorKind::Unavailable,
+          address +
+              ": the port is in use; stop the other coordinator or choose another port with " +
+              option};
     case EADDRNOTAVAIL:
     case ENODEV:
-      return Error{ErrorKind::Unavailable,
-                   address +
-                       ": this machine has no such address; use 0.0.0.0 (all networks), 127.0.0.1 "
-                       "(this machine only) or an address from `hostname -I` with " +
-                       option};
+      return Error{ErrorKind::Unavailable, address + ": this machine has no such address; in " +
+                                               option +
+                                               ", use 0.0.0.0 (all networks), 127.0.0.1 (this "
+                                               "machine only) or an address from `hostname -I`"};
     case EINVAL:
       return Error{ErrorKind::Malformed, "address \"" + address +
-                                             "\" cannot be listened on; write it like "
-                                             "tcp://0.0.0.0:7300 (" +
-                                             option + ")"};
+                                             "\" cannot be listened on; give " + option +
+                                             " an address like tcp://0.0.0.0:7300"};
     case EACCES:
       return Error{ErrorKind::Denied, address +
                                           ": the system refuses this port; ports below 1024 "
-                                          "need a privilege, so choose another with " +
+                                          "need a privilege, so choose a higher port with " +
                                           option};
     default: return Error{kind_of_errno(number), address + ": " + zmq_strerror(number)};
   }
@@ -64,7 +62,7 @@ Result<Endpoint> address_beside(const std::string& given, const Endpoint& main, 
   if (chosen_by_system) return Endpoint{main.host, 0};
   if (main.port > UINT16_MAX - steps)
     return Error{ErrorKind::Malformed, "address \"" + main.text() +
-                                           "\": the next ports are needed too, but ports end at "
+                                           "\": the next ports are needed too, and would exceed "
                                            "65535; choose a lower port with --listen"};
   return Endpoint{main.host, static_cast<std::uint16_t>(main.port + steps)};
 }

@@ -51,7 +51,7 @@ class Client final : public ControlClient {
     waited.resize(waited.find('.') + 2);
     return Error{ErrorKind::Unavailable,
                  path_ + ": no answer within " + waited +
-                     " s; the coordinator is busy or stopped, try again with a longer --timeout-s"};
+                     " s; the coordinator is busy or stopped. Try again with a longer --timeout-s"};
   }
 
   std::string path_;

@@ -102,7 +102,8 @@ TEST_CASE("only a model with enough errors has a coverage", "[core][predict][cur
   CHECK(refusal(card, 0.8).starts_with("m: has no held-out errors"));
   card.held_out_errors[group_key("")].assign(9, {{}, {1}});
   CHECK(refusal(card, 0.8).empty());
-  CHECK(refusal(card, 0.9).starts_with("m: has 9 held-out errors, and this coverage needs 19"));
+  CHECK(refusal(card, 0.9).starts_with(
+      "m: has 9 held-out errors, but this coverage needs at least 19"));
 }
 
 TEST_CASE("each step falls back to the last value by itself", "[core][predict][curves]") {

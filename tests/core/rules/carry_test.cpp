@@ -176,10 +176,9 @@ TEST_CASE("an agent that keeps pulling is left out, also after a restart or a ne
       if (!std::ranges::binary_search(kept, group)) signs.words()[group] = 0;
   };
   boards.play(40);
-  CHECK(
-      boards.notes.ends_with("agent b0 keeps pulling the model in one direction while the loss "
-                             "rises; its votes are left out until it stops. "
-                             "Check its data and its program\n"));
+  CHECK(boards.notes.ends_with(
+      "agent b0 keeps pulling the model in one direction while the loss "
+      "rises; its votes are left out until the pull ends. Check that agent's data and program\n"));
 
   const Bytes state = boards.rule->state({}).joined();
   boards.rule = make_vote_rule(boards.job, kDimension);

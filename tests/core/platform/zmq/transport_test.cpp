@@ -273,9 +273,10 @@ TEST_CASE("a port in use is Unavailable and names address and remedy",
   const auto control = CoordinatorTransport::open({first->agent_endpoint(), "", kMessageMax, 4});
   REQUIRE_FALSE(control);
   CHECK(control.error().kind == ErrorKind::Unavailable);
-  CHECK(control.error().message ==
-        first->agent_endpoint() +
-            ": the port is in use; stop the other coordinator or choose another with --listen");
+  CHECK(
+      control.error().message ==
+      first->agent_endpoint() +
+          ": the port is in use; stop the other coordinator or choose another port with --listen");
   const auto updates =
       CoordinatorTransport::open({"tcp://127.0.0.1:0", first->update_endpoint(), kMessageMax, 4});
   REQUIRE_FALSE(updates);
