@@ -136,7 +136,7 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
   if (test)
     if (auto aligned = test->align(report.trace.model.normalisation); !aligned) return aligned;
   log_info(
-      "for comparison, training with Adam{}, both on the pooled data and on each board's own data",
+      "now training with Adam{} for comparison, on the pooled data and on each board's own data",
       job.privacy.enabled() ? " without privacy" : "");
   auto comparison = compare(job, fleet, std::move(test), report.trace, options);
   if (!comparison) return comparison.error();

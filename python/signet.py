@@ -206,7 +206,7 @@ class Trainer:
     def _send_part(self, agent: _Agent, kind: int, number: int, part: Part) -> None:
         gradient = _floats(part.gradient)
         if len(gradient) != self._received.nbytes:
-            _refuse(f"the gradient has {len(gradient) // 4} values, the model "
+            _refuse(f"the gradient has {len(gradient) // 4} values, but the model has "
                     f"{self._parameters} parameters")
         agent.send(kind, gradient, number=number, samples=part.samples, loss=part.loss)
 
@@ -1034,7 +1034,7 @@ def load(path: str, model: Optional[torch.nn.Module] = None, *, data: Any = None
     if len(tensors) == 1 and next(iter(tensors)).split(".")[-1] == "parameters":  # one unnamed vector
         weights = _Weights(model)
         if weights.size != flat.size:
-            _refuse(f"{path}: has {flat.size} parameters, the model {weights.size}")
+            _refuse(f"{path}: has {flat.size} parameters, but the model has {weights.size}")
         weights.set(flat)
     else:
         matched = _match(path, {name: values.shape for name, values in tensors.items()}, model)

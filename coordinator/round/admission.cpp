@@ -285,10 +285,11 @@ void Admission::note_no_adaptation(const Member& member, const Hello& hello) {
   if (!run_.job.training.adapt || hello.job_version >= kAdaptsSince ||
       std::exchange(no_adaptation_logged_, true))
     return;
-  run_.out.note(NoteLevel::Info, "agent " + member.name +
-                                     " will keep the shared model, because it is too old for "
-                                     "training.adapt; upgrade it (only the first such agent is "
-                                     "logged)");
+  run_.out.note(NoteLevel::Info,
+                "agent " + member.name +
+                    " is too old for training.adapt, so it will not adapt the shared model; "
+                    "upgrade the agent (only the first such agent is "
+                    "logged)");
 }
 
 void Admission::save_agent(Member& member) {

@@ -281,8 +281,8 @@ TEST_CASE("agents that cannot adapt take part, and are named once", "[coordinato
         if (note->text.find("training.adapt") != std::string::npos) notes += note->text;
   }
   CHECK(notes ==
-        "agent bob will keep the shared model, because it is too old for training.adapt; upgrade "
-        "it (only the first such agent is logged)");
+        "agent bob is too old for training.adapt, so it will not adapt the shared model; upgrade "
+        "the agent (only the first such agent is logged)");
   CHECK(run.last_to<Welcome>("eve")->begun);
   CHECK(run.last_to<Welcome>("eve")->adapt);
 }
