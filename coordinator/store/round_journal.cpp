@@ -158,9 +158,9 @@ Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
   return naming_file(
       earlier.path,
       make_error(ErrorKind::Corrupt,
-                 earlier.path + " ends before round " + std::to_string(earlier.next.value) +
-                     ", but " + current.path + " begins with round " +
-                     std::to_string(current.first.value),
+                 "saved rounds are missing: " + earlier.path + " ends before round " +
+                     std::to_string(earlier.next.value) + ", but " + current.path +
+                     " begins with round " + std::to_string(current.first.value),
                  "restore a copy, or move both files and the state file away to start over"));
 }
 

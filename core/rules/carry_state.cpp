@@ -62,7 +62,7 @@ Result<ByteView> CarryState::restore(ByteView state) {
   Figures saved;
   if (middle->first.size() == sizeof saved) std::memcpy(&saved, middle->first.data(), sizeof saved);
   if (middle->first.size() != sizeof saved || !(saved.weight_decay >= 0 && saved.weight_decay <= 1))
-    return Error{ErrorKind::Corrupt, "the saved figures of the voting rule are invalid"};
+    return Error{ErrorKind::Corrupt, "the saved state of the voting rule is damaged"};
   figures = saved;
   means.reset();
   if (inner->second.empty()) return outer->first;

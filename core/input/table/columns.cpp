@@ -56,10 +56,11 @@ class ColumnFinder {
     if (auto done = choose_times(); !done) return done.error();
     if (auto done = take_units(); !done) return done.error();
     if (columns_.features.empty() && derived_.empty())
-      return mismatch("no column is left for the features",
-                      spec_.table.categories.empty()
-                          ? "check the separator and the ignored columns"
-                          : "list the words of at least one column in data.categories");
+      return mismatch(
+          "no column is left for the features",
+          spec_.table.categories.empty()
+              ? "check the separator and the ignored columns"
+              : "in data.categories, list the possible values of at least one text column");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
