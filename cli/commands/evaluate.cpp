@@ -40,7 +40,7 @@ Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predi
   if (!threshold || !command.labels || (*threshold && predictor.card().data.format == "csv"))
     return threshold;
   return Error{ErrorKind::Mismatch,
-               "--labels: needs an anomaly model for tables that has a threshold"};
+               "--labels: needs a model that finds anomalies in tables and has a threshold"};
 }
 
 /// With the checks of `predict`.

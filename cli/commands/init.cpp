@@ -40,7 +40,7 @@ void read_ahead(const std::string& text, InitCommand& command, std::string& erro
     append_line(
         errors,
         "--ahead: is " + quoted_text(text) +
-            "; allowed: a time (24h, 10min), a number of rows, or a range of steps (1h..24h)");
+            "; allowed: a time such as 24h, a number of rows, or a range of steps such as 1h..24h");
   }
 }
 

@@ -124,7 +124,8 @@ class InitOnLogs(Workbench):
             self.assertEqual(self.job["round"]["agents"], agents)
         self.data("trees/hall", "--target", "y", "--boards")
         self.assertEqual(self.job["round"]["agents"], 2)
-        self.assertIn("must be a folder", self.signet("init", "flat/hall.csv", "--anomalies", "--boards", code=4).stderr)
+        self.assertIn("must be a folder",
+                      self.signet("init", "flat/hall.csv", "--anomalies", "--boards", code=4).stderr)
 
     def test_the_folder_of_all_boards_with_sounds(self) -> None:
         for name in ("a/hum", "a/knock", "b/hum"):

@@ -60,7 +60,7 @@ class ColumnFinder {
           "no column is left for the features",
           spec_.table.categories.empty()
               ? "check the separator and the ignored columns"
-              : "in data.categories, list the possible values of at least one text column");
+              : "in data.categories, list the words that at least one text column can have");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
@@ -308,7 +308,7 @@ class ColumnFinder {
       reading_.remark("the times of the rows are taken from " +
                       quoted_text(names_[choice.columns[0]]) + ", not from " +
                       quoted_text(names_[*choice.other]) +
-                      "; to use another column, set data.time_column");
+                      "; set data.time_column to use another column");
     } else if (choice.other && spec_.series.windows()) {
       reading_.remark("column " + quoted_text(names_[*choice.other]) +
                       " has no times that can be read, so the rows are used in file order, and "

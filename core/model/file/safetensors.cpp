@@ -74,8 +74,9 @@ Result<SplitFile> split_file(ByteView file) {
   const ByteView rest = file.subspan(sizeof(header_size));
   if (header_size > rest.size() || header_size > kTensorHeaderMax) {
     return file_error(ErrorKind::Malformed,
-                      "the header claims " + std::to_string(header_size) +
-                          " bytes, and the file has " + std::to_string(file.size()) +
+                      "a header of " + std::to_string(header_size) +
+                          " bytes is not possible in a file of " + std::to_string(file.size()) +
+                          " bytes"
                           "; the file is incomplete or not a safetensors file",
                       Cause::WrongHeaderLength);
   }

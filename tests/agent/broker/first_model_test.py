@@ -78,7 +78,7 @@ class FirstModel(BrokerScene):
         self.publish("tele/office/SENSOR", "{}", "-r")
         recorder = commands("recorder", "recording.md").replace("homeassistant.local", f"127.0.0.1:{self.port}")
         self.start(*recorder.split())
-        self.wait_for(lambda: any('"topic":"meter"' in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
+        self.wait_for(lambda: any('"meter"' in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
         for board in BOARDS:
             folder = self.folder / board / "readings"
             folder.mkdir(parents=True)
