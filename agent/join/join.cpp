@@ -89,7 +89,7 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   const std::string by_hand = "signet-agent run --config " + options.config_file;
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
-        "no training data are configured; in {}, set `path` in [data], then start the agent with "
+        "no training data are configured; in {}, set path in [data], then start the agent with "
         "`{}`. For a model of your own, add --trainer COMMAND to that command instead of setting "
         "`path`",
         options.config_file, by_hand);
@@ -118,7 +118,7 @@ void warn_if_missing(const std::string& data_path, const std::string& config_fil
   if (const Status reachable = check_reachable(data_path); !reachable)
     return log_warning("{}", reachable.error().message);
   if (exists(data_path) || stands_for_files(data_path, list_folder)) return;
-  log_warning("{} does not exist; put the data there, or correct `path` in [data] of {}", data_path,
+  log_warning("{} does not exist; put the data there, or correct path in [data] of {}", data_path,
               config_file);
 }
 
