@@ -166,7 +166,7 @@ signet_mutant(vote-not-repeated "an agent does not repeat a vote that was lost"
 [[now - vote_.sent > std::max(job_->round.heartbeat / 2]] [[vote_.sent - now > std::max(job_->round.heartbeat / 2]])
 signet_mutant(stranger-stays "an agent does not join again when the coordinator does not know it"
   agent/session/agent_session_joining.cpp
-[[      if (joining_.joined()) {
+[[      if (joining_.joined() || joining_.is_idle()) {
         // The coordinator came back]]
 [[      if (joining_.joined() && begun_ && replica_bad_) {
         // The coordinator came back]])
