@@ -12,8 +12,9 @@ namespace signet {
 ExitCode run_record(const RecordOptions& options) {
   const auto broker = broker_of(options.mqtt);
   if (!broker || !*broker) {
-    log_error_lines(broker ? "there is no broker; set SIGNET_MQTT=mqtt://HOST, or give --mqtt"
-                           : broker.error().message);
+    log_error_lines(broker
+                        ? "there is no broker address; set SIGNET_MQTT=mqtt://HOST, or give --mqtt"
+                        : broker.error().message);
     return ExitCode::Configuration;
   }
   std::optional<NoCoreDumps> no_core_dumps;

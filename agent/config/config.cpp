@@ -49,28 +49,30 @@ config::TextRule coordinator_rule() {
 }
 
 Keys make_keys() {
-  Keys keys("Configuration of a Signet agent. The training job comes from the coordinator.",
-            "`signet-agent sample-config` shows every key",
-            {{"", ""},
-             {"data", "The data of this board, which never leave it."},
-             {"training", "Settings for the speed of this board."},
-             {"guest",
-              "When to pause training, to protect the board and its other work. `signet agents` "
-              "shows the reason for a missing vote."},
-             {"model", "The current model in a file, for use on this board."},
-             {"privacy", "A limit on what all runs may reveal about a sample (docs/privacy.md)."},
-             {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
-             {"log", ""}});
+  Keys keys(
+      "Configuration of a Signet agent. The training job comes from the coordinator.",
+      "`signet-agent sample-config` shows every key",
+      {{"", ""},
+       {"data", "The training data, which never leave this board."},
+       {"training", "Settings for the speed of this board."},
+       {"guest",
+        "When to pause training, to protect the board and its other work. `signet agents` "
+        "shows the reason for a missing vote."},
+       {"model", "How the current model is saved for use on this board."},
+       {"privacy",
+        "A limit on how much all runs together may reveal about any one sample (docs/privacy.md)."},
+       {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
+       {"log", ""}});
   keys.text(
       {"name",
-       "Name of this board. If empty, the name it was enrolled with is used, or the host name if "
-       "it has no key.",
+       "Name of this board. If empty, the board uses its enrolled name, or its host name if it has "
+       "no key.",
        "\"kitchen-pi\""},
       config::optional_name_rule(), [](auto& c) -> auto& { return c.name; });
   keys.text(
       {"coordinator",
-       "Address of the coordinator, or several to try in turn. mdns searches the local network for "
-       "the coordinator that has server_key."},
+       "Address of the coordinator, or several to try in turn. With mdns, the agent searches the "
+       "local network for the coordinator whose public key is server_key."},
       coordinator_rule(), [](auto& c) -> auto& { return c.coordinator; });
   keys.text(
       {"server_key", "Public key of the coordinator."}, server_key_rule(),
@@ -86,8 +88,8 @@ Keys make_keys() {
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"data.path",
-       "Folder of the training data, a csv file, or a pattern such as logs/*.csv; required here or "
-       "as --data. Relative to the folder of this file.",
+       "Path of the training data: a folder, a csv file, or a pattern such as logs/*.csv. Set it "
+       "here or give --data. A relative path starts at the folder of this configuration file.",
        "\"/var/lib/signet-agent/data\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
   add_job_paths_key(keys);
@@ -163,8 +165,11 @@ Status check_encryption(const AgentConfig& config) {
   };
   if (looks_for_coordinator(config.coordinator) &&
       (config.server_key.empty() || config.encryption == EncryptionMode::Off))
-    return mismatch("coordinator: mdns needs server_key, but there are no keys",
-                    "get the keys with `signet-agent join TOKEN`, or replace mdns with an address");
+    return mismatch(
+        "coordinator: mdns needs server_key and encryption, but there are no keys or encryption is "
+        "off",
+        "get the keys with `signet-agent join TOKEN` and keep encryption on, or replace mdns with "
+        "an address");
   if (config.encryption == EncryptionMode::Off) return {};
   if (config.server_key.empty() != config.key_file.empty())
     return mismatch("server_key and key_file: must be set together",

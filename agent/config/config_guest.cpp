@@ -17,35 +17,36 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
   const auto now = [](config::KeyInfo& info) { info.may_change = true; };
   auto& hot = keys.integer(
       {"guest.too_hot_c",
-       "Pause when a thermal zone reaches this temperature, until all are 5 degrees below it. The "
-       "default is 80 for the thermal zones of boards (such as cpu-thermal), and no limit on a PC. "
-       "150 disables the limit.",
+       "Pause when any thermal zone reaches this temperature; resume when all zones are 5 degrees "
+       "below the limit. The default is 80 for the thermal zones of boards (such as cpu-thermal), "
+       "and no limit on a PC. 150 disables the limit.",
        "75"},
       {30, Guest::kNeverTooHot, "C"}, [](auto& c) -> auto& { return c.guest.too_hot_c; });
   now(hot);
   now(keys.word<WhenThrottled>(
       {"guest.throttled",
-       "What to do when a Raspberry Pi has under-voltage, or heat throttles the CPU below 75 % of "
-       "its clock, and for one minute afterwards. slow trains only a quarter of the time."},
+       "What to do when a Raspberry Pi has under-voltage, or heat throttles its CPU below 75 % of "
+       "full speed. The action continues for one minute after the problem ends. With slow, the "
+       "board trains only a quarter of the time."},
       {{"pause", WhenThrottled::Pause},
        {"slow", WhenThrottled::Slow},
        {"ignore", WhenThrottled::Ignore}},
       [](auto& c) -> auto& { return c.guest.throttled; }));
   now(keys.integer(
       {"guest.battery_percent",
-       "Pause when the battery falls below this charge, until it is 5 percent higher or a charger "
-       "is connected. 0 disables the limit."},
+       "Pause when the battery charge falls below this percentage; resume when the charge is 5 "
+       "points above the limit or a charger is connected. 0 disables the limit."},
       {0, 100, "%"}, [](auto& c) -> auto& { return c.guest.battery_percent; }));
   now(keys.word<WhenMetered>(
       {"guest.metered",
-       "What to do when NetworkManager reports a metered connection. pause sends no votes; updates "
-       "still arrive."},
+       "What to do when NetworkManager reports a metered connection. With pause, the board sends "
+       "no votes but still receives model updates."},
       {{"vote", WhenMetered::Vote}, {"pause", WhenMetered::Pause}},
       [](auto& c) -> auto& { return c.guest.metered; }));
   now(keys.number(
       {"guest.load",
-       "Pause when other processes use more than this fraction of all processors, until their load "
-       "is a quarter below it. 1 disables the limit."},
+       "Pause when other processes use more than this fraction of all processors; resume when "
+       "their load falls to 75 % of the limit. 1 disables the limit."},
       {0, 1, "", true}, [](auto& c) -> auto& { return c.guest.load; }));
   now(keys.text(
       {"guest.hours", "Local times at which training is allowed; a range may span midnight.",

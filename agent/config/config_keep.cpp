@@ -66,14 +66,15 @@ std::string keep_text(const AgentConfig& config) {
 
 void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
   config::KeyInfo info{"data.keep",
-                       "Use only recent samples of growing tables: a maximum age or number.",
+                       "Maximum age or number of the samples to use from tables that keep growing. "
+                       "The newest samples are used.",
                        "\"90 days\""};
   info.type = "text or integer";
   info.allowed = "an age in hours, days or weeks, or 1 to 4000000000 samples";
   keys.custom({info, agent_keep_keys::read_keep, agent_keep_keys::keep_text});
   keys.word<bool>(
       {"data.delete_old",
-       "Delete files whose rows are all outside data.keep, to free space. The newest file is "
+       "To free space, delete files whose rows are all too old for data.keep. The newest file is "
        "always kept."},
       {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.keep.deletes; });
 }

@@ -16,9 +16,10 @@ config::TextRule file_rule() {
 void add_model_keys(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"model.file",
-       "Where to save the latest model for `signet-agent predict`. Each job's model is also saved "
-       "next to it as NAME.JOB.safetensors. If empty, the service uses model.safetensors in its "
-       "state folder, and other agents use AGENT.JOB.safetensors in the current folder.",
+       "File (NAME.safetensors) in which to save the latest model for `signet-agent predict`. Each "
+       "job's model is also saved in the same folder as NAME.JOB.safetensors. If empty, the "
+       "service uses model.safetensors in its state folder, and an agent started by hand uses "
+       "AGENT.JOB.safetensors in the current folder.",
        "\"/var/lib/signet-agent/model.safetensors\""},
       agent_model_keys::file_rule(), [](auto& c) -> auto& { return c.model.file; });
   keys.number(
