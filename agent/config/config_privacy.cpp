@@ -7,7 +7,7 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
   keys.number(
       {"privacy.epsilon_max",
        "Privacy budget of this board over all runs. If it is set, the board refuses jobs without "
-       "privacy.epsilon, and abstains when the budget is spent.",
+       "privacy.epsilon, and stops training when the budget is spent.",
        "8"},
       {0.05, 1000, ""}, [](auto& c) -> auto& { return c.privacy.epsilon_max; });
   keys.number(
@@ -15,7 +15,8 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
       {1e-12, 0.01, ""}, [](auto& c) -> auto& { return c.privacy.delta; });
   keys.text(
       {"privacy.ledger",
-       "File that records the spent budget; \"\" is privacy.ledger in the service's state folder.",
+       "File that records the spent privacy budget. If empty, the service uses a file named "
+       "privacy.ledger in its state folder.",
        "\"/var/lib/signet-agent/privacy.ledger\""},
       config::path_rule(), [](auto& c) -> auto& { return c.privacy.ledger; });
 }

@@ -62,7 +62,7 @@ void read_job_paths(AgentConfig& config, const Value& value, const Place& place)
   for (const auto& [job, path] : config.job_paths)
     if (!is_name(job))
       place.refuse(quoted_text(job) +
-                   " is not the name of a job, which has 1 to 64 characters of A-Z a-z 0-9 . _ -");
+                   " is not the name of a job; use 1 to 64 characters of A-Z a-z 0-9 . _ -");
 }
 
 }  // namespace agent_table_keys
@@ -80,7 +80,8 @@ void add_rename_key(config::KeyTable<AgentConfig>& keys) {
 void add_job_paths_key(config::KeyTable<AgentConfig>& keys) {
   using namespace agent_table_keys;
   config::KeyInfo info{
-      "data.paths", "Training data for single jobs, by the job's name. Other jobs use data.path.",
+      "data.paths",
+      "Maps job names to the paths of their training data. Jobs not listed here use data.path.",
       kPathsExample};
   info.type = "table";
   info.allowed = "paths of 1 to 4000 bytes";

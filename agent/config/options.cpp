@@ -46,9 +46,9 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
       ->type_name("DIR");
   run->add_option("--shard", options.shard, "Use only shard i of n of the data (i from 0 to n - 1)")
       ->type_name("i/n");
-  run->add_option(
-         "--encryption", options.encryption,
-         "Encryption: on, off, or auto (required unless the coordinator is on this machine)")
+  run->add_option("--encryption", options.encryption,
+                  "Encryption: on, off, or auto (encryption is required unless the coordinator is "
+                  "on this machine)")
       ->type_name("WHEN");
   run->add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
       ->type_name("LEVEL");
@@ -57,8 +57,8 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
          "Folder that contains the host's /sys and /proc, for use in a container; default: /")
       ->type_name("DIR");
   run->add_option("--trainer", options.trainer_command,
-                  "Program that computes the gradients of an external model; the agent starts it, "
-                  "and restarts it when it ends (docs/trainer.md)")
+                  "Program that computes the gradients of an external model; the agent starts the "
+                  "program and restarts it if it exits (docs/trainer.md)")
       ->type_name("COMMAND");
   run->add_flag(
       "--check", options.check,
@@ -71,14 +71,13 @@ CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
   auto* join = app.add_subcommand(
       "join",
       "Enrol this board in a fleet: create its key and configuration, and start the service.");
-  auto* token =
-      join->add_option(
-              "token", options.token,
-              "The output of `signet token`; - reads it from stdin, where `ps` does not show it")
-          ->type_name("TOKEN");
+  auto* token = join->add_option("token", options.token,
+                                 "The output of `signet token`; use - to read the token from "
+                                 "stdin, which hides it from `ps`")
+                    ->type_name("TOKEN");
   join->add_option("--boot-folder", options.boot_folders,
-                   "In place of TOKEN: read signet-token.txt in this folder, and delete it after "
-                   "joining; may be repeated")
+                   "In place of TOKEN: read signet-token.txt in this folder, and delete the file "
+                   "after joining; may be repeated")
       ->type_name("DIR")
       ->allow_extra_args(false)
       ->excludes(token);
@@ -119,7 +118,7 @@ CLI::App* add_doctor(CLI::App& app, DoctorOptions& options) {
 
 CLI::App* add_allow(CLI::App& app, AllowOptions& options) {
   auto* allow = app.add_subcommand(
-      "allow", "Let this board's services read data in a closed folder, such as a home folder.");
+      "allow", "Let this board's services read data in a private folder, such as a home folder.");
   allow->add_option("path", options.path, "File, folder or pattern of the data")
       ->type_name("PATH")
       ->required();
@@ -142,13 +141,13 @@ CLI::App* add_bench(CLI::App& app, BenchOptions& options) {
 void add_follow(CLI::App& predict, FollowOptions& options) {
   predict
       .add_option("--follow", options.path,
-                  "Keep running, and predict each new sample of this log, folder or pattern; - is "
-                  "the standard input")
+                  "Keep running, and predict each new sample in this log file, folder or file "
+                  "pattern; use - for standard input")
       ->type_name("PATH");
   predict
       .add_option("--config", options.config_file,
-                  "Agent configuration whose data.rename applies; without DATA or --follow, its "
-                  "data.path is followed")
+                  "Agent configuration file to read data.rename from; without DATA or --follow, "
+                  "predict each new sample in its data.path")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,
@@ -156,9 +155,9 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
                   "mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
       ->type_name("URL");
   predict
-      .add_option(
-          "--name", options.name,
-          "Name of this board in MQTT topics; default: its name with --config, else the host name")
+      .add_option("--name", options.name,
+                  "Name of this board in MQTT topics; default: the agent's name if --config is "
+                  "given, otherwise the host name")
       ->type_name("NAME");
 }
 
@@ -169,16 +168,16 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   if (!follow.path && !follow.config_file) {
     if (follow.mqtt || follow.name)
       return wrong(
-          "--mqtt and --name need --follow PATH or --config FILE; --follow - reads the standard "
-          "input");
+          "--mqtt and --name need --follow PATH or --config FILE; to read standard input, use "
+          "`--follow -`");
     return std::move(*options);
   }
   follow.once = !arguments.data.empty();
   if (follow.once && (follow.path || follow.mqtt || follow.name))
-    return wrong(follow.path ? "DATA: is not allowed with --follow; give one path to --follow, and "
-                               "put a pattern in quotes"
-                             : "DATA: is not allowed with --mqtt or --name; leave it out to "
-                               "predict the new rows of the data in --config");
+    return wrong(follow.path ? "DATA: is not allowed with --follow; give --follow only one path, "
+                               "and put a pattern in quotes (such as '*.csv')"
+                             : "DATA: is not allowed with --mqtt or --name; omit DATA to predict "
+                               "each new sample in the data.path of the --config file");
   if (follow.mqtt && !parse_broker_address(*follow.mqtt))
     return wrong("--mqtt: " + std::string(kBrokerAddressRule));
   AgentConfig scratch;
@@ -191,14 +190,16 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
 
 CLI::App* add_record(CLI::App& app, RecordOptions& options) {
   auto* record = app.add_subcommand(
-      "record", "Write the messages of MQTT topics into daily files, as data for a job.");
-  record->add_option("folder", options.folder, "Folder of the files; it is created if necessary")
+      "record", "Record MQTT messages in one file per day, for use as training data.");
+  record
+      ->add_option("folder", options.folder,
+                   "Folder for the recorded files; it is created if necessary")
       ->type_name("FOLDER")
       ->required();
   record
       ->add_option("topics", options.topics,
-                   "Topics; + stands for one level, # for all last ones. NAME=TOPIC records a "
-                   "topic under that name")
+                   "MQTT topics to record; + matches one level, and # matches all remaining "
+                   "levels. NAME=TOPIC records TOPIC under the name NAME")
       ->type_name("TOPIC");
   record
       ->add_option("--mqtt", options.mqtt,
