@@ -28,8 +28,8 @@ std::string delete_unchanged(const FileStamp& stamp) {
   std::filesystem::remove(stamp.path, failed);
   if (!failed) return "";
   return "it cannot be deleted: " + failed.message() +
-         "; give this user write access to its folder, and for the service add the folder to "
-         "ReadWritePaths= with `systemctl edit signet-agent`";
+         "; give the agent's user write access to the folder; if the agent runs as a service, also "
+         "add the folder to ReadWritePaths= with `systemctl edit signet-agent`";
 }
 
 }  // namespace
@@ -100,9 +100,10 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
   for (const File& file : files_)
     if (file.selected) files.push_back({file.stamp.path});
   if (!files.empty()) return {};
-  return Error{ErrorKind::Missing, files_.back().stamp.path +
-                                       ": even the newest file is older than data.keep allows; "
-                                       "check the clock, and that the logger still writes data"};
+  return Error{ErrorKind::Missing,
+               files_.back().stamp.path +
+                   ": even the newest file is older than data.keep allows; "
+                   "check the clock, and check that new data are still being written"};
 }
 
 std::string Retention::doubt_of_contents(const File& file,
@@ -113,22 +114,23 @@ std::string Retention::doubt_of_contents(const File& file,
   if (!survey) return "this job cannot read it: " + survey.error().message;
   if (survey->answered == 0) return "it has no row that this job can use";
   if (!order_of(columns, survey->columns, "columns"))
-    return "it has other columns than the data in use";
+    return "its columns differ from those of the data in use";
   if (static_cast<double>(survey->unreadable) >
       spec_.unreadable_max * static_cast<double>(survey->rows))
     return "too many of its lines cannot be read: " + survey->first_problem;
-  return survey->times_are_guessed ? "several columns have times; name one in data.time_column"
-                                   : "";
+  return survey->times_are_guessed
+             ? "several columns contain times; set data.time_column to the correct column"
+             : "";
 }
 
 std::string Retention::doubt_of_age(const File& file) {
   if (time_since(file.stamp) < std::chrono::hours(24)) return "it was written less than a day ago";
   if (rules_.samples > 0) return doubt_of_order(file);
-  if (survey_of(file)->newest_ms >= since_ms_) return "the times of its rows are within data.keep";
+  if (survey_of(file)->newest_ms >= since_ms_) return "some of its rows are still within data.keep";
   // This does not depend on the clock, which may be wrong.
   return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
              ? ""
-             : "it is not older than the newest file by more than data.keep";
+             : "it is still within data.keep, counting back from when the newest file was written";
 }
 
 /// The times of the rows, or else the names, must agree with the times of the last changes.
@@ -156,7 +158,7 @@ void Retention::delete_old(const std::vector<std::string>& columns,
                            const std::map<std::string, std::string>& header_files) {
   std::map<std::string, std::string> doubts;
   for (const auto& [table, path] : header_files)
-    doubts[path] = "newer files have no header of their own";
+    doubts[path] = "it contains the header line that newer files need";
   // All files are judged first, because one may need the header of another.
   for (const File& file : files_) {
     if (file.selected || doubts.contains(file.stamp.path)) continue;

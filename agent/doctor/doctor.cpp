@@ -57,7 +57,8 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
     Finding finding = problem_of("configuration", text.error(), ExitCode::Configuration);
     if (text.error().kind == ErrorKind::Missing)
       finding.advice =
-          "join a fleet: sudo signet-agent join TOKEN; or give another file with --config";
+          "run `sudo signet-agent join TOKEN` to join a fleet, or choose another file with "
+          "--config";
     findings.push_back(finding);
     return;
   }

@@ -64,7 +64,8 @@ Finding judge_handshake(const AddressCheck& seen, Handshake handshake) {
     case Handshake::NoAnswer: break;
   }
   return {"coordinator", Level::Problem, at + "accepts the connection, but does not answer",
-          "check the port: another program may be using it, or the coordinator hangs",
+          "another program may be using this port, or the coordinator may be stuck; check the port "
+          "number",
           ExitCode::Network};
 }
 
@@ -136,7 +137,7 @@ Finding judge_clock(std::int64_t now, bool data_have_age) {
   if (data_have_age) return {"clock", Finding::Level::Ok, "is accurate enough for data.keep"};
   return {"clock", Finding::Level::Ok,
           std::string(wrong ? "is years off, which is harmless" : "does not need to be accurate") +
-              ": keys and timeouts do not depend on it"};
+              ": keys and timeouts do not depend on the date or time"};
 }
 
 Finding judge_address(const AddressCheck& seen) {

@@ -53,7 +53,8 @@ void LastRefusal::record(ExitCode code, const std::string& reason) const {
   // The reason may quote the data.
   if (const auto written = write_file_atomically(path_, view_bytes(note), 0600); !written)
     log_warning(
-        "cannot record why the agent stops, so `signet-agent doctor` will not show the reason: {}",
+        "cannot record why the agent is stopping, so `signet-agent doctor` will not show the "
+        "reason: {}",
         written.error().message);
 }
 
@@ -65,7 +66,7 @@ std::optional<Finding> LastRefusal::finding() const {
   return Finding{
       "run", Finding::Level::Problem,
       "the agent's last attempt to join a run failed: " + note.substr(note.find('\n') + 1),
-      "fix this and start the agent again, which clears this report",
+      "fix the cause, then start the agent again to clear this message",
       note.starts_with("data\n") ? ExitCode::Data : ExitCode::Refused};
 }
 

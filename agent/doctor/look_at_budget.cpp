@@ -21,7 +21,8 @@ Finding judge_budget(const PrivacyRules& rules, const Ledger& ledger, const std:
                       "; the ledger is " + path};
   if (rules.epsilon_max && spent >= kNearlyAll * *rules.epsilon_max) {
     finding.level = Finding::Level::Warning;
-    finding.advice = "the budget is nearly or fully spent; raise privacy.epsilon_max to allow more";
+    finding.advice =
+        "the budget is nearly or fully spent; raise privacy.epsilon_max to allow more training";
   }
   return finding;
 }
