@@ -82,14 +82,14 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   }
   if (!data && data.error().cause == Cause::NoHeader)
     return {"data", Finding::Level::Warning, without_remedy(data.error()).message,
-            "this does not matter if the job has data.header"};
+            "ignore this warning if the job sets data.header"};
   if (!data && data.error().cause != Cause::NotANumber)
     return problem_of("data", data.error(), ExitCode::Data);
   Finding finding =
       data
           ? finding_of_data(path, *data)
           : Finding{"data", Finding::Level::Warning, data.error().message,
-                    "this does not matter if the job has that column in data.label or data.ignore"};
+                    "ignore this warning if the job lists the column in data.label or data.ignore"};
   if (data && !words.empty()) finding.text += ", and words in " + names_text(words);
   if (columns && !columns->empty()) finding.details = *columns;
   if (data)
@@ -134,7 +134,8 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
     Finding finding = look_at_files(path, format, spec, *sources, files);
     if (keeps && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
       finding.level = Finding::Level::Warning;
-      finding.details.emplace_back("this does not matter if the file is outside data.keep");
+      finding.details.emplace_back(
+          "ignore this warning if the file is too old to be used under data.keep");
     }
     return finding;
   }
@@ -166,7 +167,8 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;
   current.level = Finding::Level::Warning;
   current.details.push_back(
-      "rotated files are left out if they do not fit the job. With them, the check reports: " +
+      "rotated log files are skipped if they do not fit the job. Checking the data with these "
+      "files included gives: " +
       all.text);
   return current;
 }

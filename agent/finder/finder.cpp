@@ -32,8 +32,8 @@ Result<std::vector<std::string>> find_coordinator(const std::string& server_key)
   auto found = announced_addresses(*browsed, server_key);
   if (!found.empty()) return found;
   return make_error(ErrorKind::Missing, "no coordinator with this server_key was found by mDNS",
-                    "set up `signet-coordinator announce` on the coordinator's machine, or replace "
-                    "mdns with that machine's address");
+                    "set up `signet-coordinator announce` on the coordinator's machine, or set the "
+                    "key `coordinator` to that machine's address");
 }
 
 }  // namespace signet

@@ -77,7 +77,7 @@ std::string Blindness::reason(Instant now) const {
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now - answered_).count();
   const auto rounded = seconds < 120 ? seconds : seconds / 60 * 60;
   return "the log has had no new row for " + time_span_text(1000 * rounded) +
-         "; check the sensors and the program that writes it";
+         "; check the sensors and the program that writes the log";
 }
 
 }  // namespace signet

@@ -52,7 +52,8 @@ std::optional<std::string> ForecastRecord::state_in(const File& file) const {
 
 void ForecastRecord::load(const ModelCard& card) {
   const auto warn_of = [&](const File& file) {
-    warn_(file.path + ": is damaged, so the earlier errors are not used; it will be written anew");
+    warn_(file.path +
+          ": is damaged, so the saved forecast errors are ignored; the file will be overwritten");
   };
   if (const auto state = state_in(error_file_); state && !recent_.restore(*state))
     warn_of(error_file_);
@@ -78,8 +79,8 @@ void ForecastRecord::write(File& file, const std::string& text) {
   const Status written = write_file_atomically(file.path, view_bytes(text), 0600);
   if (!std::exchange(file.has_failed, !written) && !written)
     warn_(written.error().message +
-          "; the errors of the forecasts will be lost at a restart, "
-          "unless this service may write to " +
+          "; the recorded forecast errors will be lost at a restart; allow this service to write "
+          "to " +
           folder_of(file.path));
 }
 

@@ -76,7 +76,9 @@ void LogReader::begin_table(std::uint64_t old_bytes) {
 KnownPart LogReader::known_part(const std::string& path) {
   const KnownPart part = followed_.known_part(path);
   if (part.is_reversed)
-    warn_once(path + ": has its newest row first, and cannot be followed; add rows at its end");
+    warn_once(path +
+              ": has its newest row first, so it cannot be followed; make the logger append new "
+              "rows at the end");
   return part;
 }
 

@@ -48,7 +48,7 @@ bool PredictionService::wait_for_model() {
     return !start && start.error().kind == ErrorKind::Missing;
   };
   if (is_missing()) {
-    log_warning("there is no model {} yet; waiting for it", path);
+    log_warning("there is no model at {} yet; waiting for it", path);
     manager_.ready();
   }
   watch_.add(folder_of(link_target(path)));
@@ -99,7 +99,9 @@ bool PredictionService::renew_model(bool may_restart) {
   const bool restarts = !reads_alike(next->predictor.card(), card());
   std::string objection = objection_to_model(next->predictor.card(), card());
   if (objection.empty() && restarts && !may_restart)
-    objection = "it has different data settings, and a pipe cannot be read again";
+    objection =
+        "it has different data settings, and input from a pipe cannot be read again with the new "
+        "settings";
   if (!objection.empty()) {
     log_warning(
         "{}: the new model is refused, because {}; the previous one stays in use until this "
@@ -222,8 +224,8 @@ void PredictionService::note_last_values(const Predictions& predictions,
     if (falls_back && fallen_back_.insert(place.group).second)
       warn("the forecast" + of + " is now the last value" +
            (spec_.series.is_curve() ? " at some steps" : "") +
-           ", because the model has been clearly worse in the last days; "
-           "train it again with recent rows");
+           ", because in recent days the model has been clearly worse than repeating that value; "
+           "retrain the model with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
       log_info("the model is used again for the forecast{}", of);
   }
@@ -241,7 +243,8 @@ void PredictionService::note_lacks(const Predictions& predictions,
   }
   if (std::ranges::any_of(predictions.low, [](float low) { return std::isnan(low); }) &&
       !std::exchange(told_unbounded_, true))
-    warn(std::string("forecasts lack an interval until enough errors are known; ") +
+    warn(std::string(
+             "forecasts lack an interval until enough forecast errors have been measured; ") +
          kMoreErrorsRemedy);
 }
 
@@ -259,10 +262,10 @@ void PredictionService::publish(const Predictions& predictions,
     std::string message = prediction_message(card(), format_, predictions, sample, place, errors);
     if (spec_.series.is_curve() && message.size() > kAttributeBytesMax &&
         !std::exchange(told_long_, true))
-      warn(
-          fmt::format("a forecast has {} bytes; Home Assistant shows it, but keeps no history of "
-                      "attributes beyond {} bytes; use fewer steps, or one job for each target",
-                      message.size(), kAttributeBytesMax));
+      warn(fmt::format(
+          "a forecast is {} bytes long; Home Assistant shows it, but keeps no history of "
+          "attributes larger than {} bytes; forecast fewer steps, or use one job for each target",
+          message.size(), kAttributeBytesMax));
     publisher_->publish(place.group, std::move(message));
   }
 }

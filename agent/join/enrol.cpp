@@ -84,7 +84,7 @@ Result<EnrolAnswer> enrol(const JoinToken& token, const KeyPair& keys, std::stri
   const auto hosts = hosts_of(token);
   if (hosts.empty())
     return Error{ErrorKind::Malformed,
-                 "the token names no address; it was not made by `signet token`"};
+                 "the token contains no coordinator address; it was not made by `signet token`"};
   EnrolRequest request;
   request.secret = token.secret;
   request.name = std::move(name);

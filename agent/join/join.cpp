@@ -31,8 +31,8 @@ namespace {
 constexpr const char* kService = "signet-agent.service";
 constexpr const char* kServiceData = "/var/lib/signet-agent/data";
 constexpr const char* kAdviceForCopy =
-    "If its card is a copy of another board's, run `signet-agent join` with a token for another "
-    "name (signet token --name NAME)";
+    "If this board's SD card was copied from another board, run `signet-agent join` with a token "
+    "for another name (signet token --name NAME)";
 
 ExitCode join_failed(ExitCode code, const Error& error) {
   log_error_lines(error.message);
@@ -89,9 +89,8 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   const std::string by_hand = "signet-agent run --config " + options.config_file;
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
-        "no training data are configured; in {}, set path in [data], then start the agent with "
-        "`{}`. For a model of your own, add --trainer COMMAND to that command instead of setting "
-        "`path`",
+        "no training data are configured; set path in [data] of {}, then start the agent with "
+        "`{}`. To use your own training program instead, add --trainer COMMAND to that command",
         options.config_file, by_hand);
     return ExitCode::Done;
   }

@@ -80,8 +80,8 @@ void report_failure(const std::string& path, const Error& error) {
       !service_state_folder().empty() && !path.starts_with(service_state_folder() + "/");
   const std::string remedy =
       error.kind == ErrorKind::Mismatch ? ""
-      : in_sandbox ? "; a service may only write there after `systemctl edit signet-agent` with "
-                     "ReadWritePaths=" +
+      : in_sandbox ? "; to let the service write there, run `systemctl edit signet-agent` and, "
+                     "under [Service], add ReadWritePaths=" +
                          folder_of(path)
                    : "; set model.file in the agent's configuration to use another path";
   log_warning("the model was not written: {}{}", error.message, remedy);
