@@ -28,8 +28,8 @@ constexpr const char* kTrivial =
     "on this board's data, it is not clearly better than the trivial answer";
 
 constexpr const char* kDoubtful =
-    "the board's data have become much harder to predict, as with broken labels, and the new model "
-    "is not far better, with ";
+    "the board's labels may be wrong: its data have become much harder to predict. The new model "
+    "is not much better than the old one, with ";
 constexpr double kErrorOfDoubtfulMax = 0.75, kHighSkill = 0.4;
 
 /// If many labels are broken, a model that has learned from them fits the board's samples as well
@@ -109,9 +109,9 @@ class Chooser {
     if (!own && own.error().kind == ErrorKind::Unavailable)
       return {OfferOutcome::Failed, own.error().message};
     if (!own)
-      return {
-          in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
-          "each board normalises this model by its own data: " + public_data_error(own.error())};
+      return {in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
+              "the board needs its data to compute the model's normalisation: " +
+                  public_data_error(own.error())};
     if (has_diverged(own->model)) return declined("it has diverged");
     if (const std::string doubt = doubt_of_learning(candidate_, *own); !doubt.empty())
       return declined(doubt + "; `signet deploy --force` puts it into use");
@@ -256,7 +256,8 @@ class Chooser {
     const auto [offered, used] = measure(true);
     if (!offered.all || !used.all)
       return {OfferOutcome::Taken,
-              "it was not compared with the old model, because the board's data do not suit both"};
+              "it was not compared with the old model, because one of the two models cannot be "
+              "evaluated on the board's data"};
     return by_results_of_runs(in_use, standing_of(*offered.all, *used.all, paired),
                               figures_text(offered.all->score, used.all->score) + " on " +
                                   counted(offered.all->errors.size(), "training sample"));
@@ -270,7 +271,7 @@ class Chooser {
     const Standing runs = standing_of(candidate_.run_score, earlier);
     if (on_board == Standing::Worse && runs != Standing::Better) return declined(kWorse + figures);
     if (runs == Standing::Worse && on_board != Standing::Better)
-      return declined("its run has a worse result than that of the model in use, with " +
+      return declined("it scored worse in its run than the model in use did, with " +
                       figures_text(candidate_.run_score, earlier));
     return {OfferOutcome::Taken, figures.empty()
                                      ? "it was not compared with the old model on this board's data"

@@ -82,7 +82,7 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
       chunk.offset != active_->file->size())
     return;
   if (chunk.data.empty() || chunk.offset + chunk.data.size() > active_->end)
-    return fail(now, "the coordinator's file of the model is cut off, or has changed");
+    return fail(now, "the model file on the coordinator is cut off or has changed");
   if (chunk.offset == 0) active_->job_text = chunk.job_text;
   active_->file->insert(active_->file->end(), chunk.data.begin(), chunk.data.end());
   active_->request_at = Instant::min();

@@ -97,7 +97,8 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   while (has_own_layers && !cancelled() && !board.queue->wait_until_empty(kQueueWait)) continue;
   const auto writing = board.queue->hold();
   if (has_own_layers && !add_local_layers(*candidate, board.files))
-    return {{OfferOutcome::Declined, "the board has not trained its local layers in that run"},
+    return {{OfferOutcome::Declined,
+             "the board did not train its local layers in the run that produced this model"},
             is_private};
   return {choose_model(*std::move(candidate), board.files, board.load, cancelled), is_private};
 }

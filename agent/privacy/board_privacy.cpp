@@ -43,9 +43,9 @@ std::string ledger_path(const PrivacyRules& rules, const std::string& state_fold
 Status check_ledger_path(const PrivacyRules& rules, const std::string& state_folder) {
   if (!rules.epsilon_max || !ledger_path(rules, state_folder).empty()) return {};
   return make_error(ErrorKind::Missing,
-                    "privacy.ledger: is not set, but is required with privacy.epsilon_max unless "
-                    "the agent runs as a service",
-                    "name a file in which to record the spent budget");
+                    "privacy.ledger: is not set, but privacy.epsilon_max requires it when the "
+                    "agent does not run as a service",
+                    "set privacy.ledger to a file for recording the spent privacy budget");
 }
 
 Result<BoardPrivacy> BoardPrivacy::open(const PrivacyRules& rules) {

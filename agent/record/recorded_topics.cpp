@@ -15,7 +15,8 @@ Result<RecordedTopics> parse_topics(const std::vector<std::string>& words) {
     const std::string topic = named ? word.substr(name.size() + 1) : word;
     if (!is_topic_filter(topic))
       return make_error(ErrorKind::Malformed, quoted_text(topic) + " is not an MQTT topic",
-                        "a wildcard must fill a whole level, and # must come last, as in a/+/b/#");
+                        "a wildcard (+ or #) must stand alone between slashes, and # must come "
+                        "last, as in a/+/b/#");
     topics.filters.push_back(topic);
     if (!named) continue;
     if (topic.find_first_of("+#") != std::string::npos)

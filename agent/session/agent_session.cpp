@@ -442,8 +442,9 @@ void AgentSession::end_when_final(Instant now) {
     // The replica belongs to a history that the coordinator lost in a power cut and repeated.
     replica_bad_ = true;
     ++resyncs_;
-    out_.note(NoteLevel::Warning,
-              "this board's model is not the final one; fetching the coordinator's model");
+    out_.note(
+        NoteLevel::Warning,
+        "this board's model differs from the run's final model; fetching the coordinator's model");
     return advance(now);
   }
   if (equal && begun_)

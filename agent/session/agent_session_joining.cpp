@@ -35,9 +35,9 @@ void AgentSession::send_hello(Instant now) {
 void AgentSession::rejoin_after_silence(Instant now) {
   if (unconfirmed_.bytes > 0 && ++unconfirmed_.silences >= 2) {
     out_.note(NoteLevel::Warning,
-              "the coordinator failed " + std::to_string(unconfirmed_.silences) +
-                  " times in a row to acknowledge a vote of " + std::to_string(unconfirmed_.bytes) +
-                  " bytes in time; if the link is slow, raise round.silence_s in the job");
+              "sending a vote of " + std::to_string(unconfirmed_.bytes) +
+                  " bytes to the coordinator timed out " + std::to_string(unconfirmed_.silences) +
+                  " times in a row; if the link is slow, raise round.silence_s in the job");
   }
   rejoin(now, "the coordinator is silent");
 }
@@ -99,8 +99,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     }
     if (joining_.needs_privacy() && !job->privacy.enabled())
       return refuse_job(now,
-                        "this board has privacy.epsilon_max, and refuses jobs without "
-                        "privacy; set privacy.epsilon in the job");
+                        "this board refuses jobs without privacy, because privacy.epsilon_max "
+                        "is set on the board; set privacy.epsilon in the job");
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
       return refuse_job(now,
                         "the job is private, but asks boards for the sizes of their data or "

@@ -48,10 +48,11 @@ Result<bool> SnapshotAssembly::add(const SnapshotChunk& chunk) {
   const std::size_t from = std::size_t{chunk.chunk} * kChunkBytes;
   if (chunk.chunks != chunks || from > bytes ||
       chunk.data.size() != std::min(kChunkBytes, bytes - from))
-    return Error{ErrorKind::Mismatch, "received a snapshot of " + std::to_string(chunk.chunks) +
-                                          " chunks whose size does not fit this board's model (" +
-                                          std::to_string(dimension_) + " parameters in " +
-                                          std::to_string(chunks) + " chunks)"};
+    return Error{ErrorKind::Mismatch,
+                 "received a snapshot of " + std::to_string(chunk.chunks) +
+                     " chunks, but its size does not match this board's model (" +
+                     std::to_string(dimension_) + " parameters in " + std::to_string(chunks) +
+                     " chunks)"};
   if (chunk.chunk == 0) {
     round_ = chunk.next_round;
     digest_ = chunk.digest;
