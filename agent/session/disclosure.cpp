@@ -51,14 +51,14 @@ struct CauseRow {
 constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::None, ""},
     {Cause::NoDataPath, "data.path is not set", true},
-    {Cause::LabelsAreFreeText, "nearly every sample has a label of its own"},
-    {Cause::WordsAreFreeText, "nearly every sample has a word of its own in a column"},
+    {Cause::LabelsAreFreeText, "nearly every sample has a different label"},
+    {Cause::WordsAreFreeText, "a column has a different word in nearly every sample"},
     {Cause::NoClassOfRun, "no sample has a class of the run"},
     {Cause::UnknownClass, "a label is none of the job's classes"},
     {Cause::UnnamedClass, "a label is none of the job's classes"},
     {Cause::NotANumber, "a value is not a number"},
     {Cause::NotFinite, "a value is not finite"},
-    {Cause::ColumnNotInHeader, "a column of the job is not in the header", true},
+    {Cause::ColumnNotInHeader, "a column that the job needs is not in the header", true},
     {Cause::EmptyTable, "the header is missing"},
     {Cause::NoHeader, "the header is missing"},
     {Cause::Truncated, "a file is truncated"},
@@ -77,7 +77,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::NoTrainer, "no trainer is connected"},
     {Cause::TrainerRefused, "a trainer was refused"},
     {Cause::TrainerHasOtherModel,
-     "a trainer was refused: the trainer's model has # parameters, the job's #"},
+     "a trainer was refused: the trainer's model has # parameters, but the job expects #"},
     {Cause::TrainerHasNoSamples, "a trainer was refused: the trainer has no samples"},
     {Cause::TrainerLossNotFinite, "loss or gradient of the trainer is not finite"},
     {Cause::NoGradient, "the trainer has no gradient"},
@@ -140,7 +140,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   }
   if (!begun_ && is_free_text(exact.classes.size(), exact.samples))
     return make_error(ErrorKind::Mismatch,
-                      "nearly every sample has a label of its own (" +
+                      "nearly every sample has a different label (" +
                           std::to_string(exact.classes.size()) + " labels, " +
                           std::to_string(exact.samples) +
                           " samples), and data.classes = \"gather\" would send all these labels to "

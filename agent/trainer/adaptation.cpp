@@ -86,7 +86,7 @@ class Adapter {
     const auto before = mean_loss(shared), after = before ? mean_loss(*copy) : before;
     if (!after) return after.error();
     if (*after <= kLossFactorMax * *before) return copy;
-    return Error{ErrorKind::Corrupt, "training on the board's samples raised their loss from " +
+    return Error{ErrorKind::Corrupt, "training on the board's samples raised the loss from " +
                                          short_number(*before) + " to " + short_number(*after)};
   }
 

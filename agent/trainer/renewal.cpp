@@ -28,7 +28,9 @@ Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
   if (data->features_count() != data_->features_count() ||
       data->targets_count() != data_->targets_count() ||
       data->labels().empty() != data_->labels().empty())
-    return misfit("the features, targets or labels of the samples have changed");
+    return misfit(
+        "the number of features or targets has changed, or the samples have gained or lost their "
+        "labels");
   const DataNotes& of_run = data_->notes();
   Normalisation order;
   order.columns = of_run.columns;
@@ -41,7 +43,7 @@ Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
       aligned = data->of_classes(order.classes);
       if (aligned.size() == 0) return misfit("no sample has a class of the run");
       remark = std::to_string(data->size() - aligned.size()) +
-               " samples are left out, because the run did not begin with their classes " +
+               " samples are left out, because their classes were unknown when the run began: " +
                names_text(unknown);
     }
     if (auto done = aligned.align(order); !done) return done.error();

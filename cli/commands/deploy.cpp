@@ -50,7 +50,7 @@ void add_deploy_command(CommandLine& line) {
   command.required("run", options->run, "N", "Run number, as listed by `signet runs`");
   command.list("boards", options->order.boards, "BOARD", "Boards to offer it to; default: all");
   command.flag("--force", options->order.force,
-               "Use it without a comparison with the model in use; this is also the way back");
+               "Make the boards use the model even if it is worse, e.g. to roll back");
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet deploy 3", "sudo signet deploy 2 attic cellar --force"});
   command.on_parsed(

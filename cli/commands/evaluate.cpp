@@ -122,10 +122,10 @@ void add_evaluate_command(CommandLine& line) {
   command.option("--plot", options->plot, "FILE", kPlotHelp);
   const auto threshold = std::make_shared<PredictArguments>();
   command.option("--coverage", threshold->coverage, "SHARE",
-                 "Count the true values within the intervals of predict --coverage");
+                 "Count how often the true value lies in the interval from predict --coverage");
   command.heading("Anomalies");
   command.option("--labels", options->labels, "COLUMN",
-                 "Column with 0 for a normal row and 1 for a fault, to count the events found");
+                 "Column with 0 for a normal row and 1 for a fault; used to count detected faults");
   command.option("--false-alarms", threshold->false_alarms, "SHARE", kFalseAlarmsHelp);
   command.flag("--fixed-threshold", threshold->options.fixed_threshold, kFixedThresholdHelp);
   command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);

@@ -38,8 +38,9 @@ ExitCode run_export(const ExportCommand& command) {
   auto model = load_model(command.model, command.job, read_file);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   if (!model->card.adapted_from.empty())
-    log_info("{} is adapted to the samples of one board, so the exported model may reveal them",
-             command.model);
+    log_info(
+        "{} is adapted to the samples of one board, so the exported model may reveal those samples",
+        command.model);
   if (command.normal)
     if (const Status learned = learn_normal_data(*command.normal, *model); !learned)
       return failed_with(ExitCode::Data, learned.error());

@@ -44,7 +44,7 @@ std::vector<Case> cases() {
   readings.table.interval_ms = 1000;
   readings.series.time_columns = {"at"};
   const std::string start = "a,label\n1,0\n", unknown = "a label is none of the job's classes";
-  const std::string no_column = "line 1: a column of the job is not in the header";
+  const std::string no_column = "line 1: a column that the job needs is not in the header";
   const std::string images = "\0\0\x08\x03\0\0\0\1\0\0\0\1\0\0\0\2"s;
   const std::string gzip = "\x1f\x8b\x08\0\0\0\0\0\0\3"s, png = "\x89PNG\r\n\x1a\n";
   const DataSpec photos = spec_of("images", {1, 8, 8});
@@ -135,9 +135,9 @@ TEST_CASE("a board reports free text without its words", "[privacy]") {
   DataSpec labels = table_spec(), words = table_spec();
   labels.label_column = "who";
   labels.gathers_classes = true;
-  CHECK(sent(labels) == with_log("nearly every sample has a label of its own"));
+  CHECK(sent(labels) == with_log("nearly every sample has a different label"));
   words.table.categories = {{"who"}};
-  CHECK(sent(words) == with_log("nearly every sample has a word of its own in a column"));
+  CHECK(sent(words) == with_log("a column has a different word in nearly every sample"));
 }
 
 }  // namespace causes_test

@@ -157,7 +157,7 @@ TEST_CASE("a column of free text is not gathered as classes", "[agent][session]"
   load(fixture, with_classes(notes), false);
   REQUIRE(fixture.sent.size() == 1);
   CHECK(std::get<Goodbye>(fixture.sent[0]).text ==
-        "nearly every sample has a label of its own; see the board's log");
+        "nearly every sample has a different label; see the board's log");
 }
 
 TEST_CASE("a board with a new class joins if it also has a class of the run", "[agent][session]") {

@@ -177,7 +177,7 @@ TEST_CASE("a copy that is broken or interrupted is no result", "[agent][trainer]
   // With such large inputs, a single step is much too long.
   const Dataset large({1}, std::vector<float>{1e4F, -1e4F}, {}, {1e-3F, -1e-3F});
   CHECK(refusal(line_job(), {0, 0}, large)
-            .starts_with("training on the board's samples raised their loss from "));
+            .starts_with("training on the board's samples raised the loss from "));
   int asked = 0;
   CHECK(refusal(line_job(), {1, 0}, on_line(x, 1, 1), [&] { return ++asked == 20; }) ==
         "the adaptation was interrupted");
