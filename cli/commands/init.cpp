@@ -100,23 +100,23 @@ void add_init_command(CommandLine& line) {
   const auto options = std::make_shared<InitOptions>();
   InitCommand& into = options->command;
   Command command(line, "init", "Generate a job file from tables, sounds or photos.");
-  command.required(
-      "data", into.data, "DATA",
-      "A table, a pattern, a folder of tables, sounds or photos, or the folder of all boards");
+  command.required("data", into.data, "DATA",
+                   "A table, a file pattern, or a folder of tables, sounds or photos; or a folder "
+                   "with one file or subfolder per board");
   command.option("--label", into.label, "COLUMN",
                  "Train a classifier on the labels in this column");
   command.option("--label-from", options->label_from, "WHERE",
-                 "Take each table's label from its file name or folder name: file or folder");
+                 "Use each table's file name or folder name as its label; WHERE is file or folder");
   command.repeated("--target", into.targets, "COLUMN",
                    "Predict the number in this column; may be repeated");
   command.repeated("--forecast", options->forecast, "COLUMN",
                    "Forecast this column; may be repeated");
   command.option("--ahead", options->ahead, "TIME",
-                 "Forecast horizon: a duration such as 24h, a number of rows, or the steps of a "
-                 "curve, such as 1h..24h or 1h,6h");
-  command.repeated(
-      "--known", into.known, "COLUMN",
-      "This column is known in advance, so the forecast sees its later values; may be repeated");
+                 "Forecast horizon: a duration such as 24h, a number of rows, or several durations "
+                 "such as 1h..24h or 1h,6h");
+  command.repeated("--known", into.known, "COLUMN",
+                   "Column whose future values are known in advance and used as forecast inputs; "
+                   "may be repeated");
   command.flag("--anomalies", into.anomalies,
                "Train an anomaly detector on normal data, without labels");
   command.repeated("--ignore", into.ignored, "COLUMN", "Ignore this column; may be repeated");

@@ -39,8 +39,8 @@ ExitCode run_page(const Asked& asked) {
   if (!links) return failed_with(ExitCode::Other, links.error());
   if (links->empty()) {
     log_error(
-        "this coordinator serves no page; either page = \"\" in its configuration turns the page "
-        "off, or its log gives the reason");
+        "this coordinator serves no status page; check whether its configuration turns the page "
+        "off (page = \"\"); if not, see the coordinator's log for the reason");
     return ExitCode::Other;
   }
   return show_answer(asked.json ? links_json(*links) : page_text(*links));

@@ -34,15 +34,16 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
   command.option("--boards", into.boards_folder, "DIR",
                  "Folder with one file or subfolder per board; their names become the board names");
   command.option("--test", into.test_path, "PATH", "Folder, file or pattern of the test data");
-  command.option("--export", into.export_path, "FILE",
-                 "Save the model as NAME.safetensors; NAME.onnx saves both formats");
-  command.flag(
-      "--compare", into.compare,
-      "Compare with baselines: the trivial answer, each board alone, and Adam on the pooled data");
+  command.option(
+      "--export", into.export_path, "FILE",
+      "Save the model to FILE (NAME.safetensors); if FILE is NAME.onnx, save both formats");
+  command.flag("--compare", into.compare,
+               "Compare with baselines: the trivial answer (the best prediction without a model), "
+               "training on each board alone, and training with Adam on the pooled data");
   command.option("--plot", into.plot_path, "FILE", kPlotHelp);
   command.option("--data", into.data_path, "DIR",
-                 "Folder, file or pattern of the data to split among the boards; default for "
-                 "format idx: Debian's Fashion-MNIST");
+                 "Folder, file or pattern of the data to split among the boards; if data.format is "
+                 "idx, the default is Debian's Fashion-MNIST");
   raw.overrides.add_to(command);
   command.option("--json", into.json_file, "FILE", "Write the final metrics to FILE as JSON");
   command.flag("--rows", into.rows, "Include the metrics of each round in the --json file");
@@ -175,11 +176,12 @@ void check_threads(const std::optional<std::string>& text, SimulateOptions& opti
 void check_board_options(const SimulateArguments& raw, std::string& errors) {
   const SimulateCommand& command = raw.command;
   refuse(command.boards_folder && (command.data_path || raw.split || command.overrides.agents),
-         "--boards", "cannot be combined with --data, --split and --agents", errors);
+         "--boards", "cannot be combined with --data, --split or --agents", errors);
   refuse(command.trainer && (command.boards_folder || command.test_path || command.compare),
-         "--trainer", "cannot be combined with --boards, --test and --compare", errors);
+         "--trainer", "cannot be combined with --boards, --test or --compare", errors);
   refuse(command.trainer && command.plot_path, "--plot",
-         "cannot be combined with --trainer, whose command has the data", errors);
+         "cannot be combined with --trainer, because only the trainer command can read the data",
+         errors);
   check_plot_option(command.plot_path, errors);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
@@ -199,7 +201,8 @@ SimulateCommand check_arguments(SimulateArguments& raw, std::string& errors) {
   read_option("--batches", raw.batches, parse_batches, command.options.batches, errors);
   refuse(command.rows && !command.json_file, "--rows", "needs --json", errors);
   refuse(command.trainer && (command.data_path || raw.split || raw.batches), "--trainer",
-         "the command loads and splits the data itself; leave out --data, --split and --batches",
+         "the trainer command loads and splits the data itself; leave out --data, --split and "
+         "--batches",
          errors);
   refuse(command.trainer && command.method != "vote", "--trainer", "is for --method vote", errors);
   check_board_options(raw, errors);
