@@ -229,7 +229,7 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   const Quality& q = e.quality;
   std::string text = table_row("samples", std::to_string(q.samples));
   if (!card.adapted_from.empty())
-    text += table_row("model", "adapted to the samples of one board, without privacy");
+    text += table_row("model", "adapted to the samples of one board; no privacy guarantee");
   if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
   text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
                              : table_row("loss", human_loss(q.score.loss.value_or(NAN)));

@@ -201,8 +201,8 @@ void add_start_command(CommandLine& line) {
       "--data", options->command.data, "PATH",
       "File or folder of the test data, or \"\" for none; default: the coordinator's setting");
   command.flag("--wait", options->command.wait,
-               "Wait for another run first, and end with this one; the exit code is 0 only if it "
-               "has a useful model");
+               "Start after any active run, and wait until the new run ends; the exit code is 0 "
+               "only if its model is useful");
   options->overrides.add_to(command);
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet start job.toml --agents 3", "sudo signet start job.toml --wait"});

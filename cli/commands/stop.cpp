@@ -15,9 +15,10 @@ ExitCode run_stop(const Asked& asked) {
   if (auto stopped = coordinator->ask(run_order_text(StopRun{}), read_done); !stopped)
     return not_done(stopped.error());
   if (asked.json) return show_answer("{}\n");
-  return show_answer(status->serving
-                         ? "run " + status->id + " is stopped; `signet resume` continues it\n"
-                         : "the run is stopped; the same `signet-coordinator run` continues it\n");
+  return show_answer(
+      status->serving
+          ? "run " + status->id + " is stopped; `signet resume` continues it\n"
+          : "the run is stopped; to resume it, repeat the same `signet-coordinator run` command\n");
 }
 
 }  // namespace

@@ -139,15 +139,15 @@ void add_token_command(CommandLine& line) {
       "Create a join token, for one board or for many. The coordinator must be running.");
   command.option("--name", options->make.name, "NAME", "Name of the board; default: its host name");
   command.option("--uses", options->uses, "N",
-                 "Number of boards that can join with it; default: 1");
+                 "Number of boards that can join with the token; default: 1");
   command.option("--expires", options->expires, "TIME",
-                 "Time after which it expires, such as 30m, 12h, 7d or 2w; default: never");
+                 "Time after which the token expires, such as 30m, 12h, 7d or 2w; default: never");
   command.list("--address", options->make.addresses, "ADDR",
-               "Address of the coordinator for boards: tcp://HOST:PORT; may be repeated. "
-               "Default: the addresses at which it listens");
+               "Address at which boards reach the coordinator: tcp://HOST:PORT; may be repeated. "
+               "Default: its listening addresses");
   command.flag("--list", options->list, "List the tokens that are not used up");
   command.option("--revoke", options->withdraw, "NUMBER",
-                 "Withdraw the token with this number, or all");
+                 "Withdraw the token with this number; \"all\" withdraws all tokens");
   options->asking.add_to(command);
   command.examples({"sudo signet token --name cellar", "sudo signet token --list"});
   command.on_parsed(

@@ -93,7 +93,8 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
     are_boards = are_boards || (named && (nested || command.anomalies));
     if (nested && !are_boards && !command.anomalies)
       findings.warnings.emplace_back(
-          "the subfolders are taken as classes; if they are boards, add --boards");
+          "each subfolder is treated as a class; if each holds the data of one board, add "
+          "--boards");
   } else if (command.label_from != LabelSource::Column) {
     are_boards = are_boards || (only_folders &&
                                 names_recur(paths, command.label_from == LabelSource::File, files));

@@ -32,7 +32,8 @@ bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& 
   if (key == draft.data.end() || classes.size() < 2 ||
       (merged.empty() && draft.kept_classes.empty()))
     return false;
-  *key = {"classes", toml_list(classes), "in any letter case; add those of other boards"};
+  *key = {"classes", toml_list(classes),
+          "case-insensitive; add any classes that only other boards have"};
   findings.warnings.insert(findings.warnings.end(), merged.begin(), merged.end());
   return true;
 }

@@ -107,7 +107,8 @@ bool is_counter(const SurveyedColumn& column) {
   return steps >= 5 && 100 * steps >= (clock ? 90 : 99) * (column.values.size() - 1);
 }
 
-constexpr const char* kUnfitName = "has a control character or over 256 bytes in its name";
+constexpr const char* kUnfitName =
+    "has a control character in its name, or a name longer than 256 bytes";
 
 bool has_unfit_name(const SurveyedColumn& column) {
   return column.name.size() > 256 || std::ranges::any_of(column.name, is_control);
@@ -237,8 +238,8 @@ class Chooser {
     if (!single_rows || !uses_.times.columns.empty() || names_total(column)) return "it only rises";
     uses_.warnings.push_back(
         "the column " + quoted_text(column.name) +
-        " only rises, so its later values will be new to the model. Leave it out with --ignore, "
-        "unless it rises because you sorted the rows by it");
+        " only rises, so future values will be outside the range seen in training. Leave it out "
+        "with --ignore, unless you sorted the rows by this column");
     return "";
   }
 

@@ -104,8 +104,8 @@ std::string warning_of(const SurveyedColumn& input, const SurveyedColumn& answer
   return "the column " + quoted_text(input.name) +
          " gives the answer away: " + (later ? "the later value of " : "") +
          quoted_text(answer.name) +
-         " follows from it alone. If it is not known at the time of a prediction, leave it out "
-         "with --ignore";
+         " can be derived from this column alone. If the column is not available at prediction "
+         "time, leave it out with --ignore";
 }
 
 }  // namespace giveaways_detail

@@ -130,7 +130,7 @@ std::string misuse_of(const InitCommand& command, const Format& format) {
   if (format.file_is_sample &&
       (command.classifies() || !command.targets.empty() || command.group ||
        !command.ignored.empty() || command.window > 0 || command.interval_ms > 0))
-    return has + ", whose classes are their folders; leave out the options for tables";
+    return has + ", which are labelled by their folder names; leave out the options for tables";
   return "";
 }
 
@@ -266,9 +266,10 @@ ExitCode run_init(const InitCommand& command) {
   const Status tried = try_job(found->paths, *draft, agents, files, findings);
   const std::string text = job_text(*draft, agents);
   if (!tried) {
-    const bool printed =
-        print_out("# A draft that cannot read the data yet; `signet init` has said why.\n" + text);
-    findings.lines.emplace_back("the job is printed as a draft, to be corrected");
+    const bool printed = print_out(
+        "# A draft: this job cannot read the data yet; see the error from `signet init`.\n" + text);
+    findings.lines.emplace_back(
+        "the printed job is only a draft; correct the error below before you use the job");
     return tell(findings, printed ? ExitCode::Data : ExitCode::Other, tried.error().message);
   }
   tell(findings, ExitCode::Done);

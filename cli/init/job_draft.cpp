@@ -56,8 +56,8 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
   using namespace job_draft_detail;
   return fmt::format(
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
-             "{}  # boards that a run waits for\nstop.rounds = {}\nevaluate.holdout = {}  # "
-             "fraction of each board's samples held out for evaluation\n",
+             "{}  # number of boards that a run waits for\nstop.rounds = {}\nevaluate.holdout = {} "
+             " # fraction of each board's samples held out for evaluation\n",
              draft.given_name.value_or(job_name(draft.name)),
              agents > 0 ? agents : RoundSpec().agents, draft.rounds,
              draft.samples < kFewSamples ? "0.2" : "0.1") +

@@ -62,8 +62,9 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   };
   if (std::ranges::all_of(counts, is_date))
     findings.warnings.emplace_back(
-        "the classes are dates; to use the folders inside them as classes, give a pattern such as "
-        "'DATA/*/*/*.wav' here and on the boards. For anomalies, add --anomalies");
+        "the classes are dates; to use the subfolders of the date folders as classes, give a "
+        "pattern such as 'DATA/*/*/*.wav' to init and on the boards. To detect anomalies instead, "
+        "add --anomalies");
 }
 
 void note_sounds(const InitCommand& command, const DataFiles& files, Findings& findings) {
