@@ -143,8 +143,9 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const auto ended = await_end(briefly, id);
   if (!ended) return answer_failed(ended.error());
   const ExitCode code = code_of(*ended);
-  const std::string boards =
-      code == ExitCode::Done ? await_boards(briefly, id) : "the boards keep their models\n";
+  const std::string boards = code == ExitCode::Done
+                                 ? await_boards(briefly, id)
+                                 : "no earlier model on the boards is replaced\n";
   const ExitCode shown =
       show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
                                            id, ended->result.state, code == ExitCode::Done)

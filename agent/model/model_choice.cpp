@@ -38,6 +38,12 @@ bool has_lost_skill(std::optional<double> skill, std::optional<double> earlier) 
   return skill && earlier && *earlier >= kHighSkill && *skill < *earlier / 2;
 }
 
+/// True for a job's first model, which the board has written during a run without any check. Files
+/// of earlier versions do not state their holdout, and may be good.
+bool is_first_model(const ModelLabels& file) {
+  return file.text(kOfferedKey).empty() && holdout_of(file).has_value();
+}
+
 /// A model file of the board.
 struct StoredModel {
   ModelLabels labels;
@@ -221,8 +227,8 @@ class Chooser {
     // On broken labels, a model that has learned nothing looks better than a good one. A board on
     // which no model beats the trivial answer still follows the good runs of its fleet.
     const auto earlier_skill = skill_of(in_use.labels);
-    if (skill == 0.0 && (earlier_skill != 0.0 || !candidate_.run_score.known()))
-      return declined(kTrivial);
+    const bool may_be_good = earlier_skill != 0.0 && !is_first_model(in_use.labels);
+    if (skill == 0.0 && (may_be_good || !candidate_.run_score.known())) return declined(kTrivial);
     if (!same_task)
       return {OfferOutcome::Taken,
               "it was not compared with the old model, because the job has another task now"};

@@ -319,6 +319,14 @@ class Retraining(unittest.TestCase):
         self.assertEqual(self.states()["c"], ("declined", "1"))
         self.assertIn("much harder to predict", self.fleet.models()["c"]["reason"])
 
+    def test_the_first_model_of_a_useless_run_does_not_block_a_good_run(self):
+        self.open("a", "b")
+        self.add("c", text=rows(1500, 1, wrong=1))
+        self.assertIn("no earlier model on the boards is replaced", self.train(TOO_SLOW, code=USELESS))
+        self.await_state("c", "unchecked")
+        self.train()
+        self.assertRegex(self.fleet.models()["c"]["reason"], r"against the old model's .* held-out samples")
+
     def test_a_board_without_labels_follows_the_results_of_the_runs(self):
         self.open("a")
         self.add("unlabelled", text="u,level\n1,2\n")
