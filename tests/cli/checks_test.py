@@ -87,6 +87,12 @@ class Checks(Workbench):
             self.assertIn("column 'celsius' has the unit '°F', but '°C' is used in the model's training data",
                           self.signet(command, "m.safetensors", "unit.csv", code=4).stderr)
 
+    def test_a_value_just_outside_the_range_is_no_reason_to_warn(self):
+        self.train_rooms()  # lux is 0 to 229
+        for lux, warns in ((250, False), (255, True), (-22, False), (-24, True)):
+            self.write("edge.csv", f"lux,celsius,room\n{lux},20.5 °C,a\n")
+            self.assertEqual("training range" in self.signet("predict", "m.safetensors", "edge.csv").stderr, warns, lux)
+
     def test_the_time_alone_is_an_input_but_not_for_the_service(self):
         self.write_table("boards/a.csv", ["time", "sun", "kw"], ([stamp(3600 * i), i % 7, i % 24] for i in range(400)))
         self.train("--target", "kw", rounds="5")

@@ -86,6 +86,8 @@ class ModelCheckStep final : public RowFilter {
  private:
   static constexpr std::uint64_t kDeadAfterRows = 10, kQuietRows = 1000;
   static constexpr std::size_t kNamedMax = 5;
+  /// A share of the range's width. The range comes from a sample, so good rows exceed it slightly.
+  static constexpr float kRangeMargin = 0.1F;
 
   struct Column {
     std::string name;
@@ -131,7 +133,8 @@ class ModelCheckStep final : public RowFilter {
       const TrainedRange& range = ranges[column.place];
       if (range.of_steps && previous.empty()) continue;
       const float value = range.of_steps ? previous[i] - measured_[i] : measured_[i];
-      if (!(value < range.low || value > range.high)) continue;
+      const float margin = kRangeMargin * (range.high - range.low);
+      if (!(value < range.low - margin || value > range.high + margin)) continue;
       ++column.outside;
       column.example = value;
       column.range = range;
