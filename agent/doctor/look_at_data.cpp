@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -62,6 +63,19 @@ Finding finding_of_data(const std::string& path, const Dataset& data) {
   return finding;
 }
 
+/// An entry of data.rename may be meant for another job's data, so it does not change the level.
+void note_unused_names(const DataFiles& files, const std::vector<std::string>& columns,
+                       Finding& finding) {
+  for (const auto& [own, other] : files.renamed) {
+    const auto is_renamed = [&name = other](const std::string& column) {
+      return column == name || column.starts_with(name + ".");
+    };
+    if (std::ranges::none_of(columns, is_renamed))
+      finding.details.push_back("data.rename: these data have no column or topic " +
+                                quoted_text(own) + "; check its spelling");
+  }
+}
+
 Finding look_at_rows(const std::string& path, const Format& format, DataSpec spec,
                      const Sources& sources, const DataFiles& files) {
   const auto load = [&](std::size_t classes) {
@@ -72,9 +86,9 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   constexpr std::size_t any_label = std::size_t{1} << 30;
   auto data = load(format.has_columns() ? 0 : any_label);
   if (!data && data.error().kind == ErrorKind::Missing) data = load(0);
-  std::vector<std::string> words;
-  const auto columns =
-      format.has_columns() ? describe_tables(sources, files, &words) : std::vector<std::string>();
+  auto described = format.has_columns() ? describe_tables(sources, files) : TablesSummary();
+  const TablesSummary tables = described ? *std::move(described) : TablesSummary();
+  const std::vector<std::string>& words = tables.word_columns;
   // The job is unknown here, and may ignore a column of words or use it as the label.
   if (!data && !words.empty()) {
     spec.ignored_columns = words;
@@ -91,7 +105,10 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
           : Finding{"data", Finding::Level::Warning, data.error().message,
                     "ignore this warning if the job lists the column in data.label or data.ignore"};
   if (data && !words.empty()) finding.text += ", and words in " + names_text(words);
-  if (columns && !columns->empty()) finding.details = *columns;
+  if (!tables.columns.empty()) {
+    finding.details = tables.lines;
+    note_unused_names(files, tables.columns, finding);
+  }
   if (data)
     for (std::string& line : reservations(data->notes()))
       finding.details.push_back(std::move(line));

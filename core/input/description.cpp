@@ -165,8 +165,7 @@ std::vector<std::string> reservations(const DataNotes& notes) {
   return lines;
 }
 
-Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files,
-                                                 std::vector<std::string>* word_columns) {
+Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files) {
   DataSpec spec;
   Reading reading{.spec = spec, .files = files, .several = sources.files.size() > 1};
   std::map<std::string, Content> contents;
@@ -197,15 +196,16 @@ Result<std::vector<std::string>> describe_tables(const Sources& sources, const D
     if (auto read = table->read_records(add, [] { return Status(); }); !read) return read.error();
   }
   std::vector<TextRow> rows;
+  std::vector<std::string> word_columns;
   for (const std::string& name : names) {
     rows.push_back(contents[name].row(name));
-    if (word_columns != nullptr && rows.back()[1] == "words") word_columns->push_back(name);
+    if (rows.back()[1] == "words") word_columns.push_back(name);
   }
   std::vector<std::string> lines = aligned(std::move(rows));
   if (broken > 0)
     lines.push_back(std::to_string(broken) + (broken == 1 ? " line has" : " lines have") +
                     " a different number of columns than the header");
-  return lines;
+  return TablesSummary{std::move(lines), std::move(names), std::move(word_columns)};
 }
 
 }  // namespace signet

@@ -17,10 +17,14 @@ std::vector<std::string> describe(const Dataset& data);
 /// and other remarks.
 std::vector<std::string> reservations(const DataNotes& notes);
 
+struct TablesSummary {
+  std::vector<std::string> lines;
+  std::vector<std::string> columns;       ///< all names, after data.rename
+  std::vector<std::string> word_columns;  ///< the columns that have only words
+};
+
 /// Summary of tables without a job: the range of each column, or its words with their number of
 /// lines. The columns of a long table are its sensors. Fails like Table.
-/// The names of columns that have only words are added to `word_columns`.
-Result<std::vector<std::string>> describe_tables(const Sources& sources, const DataFiles& files,
-                                                 std::vector<std::string>* word_columns = nullptr);
+Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files);
 
 }  // namespace signet

@@ -90,6 +90,16 @@ TEST_CASE("data that are not there, or not whole, are a problem with code 4", "[
   CHECK(holds(cut.text, "d/train-images-idx3-ubyte"));
 }
 
+TEST_CASE("doctor names an entry of data.rename that matches nothing", "[agent][doctor]") {
+  DataFiles log = files({{"d/a.csv", "CO2_ppm,temp\n500,20\n600,21\n"}});
+  log.renamed = {{"CO2_ppm", "co2"}, {"tmep", "celsius"}};
+  const auto found = look_at_data("d", log);
+  CHECK(found.level == Level::Ok);
+  REQUIRE(found.details.size() == 3);
+  CHECK(found.details[2] ==
+        "data.rename: these data have no column or topic 'tmep'; check its spelling");
+}
+
 TEST_CASE("doctor names the key of the job that a log needs", "[agent][doctor]") {
   DataFiles history =
       files({{"d/a.csv",
