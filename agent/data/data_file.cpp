@@ -77,8 +77,8 @@ Result<std::string> data_file_folder() {
   std::string folder = user_cache_folder();
   if (folder.empty())
     return Error{ErrorKind::Missing,
-                 "the data exceed data.memory, and there is no folder to hold them on disk; set "
-                 "XDG_CACHE_HOME, or increase data.memory"};
+                 "this user has no cache folder for backbones and for data that exceed "
+                 "data.memory; set XDG_CACHE_HOME to a folder"};
   folder += "/signet-agent";
   std::error_code failed;
   std::filesystem::create_directories(folder, failed);

@@ -142,7 +142,8 @@ void PredictionService::begin(bool names_files) {
   // Photos and recordings arrive when something happens.
   if (trained_) blindness_.begin(steady_now(), spec_.series.rows + spec_.series.step);
   watch_.add(folder_of(link_target(setup_.options.data)));
-  log_info("waiting for new samples in {}", setup_.options.data);
+  log_info("waiting for new samples in {}; existing samples get no prediction",
+           setup_.options.data);
   manager_.ready();
 }
 

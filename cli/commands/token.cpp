@@ -43,8 +43,8 @@ ExitCode make_token(const CoordinatorLink& coordinator, const MakeToken& order, 
   if (json) return show_answer(new_token_json(*made));
   const std::string holder = order.name.empty() ? counted(order.uses, "board") : order.name;
   log_info(
-      "join token {} is for {}{}; the coordinator is at {}. On the board, run: sudo signet-agent "
-      "join TOKEN",
+      "join token {} is for {}{}; the coordinator is at {}. On the board, run `signet-agent join "
+      "TOKEN --data PATH`, with sudo if the agent is a service",
       made->number, holder, order.expires_in_s ? " and " + expiry_text(*order.expires_in_s) : "",
       config::join(made->addresses));
   return show_answer(made->token + "\n");

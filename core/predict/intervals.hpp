@@ -15,7 +15,8 @@ namespace signet {
 
 inline constexpr double kCoverageMin = 0.5, kCoverageMax = 0.99;
 inline constexpr const char* kMoreErrorsRemedy =
-    "use a board's own model of a job with evaluate.holdout, a longer log, or a lower --coverage";
+    "give a longer log, lower --coverage, or train with evaluate.holdout and use a board's own "
+    "model";
 
 /// Fails with Mismatch or Missing, naming the file `path`, if the model can never have intervals
 /// that hold this share of the true values.
