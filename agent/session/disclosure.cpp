@@ -81,7 +81,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::TrainerHasNoSamples, "a trainer was refused: the trainer has no samples"},
     {Cause::TrainerLossNotFinite, "loss or gradient of the trainer is not finite"},
     {Cause::NoGradient, "the trainer has no gradient"},
-    {Cause::WrongGradientSize, "the trainer sent # bytes of gradient; # parameters are #"},
+    {Cause::WrongGradientSize, "the trainer sent # bytes of gradient, but # parameters need #"},
     {Cause::ConnectionClosed, "the trainer closed the connection"},
     {Cause::NoAnswer, "the trainer did not answer in time"},
     {Cause::TrainerExited, "the trainer ended with exit code #"},

@@ -203,7 +203,7 @@ TEST_CASE("an agent says why its trainer does not train, and votes when it does"
   own.await_vote();
 
   trainer->become(OwnTrainer::Mood::Short);
-  own.await_abstention("sent 8 bytes of gradient; 3 parameters are 12");
+  own.await_abstention("sent 8 bytes of gradient, but 3 parameters need 12");
   trainer->become(OwnTrainer::Mood::Good);
   own.await_vote();
 
