@@ -33,9 +33,9 @@ ErrorKind kind_of(int code, int system_errno) {
 const char* remedy_for(ErrorKind kind) {
   switch (kind) {
     case ErrorKind::Full: return "free some disk space and restart; the saved data are intact";
-    case ErrorKind::Denied: return "check owner and mode of the file and of its folder";
+    case ErrorKind::Denied: return "check the owner and permissions of the file and its folder";
     case ErrorKind::Corrupt: return "restore a copy, or move the file away to start over";
-    default: return "check the device and restart; the saved data are intact";
+    default: return "check the storage device and restart; the saved data are intact";
   }
 }
 
@@ -127,7 +127,7 @@ Error SqliteHandle::error(int code) const {
         path_,
         make_error(
             ErrorKind::Unavailable, path_ + " is in use by another process",
-            "stop the other coordinator, or give this one its own files with --state and --fleet"));
+            "stop the other coordinator, or choose different files with --state and --fleet"));
   const int system_errno = database_ != nullptr ? sqlite3_system_errno(database_.get()) : ENOMEM;
   const ErrorKind kind = sqlite_handle::kind_of(code, system_errno);
   const char* words = database_ != nullptr ? sqlite3_errmsg(database_.get()) : "out of memory";

@@ -83,18 +83,19 @@ bool is_unborn(const std::string& path) {
 }
 
 Error not_a_state_file(const std::string& path, const std::string& what) {
-  return naming_file(path,
-                     {ErrorKind::Mismatch, path + " is not a Signet state file: " + what +
-                                               "; it was left as it is, choose another path"});
+  return naming_file(
+      path, {ErrorKind::Mismatch, path + " is not a Signet state file: " + what +
+                                      " (the file was left as it is); choose another path"});
 }
 
 Status check_version(const std::string& path, std::int64_t version) {
   if (version >= 0 && version <= state_version()) return {};
   return naming_file(
-      path, {ErrorKind::Mismatch,
-             path + " has version " + std::to_string(version) + ", this program knows up to " +
-                 std::to_string(state_version()) +
-                 "; it was left as it is, use the newer program or choose another path"});
+      path,
+      {ErrorKind::Mismatch,
+       path + " has version " + std::to_string(version) + ", but this program only knows up to " +
+           std::to_string(state_version()) +
+           " (the file was left as it is); use a newer program version or choose another path"});
 }
 
 Result<std::int64_t> version_of(SqliteHandle& file) {

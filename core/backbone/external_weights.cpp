@@ -81,8 +81,9 @@ class WeightsMerger {
     const std::uint64_t offset = number_of(entries["offset"], 0);
     const std::uint64_t length = number_of(entries["length"], all.size() - offset);
     if (offset > all.size() || length > all.size() - offset)
-      return Error{ErrorKind::Malformed,
-                   weights + ", but that file is too short; copy both files again"};
+      return Error{
+          ErrorKind::Malformed,
+          weights + ", but that file is too short; copy the ONNX file and its weights file again"};
     if ((size_ += length) > kBackboneBytesMax) return onnx_file::too_large("128 MiB");
     return all.subspan(static_cast<std::size_t>(offset), static_cast<std::size_t>(length));
   }

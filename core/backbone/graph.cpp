@@ -105,12 +105,14 @@ class GraphReader {
     for (const auto name : unknown) names += (names.empty() ? "" : ", ") + quoted_text(name);
     return Error{
         ErrorKind::Mismatch,
-        "has unsupported operators in the part before its last global mean: " + names + kRemedy};
+        "has unsupported operators before its last global average pooling: " + names + kRemedy};
   }
 
   static Error no_picture() {
-    return {ErrorKind::Mismatch,
-            std::string("does not take one input [pictures, 1 or 3, height, width]") + kRemedy};
+    return {
+        ErrorKind::Mismatch,
+        std::string("does not take one input of shape [batch, 1 or 3 channels, height, width]") +
+            kRemedy};
   }
 
   /// Networks of TensorFlow take the channels last, and have a Transpose before their first
@@ -243,7 +245,7 @@ class GraphReader {
     into.same = same_padding();
     need(integers("dilations", {1, 1}) == Integers{1, 1}, "has dilations");
     if (!need(within(kernel, 2, 1) && within(strides, 2, 1) && within(pads, 4, 0),
-              "needs a kernel, strides and pads of two dimensions, each at most 64"))
+              "needs two-dimensional kernel sizes, strides and pads, each at most 64"))
       return;
     const auto axis = [&](std::size_t i) {
       return WindowAxis{static_cast<std::size_t>(kernel[i]), static_cast<std::size_t>(strides[i]),

@@ -20,11 +20,12 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::Refused, "refused", "the coordinator refused this agent or the command"},
       {ExitCode::TrainingFailed, "training failed", "the training failed, for example it diverged"},
       {ExitCode::RunDone, "run done",
-       "signet status and agents: no coordinator is running, and the run has finished"},
+       "signet status or signet agents: no coordinator is running, and the run has finished"},
       {ExitCode::RunStopped, "run stopped",
-       "signet status, agents and start --wait: the run was stopped, and can be resumed"},
+       "signet status, signet agents or signet start --wait: the run was stopped and can be "
+       "resumed"},
       {ExitCode::RunKilled, "run killed",
-       "signet status and agents: the coordinator was killed; the run can be resumed"},
+       "signet status or signet agents: the coordinator was killed; the run can be resumed"},
       {ExitCode::RunUseless, "run useless",
        "signet start --wait: the run has no model that is clearly better than the trivial answer"},
   }};

@@ -229,7 +229,7 @@ TEST_CASE("weights in a second file are merged into the first", "[core][backbone
         "keeps its weights in '../ghts.data', which is not in the same folder; export the network "
         "with external_data=False");
   weights.pop_back();
-  CHECK(with_external_weights(file, beside).error().message.ends_with("copy both files again"));
+  CHECK(with_external_weights(file, beside).error().message.ends_with("its weights file again"));
   weights.clear();
   CHECK(with_external_weights(file, beside).error().message ==
         "keeps its weights in 'weights.data': no such file");

@@ -32,7 +32,7 @@ TEST_CASE("all unsupported operators of a backbone are named", "[core][backbone]
   const std::string x = net.node("Erf", {net.node("Slice", {net.node("Erf", {"picture"})})});
   net.node("Softmax", {net.node("GlobalAveragePool", {x})});
   CHECK(refusal(net.file()) ==
-        "has unsupported operators in the part before its last global mean: 'Erf', 'Slice'; "
+        "has unsupported operators before its last global average pooling: 'Erf', 'Slice'; "
         "docs/photos.md lists the networks and operators that work");
 }
 
@@ -70,7 +70,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   CHECK(refusal(last.file()).find("differ between pixels") != std::string::npos);
   MadeNetwork table({0, 10});
   table.node("Relu", {"picture"});
-  CHECK(refusal(table.file()).starts_with("does not take one input [pictures, 1 or 3, height"));
+  CHECK(refusal(table.file()).starts_with("does not take one input of shape [batch, 1 or 3"));
 }
 
 TEST_CASE("a damaged backbone is refused", "[core][backbone]") {
