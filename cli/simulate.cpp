@@ -128,7 +128,7 @@ void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
         !possible && ++count <= kWarningsMax)
       log_info("{} keeps the shared model: {}", board.name, possible.error().message);
   if (count > kWarningsMax)
-    log_info("in all, {} boards cannot adapt the shared model and keep it unchanged", count);
+    log_info("in total, {} boards keep the shared model because they cannot adapt it", count);
 }
 
 Status add_comparison(const Job& job, const SimulateOptions& options, const ReadyFleet& fleet,
@@ -214,8 +214,8 @@ ExitCode train_externally(SimulateCommand command, const Job& job, const Network
 Status check_judging(const SimulateCommand& command, const Job& job, bool has_test) {
   if (has_test && has_local_layers(job.model))
     return Error{ErrorKind::Mismatch,
-                 "test data cannot evaluate a model with per-board layers (trainable = \"local\"); "
-                 "leave out the test data, and set evaluate.holdout = 0.1"};
+                 "a model with per-board layers (trainable = \"local\") cannot be evaluated on "
+                 "test data; leave out the test data, and set evaluate.holdout = 0.1"};
   if (has_test || job.evaluate.holdout) return {};
   const std::string remedy = job.privacy.enabled()
                                  ? "give --test"
@@ -319,10 +319,10 @@ ExitCode run_simulate(const SimulateCommand& command) {
   if (!read) return end_with(ExitCode::Configuration, read.error());
   const Job job = with_vote_settings(std::move(*read), command);
   if (job.privacy.enabled() && command.options.baseline)
-    return end_with(
-        ExitCode::Usage,
-        {ErrorKind::Mismatch,
-         "--method: only votes are private; remove the option, or privacy.epsilon from the job"});
+    return end_with(ExitCode::Usage,
+                    {ErrorKind::Mismatch,
+                     "--method: privacy works only with the default method (vote); remove "
+                     "--method, or remove privacy.epsilon from the job"});
   std::optional<Network> network;
   if (!has_open_sizes(job)) {
     auto made = Network::create(job.model);

@@ -111,7 +111,7 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
   auto entries = list(root);
   if (!entries)
     return with_remedy(with_prefix("--boards: ", entries.error()),
-                       "give a folder with a file or folder for each board");
+                       "give a folder that contains one file or subfolder for each board");
   std::erase_if(*entries, [&](const std::string& entry) {
     return is_system_file(entry) || (test && is_same_file(root + entry, *test));
   });

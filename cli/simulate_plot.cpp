@@ -83,8 +83,8 @@ class Plotter {
   Status write(const std::string& path) const {
     if (!plot_)
       return Error{ErrorKind::Missing,
-                   "--plot: no board has ten held-out samples; add more data, or give test data "
-                   "with --test"};
+                   "--plot: no board has at least ten held-out samples; add more data, or give "
+                   "test data with --test"};
     const std::string svg =
         plot_->svg("Simulation of " + command_.job_file + ": " + about_, trace_.quality);
     return write_file_atomically(path, view_bytes(svg));

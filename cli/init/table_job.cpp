@@ -148,7 +148,7 @@ class TableDrafter {
       if (!ignored.empty()) add("ignore", toml_list(ignored), "all other columns are inputs");
     }
     if (const auto words = names(ColumnUse::Category); !words.empty())
-      add("categories", toml_list(words), "one input for each word that the boards have");
+      add("categories", toml_list(words), "one input for each distinct word in these columns");
   }
 
   void add_series() {
@@ -275,8 +275,8 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   if (auto usable = check_steps(command, *survey, uses->times); !usable) return usable.error();
   if (!uses->known.empty())
     findings.lines.emplace_back(
-        "if the known columns hold measured values and predictions get forecasts of them, the "
-        "errors will be larger than the training shows");
+        "if you train on measured values in the --known columns but later predict from forecast "
+        "values, the errors will be larger than training reports");
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})

@@ -147,8 +147,8 @@ class LayoutFinder {
     spec_.table.interval_ms = *interval;
     const IntervalFill fill = times.fill(*interval);
     const std::string repeated = fmt::format(
-        "at an interval of {}, {} % of the {} rows have no new reading, and repeat earlier values; "
-        "set a longer one with --interval",
+        "at an interval of {}, {} % of the {} rows have no new reading and repeat earlier values; "
+        "set a longer interval with --interval",
         time_span_text(*interval), percent_repeated(fill), fill.rows);
     if (fill.rows - fill.fresh > kRepeatedRowsMax && *interval >= times.resolution_ms)
       return Error{ErrorKind::Mismatch, repeated};

@@ -45,13 +45,14 @@ class ConfusionPlot final : public Plot {
 
   std::string svg(const std::string& about, const Quality& quality) const override {
     Page page = page_with_result("Confusion matrix", about, quality);
-    page.add_line("Each cell counts samples. Its colour is stronger if it has more of its row.");
+    page.add_line(
+        "Each cell counts samples. A stronger colour means a larger share of the row's samples.");
     const Matrix matrix = make_matrix();
     if (matrix.others > 0)
-      page.add_line(fmt::format(
-          "The {} classes with the most mistakes are shown. The last cell counts only the mistakes "
-          "among the other {}.",
-          kRowsMax - 1, matrix.others));
+      page.add_line(
+          fmt::format("The {} classes with the most mistakes are shown. The bottom right cell "
+                      "counts only mistakes among the other {}.",
+                      kRowsMax - 1, matrix.others));
     draw(page, matrix);
     return page.svg();
   }

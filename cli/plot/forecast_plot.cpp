@@ -92,7 +92,9 @@ class ForecastPlot final : public Plot {
     if (has_intervals)
       legend.push_back({kInterval, fmt::format("{:g} % interval", 100 * coverage_)});
     legend.push_back({kFuture, "after the last reading"});
-    if (!has_intervals) page.add_line("There is no interval, because too few errors are known.");
+    if (!has_intervals)
+      page.add_line(
+          "No prediction interval is drawn, because too few past forecast errors are known.");
     page.add_legend(legend);
   }
 

@@ -46,14 +46,14 @@ std::string target_title(const ModelCard& card, std::size_t target) {
 
 void Omissions::add_to(Page& page) const {
   if (outside > 0)
-    page.add_line("Drawn at the edge, because they are far from all others: " +
-                  counted(outside, "value") + ".");
+    page.add_line("Outliers are drawn at the edge of the plot: " + counted(outside, "value") + ".");
   if (no_numbers > 0)
     page.add_line("Not drawn, because they are not numbers: " + counted(no_numbers, "prediction") +
                   ".");
   if (panels)
     page.add_line(fmt::format(
-        "There are more boards, files, groups or targets than the {} that are drawn.", kPanelsMax));
+        "Some boards, files, groups or targets are not shown, because at most {} panels are drawn.",
+        kPanelsMax));
 }
 
 }  // namespace plot

@@ -154,7 +154,7 @@ class InitOnLogs(Workbench):
         self.assertIn("most readings are 5min apart, but at that interval 81 % of the rows", self.log)
         self.assertEqual(self.data("a.csv", "--anomalies", "--interval", "10min")["interval"], "10min")
         self.assertIn("warning: at an interval of 10min, 74 % of the 12960 rows have no new reading", self.log)
-        for arguments, code, words in (("--anomalies --interval 1s", 4, "set a longer one"),
+        for arguments, code, words in (("--anomalies --interval 1s", 4, "set a longer interval"),
                                        ("--anomalies --interval 5", 2, "a time such as 5min"),
                                        ("--forecast t --ahead 1h --interval 7min", 2, "must be a multiple")):
             self.assertIn(words, self.signet("init", "a.csv", *arguments.split(), code=code).stderr)

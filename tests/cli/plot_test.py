@@ -94,7 +94,7 @@ class Forecasts(Plots):
         self.check(panel, panel.points("forecast"), column(self.predict(OWN, "log.csv"), "power"))
         self.write_table("log.csv", ["time", "power"], log[:-1] + [(log[-1][0], 9999)])
         picture = self.plot(OWN, "log.csv")
-        self.assertIn("Drawn at the edge", picture.notes)
+        self.assertIn("drawn at the edge", picture.notes)
         self.assertLess(float(picture.panels[0].texts("y")[-1]), 20)
 
     def test_the_fewest_rows_and_constant_values_have_axes(self) -> None:
@@ -104,7 +104,7 @@ class Forecasts(Plots):
         for value in (0, 7, -1e-9, 12345678, 3e20):
             self.write_table("log.csv", ["time", "kw"], ((stamp(hour), value) for hour in range(4)))
             picture = self.plot("m.safetensors", "log.csv")
-            self.assertIn("no interval", picture.notes)
+            self.assertIn("No prediction interval", picture.notes)
             [panel] = picture.panels
             self.check(panel, panel.points("truth"), timed([(stamp(2), value), (stamp(3), value)]))
 
@@ -126,7 +126,7 @@ class Forecasts(Plots):
                           for hour in range(400) for room, log in logs.items()))
         self.train("--forecast", "kw", "--forecast", "lux", "--group", "room", "--ahead", "1h,3h")
         picture = self.plot(OWN, "boards/a.csv")
-        self.assertIn("than the 6 that are drawn", picture.notes)
+        self.assertIn("at most 6 panels are drawn", picture.notes)
         rows = self.predict(OWN, "boards/a.csv")
         kinds = [(room, name, factor) for room in "xyz" for name, factor in (("kw", 1), ("lux", -2))]
         for panel, (room, name, factor) in zip(picture.panels[:-2], kinds, strict=True):
@@ -239,7 +239,7 @@ class Regressions(Plots):
         self.train()
         self.write_table("huge.csv", ["x", "y", "z"], [*self.rows, (3e38, 100, 0)])
         picture = self.plot("m.safetensors", "huge.csv")
-        self.assertIn("far from all others: 2 values", picture.notes)
+        self.assertIn("edge of the plot: 2 values", picture.notes)
         self.assertLess(float(picture.panels[0].texts("y")[-1]), 200)
 
     def test_a_diverged_model_has_a_picture_that_says_so(self) -> None:
@@ -271,7 +271,7 @@ class Regressions(Plots):
     def test_the_result_is_shown_even_if_nothing_can_be_drawn(self) -> None:
         self.write_table("boards/a.csv", ["x", "y", "z"], self.rows[:30])
         done = self.signet("simulate", "job.toml", "--boards", "boards", "--plot", "p.svg", code=1)
-        self.assertIn("no board has ten held-out samples", done.stderr)
+        self.assertIn("no board has at least ten held-out samples", done.stderr)
         self.assertIn("digest", done.stdout)
 
 

@@ -79,7 +79,7 @@ class Privacy(Workbench):
         self.assertNotIn("lowest", metadata)
         self.assertEqual(len(self.predict("model.safetensors", "test.csv")), 2000)
         refused = self.signet("simulate", "job.toml", "--boards", "boards", "--method", "fedavg", code=2)
-        self.assertIn("only votes are private", refused.stderr)
+        self.assertIn("privacy works only with the default method", refused.stderr)
 
     def test_the_budget_outlives_a_fresh_run(self):
         with open(self.folder / "boards/a.csv", "a") as log:

@@ -119,7 +119,7 @@ class Simulate(Workbench):
         self.assertIn("cannot be combined with --data", refusal("--boards", "boards", "--agents", "3", code=2))
         self.assertIn("ends in .safetensors or .onnx", refusal("--boards", "boards", "--export", "m.pt", code=2))
         self.assertIn("no/m.safetensors", refusal("--boards", "boards", "--export", "no/m.safetensors", code=3))
-        self.assertIn("give a folder with", refusal("--boards", "test.csv", code=4))
+        self.assertIn("give a folder that", refusal("--boards", "test.csv", code=4))
         self.assertIn("--test: there is no t.csv", refusal("--boards", "boards", "--test", "t.csv", code=4))
         (self.folder / "empty").mkdir()
         self.assertIn("has no boards", refusal("--boards", "empty", code=4))
