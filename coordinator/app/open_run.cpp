@@ -50,8 +50,9 @@ Status explain_board_scales(const Run& run) {
                  "with data.normalise = \"board\", only boards have a complete model to write as "
                  ".onnx; set model.onnx in an agent's configuration"};
   log_info(
-      "each board normalises with its own statistics and stores its complete model; the "
-      "coordinator's model file has no normalisation, and is only useful as model.start");
+      "each board normalises its data with its own statistics and stores its own complete model; "
+      "the coordinator's model file has no normalisation, so it can only be used as a starting "
+      "model (model.start)");
   if (run.evaluator)
     log_info(
         "the test data are normalised with their own statistics, as if they came from one more "
@@ -282,8 +283,8 @@ std::optional<Failure> read_run(Run& run) {
   if (external_parameters(run.job.model) > 0 && exports_onnx(run.config))
     return Failure{ExitCode::Configuration,
                    {ErrorKind::Mismatch,
-                    "export: ends in .onnx, but the structure of an external model is unknown; use "
-                    ".safetensors"}};
+                    "export: an external model cannot be saved as .onnx, because its structure is "
+                    "unknown; use a file name that ends in .safetensors"}};
   if (!has_open_sizes(run.job)) return std::nullopt;
   const auto saved = saved_job(run);
   if (!saved) return Failure{ExitCode::State, saved.error()};
@@ -326,8 +327,9 @@ std::optional<Failure> prepare_run(Run& run) {
                       "with per-board layers (trainable = \"local\"), only boards have a complete "
                       "model to write as .onnx; set model.onnx in an agent's configuration"}};
     log_info(
-        "each board has its own layers and stores its complete model; the coordinator's model file "
-        "has only the shared layers, for use as model.start");
+        "each board has its own layers and stores its own complete model; the coordinator's model "
+        "file has only the shared layers, so it can only be used as a starting model "
+        "(model.start)");
   }
   if (run.job.normalise == Normalise::Board)
     if (const auto possible = explain_board_scales(run); !possible)
@@ -342,8 +344,8 @@ std::optional<Failure> prepare_run(Run& run) {
         external_parameters(run.job.model) > 0 ? "" : "give test data with --data, or ");
   if (!run.evaluator && !run.job.evaluate.holdout && run.job.model.loss == LossKind::Reconstruction)
     log_warning(
-        "without test data or evaluate.holdout, only the boards' copies of the model get a "
-        "threshold for anomalies");
+        "without test data or evaluate.holdout, the coordinator's model file gets no anomaly "
+        "threshold; only the boards' copies of the model get a threshold");
   if (auto failed = check_given(run)) return failed;
   return check_places(run);
 }
@@ -359,8 +361,8 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
     log_info("resuming run {} at round {}", to_hex(state->run.value), state->next_round.value);
   if (run.folder.empty() && state->next_round.value >= run.job.stop.rounds)
     log_info(
-        "this run has done its rounds already; raise stop.rounds to continue it, or begin a new "
-        "run with --fresh");
+        "this run has already completed all its rounds; raise stop.rounds to continue it, or begin "
+        "a new run with --fresh");
   if (run.evaluator && state->normalisation)
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
       return Failure{ExitCode::Data, with_prefix("test data: ", aligned.error())};

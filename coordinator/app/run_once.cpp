@@ -15,10 +15,9 @@ namespace {
 
 std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) {
   if (!std::holds_alternative<StopRun>(order))
-    return order_failed(
-        {ErrorKind::Denied,
-         "this coordinator was started with `run`, and trains only that job; `signet-coordinator "
-         "serve` takes one job after another, and deploys their models"});
+    return order_failed({ErrorKind::Denied,
+                         "this coordinator was started with `run`, so it trains only one job; to "
+                         "start more jobs or deploy models, use `signet-coordinator serve`"});
   log_info(
       "stopping the run on request; to continue the run, start the coordinator with the same "
       "command as before");

@@ -396,7 +396,7 @@ void Server::delete_old_runs() {
 std::optional<std::string> Server::obey(const RunOrder& order) {
   if (const auto* deploy = std::get_if<DeployRun>(&order)) return carry_out(*deploy);
   if (task_ && task_->ordered)
-    return busy_answer("another run is being opened; `signet status` shows when that is done");
+    return busy_answer("another run is still starting; check its progress with `signet status`");
   if (task_ && !std::holds_alternative<StopRun>(order))
     return busy_answer(
         run_name(task_->number) +
@@ -462,7 +462,7 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
                      " rounds; give a larger total");
     if (!order.rounds && listed->state == "done")
       return refusal(run_name(number) + " is over (" + listed->ended +
-                     "); to train it further, give --rounds with more than " + done);
+                     "); to train it further, set --rounds to more than " + done);
   }
   if (order.rounds) request->overrides.rounds = order.rounds;
   task_ = Task{number, std::move(*request)};

@@ -16,8 +16,8 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
   if (!run) return run.error();
   if (!is_good_run(run->status)) {
     log_info(
-        "the model of run {} is not offered, because the run did not finish with a useful model; "
-        "the boards keep their models",
+        "the model of run {} is not offered to the boards, because the run did not finish with a "
+        "useful model; the boards keep their current models",
         number);
     return {};
   }

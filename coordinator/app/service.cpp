@@ -21,8 +21,8 @@ namespace {
 void warn_of_plain_network(const CoordinatorConfig& config) {
   if (config.encryption == config::EncryptionMode::Off)
     return log_warning(
-        "encryption is off: any machine that reaches {} can vote and read the traffic; use this "
-        "only in a trusted network",
+        "encryption is off: any machine that reaches {} can take part in training and read the "
+        "traffic; turn encryption off only in a trusted network",
         config.listen);
   log_info("traffic is not encrypted, because {} only accepts connections from this machine",
            config.listen);

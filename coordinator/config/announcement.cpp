@@ -33,7 +33,7 @@ Result<std::string> announcement(const CoordinatorConfig& config, const std::str
                                           "that others can reach, such as tcp://0.0.0.0:7300"};
   if (listen->port == 0)
     return Error{ErrorKind::Mismatch,
-                 "listen: has port 0, so the port changes at each start; choose a fixed port"};
+                 "listen: port 0 picks a different port at each start; choose a fixed port"};
   return "<?xml version=\"1.0\" standalone=\"no\"?>\n"
          "<!DOCTYPE service-group SYSTEM \"avahi-service.dtd\">\n"
          "<service-group>\n"

@@ -52,8 +52,8 @@ Keys make_keys() {
       config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
   keys.text(
       {"listen_updates",
-       "Address for updates to agents of version 0.1.0. Its host must be the host of listen, or *. "
-       "If empty, the port of listen + 1 is used.",
+       "Address for sending model updates to agents that run version 0.1.0. The host must be * or "
+       "the same as in `listen`. If empty, the `listen` port + 1 is used.",
        "\"tcp://*:7301\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_updates; });
   keys.text(
@@ -81,8 +81,8 @@ Keys make_keys() {
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"listen_enrolment",
-       "Address for enrolling boards with version 0.1.0. Its host must be the host of listen, or "
-       "*. If empty, the port of listen + 2 is used.",
+       "Address for enrolling boards that run version 0.1.0. The host must be * or the same as in "
+       "`listen`. If empty, the `listen` port + 2 is used.",
        "\"tcp://*:7302\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_enrolment; });
   keys.text(
@@ -99,15 +99,15 @@ Keys make_keys() {
       [](auto& c) -> auto& { return c.changed_job; });
   keys.integer(
       {"keep_runs",
-       "Number of runs of each job that `serve` keeps. It deletes older ones, unless their model "
-       "is "
-       "offered or in use on a board. 0 keeps all.",
+       "Number of runs that `serve` keeps for each job. Older runs are deleted, unless their model "
+       "is offered to the boards or in use on a board. 0 keeps all runs.",
        "30"},
       {0, 1'000'000, "runs"}, [](auto& c) -> auto& { return c.keep_runs; });
   keys.number(
       {"writes_gb_per_day",
-       "Limit of disk writes in 24 hours; when it is reached, rounds wait. By default 20 if the "
-       "state file is on an SD card or eMMC, which wear out, and 200 elsewhere.",
+       "Limit on disk writes in 24 hours; training pauses when the limit is reached. The default "
+       "is 20 if the state file is on an SD card or eMMC (writes wear them out), and 200 "
+       "otherwise.",
        "50"},
       {0.1, 1e6, "GB"}, [](auto& c) -> auto& { return c.writes_gb_per_day; });
   keys.text(

@@ -75,7 +75,7 @@ class Serve(unittest.TestCase):
         other = os.path.join(self.served.desk, "other.csv")
         write_text(other, "a,b\n1,2\n")
         self.served.refuses(REFUSED, other, "start", "job.toml", "--data", "other.csv")
-        self.served.refuses(REFUSED, "give --rounds with more than 6", "resume")
+        self.served.refuses(REFUSED, "set --rounds to more than 6", "resume")
         self.served.refuses(REFUSED, "has done 6 rounds", "resume", "--rounds", "6")
         self.assertEqual({**self.served.ask("status"), "uptime_s": 0}, {**before, "uptime_s": 0})
         self.assertEqual(self.numbers(), ["1"])
