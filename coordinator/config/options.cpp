@@ -101,10 +101,11 @@ CLI::App* add_serve(CLI::App& app, Raw& raw) {
       "serve", "Run as a server: boards stay connected, and `signet start JOB` starts a run.");
   add_machine_options(*serve, raw.options);
   serve->get_option("--state")->description(
-      "Store the runs in the folder of this file; default: the current folder");
+      "Store the runs in the folder that contains FILE; default: the current folder");
   serve->get_option("--control")
       ->description("Control socket for the signet command; default: serve.signet.control");
-  serve->get_option("--data")->description("Test data for runs that are started without --data");
+  serve->get_option("--data")->description(
+      "Folder of the test data, used if `signet start` is run without --data");
   serve
       ->add_option("--progress", raw.progress,
                    "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
@@ -124,7 +125,7 @@ CLI::App* add_announce(CLI::App& app, CoordinatorOptions& options) {
       ->type_name("ADDR");
   announce
       ->add_option("--fleet", options.fleet,
-                   "Fleet file, whose public key is announced; default: signet.fleet")
+                   "Fleet file, used to find the coordinator's public key; default: signet.fleet")
       ->type_name("FILE");
   announce->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   return announce;
@@ -152,9 +153,10 @@ Status check_addresses(const CoordinatorConfig& config) {
   if (auto same = check_host("listen_updates", config.listen_updates, host); !same) return same;
   if (auto same = check_host("listen_enrolment", config.listen_enrolment, host); !same) return same;
   if (listen->port == 65535 && config.listen_updates.empty())
-    return Error{ErrorKind::Mismatch,
-                 "listen: is port 65535, but updates use the port after it, which does not exist; "
-                 "choose a lower port or set listen_updates"};
+    return Error{
+        ErrorKind::Mismatch,
+        "listen: is port 65535, the highest port, but the next port is needed for updates; "
+        "choose a lower port or set listen_updates"};
   return {};
 }
 

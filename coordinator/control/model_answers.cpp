@@ -85,7 +85,8 @@ void set_unanswered(ModelSupport support, ModelAnswer& answer) {
   answer.state = "pending";
   if (support == ModelSupport::Older) {
     answer.state = "older_agent";
-    answer.reason = "its agent uses the last model of each of its runs without a check; update it";
+    answer.reason =
+        "its agent is old and uses each run's last model without checking it; update the agent";
   } else if (support == ModelSupport::NoFiles) {
     answer.state = "no_files";
     answer.reason = "its agent saves no models, because model.every_s is 0";

@@ -42,7 +42,8 @@ std::string signs(const Conduct& c) {
   if (c.repeats >= kSameVotes && c.dimension >= kSameDimension)
     return "cast the same vote " + std::to_string(c.repeats + 1) + " times in a row";
   if (c.dissent.lasting())
-    return percent_text(c.dissent.share()) + " of its signs differ from the vote since round " +
+    return percent_text(c.dissent.share()) +
+           " of its signs differ from the vote's result since round " +
            std::to_string(c.dissent.since().value) + ": its data may differ from the others'";
   return "";
 }
@@ -67,7 +68,7 @@ std::string lateness(const Conduct& c) {
 
 std::string connection(const Conduct& c) {
   if (c.shares_key)
-    return "another board uses the same key: join one of them again, under another name";
+    return "another board uses the same key: enrol one of the two again, under another name";
   if (c.shares_name) return "another board has the same name and cannot join: rename one of them";
   if (c.fetched < kFetchedInARow) return "";
   if (c.update_port == 0) return "its connection is too slow for the rounds: it misses updates";

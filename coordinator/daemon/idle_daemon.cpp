@@ -125,7 +125,7 @@ std::optional<Result<Job>> IdleDaemon::gather_sizes(const Job& job, DataSizes te
   run.quorum = job.round.quorum;
   set_starting(std::move(run));
   log_info(
-      "job '{}' takes the sizes of its model from the boards' data; waiting for {} (round.agents)",
+      "job '{}' derives the model's sizes from the boards' data; waiting for {} (round.agents)",
       job.name, counted(job.round.agents, "agent"));
   // On a new connection, agents send their hello at once.
   if (auto opened = parts_.transport.reconnect_agents(frame_max(0)); !opened)

@@ -76,8 +76,8 @@ Status MemoryGuard::check(Instant now, std::uint64_t allowance, CoordinatorTrans
   if (!memory || memory->now <= usual_ + allowance) return {};
   before_log();
   log_warning(
-      "the coordinator uses {} MB of memory, more than this run can need. A peer may be sending an "
-      "endless message, so all connections are dropped; agents will reconnect",
+      "the coordinator is using {} MB of memory, more than this run should need. A peer may be "
+      "sending an endless message, so all connections are dropped; agents will reconnect",
       memory->now / 1'000'000);
   return_freed_memory();
   Status opened = transport.reopen();

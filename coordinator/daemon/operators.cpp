@@ -13,9 +13,10 @@ namespace signet {
 namespace {
 
 Error no_keys() {
-  return {ErrorKind::Denied,
-          "this coordinator runs without keys: everybody who reaches its port may take part; start "
-          "it with --encryption on, or with --listen at an address for other machines"};
+  return {
+      ErrorKind::Denied,
+      "this coordinator runs without keys, so any board that reaches its port can take part; to "
+      "enrol boards, restart it with --encryption on or with a non-loopback --listen address"};
 }
 
 std::optional<TokenLimits> limits_of(const MakeToken& order) {

@@ -164,10 +164,11 @@ Enrolment::Decision Enrolment::decide_name(const std::string& key, const EnrolRe
   if (key_by_name_.contains(name))
     return refusal(EnrolVerdict::BadName, taken(name) +
                                               "; give this board another name with --name, or "
-                                              "revoke that one first (`signet revoke`)");
+                                              "revoke the old agent first (`signet revoke`)");
   if (keys_.size() >= kFleetKeysMax)
-    return refusal(EnrolVerdict::Full, "this fleet has " + std::to_string(kFleetKeysMax) +
-                                           " keys, including revoked ones, which is the limit");
+    return refusal(EnrolVerdict::Full, "this fleet has reached the limit of " +
+                                           std::to_string(kFleetKeysMax) +
+                                           " keys, including revoked ones");
   return acceptance(name, BoardEnrolled{key, name, token.hash});
 }
 
@@ -199,9 +200,10 @@ Result<std::vector<FleetChange>> Enrolment::make_token(const SecretHash& hash,
   const auto expired = std::ranges::find_if(
       alike, [&](const FleetToken& one) { return one.has_expired(unix_time); });
   if (expired == alike.end() && token.is_for_many())
-    return Error{ErrorKind::Denied, std::to_string(kOpenTokensMax) +
-                                        " tokens for several boards are open, which is the limit; "
-                                        "withdraw one with `signet token --revoke NUMBER`"};
+    return Error{ErrorKind::Denied,
+                 std::to_string(kOpenTokensMax) +
+                     " tokens for several boards are still valid, and no more are allowed; "
+                     "withdraw one with `signet token --revoke NUMBER`"};
   const FleetToken& ended = expired == alike.end() ? alike.front() : *expired;
   return std::vector<FleetChange>{TokenDropped{ended.hash}, TokenMade{token}};
 }

@@ -91,8 +91,8 @@ TEST_CASE("a board that agreed at first gets a remark on the difference, not an 
   for (std::uint64_t round = 0; round < 300; ++round)
     conduct.dissent.add(RoundId{round}, round < 100 ? 0.2 : 0.89);
   CHECK(remark_on(conduct) ==
-        "89 % of its signs differ from the vote since round 100: its data may differ from the "
-        "others'");
+        "89 % of its signs differ from the vote's result since round 100: its data may differ from "
+        "the others'");
   conduct.opinion = {true, 0.9, -1, 0.9};
   CHECK(remark_on(conduct) == "votes against the others (90 % of its signs are wrong)");
 }
@@ -173,7 +173,7 @@ TEST_CASE("an agent without updates by broadcast, or with a shared key, is remar
         "another board has the same name and cannot join: rename one of them");
   conduct.shares_key = true;
   CHECK(remark_on(conduct) ==
-        "another board uses the same key: join one of them again, under another name");
+        "another board uses the same key: enrol one of the two again, under another name");
 }
 
 }  // namespace control_remarks_test

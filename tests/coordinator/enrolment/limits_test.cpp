@@ -105,7 +105,7 @@ TEST_CASE("other tokens never end a valid token for many boards", "[coordinator]
     REQUIRE(make(fleet, hash_of(1000 + i), TokenLimits{2, 0, 100}));
   const auto refused = make(fleet, hash_of(2000), TokenLimits{2}, 99);
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.find("256 tokens for several boards are open") == 0);
+  CHECK(refused.error().message.find("256 tokens for several boards are still valid") == 0);
   CHECK(make(fleet, hash_of(2000), TokenLimits{2}, 100));
   CHECK(fleet.token_of(hash_of(1001)) == nullptr);
   CHECK(fleet.open_tokens().size() == 2 * kOpenTokensMax);
