@@ -45,12 +45,12 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   terms.keeps_scales = can_keep_scales(job, card);
   if (card.scales_on_boards != (job.normalise == Normalise::Board))
     warnings.emplace_back(
-        "this job and the starting model differ in data.normalise = \"board\": the inputs are "
-        "scaled differently, so the first rounds will be worse");
+        "either this job or the starting model uses data.normalise = \"board\", but not both: the "
+        "inputs are scaled differently, so the first rounds will be worse");
   if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
-        "the starting model needs normalised inputs, but data.normalise is \"none\": leave out "
-        "that key, unless the data are scaled already");
+        "the starting model needs normalised inputs, but data.normalise is \"none\": remove "
+        "data.normalise from the job, unless the data are scaled already");
 }
 
 /// Row i of the last layer gets the values of row order[i].

@@ -64,8 +64,9 @@ LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
   const double margin = kNoise * std::abs(start);
   const std::string change = "from " + number(start) + " to " + number(end);
   if (!(end < start - margin))
-    return {Learning::Fails, "the training loss has not fallen (" + change +
-                                 "): see the remarks on the boards, and check the labels"};
+    return {Learning::Fails,
+            "the training loss has not fallen (" + change +
+                "): check the labels, and run `signet agents` to look for problems on the boards"};
   if (end > best + (start - best) / 2)
     return {Learning::Fails,
             "the training loss has risen again, from " + number(best) + " to " + number(end)};

@@ -150,10 +150,10 @@ void write_boards(MetricsWriter& out, const PageSnapshot& snapshot) {
                "Temperature of the board's processor.", [](const A& a) { return a.heat_c; });
   write_boards(out, snapshot, "board_load_ratio", "gauge",
                "Share of the board's processors in use.", [](const A& a) { return a.load; });
-  write_boards(out, snapshot, "board_agreement_ratio", "gauge",
-               "Fraction of the board's signs that match the majority.", [](const A& a) {
-                 return a.mismatch ? std::optional(1 - *a.mismatch) : std::nullopt;
-               });
+  write_boards(
+      out, snapshot, "board_agreement_ratio", "gauge",
+      "Fraction of the board's gradient signs that match the majority vote.",
+      [](const A& a) { return a.mismatch ? std::optional(1 - *a.mismatch) : std::nullopt; });
 }
 
 template <typename Number>
@@ -167,24 +167,26 @@ void write_models(MetricsWriter& out, const PageSnapshot& snapshot, std::string_
 }
 
 void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
-  out.begin("board_connected", "gauge", "1 if the board is connected, also between runs.");
+  out.begin("board_connected", "gauge", "1 if the board is connected, even when no run is active.");
   for (const BoardModelsAnswer& board : snapshot.models)
     out.value(board.connected ? 1.0 : 0.0, {{"board", board.name}});
   out.begin("board_last_contact_timestamp_seconds", "gauge", "Time of the board's last message.");
   for (const BoardModelsAnswer& board : snapshot.models)
     if (board.heard) out.value(static_cast<double>(*board.heard), {{"board", board.name}});
-  out.begin("board_model_state", "gauge", "1 for the state of the board's model of a job.");
+  out.begin("board_model_state", "gauge",
+            "Always 1; the state label gives the state of the board's model for each job.");
   for (const BoardModelsAnswer& board : snapshot.models)
     for (const ModelAnswer& model : board.models)
       out.value(1.0, {{"board", board.name}, {"training", model.job}, {"state", model.state}});
   using M = ModelAnswer;
   write_models(out, snapshot, "board_model_since_timestamp_seconds",
-               "Time since which the board uses its model.", [](const M& m) { return m.since; });
+               "Time at which the board began to use its model.",
+               [](const M& m) { return m.since; });
   write_models(out, snapshot, "board_model_live_error",
                "Mean absolute error of the board's recent forecasts.",
                [](const M& m) { return m.live_error; });
   write_models(out, snapshot, "board_model_live_trivial_error",
-               "Mean absolute error of the trivial answer for the same forecasts.",
+               "Mean absolute error of a trivial baseline on the board's recent forecasts.",
                [](const M& m) { return m.live_trivial_error; });
 }
 

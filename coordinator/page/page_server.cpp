@@ -223,13 +223,13 @@ void PageServer::answer(mg_connection* connection) const {
     case PageAccess::Verdict::WrongHost:
       return send(
           connection, {421, "Misdirected Request"},
-          "the page only answers to the names and addresses of the coordinator's machine; use the "
+          "the host in the URL is not a name or address of the coordinator's machine; use the "
           "link that `signet page` prints, or have your proxy send Host: localhost\n");
     case PageAccess::Verdict::NeedsKey:
       return send(
           connection,
           {401, "Unauthorized", "text/plain; charset=utf-8", "WWW-Authenticate: Bearer\r\n"},
-          "this page needs its key: open the link that `signet page` prints on the "
+          "this page requires an access key: open the link that `signet page` prints on the "
           "coordinator's machine\n");
   }
 }

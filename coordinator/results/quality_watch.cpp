@@ -33,7 +33,7 @@ std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
 std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
-    return "each board's best of last value, yesterday and last week";
+    return "the last value, yesterday's or last week's, whichever is best on each board";
   return job.data.series.keeps_windows() ? "each board's mean or last value" : "each board's mean";
 }
 
@@ -96,8 +96,8 @@ Quality QualityWatch::with_warnings(Quality quality) const {
     quality.warnings.push_back(
         "The model is worse than before training: the training loss rose from " +
         short_number(*first) + " to " + short_number(losses_.back()) +
-        ". Train again with a lower learning rate, and run `signet agents` to see remarks on the "
-        "boards.");
+        ". Train again with a lower learning rate, and run `signet agents` to look for problems on "
+        "the boards.");
   const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {
     return rare.recall < kRecallLow && rare.samples >= kGroupMin;
   });

@@ -83,8 +83,8 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     if (taken && !shared) note_claim(now, *run_.roster.find_name(name));
     const std::string why = taken && shared
                                 ? "another board uses the key of '" + name +
-                                      "', too, for example after copying an SD card; on one of "
-                                      "them, join with a token for another name "
+                                      "', too, for example after copying an SD card; on one of the "
+                                      "two boards, join with a token for another name "
                                       "(signet token --name NAME)"
                                 : joined.error().message;
     run_.out.refuse(peer, {taken ? RefusalReason::NameTaken : RefusalReason::Malformed, why, {}});
@@ -138,10 +138,11 @@ void Admission::note_claim(Instant now, Member& holder) {
   if (holder.contested || holder.last_heard - *holder.claimed < run_.job.round.heartbeat * 5 / 2)
     return;
   holder.contested = true;
-  run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
-                         "another agent named " + holder.name +
-                             " wants to join, and cannot: give each board a name of its own "
-                             "(--name, or name in its configuration)");
+  run_.out.note_on_agent(
+      AgentTopic::Shared, NoteLevel::Warning,
+      "another agent named " + holder.name +
+          " wants to join, but the name is already in use; give each board a name of its own (with "
+          "--name, or the key `name` in its configuration)");
 }
 
 // An agent whose name is taken repeats its hello soon. A message to the holder of the name shows by

@@ -60,8 +60,8 @@ void AwaitedBoards::update(Instant now, bool enough, RunOutbox& out) {
   until_ = !enough ? kNever : until_ == kNever ? now + reading_time_ : until_;
   if (!names_.empty() && now >= until_)
     give_up({names_.begin(), names_.end()},
-            "the run takes its classes and normalisation from the other boards; to wait longer for "
-            "data, raise round.deadline_max_s");
+            "data not ready in time, so the run uses the classes and normalisation of the other "
+            "boards; to wait longer, raise round.deadline_max_s");
 }
 
 Instant AwaitedBoards::due() const {
