@@ -134,8 +134,9 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
     const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
     notes.push_back({NoteLevel::Warning,
                      "agent " + member.name + ": " + member.outlying +
-                         (left_out ? "; these statistics are left out of the normalisation"
-                                   : "; no majority of boards agrees, so the normalisation may be "
+                         (left_out ? "; these values are left out of the normalisation"
+                                   : "; there is no majority of boards with similar values, so the "
+                                     "normalisation may be "
                                      "wrong for all boards") +
                          ". Check the sensor and its unit, and begin a new run with --fresh; if "
                          "the agent's data are right, set data.normalise = \"board\""});

@@ -65,7 +65,7 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   if (terms.targets_scaled != 0 && data.target_mean.size() != terms.targets_scaled)
     return misfit("has " + std::to_string(data.target_mean.size()) +
                   " targets to normalise, but the run has " + std::to_string(terms.targets_scaled) +
-                  "; if its version is older than the coordinator's, update it");
+                  "; update the agent if it is older than the coordinator");
   const auto [shorter_ms, longer_ms] = std::minmax(data.row_interval_ms, terms.row_interval_ms);
   if (shorter_ms > 0 && is_clearly_longer(longer_ms, shorter_ms))
     return misfit("has rows that are " + time_span_text(data.row_interval_ms) +
@@ -76,12 +76,12 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   add_classes(data.classes, classes);
   const bool full = !data.classes.empty() && classes.size() > terms.classes_max;
   if (full || (terms.begun && !data.classes.empty() && classes.size() != terms.classes.size()))
-    return misfit(
-        "has the classes " + names_text(data.classes) + "; the run has " +
-        names_text(terms.classes) +
-        (full ? ", and its model has room for only " + std::to_string(terms.classes_max) +
-                    " classes: correct the labels, or give the last layer more units"
-              : ", which were gathered when it began: correct the labels, or start a new run"));
+    return misfit("has the classes " + names_text(data.classes) + "; the run has " +
+                  names_text(terms.classes) +
+                  (full ? ", and its model has room for only " + std::to_string(terms.classes_max) +
+                              " classes: correct the labels, or give the last layer more units"
+                        : ", and cannot add classes after it has begun: correct the labels, or "
+                          "start a new run"));
   auto ordered = in_order(data, terms.columns);
   if (!ordered)
     return Error{ErrorKind::Mismatch, "has other columns: " + ordered.error().message,

@@ -89,7 +89,7 @@ Bytes HoldoutBest::state() const {
 }
 
 Status HoldoutBest::restore(ByteView state) {
-  const Error corrupt{ErrorKind::Corrupt, "the saved evaluation of the boards cannot be read"};
+  const Error corrupt{ErrorKind::Corrupt, "the boards' saved evaluation results cannot be read"};
   SavedBest best;
   if (!take(state, best)) return corrupt;
   BoardHoldouts boards;

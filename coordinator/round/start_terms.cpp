@@ -84,12 +84,11 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
   keep_scales(known, file.mean, file.deviation, run.mean, run.deviation);
   if (const auto far = far_input(of_data, run)) {
     const bool named = run.columns.size() == run.mean.size();
-    notes.push_back(
-        {NoteLevel::Warning,
-         "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
-             " are far from the starting model's training data, whose normalisation this run "
-             "keeps. Convert the values to the unit of the training data, or leave out "
-             "model.start"});
+    notes.push_back({NoteLevel::Warning,
+                     "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
+                         " are far from the starting model's training data, but this run keeps "
+                         "that model's normalisation. Convert the values to the unit of the "
+                         "training data, or remove model.start from the job"});
   }
 }
 

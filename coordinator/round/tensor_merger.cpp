@@ -169,8 +169,10 @@ TensorMerger::Reports TensorMerger::usable_buffers(Reports reports, CoordinatorA
   };
   const auto equal = [](const auto& a, const auto& b) { return same_layout(a.buffers, b.buffers); };
   const ExternalTensors& usual = majority_of(reports, equal).tensors;
-  leave_out("it has other buffers than most boards; give all boards the same model",
-            [&](const ExternalTensors& tensors) { return !equal(tensors, usual); });
+  leave_out(
+      "its buffers (such as BatchNorm statistics) differ in name or shape from those of most "
+      "boards; give all boards the same model",
+      [&](const ExternalTensors& tensors) { return !equal(tensors, usual); });
   for (std::size_t t = 0; t < usual.buffers.size(); ++t) {
     std::vector<double> sizes;
     for (const BoardReport* report : reports)
@@ -178,7 +180,7 @@ TensorMerger::Reports TensorMerger::usable_buffers(Reports reports, CoordinatorA
     std::ranges::sort(sizes);
     const double limit = kOutlierFactor * sizes[sizes.size() / 2];
     leave_out(
-        "'" + usual.buffers[t].name + "' is far larger than on most boards; check its data",
+        "'" + usual.buffers[t].name + "' is far larger than on most boards; check the agent's data",
         [&](const ExternalTensors& tensors) { return magnitude(tensors.buffers[t]) > limit; });
   }
   return reports;
@@ -190,10 +192,11 @@ void TensorMerger::warn_of_positions(CoordinatorActions& out) {
   if (parameters.size() < 2 || !std::ranges::is_sorted(parameters, {}, &NamedTensor::name) ||
       std::exchange(positions_logged_, true))
     return;
-  out.emplace_back(Note{NoteLevel::Warning,
-                        "the tensors of model.start are sorted by name, but some boards may load "
-                        "tensors by position; update the agent and signet.py on the boards, or "
-                        "write the file with signet.save"});
+  out.emplace_back(
+      Note{NoteLevel::Warning,
+           "the tensors of model.start are sorted by name, but some boards may load tensors by "
+           "position and mix them up; update the agent and signet.py on the boards, or "
+           "write the file with signet.save"});
 }
 
 void TensorMerger::warn_of_report(const std::string& agent, const std::string& why,

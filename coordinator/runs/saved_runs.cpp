@@ -76,7 +76,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   if (!store && store.error().kind == ErrorKind::Unavailable)
     return error_in(
         {state_file}, ErrorKind::Unavailable, "is in use by a coordinator that does not answer",
-        "wait if that coordinator is still starting, or name its control socket with --control");
+        "wait if that coordinator is still starting, or specify its control socket with --control");
   if (!store) return store.error();
   auto status = answer_saved_status(**store);
   if (!status) return with_place({state_file}, status.error());

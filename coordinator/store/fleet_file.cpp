@@ -56,8 +56,9 @@ class SqliteFleetStore final : public FleetStore {
   Result<std::int64_t> number_of(const char* sql);
   Status create();
   Error not_a_fleet_file(const std::string& what) const {
-    return {ErrorKind::Mismatch, file_.path() + ": " + what +
-                                     "; it was left as it is; choose another path with --fleet"};
+    return {ErrorKind::Mismatch,
+            file_.path() + ": " + what +
+                "; the file was not changed; choose another path with --fleet"};
   }
   Error damaged_token() const {
     return {ErrorKind::Corrupt, file_.path() + ": a token in it is damaged; restore a copy"};
@@ -93,7 +94,7 @@ Status SqliteFleetStore::start() {
     return set;
   if (file_.read_only())
     return Error{ErrorKind::Denied,
-                 file_.path() + " is read-only; check owner and mode of the file"};
+                 file_.path() + " is read-only; check the file's owner and permissions"};
   const auto tables = number_of("SELECT count(*) FROM sqlite_master");
   if (!tables) return tables.error();
   if (*tables == 0) return create();

@@ -129,7 +129,8 @@ Status check_same_job(const Job& saved, const Job& job) {
   if (names.empty()) return {};
   return Error{ErrorKind::Mismatch,
                "the job was changed since the run was saved, in these keys: " + names +
-                   "; restore their old values, give another --state, or start over with --fresh"};
+                   "; restore their old values, choose another state file with --state, or start "
+                   "over with --fresh"};
 }
 
 Result<Job> job_of_saved_run(Store& store, Job job) {

@@ -156,12 +156,12 @@ Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
   // The file was being overwritten from its beginning, and the new records did not reach the disk.
   if (in_file && current.first <= in_file->next()) return empty_out(earlier);
   return naming_file(
-      earlier.path,
-      make_error(ErrorKind::Corrupt,
-                 "saved rounds are missing: " + earlier.path + " ends before round " +
-                     std::to_string(earlier.next.value) + ", but " + current.path +
-                     " begins with round " + std::to_string(current.first.value),
-                 "restore a copy, or move both files and the state file away to start over"));
+      earlier.path, make_error(ErrorKind::Corrupt,
+                               "saved rounds are missing: " + earlier.path + " ends before round " +
+                                   std::to_string(earlier.next.value) + ", but " + current.path +
+                                   " begins with round " + std::to_string(current.first.value),
+                               "restore a copy, or start over by moving these two files and the "
+                               "state file to another folder"));
 }
 
 Status RoundJournal::empty_out(Segment& segment) {

@@ -75,7 +75,7 @@ TEST_CASE("classes are gathered until the run begins, up to the number of output
   begun.classes = {"on"};
   second.classes = {"off"};
   CHECK(holds(refusal(fit_to_run(second, data_terms(job, begun, {}))),
-              "which were gathered when it began"));
+              "cannot add classes after it has begun"));
 }
 
 TEST_CASE("an agent that cannot normalise targets is refused where the run does",
@@ -86,7 +86,7 @@ TEST_CASE("an agent that cannot normalise targets is refused where the run does"
   begun.target_deviation = {130};
   const DataTerms terms = data_terms(table_job(), begun, {});
   DataSummary data = summary_of({});
-  CHECK(holds(refusal(fit_to_run(data, terms)), "older than the coordinator's, update it"));
+  CHECK(holds(refusal(fit_to_run(data, terms)), "update the agent if it is older"));
   data.target_mean = data.target_variance = {7};
   CHECK(fit_to_run(data, terms));
 }
