@@ -133,8 +133,8 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 /// Why the share of held-out samples is far from the one requested, and what may help.
 std::string cause_of_odd_share(const Dataset& data) {
   if (data.derive() == Derive::Statistics)
-    return "the first windows, of each class if there are classes, are always trained on, and few "
-           "others share no row with them; collect more data, set fewer data.window.rows";
+    return "the first windows (of each class, if any) are always used for training, and most other "
+           "windows overlap them; collect more data, reduce data.window.rows";
   if (!data.periods().empty())
     return "a forecast holds out its newest samples, and these data cover too short a time; "
            "collect more data";
@@ -145,11 +145,12 @@ std::string cause_of_odd_share(const Dataset& data) {
   if (repeated > std::ssize(hashes) / 2)
     return "most samples repeat others, and equal samples are held out together; collect more "
            "varied data";
-  if (rows == nullptr) return "each is chosen at random, and there are few; collect more data";
+  if (rows == nullptr)
+    return "the samples are chosen at random, and the data set is small; collect more data";
   const std::size_t section = section_rows(length_of(data));
   return "windows overlap, so whole sections of about " + std::to_string(section) +
          " rows are chosen at random, and " + std::to_string(rows->size()) +
-         " rows are too few for an even choice; collect more data, set fewer data.window.rows";
+         " rows are too few for an accurate split; collect more data, reduce data.window.rows";
 }
 
 Error untrue(const char* what) {
@@ -230,10 +231,12 @@ Status check_sums(const HoldoutSums& sums) {
   if (sums.samples == 0 || sums.correct > sums.samples)
     return untrue("more correct predictions than samples");
   if (sums.error_counts.size() > kErrorRanges || total(sums.error_counts) > sums.samples)
-    return untrue("there are more errors than samples, or too many ranges of errors");
+    return untrue(
+        "the histogram of reconstruction errors has too many bins or counts too many samples");
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
       (!sums.confusion.empty() && sums.confusion.size() != classes * classes))
-    return untrue("the counts of the classes have different sizes");
+    return untrue(
+        "the per-class counts disagree on the number of classes, or have too many classes");
   for (std::size_t i = 0; i < classes; ++i) {
     const auto row = sums.confusion.empty()
                          ? std::span<const std::uint32_t>()

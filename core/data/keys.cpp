@@ -34,8 +34,8 @@ std::vector<DataKey> make_keys() {
       {.path = "data.targets",
        .type = Texts{&DataSpec::target_columns},
        .formats = {"csv", "npy"},
-       .help = "Columns to predict with the loss mean_squared_error or mean_absolute_error; for "
-               "arrays, a name for each target.",
+       .help = "Columns to predict when the loss is mean_squared_error or mean_absolute_error. For "
+               "npy files, give a name for each target.",
        .example = R"(["temperature"])",
        .written = Always},
       {.path = "data.ignore",
@@ -78,8 +78,8 @@ std::vector<DataKey> make_keys() {
                      {"keep", OutlierRule::Keep}}},
        .formats = {"csv", "npy"},
        .help = "How to treat extreme outliers in the training data: replace clips them to the "
-               "range of the other values, keep leaves them unchanged, and auto keeps those that "
-               "may be rare events.",
+               "range of the other values, keep leaves them unchanged, and auto clips them unless "
+               "they look like rare events.",
        .example = R"("keep")"},
 
       {.path = "data.window",
@@ -100,8 +100,9 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 2,
        .changes_inputs = true,
-       .help = "Forecast horizon: predict the targets this long, or this many rows, after a "
-               "window's last row. With several steps, the forecast is a curve. Past values of the "
+       .help = "Forecast horizon: how far after a window's last row to predict the targets, as a "
+               "time or a number of rows. A range such as 1h..24h predicts several steps. Past "
+               "values of the "
                "targets are also inputs.",
        .example = R"("24h")"},
       {.path = "data.known",
@@ -109,8 +110,9 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Columns that are known in advance, such as a weather forecast or a tariff. A "
-               "forecast of changes also sees their values at its steps.",
+       .help = "Columns whose future values are known in advance, such as a weather forecast or a "
+               "tariff. With data.derive = \"changes\", their values at the predicted times are "
+               "also inputs.",
        .example = R"(["celsius"])"},
       {.path = "data.derive",
        .type = Word{&SeriesSpec::derive,
@@ -120,21 +122,20 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Inputs that are computed from the rows of a window, in place of these rows. A "
-               "forecast with changes sees and predicts differences from the last value. "
-               "A classifier or regression with statistics sees the level, spread, band powers and "
-               "correlations of the columns. "
-               "Anomaly detection with running sees the last value, a running mean and the running "
-               "size of the steps.",
+       .help = "Replace the rows of a window with inputs computed from them. \"changes\" (for "
+               "forecasts) uses and predicts differences from the last value. \"statistics\" (for "
+               "classification or regression) uses the level, spread, band powers and correlations "
+               "of the columns. \"running\" (for anomaly detection) uses the last value, a running "
+               "mean and the typical change between rows.",
        .example = R"("changes")"},
       {.path = "data.row_interval",
        .type = TimeSpan{&SeriesSpec::row_interval_ms},
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Time between the rows of a window. Of a faster log, one row in each interval is "
-               "used; a slower one is refused. With it, a forecast of changes also sees the last "
-               "seven days.",
+       .help = "Time between the rows of a window. If a log has more frequent rows, one row per "
+               "interval is used; a log with less frequent rows is refused. With this key and "
+               "data.derive = \"changes\", values from the last seven days are also inputs.",
        .example = R"("5min")"},
       {.path = "data.group",
        .type = Text{&SeriesSpec::group_column},
@@ -148,15 +149,15 @@ std::vector<DataKey> make_keys() {
                .field = &SeriesSpec::gap_s, .low = 0, .high = 1e9, .unit = "s", .above_low = true},
        .formats = {"csv"},
        .help = "Maximum time between two rows of a window; a longer gap begins a new series. With "
-               "data.interval, also the longest time without readings that is filled with rows.",
+               "data.interval, shorter gaps are filled by repeating the last readings.",
        .example = "5",
        .default_text = "3 times the median interval"},
       {.path = "data.time",
        .type = Word{&SeriesSpec::time_features,
                     {{"hour", TimeFeature::Hour}, {"weekday", TimeFeature::Weekday}}},
        .formats = {"csv"},
-       .help = "Features derived from the rows' times, as written in the file: sine and cosine of "
-               "each.",
+       .help = "Add each row's time of day or weekday as inputs, encoded as sine and cosine. Times "
+               "are used as written in the file.",
        .example = R"(["hour", "weekday"])"},
       {.path = "data.time_column",
        .type = Texts{.field = &SeriesSpec::time_columns,
@@ -211,14 +212,16 @@ std::vector<DataKey> make_keys() {
        .type = Texts{.field = &TableSpec::sensor_columns, .single = Texts::Single::Accepted},
        .formats = {"csv"},
        .since = 2,
-       .help = "Column of a long table that names the sensor, or several columns whose values are "
-               "joined with dots; by default found by its name.",
+       .help = "Column that names the sensor in a table with one line per reading. If several "
+               "columns are listed, their values are joined with dots. By default, a column with a "
+               "common name such as sensor or entity_id is used.",
        .example = R"("device")"},
       {.path = "data.value_column",
        .type = Text{&TableSpec::value_column},
        .formats = {"csv"},
        .since = 2,
-       .help = "Column of a long table with the value of a reading; by default found by its name.",
+       .help = "Column that holds the measured value in a table with one line per reading. By "
+               "default, a column with a common name such as value or state is used.",
        .example = R"("measured")"},
 
       {.path = "data.sound",
@@ -226,8 +229,8 @@ std::vector<DataKey> make_keys() {
        .formats = {"audio"},
        .since = 2,
        .help = "Clip length (seconds), time between clip starts (step_s), sample rate (rate), "
-               "number of mel bands (bands), and whether a microphone's gain (loudness) and "
-               "constant offset (offset) count; see docs/sound.md.",
+               "number of mel bands (bands), and whether to keep the volume (loudness) and the "
+               "microphone's constant offset (offset); see docs/sound.md.",
        .example = "{ seconds = 2, rate = 8000 }",
        .written = WithItsFormats},
       {.path = "data.sound.seconds",

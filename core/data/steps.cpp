@@ -31,7 +31,7 @@ class StepsReader {
   Error unreadable() const {
     return refusal("",
                    "allowed: a range such as 1h..24h or 12h..36h/1h, or a list such as 1h,6h, with "
-                   "a unit at each value, or at none for rows");
+                   "a unit on each value (or no units, to count rows)");
   }
   Error too_many(std::uint64_t count) const {
     return refusal(", which has " + std::to_string(count) + " steps, and the limit is " +

@@ -52,7 +52,7 @@ TEST_CASE("steps are a range or a list, of times or of rows", "[input][curves]")
                                     {"6h,1h", "the nearest one first"},
                                     {"1h,1h", "list each step once"},
                                     {"1ms..3650d", "the limit is 576"},
-                                    {"1..24h", "with a unit at each value"},
+                                    {"1..24h", "with a unit on each value"},
                                     {"0..5", "allowed: a range"},
                                     {"1h,", "allowed: a range"},
                                     {"..", "allowed: a range"}}) {
