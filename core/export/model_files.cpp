@@ -100,9 +100,9 @@ Status ModelFiles::put(const std::string& path, const ModelParts& content) const
 // Finite parameters are kept, because the training may have failed for another reason.
 Status ModelFiles::write_diverged(const ModelView& model, const About& about) const {
   const auto diverged = [this](const std::string& model_is) {
-    return error_in({path_}, ErrorKind::Mismatch,
-                    "the training has diverged, and its model " + model_is,
-                    "check the data, or begin a new run with a lower rate", Cause::Diverged);
+    return error_in(
+        {path_}, ErrorKind::Mismatch, "the training has diverged, and its model " + model_is,
+        "check the data, or begin a new run with a lower learning rate", Cause::Diverged);
   };
   if (!has_finite_parameters(model)) return diverged("has parameters that are not finite");
   const std::string path = marked_path(path_, "diverged");

@@ -59,7 +59,7 @@ class Checks(Workbench):
             self.simulate("--boards", "boards", "--rounds", "400", "--export", "m.safetensors")
             self.assertLess(self.error("fast.csv"), 0.3)  # the last value misses by 2.9
             for command in ("predict", "evaluate"):
-                self.assertIn("one row of each 5min", self.signet(command, "m.safetensors", "fast.csv").stderr)
+                self.assertIn("one row every 5min", self.signet(command, "m.safetensors", "fast.csv").stderr)
                 self.assertIn("about 15min apart, but the model needs an interval of 5min",
                               self.signet(command, "m.safetensors", "slow.csv", code=4).stderr)
 
@@ -78,7 +78,7 @@ class Checks(Workbench):
             log = self.signet(command, "m.safetensors", "odd.csv").stderr
             self.assertIn("1 value of 'lux' such as 9000 is outside the model's training range of 0 to 229", log)
             self.assertIn("missing values were filled in, as in training: 1 of 'lux'\n", log)
-            self.assertIn("1 row without a value of any input got no prediction", log)
+            self.assertIn("1 row got no prediction, because all input values were missing", log)
         self.assertEqual([bool(row["class"]) for row in self.predict("m.safetensors", "odd.csv")],
                          [True, True, False, True])
         self.assertEqual(json.loads(self.signet("evaluate", "m.safetensors", "odd.csv", "--json").stdout)["samples"], 3)

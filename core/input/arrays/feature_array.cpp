@@ -121,7 +121,7 @@ Error count_mismatch(const std::string& file, std::size_t count, const char* wha
   return make_error(ErrorKind::Mismatch,
                     file + " has " + std::to_string(count) + " " + what + ", but " + features +
                         " has " + std::to_string(samples) + " samples",
-                    "both must come from the same data set: copy both again");
+                    "both files must come from the same data set: copy them again");
 }
 
 Result<std::vector<std::int32_t>> checked_labels(const DataSpec& spec,

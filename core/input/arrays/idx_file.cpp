@@ -76,7 +76,7 @@ Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::st
                     "this file has IDX type " +
                         std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) +
                         " and the shape " + shape_text(header->shape) +
-                        ", so check that images and labels are not swapped");
+                        "; check that the image and label files are not swapped");
   std::vector<std::int64_t> labels;
   labels.reserve(bytes.size() - header->size);
   for (const std::byte b : bytes.subspan(header->size))

@@ -218,11 +218,13 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
   const auto none = std::ranges::find(labels, kNoLabel);
   if (none != labels.end()) {
     const auto at = static_cast<std::size_t>(none - labels.begin());
-    return error_in({file}, ErrorKind::Mismatch,
-                    "the label of sample " + std::to_string(at) + " is " +
-                        value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
-                        ", which is not an integer",
-                    "number the classes from 0, or give the data as targets", Cause::UnknownClass);
+    return error_in(
+        {file}, ErrorKind::Mismatch,
+        "the label of sample " + std::to_string(at) + " is " +
+            value_text(double{npy->type->to_floats(npy->data, npy->header)[at]}) +
+            ", which is not an integer",
+        "number the classes from 0, or set data.targets to predict numbers instead of classes",
+        Cause::UnknownClass);
   }
   return labels;
 }

@@ -62,8 +62,9 @@ class Vocabulary {
     return (counted ? std::to_string(unknown_) + " of " + std::to_string(cells_) + " " : "") +
            "rows have a word in column " + quoted_text(category_.column) +
            " that is not in data.categories, such as " + quoted_text(first_unknown_) +
-           (is_flag() ? "; in these rows, the input of the column is 0"
-                      : "; it counts as missing, so the model gets the average of the known words");
+           (is_flag() ? "; in these rows, the model gets 0 for this column"
+                      : "; unlisted words count as missing values, and are replaced by the "
+                        "column's average");
   }
 
  private:

@@ -52,7 +52,7 @@ class ColumnOrderStep final : public RowFilter {
     if (!layout.columns.empty())
       error = with_remedy(error, "feature columns are " + names_text(layout.columns));
     if (spec().series.windows())
-      error = with_remedy(error, "model.input is the features of one row by data.window.rows");
+      error = with_remedy(error, "model.input must be [features per row, data.window.rows]");
     return error;
   }
 

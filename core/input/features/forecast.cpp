@@ -71,7 +71,7 @@ class ForecastStep final : public RowFilter {
         return error_in(
             {file_}, ErrorKind::Mismatch,
             "the column " + quoted_text(name) + " in data.known is not a numeric column",
-            "correct data.known, or also name the column in data.categories");
+            "correct data.known, or add the column to data.categories if it contains words");
     return {};
   }
 

@@ -169,7 +169,7 @@ class LabelStep final : public RowFilter {
     if (similar != similar_.end())
       reading().remark("the labels " +
                        names_text({classes()[static_cast<std::size_t>(similar->second)], name}) +
-                       " differ only in letter case, and are two classes; to make them one, list "
+                       " differ only in letter case, but count as two classes; to merge them, list "
                        "the classes in data.classes");
     return add_class(name);
   }
@@ -179,9 +179,9 @@ class LabelStep final : public RowFilter {
         (column_ == 0 && source_ != LabelSource::File ? "the folder " : "the label ") +
         quoted_text(label);
     if (!classes().empty())
-      return make_error(ErrorKind::Mismatch,
-                        start + " is none of the job's classes " + names_text(classes()),
-                        "correct this name, or data.classes in the job", Cause::UnknownClass);
+      return make_error(
+          ErrorKind::Mismatch, start + " is none of the job's classes " + names_text(classes()),
+          "correct the name, or add it to data.classes in the job", Cause::UnknownClass);
     const std::string range = "0 to " + std::to_string(largest_label(spec().classes));
     if (whole_number(label))
       return make_error(ErrorKind::Mismatch, start + " is outside " + range,

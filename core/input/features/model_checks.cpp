@@ -52,7 +52,7 @@ class ModelCheckStep final : public RowFilter {
       if (column.is_dead && !std::exchange(column.told_dead, true))
         reading().warn("column " + quoted_text(column.name) + " has had no value for " +
                        counted(column.missing_run, "row") +
-                       ", so predictions are unreliable; check its sensor and its name");
+                       ", so predictions are unreliable; check the sensor and the column name");
       if (column.outside == column.told_outside || rows_ < column.quiet_until) continue;
       column.told_outside = column.outside;
       column.quiet_until = rows_ + kQuietRows;
@@ -71,8 +71,8 @@ class ModelCheckStep final : public RowFilter {
     if (empty_ > 0)
       reading().warn(counted(empty_, "row") +
                      (time_suffices_
-                          ? " had no input but the time, and got the usual answer for that time"
-                          : " without a value of any input got no prediction"));
+                          ? " had no input but the time, so the model predicted from the time alone"
+                          : " got no prediction, because all input values were missing"));
     if (!missing.empty())
       reading().warn("missing values were filled in, as in training: " + listed(missing));
     for (std::size_t i = 0; i < std::min(outside.size(), kNamedMax); ++i)

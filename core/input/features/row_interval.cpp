@@ -45,7 +45,7 @@ class RowIntervalStep final : public RowFilter {
       return RowFilter::add(row);
     if (++thinned_ == 3)
       reading().remark(owner() + " needs rows that are " + time_span_text(wanted_ms) +
-                       " apart, but these are closer, so only one row of each " +
+                       " apart, but the data's rows are closer together, so only one row every " +
                        time_span_text(wanted_ms) + " is used");
     return {};
   }
@@ -89,8 +89,8 @@ class RowIntervalStep final : public RowFilter {
   std::string owner() const { return reading().trained == nullptr ? "the job" : "the model"; }
   std::string remedy() const {
     return reading().trained == nullptr
-               ? "set data.row_interval to the longest interval of all boards"
-               : "log more often, or train a model on rows of this interval";
+               ? "set data.row_interval to the logging interval of the slowest board"
+               : "log more often, or train a model on data logged at this slower interval";
   }
 
   Status refuse(std::uint64_t line, std::int64_t step_ms) {

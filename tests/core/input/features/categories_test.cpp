@@ -41,14 +41,14 @@ TEST_CASE("unknown words are counted, and are missing like empty cells", "[input
                     {2, NAN, NAN, 3, NAN, NAN, 4, NAN, NAN, NAN, 0, 1, 5, NAN, NAN}));
   REQUIRE(data.notes().remarks.size() == 1);
   CHECK(data.notes().remarks[0].starts_with(
-      "2 of 5 rows have a word in column 'wind' that is not in data.categories, such as 'W'; it "
-      "counts as missing"));
+      "2 of 5 rows have a word in column 'wind' that is not in data.categories, such as 'W'; "
+      "unlisted words count as missing"));
 }
 
 TEST_CASE("a single listed word is told from all others", "[input][categories]") {
   const Dataset data = read(with_words({"N"}), "wind,x\nN,1\nS,2\n,3\n");
   CHECK(same_values(raw_features(data), {1, 1, 2, 0, 3, NAN}));
-  CHECK(data.notes().remarks.at(0).ends_with("the input of the column is 0"));
+  CHECK(data.notes().remarks.at(0).ends_with("the model gets 0 for this column"));
 }
 
 TEST_CASE("a category may be listed as a feature, and be the group", "[input][categories]") {

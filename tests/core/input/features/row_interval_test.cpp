@@ -34,7 +34,7 @@ TEST_CASE("a faster log gives one row of each interval", "[input][interval]") {
   const auto data = load(windows(300), rows(120, 1000, 60));
   REQUIRE(data);
   CHECK(raw_features(*data) == Floats{120, 300, 300, 600, 600, 900});
-  CHECK(data->notes().remarks.at(0).find("one row of each 5min is used") != std::string::npos);
+  CHECK(data->notes().remarks.at(0).find("one row every 5min is used") != std::string::npos);
 }
 
 TEST_CASE("a slower log is refused with both intervals", "[input][interval]") {
