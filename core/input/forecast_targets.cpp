@@ -133,7 +133,7 @@ Error ForecastTargets::no_samples(const std::string& file) const {
                         "as a number of rows"
                   : spec_.ahead_ms > 0 && usual_ms > 0 && std::ranges::any_of(steps_, is_odd)
                       ? "the rows are " + time_span_text(usual_ms) +
-                            " apart: make data.ahead a multiple of this, or give more data"
+                            " apart: make data.ahead a multiple of this interval, or give more data"
                       : "give more data, or lower data.ahead",
                   Cause::NoSamples);
 }

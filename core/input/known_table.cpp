@@ -86,7 +86,7 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
   if (!table->newest_)
     return error_in({path}, ErrorKind::Mismatch,
                     "no row has both a date and a value for data.known",
-                    "give it a column of times such as 2025-03-01T10:00");
+                    "give the file a column of times such as 2025-03-01T10:00");
   table->path_ = path;
   for (auto& [group, columns] : table->groups_)
     for (auto& [name, column] : columns)
@@ -116,12 +116,12 @@ float KnownTable::at(const std::string& group, const std::string& column, const 
 std::string KnownTable::shortfall(const WrittenTime& time, const WrittenTime& end) const {
   if (newest_->has_clock && time.has_offset != newest_->has_offset)
     return "the times of " + path_ + (time.has_offset ? " lack the" : " have a") +
-           " UTC offset, unlike those of the log; write both in the same way";
+           " UTC offset, unlike those of the log; use the same time format in both";
   if (newest_->latest_utc_ms(0) < end.latest_utc_ms(0))
     return path_ + " ends at " + iso_text(*newest_) + ", and the forecast at " + iso_text(end) +
            "; renew that file";
-  return path_ + " or the log lacks some of their values between " + iso_text(time) + " and " +
-         iso_text(end) + "; complete them";
+  return path_ + " or the log lacks some values between " + iso_text(time) + " and " +
+         iso_text(end) + "; add the missing values";
 }
 
 }  // namespace signet

@@ -43,7 +43,7 @@ Status read_source(Reading& reading, const Format& of_job, const Source& source,
     return error_in({bytes->name()}, ErrorKind::Mismatch,
                     "has the format " + std::string(found->name) + ", but data.format is " +
                         reading.spec.format,
-                    "correct the job, or the path of the data");
+                    "correct data.format in the job, or correct the data path");
   return of_job.read(reading, source, *bytes, sink);
 }
 
@@ -98,8 +98,9 @@ void Reading::remark(const FilePlace& place, const std::string& text) {
 }
 
 Error out_of_memory(const std::string& file) {
-  return error_in({file}, ErrorKind::Full, "there is not enough memory to read it",
-                  "use less data, or lower data.memory if this is a board");
+  return error_in(
+      {file}, ErrorKind::Full, "there is not enough memory to read it",
+      "use less data or, on a board, lower data.memory so that the data is kept on disk");
 }
 
 Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {

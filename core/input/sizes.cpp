@@ -66,13 +66,13 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
   };
   if (is_free_text(sizes.classes.size(), samples))
     return error_in({path}, ErrorKind::Mismatch,
-                    "nearly every sample has a label of its own" + counts(sizes.classes),
+                    "nearly every sample has a different label" + counts(sizes.classes),
                     "correct data.label in the job, or list the classes in data.classes",
                     Cause::LabelsAreFreeText);
   for (const auto& [column, words] : sizes.words)
     if (is_free_text(words.size(), samples))
       return error_in({path}, ErrorKind::Mismatch,
-                      "nearly every sample has a word of its own in the column " +
+                      "nearly every sample has a different word in the column " +
                           quoted_text(column) + counts(words),
                       "list the words in data.categories, or ignore the column",
                       Cause::WordsAreFreeText);

@@ -58,9 +58,10 @@ class Finder {
 
   Sources finish() && {
     if (others_ > 0)
-      found_.remarks.push_back(std::to_string(others_) +
-                               " files are ignored, because their names lack the endings of " +
-                               std::string(format_.has_columns() ? "tables" : format_.items));
+      found_.remarks.push_back(
+          std::to_string(others_) +
+          " files are ignored, because their extensions are not supported for " +
+          std::string(format_.has_columns() ? "tables" : format_.items));
     return std::move(found_);
   }
 
@@ -154,8 +155,10 @@ class Finder {
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
     if (!allowed || !format_.has_columns()) return error;
-    return with_remedy(std::move(error),
-                       "tables with another extension need a pattern, such as " + folder + "*.txt");
+    return with_remedy(
+        std::move(error),
+        "if your tables have another extension, give the path as a pattern, such as " + folder +
+            "*.txt");
   }
 
   /// Adds train.csv, or else train*.csv.

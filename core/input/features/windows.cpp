@@ -106,8 +106,8 @@ class WindowStep final : public RowFilter {
     if (unused_ > rows_ / 20)
       reading().notes.remarks.push_back(
           std::to_string(unused_) + " of " + std::to_string(rows_) +
-          " rows are in no sample, because they belong to series shorter than " + length +
-          " rows; " + remedy);
+          " rows are not used, because they belong to series shorter than " + length + " rows; " +
+          remedy);
     return {};
   }
 

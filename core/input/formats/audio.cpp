@@ -66,7 +66,7 @@ class Recording {
     if (sound.lacking() > 0)
       reading_.remark({bytes_.name()},
                       "is cut short by " + seconds_of_samples(sound.lacking(), sound.rate()) +
-                          " s, so only the existing part is used; copy it again if you can");
+                          " s, so only the existing part is used; copy the file again if you can");
     if (source_.path == "-" && !sound.length())
       reading_.remark({bytes_.name()}, "the stream has ended after " +
                                            seconds_of_samples(sound.delivered(), sound.rate()) +
@@ -114,7 +114,7 @@ class Recording {
 Status read_sound(Reading& reading, const Source& source, ByteStream& bytes, RowSink& sink) {
   if (reading.spec.format != kAudioFormat)
     return error_in({bytes.name()}, ErrorKind::Mismatch,
-                    "is a sound, but the model is for the format " + reading.spec.format,
+                    "is a sound file, but the model expects the format " + reading.spec.format,
                     "give data of that format");
   return Recording(reading, source, bytes, sink).read();
 }

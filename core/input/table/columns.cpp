@@ -60,7 +60,7 @@ class ColumnFinder {
           "no column is left for the features",
           spec_.table.categories.empty()
               ? "check the separator and the ignored columns"
-              : "in data.categories, list the words that at least one text column can have");
+              : "list at least one text column and its possible words in data.categories");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
@@ -122,8 +122,8 @@ class ColumnFinder {
                       "list it in data.ignore");
     reading_.remark(
         "the rows have one more column than the header, so the first column is ignored as a row "
-        "index; if the unnamed column is another one, name it in the header, and list it in "
-        "data.ignore unless it is a feature");
+        "index; if that is wrong, add the missing name to the header (and to data.ignore, if that "
+        "column is not a feature)");
     names_.insert(names_.begin(), "");
     return {};
   }
@@ -316,10 +316,10 @@ class ColumnFinder {
     }
     if (columns_.times.empty() && spec_.series.ahead_ms > 0)
       return mismatch(
-          "data.ahead is a time, but no column holds times",
+          "data.ahead is a duration, but no column holds times",
           "name the time column in data.time_column, or give data.ahead as a number of rows");
     if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
-    return mismatch("data.time needs times, but no column holds times",
+    return mismatch("data.time needs the time of each row, but no column holds times",
                     "name the time column in data.time_column");
   }
 

@@ -118,7 +118,7 @@ TEST_CASE("windows follow the times of the rows, and unused rows are reported", 
       read(table(2), "ts,x\n5,9\n1700000000,1\n1700000010,2\n1700000020,3\n1700009000,4\n");
   CHECK(values(unset) == Floats{1, 2, 2, 3});
   CHECK(reports(unset, "1 of 5 rows have no valid time"));
-  CHECK(reports(unset, "2 of 5 rows are in no sample"));
+  CHECK(reports(unset, "2 of 5 rows are not used"));
   CHECK(reports(unset, "data.gap_s"));
   CHECK(reports(read(table(2), "ts,x\n1700000050,1\n1700000060,2\n1700000000,3\n1700000010,4\n"),
                 "goes backwards at 1 rows"));

@@ -53,7 +53,7 @@ TEST_CASE("measure_data keeps labels that are free text on the board", "[core][i
   for (int row = 0; row < 30; ++row) table += "1,note " + std::to_string(row) + "\n";
   const auto sizes = measured(open_table(), table);
   REQUIRE_FALSE(sizes);
-  CHECK(sizes.error().message.find("a label of its own (30 different ones in 30 samples)") !=
+  CHECK(sizes.error().message.find("a different label (30 different ones in 30 samples)") !=
         std::string::npos);
 }
 

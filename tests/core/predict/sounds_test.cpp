@@ -111,8 +111,8 @@ TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound
   CHECK(data->size() == 2);
   CHECK(reservations(data->notes()) ==
         Lines{"1 of 3 sounds cannot be used and are left out:", empty,
-              "d/a/cut.wav: is cut short by 0.25 s, so only the existing part is used; copy it "
-              "again if you can"});
+              "d/a/cut.wav: is cut short by 0.25 s, so only the existing part is used; copy the "
+              "file again if you can"});
 }
 
 TEST_CASE("a model file has the settings of its sounds", "[core][predict][sound]") {
@@ -192,7 +192,7 @@ TEST_CASE("a sound is refused by a model for other data", "[core][predict][sound
   const Job job = *media_job("data.format = 'npy'\nmodel.input = [1568]\n");
   const Predicted run(files_of({{"model", model_file_of(untrained(job))}, {"1.wav", beep(440)}}),
                       "1.wav");
-  CHECK(has_text(run.messages, "1.wav: is a sound, but the model is for the format npy"));
+  CHECK(has_text(run.messages, "1.wav: is a sound file, but the model expects the format npy"));
 }
 
 TEST_CASE("the settings of sounds are checked", "[core][job][sound]") {

@@ -179,7 +179,8 @@ TEST_CASE("a known value holds until the next one, but not across a gap", "[inpu
   CHECK(same_values(prices("rooms.csv", "a", "2025-03-01T22:00+02:00", {1, 2, 25, 26}),
                     {5, 6, 6, NAN}));
   CHECK(same_values(prices("rooms.csv", "c", "2025-03-01T22:00", {1}), {NAN}));
-  CHECK(read("none.csv").error().message.find("give it a column of times") != std::string::npos);
+  CHECK(read("none.csv").error().message.find("give the file a column of times") !=
+        std::string::npos);
 }
 
 }  // namespace curves_test

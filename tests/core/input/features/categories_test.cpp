@@ -87,7 +87,7 @@ TEST_CASE("errors about words name data.categories", "[input][categories]") {
   check_fails(fails({}, "x,wind\n1,N\n"), ErrorKind::Malformed, {"data.categories"});
   check_fails(fails(with_words({"N"}), "x,y\n1,2\n"), ErrorKind::Mismatch,
               {"the category column 'wind' is not in the header"});
-  check_fails(fails(with_words({}), "wind\nN\n"), ErrorKind::Mismatch, {"list the words"});
+  check_fails(fails(with_words({}), "wind\nN\n"), ErrorKind::Mismatch, {"its possible words"});
 }
 
 }  // namespace categories_test

@@ -77,7 +77,7 @@ TEST_CASE("files that systems create beside pictures are ignored", "[data][pictu
   CHECK(labels_of(data) == std::map<int, int>{{1, 1}, {2, 0}});
   CHECK(data->notes().remarks ==
         std::vector<std::string>{
-            "2 files are ignored, because their names lack the endings of pictures"});
+            "2 files are ignored, because their extensions are not supported for pictures"});
 }
 
 TEST_CASE("names of folders match in any encoding", "[data][pictures]") {
