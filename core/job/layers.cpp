@@ -66,7 +66,7 @@ void read_pair(const config::Value& value, const SizeKey& key, const config::Int
   if (!sizes) return;
   if (sizes->size() != 2)
     return place.refuse("has " + std::to_string(sizes->size()) +
-                        " sizes; allowed: one for height and width, or [height, width]");
+                        " sizes; allowed: a single number, or [height, width]");
   layer.*key.field = static_cast<std::size_t>((*sizes)[1]);
   if ((*sizes)[0] != (*sizes)[1]) layer.*key.height = static_cast<std::size_t>((*sizes)[0]);
 }
@@ -246,8 +246,8 @@ std::string layer_markdown() {
               config::allowed_text(layers_detail::fraction_range()) + ", required";
     if (has_parameters(row.kind))
       keys +=
-          "; `trainable`: false freezes its parameters, \"local\" gives each board its own, "
-          "default: true";
+          "; `trainable`: false freezes its parameters, \"local\" gives each board its own "
+          "parameters, default: true";
     out += "| `" + std::string(row.name) + "` | " + (keys.empty() ? "none" : keys) + " | " +
            row.type->meaning + " |\n";
   }

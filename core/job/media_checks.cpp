@@ -20,19 +20,20 @@ void check_media(const Job& job, const config::Given& given, config::Problems& p
   const MediaSpec& media = job.data.media;
   const Format& format = format_named(job.data.format);
   if (given.has("data.sound") && !format.supports("sound"))
-    refuse("data.sound", "is given, but only data.format = \"audio\" has sounds: leave it out");
+    refuse("data.sound", "applies only to data.format = \"audio\"; remove the key");
   if (media.has_backbone() && !format.supports("backbone"))
-    refuse("model.backbone",
-           "is given, but only data.format = \"images\" has photos: leave it out");
+    refuse("model.backbone", "applies only to data.format = \"images\"; remove the key");
   for (const char* key : {"model.backbone_input", "model.backbone_pixels", "model.backbone_digest"})
     if (given.has(key) && !media.has_backbone() && !problems.about("model.backbone"))
-      refuse(key, "is given, but model.backbone is not: leave it out");
+      refuse(key, "is given, but model.backbone is not; remove the key, or set model.backbone");
   if (!format.supports("sound") || job.model.input.empty()) return;
   const std::vector<std::size_t> shape = sound_shape(media.sound);
   const std::vector<std::size_t> flat{shape[0] * shape[2]}, picture{1, shape[0], shape[2]};
   if (job.model.input != shape && job.model.input != flat && job.model.input != picture)
-    refuse("model.input", "does not fit the clips of data.sound: leave it out, or give it as " +
-                              config::toml_sizes(std::vector{shape[0], shape[2]}));
+    refuse("model.input",
+           "does not match the shape of the sound clips (data.sound); remove model.input, or set "
+           "it to " +
+               config::toml_sizes(std::vector{shape[0], shape[2]}));
 }
 
 Status load_backbone(Job& job, const std::string& job_file, const ReadFile& read_file) {

@@ -75,7 +75,10 @@ Status set_input(std::span<const DataSizes> boards, Job& job) {
   if (!words) return words.error();
   if (!job.model.input.empty()) return {};
   std::vector<std::size_t> shape = most_usual(boards).shape;
-  if (shape.empty()) return misfit("model.input: the data do not determine it; set it in the job");
+  if (shape.empty())
+    return misfit(
+        "model.input: the input shape cannot be inferred from the data; set model.input in the "
+        "job");
   shape[0] += *words;
   job.model.input = input_for(shape, job.model);
   if (is_valid_input(job.model.input)) return {};
@@ -151,7 +154,7 @@ Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards, const 
   if (auto set = open_sizes_detail::set_input(boards, sized); !set) return set.error();
   if (auto set = open_sizes_detail::set_classes(boards, test, sized); !set) return set.error();
   derive_last_units(sized);
-  config::Problems problems("the job with the sizes of the data");
+  config::Problems problems("the job, with sizes inferred from the boards' data");
   check_job(sized, {}, problems);
   if (!problems.none()) return problems.to_error();
   sized = decided(std::move(sized), job.distribution);

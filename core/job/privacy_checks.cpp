@@ -41,10 +41,12 @@ void check_names(const Job& job, Conflicts& conflicts) {
                    R"(list the words, as in { wind = ["N", "E", "S", "W"] })");
   if (format_named(data.format).has_columns()) {
     conflicts.require(!data.feature_columns.empty() || job.privacy.ranges.empty(), "data.features",
-                      "list the columns, or give each its own entry in privacy.ranges");
+                      "list the feature columns, or give each of them a range by name in "
+                      "privacy.ranges, without \"*\"");
   } else {
-    conflicts.require(!job.model.input.empty() || data.media.has_backbone(), "model.input",
-                      "boards do not send the shape of their samples, so give it in the job");
+    conflicts.require(
+        !job.model.input.empty() || data.media.has_backbone(), "model.input",
+        "boards do not send the shape of their samples, so set model.input in the job");
   }
 }
 
@@ -62,12 +64,12 @@ void check_ranges(const Job& job, Conflicts& conflicts) {
   const bool one_range = !table || (job.normalise == Normalise::All && !job.normalise_follows);
   const bool covered = one_range ? range_of(job, "") != nullptr
                                  : !data.feature_columns.empty() || !job.privacy.ranges.empty();
-  conflicts.require(
-      covered && lacking.empty(), "privacy.ranges",
-      "boards do not send their means, so give the usual lowest and highest value of " +
-          (!lacking.empty() ? names_text(lacking) + ", as in { NAME = [-10, 40] }"
-           : one_range      ? std::string("the inputs, such as [0, 1]")
-                            : "each column, as in { celsius = [-10, 40] }"));
+  conflicts.require(covered && lacking.empty(), "privacy.ranges",
+                    "boards do not send statistics for normalisation, so give the usual lowest and "
+                    "highest value of " +
+                        (!lacking.empty() ? names_text(lacking) + ", as in { NAME = [-10, 40] }"
+                         : one_range      ? std::string("the inputs, such as [0, 1]")
+                                          : "each column, as in { celsius = [-10, 40] }"));
 }
 
 /// The guarantee is for one sample, and would not hold for a row that is part of several.
@@ -80,9 +82,9 @@ void check_overlap(const DataSpec& data, Conflicts& conflicts) {
                    "a row would be part of several samples",
                    "set the window's step to " + std::to_string(span) + " or more");
   conflicts.refuse(series.row_interval_ms > 0, "data.row_interval",
-                   "one row would decide which others are used", "remove it");
+                   "removing one row could change which other rows are used", "remove the key");
   conflicts.refuse(series.derives(), "data.derive", "privacy.ranges cannot scale derived inputs",
-                   "remove it");
+                   "remove the key");
   conflicts.refuse(data.table.interval_ms > 0, "data.interval", "one reading may fill many rows",
                    "use a table with one row for each sample");
   const SoundSpec& sound = data.media.sound;
@@ -96,26 +98,27 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
                    "describe the network in model.layers");
   conflicts.refuse(has_local_layers(job.model), "model.layers",
                    "local layers are trained without noise", "use trainable = true");
-  conflicts.refuse(
-      job.evaluate.holdout.has_value(), "evaluate.holdout",
-      "boards would send exact results on their samples",
-      "remove it; give the coordinator test data, or run `signet evaluate` on a board");
+  conflicts.refuse(job.evaluate.holdout.has_value(), "evaluate.holdout",
+                   "boards would send evaluation results without noise",
+                   "remove the key. To evaluate the model, give the coordinator test data or run "
+                   "`signet evaluate` on a board");
   conflicts.refuse(job.normalise == Normalise::Board, "data.normalise",
-                   "one sample would change the scale of all others", "remove it");
+                   "one sample would affect how all other samples are normalised",
+                   "remove the key");
   conflicts.refuse(job.data.outliers == OutlierRule::Replace, "data.outliers",
-                   "one sample would affect the others", "remove it; clipping limits outliers");
+                   "one sample would affect the others",
+                   "remove the key; clipping limits outliers");
   conflicts.refuse(job.training.balance_classes, "training.balance_classes",
-                   "it uses exact counts of the classes", "remove it");
+                   "it uses exact counts of the classes", "remove the key");
   conflicts.refuse(std::holds_alternative<BySecant>(job.rate.smoothness), "rate.smoothness",
-                   "\"secant\" uses gradients without noise", "remove it");
+                   "\"secant\" uses gradients without noise", "remove the key");
 }
 
 void check_rule(const Job& job, Conflicts& conflicts) {
   const TrainingSpec& training = job.training;
   const auto own_rule = [&](bool found, const char* key) {
-    conflicts.refuse(found, key,
-                     "private jobs always use votes with a carry on one noised gradient",
-                     "remove it");
+    conflicts.refuse(found, key, "private jobs use a fixed training method and voting rule",
+                     "remove the key");
   };
   own_rule(job.distribution == Distribution::Unequal, "data.distribution");
   own_rule(vote_feedback(job) != FeedbackKind::Carry, "vote.feedback");
@@ -124,9 +127,9 @@ void check_rule(const Job& job, Conflicts& conflicts) {
   own_rule(training.error_feedback > 0.0, "training.error_feedback");
   own_rule(training.weight_decay > 0.0, "training.weight_decay");
   conflicts.refuse(job.rate.controller == ControllerKind::Paper, "rate.controller",
-                   "\"paper\" needs estimates without noise", "remove it");
+                   "\"paper\" needs estimates without noise", "remove the key");
   conflicts.refuse(job.rate.horizon == Horizon::Open, "rate.horizon",
-                   "the privacy budget needs a fixed number of rounds", "remove it");
+                   "the privacy budget needs a fixed number of rounds", "remove the key");
   conflicts.refuse(job.stop.rounds > kRoundsMax, "stop.rounds",
                    "the budget is divided among at most " + std::to_string(kRoundsMax) + " rounds",
                    "lower it");

@@ -38,7 +38,7 @@ void read_ranges(Job& job, const Value& value, const Place& place) {
     for (const config::Entry& entry : *table) {
       const Place inside{place.problems, place.path + "." + printable(entry.key), entry.line};
       if (entry.key.empty() || entry.key.size() > 256) {
-        inside.refuse("must be the name of a column, of 1 to 256 bytes");
+        inside.refuse("the column name must be 1 to 256 bytes long");
         continue;
       }
       read_range(entry.key, entry.value, inside, all);
@@ -91,20 +91,23 @@ void add_privacy_keys(config::KeyTable<Job>& keys) {
       {0.05, 100, ""}, [](auto& job) -> auto& { return job.privacy.epsilon; });
   keys.number(
           {"privacy.delta",
-           "Probability that the guarantee does not hold. Keep it below 1 / samples of a board.",
+           "Probability that the privacy guarantee does not hold. Keep it below 1 / n, where n is "
+           "the number of samples on a board.",
            "1e-6"},
           {1e-12, 0.01, ""}, [](auto& job) -> auto& { return job.privacy.delta; })
       .default_text = "1e-5";
   keys.number(
           {"privacy.sample_rate",
-           "Share of its samples that a board draws for one vote. Replaces training.batch.",
+           "Fraction of a board's samples that is drawn at random for each vote. Replaces "
+           "training.batch.",
            "0.01"},
           {1e-6, 1, ""}, [](auto& job) -> auto& { return job.privacy.sample_rate; })
       .default_text = "40 / stop.rounds, at most 1";
-  config::KeyInfo info{"privacy.ranges",
-                       "Usual lowest and highest value of each column, by which a private job is "
-                       "normalised; \"*\" stands for all other columns. Values may lie outside.",
-                       "{ celsius = [-10, 40], co2 = [400, 2000] }"};
+  config::KeyInfo info{
+      "privacy.ranges",
+      "Usual lowest and highest value of each column. A private job uses these ranges to normalise "
+      "the data; values outside them are allowed. \"*\" stands for all unlisted columns.",
+      "{ celsius = [-10, 40], co2 = [400, 2000] }"};
   info.type = "table, or one range for all inputs";
   info.allowed = "two numbers for each column";
   info.default_text = "known for pictures, sounds and backbones";

@@ -74,7 +74,7 @@ TEST_CASE("sizes of two dimensions may differ", "[core][job]") {
   REQUIRE(again);
   CHECK(*again == *job);
   CHECK(message_of("{ type = \"conv2d\", channels = 4, kernel = [3, 1, 1] },") ==
-        "x.toml:5: model.layers[0].kernel: has 3 sizes; allowed: one for height and width, or "
+        "x.toml:5: model.layers[0].kernel: has 3 sizes; allowed: a single number, or "
         "[height, width]");
   CHECK(message_of("{ type = \"conv1d\", channels = 4, kernel = [3, 1] },") ==
         "x.toml:5: model.layers[0].kernel: is a list; expected an integer");

@@ -110,7 +110,7 @@ TEST_CASE("the words of all boards become inputs", "[core][job]") {
 TEST_CASE("sizes that give no model are refused with the key to set", "[core][job]") {
   CHECK(refuses(table_job(), {{3}, {"on"}}, "data.classes: the boards have only 'on'"));
   CHECK(refuses(table_job(), {{70'000}, {"a", "b"}}, "model.input: the samples have the shape"));
-  CHECK(refuses(table_job(), {{}, {"a", "b"}}, "model.input: the data do not determine it"));
+  CHECK(refuses(table_job(), {{}, {"a", "b"}}, "model.input: the input shape cannot be inferred"));
   CHECK(refuses(table_job("data.categories = [\"site\"]"), {{3}, {"a", "b"}},
                 "the column 'site' has no word on any board"));
   const Job wide = job_of("data.classes = 2", R"([{ type = "conv1d", channels = 2, kernel = 9 },

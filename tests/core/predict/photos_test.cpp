@@ -71,7 +71,7 @@ TEST_CASE("the settings of a backbone are checked", "[core][job][backbone]") {
   check(media_job("data.format = 'images'\nmodel.backbone = 'b'\nmodel.input = [3, 9, 9]",
                   {{"jobs/b", small_backbone().file()}}),
         "but the backbone gives 24 features");
-  check(media_job("model.backbone = 'b'"), "only data.format = \"images\" has photos");
+  check(media_job("model.backbone = 'b'"), "applies only to data.format = \"images\"");
   check(media_job("model.backbone_pixels = '0 to 1'"), "but model.backbone is not");
 }
 

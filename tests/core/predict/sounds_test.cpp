@@ -199,13 +199,13 @@ TEST_CASE("the settings of sounds are checked", "[core][job][sound]") {
   const auto error = [](const std::string& keys) {
     return error_of(media_job("data.format = 'audio'\n" + keys));
   };
-  CHECK(has_text(error("model.input = [32, 50]"), "leave it out, or give it as [32, 49]"));
+  CHECK(has_text(error("model.input = [32, 50]"), "remove model.input, or set it to [32, 49]"));
   CHECK(error("model.input = [1, 32, 49]") + error("model.input = [1568]") + error("") == "");
   CHECK(has_text(error("data.sound = 1"), "expected a table such as"));
   CHECK(has_text(error("data.sound = { hertz = 1 }"), "data.sound.hertz: unknown key"));
   CHECK(has_text(error("data.sound = { seconds = 0.01 }"), "0.05 to 60"));
   CHECK(has_text(error_of(media_job("model.input = [3]\ndata.sound = { bands = 3 }")),
-                 "only data.format = \"audio\" has sounds"));
+                 "applies only to data.format = \"audio\""));
 }
 
 TEST_CASE("a survey of recordings suggests their settings", "[data][sound]") {
