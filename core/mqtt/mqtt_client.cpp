@@ -119,7 +119,7 @@ std::string MqttClient::error_text() const {
   if (outcome_ == MOSQ_ERR_TLS ||
       (broker_.encrypted && outcome_ == MOSQ_ERR_ERRNO && errno_ == EPROTO))
     return "encryption failed: either this port is not encrypted, or this system does not trust "
-           "the broker's certificate (on Debian, copy it into "
+           "the broker's certificate (on Debian, copy the certificate into "
            "/usr/local/share/ca-certificates as a .crt file and run "
            "update-ca-certificates)";
   // libmosquitto puts the result of getaddrinfo() into errno.

@@ -161,7 +161,7 @@ void MqttLink::Shared::on_failure(const std::string& why, bool was_connected) {
     return log_failure(why, was_connected);
   }
   log_failure("the broker closes each connection after a short time" +
-                  (has_availability() ? ", as it does if a second program uses the topic " +
+                  (has_availability() ? ", which happens if a second program uses the topic " +
                                             setup.availability_topic
                                       : ""),
               true);

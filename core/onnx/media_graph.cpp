@@ -229,8 +229,8 @@ Status check_for_onnx(const ModelCard& card) {
   }
   if (features == card.inputs_count()) return {};
   return Error{ErrorKind::Mismatch,
-               "the model's layers do not take the " + std::to_string(features) +
-                   " features that each sound or photo gives; the file is damaged"};
+               "the model's layers do not accept the " + std::to_string(features) +
+                   " features that are computed from each sound or photo; the file is damaged"};
 }
 
 }  // namespace signet

@@ -114,8 +114,8 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
     return Error{ErrorKind::Mismatch,
                  "has " + std::to_string(model->parameters.size()) +
                      " values, but model.parameters is " + std::to_string(dimension) +
-                     "; correct model.parameters. If the extra values are untrained tensors, "
-                     "rewrite the file with signet.load and signet.save instead"};
+                     "; correct model.parameters. If the file includes tensors that are not "
+                     "trained, rewrite it in Python with signet.load and signet.save instead"};
   if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "has values that are not finite"};
   if (is_unnamed(model->tensors.parameters)) model->tensors.parameters.clear();

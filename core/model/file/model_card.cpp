@@ -411,8 +411,8 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
     card = *known;
   } else {
     return Error{ErrorKind::Missing,
-                 "it has no layer metadata (as in signet 0.1.0); give the job that it was trained "
-                 "with: --job FILE"};
+                 "the file does not describe the model's layers (signet 0.1.0 did not store them); "
+                 "specify the job file used for training with --job FILE"};
   }
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);

@@ -299,7 +299,8 @@ Result<std::vector<float>> parameters_from_safetensors(ByteView file,
     const std::string name(kBackboneTensor);
     const auto entry = split->header.find(name);
     if (entry == split->header.end())
-      return tensor_error(ErrorKind::Mismatch, name, "is missing; use the file that Signet wrote");
+      return tensor_error(ErrorKind::Mismatch, name,
+                          "is missing; use the original model file, as Signet wrote it");
     const auto tensor = read_tensor(name, *entry, split->data);
     if (!tensor) return tensor.error();
     *backbone = tensor->data;

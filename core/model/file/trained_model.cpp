@@ -43,7 +43,7 @@ Result<TrainedModel> with_parameters(ModelCard card, ByteView file) {
     if (digest_of_backbone(backbone) != media.backbone_digest)
       return Error{
           ErrorKind::Malformed,
-          "its backbone does not have the stated digest; the file is damaged, copy it again"};
+          "the file is damaged (the backbone does not match its checksum); copy the file again"};
     media.backbone_file = std::make_shared<const Bytes>(to_bytes(backbone));
   }
   const auto odd = std::find_if_not(parameters->begin(), parameters->end(),

@@ -67,7 +67,8 @@ constexpr SizeKey kRampsKeys[] = {
 
 constinit const LayerType kRampsLayer = {
     .meaning =
-        "each input x, and clamp(2 (x - k), -1, 1) for values of k that are 1 apart around 0",
+        "outputs each input x and its ramps clamp(2 (x - k), -1, 1); the values of k are spaced 1 "
+        "apart and centred on 0",
     .sizes = kRampsKeys,
     .make = make_ramps,
 };

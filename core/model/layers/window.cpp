@@ -23,13 +23,13 @@ std::string padding_text(const HeightWidth& padding) {
 Status check_shape(const LayerSpec& spec, const Shape& input) {
   if (input.size() != 3)
     return window_error("needs an input of channels x height x width, but gets " +
-                        shape_text(input) + "; give the model's input three sizes" +
-                        " and flatten after this layer");
+                        shape_text(input) + "; set model.input to [channels, height, width]," +
+                        " and put any flatten layer after this layer");
   if (is_one_dimensional(spec.kind) && input[1] != 1)
-    return window_error("works along one dimension, but its input " + shape_text(input) +
-                        " has a height of " + std::to_string(input[1]) +
-                        "; give model.input as [channels, length], or use the layer of two "
-                        "dimensions");
+    return window_error(
+        "works along one dimension, but its input " + shape_text(input) + " has a height of " +
+        std::to_string(input[1]) +
+        "; set model.input to [channels, length], or use the 2d version of this layer");
   return {};
 }
 

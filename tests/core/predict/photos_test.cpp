@@ -117,7 +117,7 @@ TEST_CASE("a model file contains its backbone", "[core][predict][backbone]") {
       to_safetensors(model.network.blocks(), model.parameters, to_metadata(model.card));
   CHECK(has_text(read_model_file(without).error().message, "'backbone.onnx' is missing"));
   file.back() ^= std::byte{1};
-  CHECK(has_text(read_model_file(file).error().message, "does not have the stated digest"));
+  CHECK(has_text(read_model_file(file).error().message, "does not match its checksum"));
 }
 
 TEST_CASE("an exported model contains its backbone and takes pixels", "[core][onnx][backbone]") {

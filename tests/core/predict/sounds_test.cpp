@@ -125,7 +125,7 @@ TEST_CASE("a model file has the settings of its sounds", "[core][predict][sound]
   CHECK(read_model_file(model_file_of(model))->card.data.media == job.data.media);
   CHECK(check_for_onnx(model.card));
   model.card.data.media.sound.bands = 6;
-  CHECK(has_text(check_for_onnx(model.card).error().message, "do not take the 54 features"));
+  CHECK(has_text(check_for_onnx(model.card).error().message, "do not accept the 54 features"));
   model.card.data.media.sound.rate = 1;
   CHECK(has_text(read_model_file(model_file_of(model)).error().message,
                  "sound.rate: is not an integer from 1000 to 96000"));
