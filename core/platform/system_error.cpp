@@ -13,8 +13,8 @@ const char* remedy_for(int number) {
     case ENOENT:
     case ENOTDIR: return "check the path, and create the folder if it is missing";
     case EACCES:
-    case EPERM: return "check owner and mode of the file and of its folder";
-    case EROFS: return "remount it for writing or choose another path";
+    case EPERM: return "check the owner and permissions of the file and its folder";
+    case EROFS: return "remount the file system as writable or choose another path";
     case EISDIR: return "name a file, not a folder";
     case ENOSPC:
     case EDQUOT: return "free some disk space or choose another path";

@@ -70,8 +70,10 @@ Status check_coverage(const ModelCard& card, double coverage, const std::string&
   const auto rows = card.held_out_errors.find(group_key(""));
   if (rows == card.held_out_errors.end())
     return error_in({path}, ErrorKind::Missing,
-                    "has no held-out errors, so intervals cannot be computed",
-                    "train with evaluate.holdout in the job, and use a board's own model file");
+                    "has no held-out errors (prediction errors on held-out data), so intervals "
+                    "cannot be computed",
+                    "set evaluate.holdout in the job and train again, then use the model file that "
+                    "a board saves");
   const std::size_t needed = intervals_detail::errors_min(coverage);
   if (rows->second.size() >= needed) return {};
   return error_in({path}, ErrorKind::Missing,

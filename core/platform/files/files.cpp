@@ -161,7 +161,7 @@ Result<Bytes> read_file_start(const std::string& path, std::size_t bytes_max) {
     if (size > content.max_size())
       return error_in({path}, ErrorKind::Full,
                       "has " + std::to_string(size) +
-                          " bytes, more than a program can have in memory on this 32-bit system",
+                          " bytes, more than a program can hold in memory on this 32-bit system",
                       "give this board a smaller file");
     content.reserve(static_cast<std::size_t>(size));
   }

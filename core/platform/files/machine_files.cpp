@@ -68,8 +68,9 @@ class MachineAids final : public ReadingAids {
     auto cache = folder ? open_feature_cache(*folder, settings, width, paths) : folder.error();
     if (cache) return *std::move(cache);
     if (!std::exchange(reported_, true))
-      log_warning("the features of photos are not cached ({}); set XDG_CACHE_HOME to a folder",
-                  cache.error().message);
+      log_warning(
+          "the features of photos are not cached ({}); set XDG_CACHE_HOME to a writable folder",
+          cache.error().message);
     return nullptr;
   }
 

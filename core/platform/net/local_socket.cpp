@@ -89,8 +89,9 @@ Status clear_path(const std::string& path) {
     case ControlPeer::Nothing: return {};
     case ControlPeer::Stale: ::unlink(path.c_str()); return {};
     case ControlPeer::Listening:
-      return Error{ErrorKind::Unavailable,
-                   path + ": another process listens there; each agent needs a socket of its own"};
+      return Error{ErrorKind::Unavailable, path +
+                                               ": another process is listening on this socket; "
+                                               "each agent needs a socket of its own"};
     case ControlPeer::NoSocket: break;
   }
   return Error{ErrorKind::Denied, path + ": exists and is not a socket; choose another path"};

@@ -46,8 +46,8 @@ void find_certificates() {
 
 int report(const std::string& path) {
   std::fprintf(stderr,
-               "signet: %s: %s; this program needs the other files of its archive: link to it "
-               "instead of copying or renaming it\n",
+               "signet: %s: %s; this program must stay in the unpacked archive under its original "
+               "name; to run the program from elsewhere, create a symbolic link to it\n",
                path.c_str(), std::strerror(errno));
   return kNotStarted;
 }

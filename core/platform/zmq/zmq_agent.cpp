@@ -341,7 +341,7 @@ class Agent final : public AgentTransport {
     if (monitor != nullptr) monitor->close_at_once();
     if (failed != EINVAL) return system_error(failed, way.to.text(), "cannot be connected to");
     return Error{ErrorKind::Malformed, "address \"" + way.to.text() +
-                                           "\" cannot be connected to; write it like "
+                                           "\" is not valid; write it like "
                                            "tcp://192.168.1.10:7300"};
   }
 

@@ -26,8 +26,8 @@ Error bind_error(int number, const std::string& address, const std::string& opti
                                              " an address like tcp://0.0.0.0:7300"};
     case EACCES:
       return Error{ErrorKind::Denied, address +
-                                          ": the system refuses this port; ports below 1024 "
-                                          "need a privilege, so choose a higher port with " +
+                                          ": permission denied for this port; ports below 1024 "
+                                          "need root privileges, so choose a higher port with " +
                                           option};
     default: return Error{kind_of_errno(number), address + ": " + zmq_strerror(number)};
   }
@@ -61,9 +61,10 @@ Result<Endpoint> address_beside(const std::string& given, const Endpoint& main, 
   if (!given.empty()) return parse_endpoint(given);
   if (chosen_by_system) return Endpoint{main.host, 0};
   if (main.port > UINT16_MAX - steps)
-    return Error{ErrorKind::Malformed, "address \"" + main.text() +
-                                           "\": the next ports are needed too, and would exceed "
-                                           "65535; choose a lower port with --listen"};
+    return Error{ErrorKind::Malformed,
+                 "address \"" + main.text() +
+                     "\": the next ports are needed for updates and enrolment, but port numbers "
+                     "end at 65535; choose a lower port with --listen"};
   return Endpoint{main.host, static_cast<std::uint16_t>(main.port + steps)};
 }
 

@@ -32,8 +32,9 @@ Status check_control_free(const std::string& path) {
   const auto found = look_for_control(path);
   if (!found) return found.error();
   if (*found == ControlPeer::Listening)
-    return Error{ErrorKind::Unavailable,
-                 path + ": another process listens there; choose another path with --control"};
+    return Error{
+        ErrorKind::Unavailable,
+        path + ": another process is listening on this socket; choose another path with --control"};
   if (*found == ControlPeer::NoSocket)
     return Error{ErrorKind::Malformed,
                  path + ": exists and is not a socket; choose another path with --control"};
