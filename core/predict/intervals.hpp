@@ -15,8 +15,7 @@ namespace signet {
 
 inline constexpr double kCoverageMin = 0.5, kCoverageMax = 0.99;
 inline constexpr const char* kMoreErrorsRemedy =
-    "give a longer log, lower --coverage, or train with evaluate.holdout and use a board's own "
-    "model";
+    "lower --coverage, give a longer log, or use a board's own model trained with evaluate.holdout";
 
 /// Fails with Mismatch or Missing, naming the file `path`, if the model can never have intervals
 /// that hold this share of the true values.

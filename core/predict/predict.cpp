@@ -130,15 +130,15 @@ class Run final : public SampleSink {
       io_.warn(share(lacking_) + "lack " +
                lacking_known_text(card(), known_table(), last_lacking_));
     if (ends_unbounded_)
-      io_.warn(share(unbounded_) + "lack an interval, because too few errors are known; " +
+      io_.warn(share(unbounded_) + "lack an interval, because too few past errors are known; " +
                kMoreErrorsRemedy);
     if (unreadable_ > 1)
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
     if (last_values_ > 0)
       io_.warn(share(last_values_) + "are the last value" +
                (spec_.series.is_curve() ? " at some steps" : "") +
-               ", because the model had been clearly worse in the days before; train it again with "
-               "recent rows");
+               ", because repeating that value was clearly more accurate than the model over the "
+               "preceding week; train the model again with recent rows");
   }
 
   const PredictOptions& options_;

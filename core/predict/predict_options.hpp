@@ -12,12 +12,12 @@ namespace signet {
 inline constexpr const char* kFalseAlarmsHelp =
     "Fraction of normal samples that may be flagged as anomalies; default: 1%";
 inline constexpr const char* kFixedThresholdHelp =
-    "Do not let the anomaly threshold follow the recent scores";
+    "Keep the anomaly threshold fixed instead of adapting it to recent scores";
 inline constexpr const char* kNormalHelp =
-    "Compute the anomaly threshold and the board's baseline from these normal data";
+    "Compute the anomaly threshold and the board's baseline from this file of normal data";
 
 inline constexpr const char* kCoverageHelp =
-    "Give predicted numbers an interval that holds this share of the true values, such as 80%";
+    "Add prediction intervals that contain this share of the true values, such as 80%";
 
 /// The options as texts, before they are checked.
 struct PredictArguments {

@@ -75,9 +75,10 @@ std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, Los
   });
   const bool is_curve =
       data.derive() == Derive::Changes && best->rules.size() > data.notes().targets.size();
-  quality.trivial_answer = same       ? quality_detail::words_for(first, data)
-                           : is_curve ? "each step's best of last value, yesterday and last week"
-                                      : "the mean or an earlier value of each target";
+  quality.trivial_answer =
+      same       ? quality_detail::words_for(first, data)
+      : is_curve ? "the last value, yesterday's or last week's, whichever is best per step"
+                 : "the mean or an earlier value of each target";
   return best;
 }
 

@@ -50,15 +50,15 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
     return std::optional<double>();
   }
   if (predictor.card().has_running_inputs() && predictor.card().baseline.empty())
-    io.warn(
-        options.model +
-        ": is the shared model, which has no baseline of this board and finds fewer anomalies; " +
-        remedy);
+    io.warn(options.model +
+            ": is the shared model, which has no baseline for this board and so finds fewer "
+            "anomalies; " +
+            remedy);
   const double share = options.false_alarms.value_or(0.01);
   if (share < quantiles.back().share_above)
-    io.warn("there are too few normal data for this false alarm rate, which needs about " +
+    io.warn("there are too few normal samples for this false alarm rate (only about " +
             std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +
-            " samples; using their largest error as the threshold");
+            "); using their largest error as the threshold");
   return std::optional(threshold_for(quantiles, share));
 }
 

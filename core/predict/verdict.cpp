@@ -54,7 +54,8 @@ std::string advice(const Quality& q, const LossCurve& curve) {
            std::to_string(curve.lowest_round()) +
            ": train for fewer rounds, or with more data or a smaller model.";
   if (q.score.accuracy) return "Check that the inputs determine the label.";
-  if (q.targets.empty()) return "If these data are normal, try a wider bottleneck layer.";
+  if (q.targets.empty())
+    return "If the evaluated data contain no anomalies, try a wider bottleneck layer.";
   return "Check that the inputs determine the targets. If the values have a different offset on "
          "each board, try data.normalise = \"board\".";
 }
@@ -64,7 +65,7 @@ std::string against_trivial(const Quality& q, const LossCurve& curve) {
   switch (verdict_of(q)) {
     case Verdict::FindsRareClasses:
       return "The model is no more accurate than " + trivial +
-             ", but it finds rare classes. Judge it by their recall and precision.";
+             ", but it finds rare classes. Judge it by its recall and precision on those classes.";
     case Verdict::HardlyBetter:
       return "The model is hardly better than " + trivial + "; the difference may be chance. " +
              advice(q, curve);
@@ -148,7 +149,7 @@ void add_warnings(Quality& quality, const LossCurve& curve) {
   if (verdict_detail::is_worse_than_start(quality.score, quality.start))
     quality.warnings.emplace_back(
         "The model is worse than before training. Keep the starting model, or train again with a "
-        "lower learning rate, or with trainable = false in its first layers.");
+        "lower learning rate or with the first layers frozen (trainable = false).");
 }
 
 }  // namespace signet

@@ -120,9 +120,9 @@ class CarryRule final : public CountingRule {
     if (voter.vote.carries || std::exchange(older_logged_, true)) return {};
     return {{NoteLevel::Warning,
              "agent " + voter.name + " is too old for votes with a carry: " +
-                 (state_.means ? "its plain signs count in only one round out of eight"
-                               : "the plain majority decides while it takes part") +
-                 "; upgrade it (only the first such agent is logged)",
+                 (state_.means ? "its votes count in only one round out of eight"
+                               : "the plain majority is used while this agent takes part") +
+                 "; upgrade the agent (only the first such agent is logged)",
              true}};
   }
 

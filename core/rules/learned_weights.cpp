@@ -23,7 +23,7 @@ Note note_on_sign(const Voter& voter) {
     return {NoteLevel::Info, who + " agrees with the others: its votes count", true};
   if (voter.weight == 0)
     return {NoteLevel::Warning,
-            who + " agrees with the others no more than by chance: its votes do not count", true};
+            who + " agrees with the others only at chance level: its votes do not count", true};
   return {NoteLevel::Warning,
           who +
               " disagrees with the other agents on most signs, so its votes "

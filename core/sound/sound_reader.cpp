@@ -250,7 +250,7 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)
       return make_error(
           ErrorKind::Mismatch,
-          "has more than 256 MiB; only uncompressed WAV, RF64 and AU files may be larger",
+          "is larger than 256 MiB; only uncompressed WAV, RF64 and AU files may be larger",
           "convert or split this file");
     const auto read = read_more(from, bytes);
     if (!read) return read.error();

@@ -245,7 +245,7 @@ class Known(Curves):
         self.write_table("log.csv", self.HEADER, self.rows[:self.NOW])
         self.write_known(self.NOW, self.NOW + 3)
         self.assertEqual(self.predict(OWN, "log.csv", "--known", "known.csv")[-3:], answers)
-        for known, share, words in ((None, "missing", "add rows with them after the last reading"),
+        for known, share, words in ((None, "missing", "add rows with these values after the last reading"),
                                     ((0, self.NOW + 1), "partial", f"ends at {stamp(self.NOW)}, and the forecast at"),
                                     ((0, 9), "missing", "renew that file"),
                                     ((0, self.NOW + 9, "Z"), "missing", "have a UTC offset, unlike those of the log")):

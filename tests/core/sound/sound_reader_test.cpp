@@ -183,7 +183,7 @@ TEST_CASE("unusable sound files are refused with a remedy", "[core][sound]") {
       Decoded(wav_of({INFINITY}, {.bits = 32, .floats = true})).error.starts_with("is damaged: "));
   CHECK(Decoded(wav_of({0}, {.bits = 12, .stated_bytes = 0}), true).error.ends_with("-f S16_BE`"));
   const auto huge = SoundReader::open({[] { return Result(Bytes(16)); }, 1 << 29});
-  CHECK(huge.error().message.starts_with("has more than 256 MiB"));
+  CHECK(huge.error().message.starts_with("is larger than 256 MiB"));
 }
 
 TEST_CASE("the header of a table is no sound", "[core][sound]") {
