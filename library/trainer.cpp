@@ -208,9 +208,9 @@ std::uint64_t Trainer::run(std::uint64_t rounds) {
     const Status served = serve();
     if (served || stopped_) break;
     if (served.error().kind == ErrorKind::Denied)
-      throw SignetError(
-          served.error().message +
-          "; the user must be in the group of the socket (signet-agent for the agent's service)");
+      throw SignetError(served.error().message +
+                        "; add your user to the group that owns the socket (signet-agent if the "
+                        "agent runs as a service)");
     if (!detail::is_absent(served.error())) throw SignetError(served.error().message);
     if (!waits && settings_.on_wait) settings_.on_wait(served.error().message);
     waits = true;

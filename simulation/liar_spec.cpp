@@ -30,10 +30,11 @@ Result<LiarSpec> parse_liars(std::string_view text) {
   if (share && *share >= 0 && *share <= 1 && colon != std::string_view::npos)
     for (const auto& [name, kind] : kLies)
       if (text.substr(colon + 1) == name) return LiarSpec{*share, kind};
-  return Error{ErrorKind::Malformed,
-               "is " + quoted_text(text) +
-                   "; expected SHARE:KIND, such as 0.33:flip. SHARE is a share of the agents from "
-                   "0 to 1; KIND is one of flip, random, constant, collude, bias, reverse, boast"};
+  return Error{
+      ErrorKind::Malformed,
+      "is " + quoted_text(text) +
+          "; expected SHARE:KIND, such as 0.33:flip. SHARE is the fraction of agents that lie (0 "
+          "to 1); KIND is one of flip, random, constant, collude, bias, reverse, boast"};
 }
 
 std::string to_text(const LiarSpec& spec) {

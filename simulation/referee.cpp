@@ -140,7 +140,7 @@ void Referee::saving(const SaveRound& action, const Replica& own) {
   if (update.digest != own.digest())
     complain_(what + " does not start from the coordinator's parameters");
   if (update.digest != reference_->digest())
-    complain_(what + " does not start where the rounds before it lead to");
+    complain_(what + " does not start from the parameters that the earlier rounds produced");
   const std::vector<Voter*> voters = weigh_voters();
   if (update.voters != voters.size())
     complain_(what + " has " + std::to_string(update.voters) + " voters; " +

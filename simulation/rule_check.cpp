@@ -117,15 +117,16 @@ void RemainderCheck::check_step(const CheckedRound& closed, const VoteFeedback& 
     means += std::abs(mean);
     const int renewed = ((15 * mean + mean_dither) >> 4) + std::clamp(votes, -64, 63);
     if (saved.mean(i) != (differences && saved.remembers() ? renewed : 0))
-      return closed.complain("is saved with another mean of the votes at coordinate " +
+      return closed.complain("is saved with the wrong mean of the votes at coordinate " +
                              std::to_string(i));
     const int before = feedback_.remainder(i) + ((mean + mean_dither % 4) >> 2);
     const int r = (differences ? std::clamp(before, -128, 127) : before) + votes;
     const bool up = r >= 0;  // an integer r stands for r + 1/2
     const int left = std::clamp(r + (up ? -1 : 1) * static_cast<int>(units.paid), -128, 127);
     if (closed.signs->positive(i) != up || saved.remainder(i) != left)
-      return closed.complain("is not the outcome of its votes and the feedback at coordinate " +
-                             std::to_string(i));
+      return closed.complain(
+          "has a result that does not match its votes and the error feedback at coordinate " +
+          std::to_string(i));
   }
   const double unanimous =
       std::ldexp(parts * total, static_cast<int>(units.up) - static_cast<int>(units.down));
@@ -183,7 +184,7 @@ class CarryCheck final : public RuleCheck {
              saved.remainder(i) == left;
     });
     if (wrong)
-      closed.complain("is not the outcome of the mean of its votes at coordinate " +
+      closed.complain("has a result that does not match the mean of its votes at coordinate " +
                       std::to_string(*wrong));
   }
 
@@ -223,8 +224,7 @@ class LearnedWeightsCheck final : public RuleCheck {
     const auto parts = split_state(inner_->check(closed, state));
     trust_.observe(closed.round, named_signs(closed.voters));
     if (!parts || !std::ranges::equal(parts->second, trust_.state()))
-      closed.complain(
-          "is saved with other reliabilities of the voters than their votes have shown");
+      closed.complain("is saved with reliability scores that do not match the agents' votes");
     return parts ? parts->first : ByteView();
   }
 

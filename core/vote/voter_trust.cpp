@@ -290,7 +290,7 @@ Status VoterTrust::restore(ByteView state) {
     Figure figure;
     const std::size_t size = 1 + length + sizeof figure.reliability + sizeof figure.rounds;
     if (state.size() < size)
-      return Error{ErrorKind::Corrupt, "the saved reliabilities of the voters are truncated"};
+      return Error{ErrorKind::Corrupt, "the saved reliability scores of the agents are truncated"};
     const std::string name(reinterpret_cast<const char*>(state.data()) + 1, length);
     std::memcpy(&figure.reliability, state.data() + 1 + length, sizeof figure.reliability);
     std::memcpy(&figure.rounds, state.data() + 1 + length + sizeof figure.reliability,

@@ -246,9 +246,9 @@ std::optional<E> meaning(std::uint8_t value, E low, E high) {
 Status check_moments(const std::vector<double>& means, const std::vector<double>& variances,
                      const std::vector<std::uint8_t>& magnitudes) {
   if (!magnitudes.empty() && magnitudes.size() != means.size())
-    return malformed("hello: as many magnitudes as means are needed");
+    return malformed("hello: the data statistics have different numbers of means and magnitudes");
   if (means.size() != variances.size())
-    return malformed("hello: as many means as variances are needed");
+    return malformed("hello: the data statistics have different numbers of means and variances");
   for (std::size_t i = 0; i < means.size(); ++i) {
     // Both are NaN if the board has no value for this input.
     if (std::isnan(means[i]) && std::isnan(variances[i])) continue;
@@ -271,7 +271,8 @@ Result<DataSizes> sizes_of(const fb::Sizes& t) {
     if (!words) return words.error();
     bytes += column->column()->size() + sizeof(std::string);
     for (const std::string& word : *words) bytes += word.size() + sizeof(std::string);
-    if (bytes > 4 * kHeaderMax) return malformed("hello: the words of columns are too long");
+    if (bytes > 4 * kHeaderMax)
+      return malformed("hello: the lists of category values are too long");
     sizes.words[short_text_of(column->column())] = *std::move(words);
   }
   return sizes;
@@ -351,11 +352,12 @@ Result<Message> read(const fb::Welcome& t) {
   m.normalisation.classes = *std::move(classes);
   if (m.normalisation.mean.size() != m.normalisation.deviation.size() ||
       m.normalisation.target_mean.size() != m.normalisation.target_deviation.size())
-    return malformed("welcome: as many means as deviations are needed");
+    return malformed(
+        "welcome: the normalisation has different numbers of means and standard deviations");
   m.name = short_text_of(t.name());
   m.digest = t.digest();
   if (!(t.holdout() >= 0 && t.holdout() < 1))
-    return malformed("welcome: the holdout must be from 0 to below 1");
+    return malformed("welcome: the holdout must be at least 0 and less than 1");
   m.holdout = t.holdout();
   const auto terms = terms_of(t);
   if (!terms) return terms.error();

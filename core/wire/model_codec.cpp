@@ -84,7 +84,7 @@ Result<ModelMessage> read(const fb::ModelOffers& t) {
     const ModelOffer& offer = m.offers.back();
     if (offer.id == 0 || !is_name(offer.job) || offer.bytes > kOfferedBytesMax ||
         offer.backbone_bytes >= offer.bytes)
-      return invalid("an offer has an invalid number, job or size");
+      return invalid("an offered model has an invalid ID, job name or size");
   }
   return ModelMessage{std::move(m)};
 }

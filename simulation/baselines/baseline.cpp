@@ -100,7 +100,8 @@ Status check(const BaselineSpec& spec) {
   const bool all_honest_and_there =
       spec.combine == Combine::Mean && spec.liars.share == 0 && spec.presence == PresenceSpec{};
   if (!all_honest_and_there && !has_local_steps(spec.method))
-    return wrong(spec, "liars, absent agents and --combine are only for methods with local steps");
+    return wrong(spec,
+                 "--liars, --presence, --away and --combine are only for methods with local steps");
   if (spec.liars.share > 0 && spec.liars.kind == LieKind::Boast)
     return wrong(spec, "boast needs held-out samples");
   for (const std::size_t batch : spec.batches)

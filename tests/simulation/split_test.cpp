@@ -215,8 +215,8 @@ TEST_CASE("a split that the samples do not allow is refused with the reason", "[
   CHECK(says(split_error(all, "classes:11", 9), "there are not enough classes"));
   CHECK(says(split_error(numbered(20, 19), "classes:1", 20), "an agent would have no samples"));
   const Dataset without({1}, std::vector<float>{1, 2}, {}, {3, 4});
-  CHECK(says(split_error(without, "dirichlet:1", 2), "have no labels; use the split equal"));
-  CHECK(says(split_error(without, "classes:1", 2), "have no labels; use the split equal"));
+  CHECK(says(split_error(without, "dirichlet:1", 2), "have no labels; use --split equal"));
+  CHECK(says(split_error(without, "classes:1", 2), "have no labels; use --split equal"));
 }
 
 }  // namespace signet
