@@ -58,7 +58,7 @@ class ForecastPlot final : public Plot {
       draw_log(page, logs_[i / titles_.size()], i % titles_.size(), omissions);
     if (series_.is_curve())
       page.add_legend(std::array<LegendEntry, 2>{
-          {{kModel, "mean error of the model"}, {kTrivial, "of the trivial answer"}}});
+          {{kModel, "mean error of the model"}, {kTrivial, "mean error of the trivial answer"}}});
     for (std::size_t i = 0; series_.is_curve() && i < std::min(titles_.size(), kPanelsMax); ++i)
       draw_errors(page, i);
     omissions.add_to(page);

@@ -103,7 +103,7 @@ Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_
   page.links = links_of(address, setup.key);
   if (address.port != setup.address.port && setup.address.port != 0)
     log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
-  log_info("a browser shows this run at {}{}", address.text(),
+  log_info("the status page is at {}{}", address.text(),
            address.is_loopback() ? "" : "; `signet page` prints a link that includes the page key");
   return {};
 }

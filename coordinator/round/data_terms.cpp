@@ -59,9 +59,9 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   if (data.samples < terms.samples_min || data.samples > kSamplesMax ||
       data.mean.size() != terms.entries)
     return misfit("has " + std::to_string(data.samples) + " samples and statistics of " +
-                  std::to_string(data.mean.size()) + " quantities; the job needs " +
+                  counted(data.mean.size(), "input") + ", but the job needs " +
                   std::to_string(terms.samples_min) + " to " + std::to_string(kSamplesMax) +
-                  " samples and " + std::to_string(terms.entries));
+                  " samples and statistics of " + counted(terms.entries, "input"));
   if (terms.targets_scaled != 0 && data.target_mean.size() != terms.targets_scaled)
     return misfit("has " + std::to_string(data.target_mean.size()) +
                   " targets to normalise, but the run has " + std::to_string(terms.targets_scaled) +

@@ -135,7 +135,7 @@ Status SqliteStore::start(Durability durability, const SqliteOptions& options) {
     return set;
   if (file_.read_only())
     return naming_file(file_.path(), make_error(ErrorKind::Denied, file_.path() + " is read-only",
-                                                "check owner and mode of the file"));
+                                                "check the owner and permissions of the file"));
   // Before write-ahead logging is enabled, so that the file itself has the marks for
   // check_is_state_file() after the first commit.
   if (auto migrated = migrate(file_); !migrated) return migrated;

@@ -28,7 +28,8 @@ void read_range(const std::string& column, const Value& value, const Place& plac
   const auto low = config::read_number(pair->front(), allowed, place);
   const auto high = config::read_number(pair->back(), allowed, place);
   if (!low || !high) return;
-  if (*high - *low < 1e-30) return place.refuse("must have its lower value first, such as [0, 1]");
+  if (*high - *low < 1e-30)
+    return place.refuse("must have a lower and then a higher value, such as [0, 1]");
   all.push_back({column == kOtherColumns ? "" : column, *low, *high});
 }
 

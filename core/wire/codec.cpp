@@ -253,7 +253,7 @@ Status check_moments(const std::vector<double>& means, const std::vector<double>
     // Both are NaN if the board has no value for this input.
     if (std::isnan(means[i]) && std::isnan(variances[i])) continue;
     if (!std::isfinite(means[i]) || !std::isfinite(variances[i]) || variances[i] < 0)
-      return malformed("hello: a mean or variance of the data is not a number");
+      return malformed("hello: a mean or variance of the data is invalid");
   }
   return {};
 }

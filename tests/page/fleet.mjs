@@ -110,7 +110,7 @@ export class Fleet {
   async startCoordinator(words = ["run", "job.toml", "--data", "data", "--state", "run.signet"]) {
     this.port ??= await freePorts();
     this.pagePort ??= await freePorts();
-    const pages = () => this.log().split("a browser shows this run at").length;
+    const pages = () => this.log().split("the status page is at").length;
     this.coordinator = this.start(
       join(programs, "coordinator", "signet-coordinator"),
       [...words, "--listen", `tcp://127.0.0.1:${this.port}`, "--page", `http://127.0.0.1:${this.pagePort}`, "--progress", "none"],

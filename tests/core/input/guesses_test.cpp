@@ -121,7 +121,7 @@ TEST_CASE("windows follow the times of the rows, and unused rows are reported", 
   CHECK(reports(unset, "2 of 5 rows are not used"));
   CHECK(reports(unset, "data.gap_s"));
   CHECK(reports(read(table(2), "ts,x\n1700000050,1\n1700000060,2\n1700000000,3\n1700000010,4\n"),
-                "goes backwards at 1 rows"));
+                "goes backwards at 1 row,"));
 }
 
 TEST_CASE("a date that contradicts data.dates is an error", "[input]") {
