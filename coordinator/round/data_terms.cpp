@@ -4,6 +4,7 @@
 
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/data/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/row_intervals.hpp"
