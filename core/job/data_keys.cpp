@@ -51,10 +51,10 @@ std::string classes_text(const Job& job) {
 
 Key<Job> classes_key() {
   KeyInfo info{"data.classes",
-               "A list of class names, in order; or the number of classes, if the labels are 0 to "
-               "classes - 1 (0 for regression or reconstruction); or gather, which collects the "
-               "labels from all boards when the run starts (csv; the default for images). The last "
-               "layer needs one unit per class.",
+               "The class names in order, or the number of classes if the labels are numbered from "
+               "0. Use 0 for regression or reconstruction. For csv and images, gather collects the "
+               "labels from all boards when the run starts; gather is the default for images. The "
+               "last layer needs one unit per class.",
                "[\"off\", \"on\"]"};
   info.type = "integer, list of texts or word";
   info.allowed = "0 to 65536 classes, 2 to 65536 names, or gather";
@@ -65,10 +65,10 @@ Key<Job> classes_key() {
 void add_normalise(Keys& keys) {
   keys.word<Normalise>(
       {.path = "data.normalise",
-       .description =
-           "How to standardise the inputs. all uses one mean and deviation for all values, and "
-           "feature one per feature, both over the data of all boards. With board, each board "
-           "standardises inputs and targets with its own statistics.",
+       .description = "How to standardise the inputs. With all, all values share one mean and "
+                      "standard deviation; with feature, each feature has its own. Both options "
+                      "use the data of all boards. With board, each board standardises inputs and "
+                      "targets with its own statistics.",
        .example = "\"feature\"",
        .default_text = "\"feature\" for csv and npy data if model.input is [features] or "
                        "data.window is set; otherwise \"all\"",
@@ -84,13 +84,13 @@ void add_distribution(Keys& keys) {
   keys.word<Distribution>(
       {.path = "data.distribution",
        .description =
-           "How similar the boards' data are. auto starts with the plain majority, and switches to "
-           "votes with a carry if the data differ. equal always uses the plain majority. With "
-           "unequal, "
+           "How similar the boards' data are. With equal, each step is a plain majority vote. auto "
+           "starts like equal, and adds error feedback (a carry) if the data differ. With unequal, "
            "boards take local steps between votes, which suits slow links. Sets the defaults of "
            "training.local_steps, training.noise and vote.feedback.",
        .example = "\"auto\"",
-       .default_text = "\"auto\", or \"equal\" with a key of another voting rule (docs/voting.md)",
+       .default_text =
+           "\"auto\", or \"equal\" if the job sets certain voting keys (see docs/voting.md)",
        // A job that states "auto" makes the boards send the counts of their classes.
        .unset_in_sample = true},
       {{"equal", Distribution::Equal},

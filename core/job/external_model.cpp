@@ -78,7 +78,8 @@ void add_external_keys(config::KeyTable<Job>& keys) {
         .allowed = config::allowed_text(config::IntegerRange{1, kElementsMax, "parameters"})},
        [](Job& /*job*/, const config::Value& /*value*/, const config::Place& place) {
          place.refuse(
-             "is given, but model.type is not \"external\": set that type, or leave this key out");
+             "is given, but model.type is not \"external\": set model.type = \"external\", or "
+             "remove model.parameters");
        },
        never_written});
 }

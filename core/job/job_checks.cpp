@@ -90,7 +90,7 @@ void check_labels(const Job& job, Rules& rules) {
              {"data.label", "data.format", "model.loss"},
              "is given, but only data.format = " + formats_with("label") +
                  " with classes has a label column: " +
-                 (table ? "leave it out, or name the column in data.ignore"
+                 (table ? "leave data.label out; to skip the column, list it in data.ignore"
                         : "set data.format, or leave it out"));
 }
 
@@ -185,8 +185,8 @@ void check_known(const DataSpec& data, Rules& rules) {
   if (series.known_columns.empty()) return;
   rules.need(series.derive == Derive::Changes && series.ahead_ms > 0 && series.row_interval_ms > 0,
              {"data.known", "data.ahead", "data.derive", "data.row_interval"},
-             "is given, but it needs data.derive = \"changes\", data.row_interval, and "
-             "a time in data.ahead");
+             "needs three other settings: data.derive = \"changes\", data.row_interval, and "
+             "data.ahead as a time, such as \"24h\"");
   for (const std::string& column : series.known_columns) {
     const auto names = [&](const auto& list) { return std::ranges::count(list, column) > 0; };
     rules.need(!names(data.target_columns) && !names(data.ignored_columns) &&
@@ -202,15 +202,16 @@ void check_derive(const Job& job, Rules& rules) {
   const SeriesSpec& series = job.data.series;
   const bool changes = series.derive == Derive::Changes;
   rules.need(!series.derives() || series.windows(), {"data.derive", "data.window"},
-             "is given, but there are no rows to compute inputs from: add data.window");
+             "is given, but derived inputs are computed from a window of rows: add data.window");
   rules.need(!series.derives() || job.model.input.size() <= 1, {"model.input", "data.derive"},
-             "must be a single number (the count of inputs) when data.derive is set: leave it out");
+             "must be a single number (the count of inputs) when data.derive is set: leave "
+             "model.input out");
   rules.need(!series.derives() || changes == series.forecasts(), {"data.derive", "data.ahead"},
              changes ? "is \"changes\", which is for forecasts: add data.ahead"
                      : "must be \"changes\" in a forecast");
-  rules.need(
-      !changes || series.step == 1, {"data.window", "data.derive"},
-      "must have the step 1 with data.derive = \"changes\": for fewer rows, set data.interval");
+  rules.need(!changes || series.step == 1, {"data.window", "data.derive"},
+             "must have step = 1 when data.derive is \"changes\": to get fewer samples, combine "
+             "rows with data.interval");
   const bool running = series.derive == Derive::Running;
   rules.need(!running || job.model.loss == LossKind::Reconstruction, {"data.derive", "model.loss"},
              "is \"running\", which is for anomalies: set model.loss = \"reconstruction\"");
@@ -253,7 +254,7 @@ void check_model(const Job& job, Rules& rules) {
   const bool learns = std::ranges::any_of(
       layers, [](const LayerSpec& layer) { return has_parameters(layer.kind) && layer.trainable; });
   rules.need(learns || !has_some, {"model.layers"},
-             "has no layer with parameters and trainable = true: there is nothing to vote on");
+             "has no layer with parameters and trainable = true: there is nothing to train");
   const std::size_t features = columns_count(job);
   rules.need(job.normalise != Normalise::Feature || features <= kOwnStatisticsMax,
              {"data.normalise", "model.input"},
@@ -269,17 +270,17 @@ void check_training(const Job& job, Rules& rules) {
   rules.need(!training.balance_classes || (job.model.loss == LossKind::SoftmaxCrossEntropy &&
                                            external_parameters(job.model) == 0),
              {"training.balance_classes"},
-             "is yes, which needs the loss softmax_cross_entropy and a model that agents train "
-             "themselves: leave it out");
+             "is yes, which needs model.loss = \"softmax_cross_entropy\" and does not work with an "
+             "external model: leave it out");
   const bool external = external_parameters(job.model) > 0;
   rules.need(!training.adapt || (!external && job.model.loss != LossKind::Reconstruction),
              {"training.adapt"},
-             external
-                 ? "is yes, but agents cannot train a copy of an external model: leave it out"
-                 : "is yes, which would give a reconstruction more false alarms: leave it out");
+             external ? "is yes, but agents cannot train a copy of an external model: leave it out"
+                      : "is yes, which would cause more false alarms with model.loss = "
+                        "\"reconstruction\": leave it out");
   rules.need(job.normalise != Normalise::Board || !external, {"data.normalise"},
-             "is \"board\", but the trainer of an external model reads the data itself: "
-             "leave it out");
+             "is \"board\", but Signet cannot normalise data that an external trainer reads "
+             "itself: leave data.normalise out");
   const auto kind = job.rate.controller;
   const bool told = kind == ControllerKind::Fixed || kind == ControllerKind::Cosine;
   rules.need(!told || job.rate.value > 0, {"rate.value", "rate.controller"},
@@ -291,20 +292,20 @@ void check_training(const Job& job, Rules& rules) {
              "is given, but only rate.controller = \"fixed\", \"cosine\" and \"inverse_sqrt\" use "
              "it: leave it out");
   const bool carries = vote_feedback(job) == FeedbackKind::Carry;
-  rules.need(!carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
-             "is \"mismatch\", which cannot be combined with votes with a carry: use \"equal\"");
   rules.need(
-      !carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
-      "is \"abstain\", but votes with a carry have a sign for each parameter: use \"random\"");
+      !carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
+      "is \"mismatch\", which cannot be combined with vote.feedback = \"carry\": use \"equal\"");
+  rules.need(!carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
+             "is \"abstain\", but with vote.feedback = \"carry\" agents must vote on every "
+             "parameter: use \"random\"");
   // With auto, the data may be found to be unequal.
   const bool automatic = job.distribution == Distribution::Auto;
   const bool gradients =
       vote_plan(automatic ? decided(job, Distribution::Unequal) : job).local_steps == 1;
-  rules.need(
-      kind != ControllerKind::Paper || gradients,
-      {"rate.controller", "training.local_steps", "data.distribution"},
-      "is \"paper\", whose equation (1) needs votes on gradients, but agents take local steps: "
-      "use \"guarded\", or set training.local_steps = 1");
+  rules.need(kind != ControllerKind::Paper || gradients,
+             {"rate.controller", "training.local_steps", "data.distribution"},
+             "is \"paper\", which needs votes on gradients, but agents may take several local "
+             "steps per round: use \"guarded\", or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
              "is \"secant\", which is not used with local steps: leave it out, or use "
@@ -341,7 +342,8 @@ void check_round(const Job& job, Rules& rules) {
 void check_stop(const Job& job, Rules& rules) {
   const auto needs_evaluations = [&](const std::string& key, bool given) {
     rules.need(!given || job.evaluate.every > 0, {key, "evaluate.every"},
-               "is given, but evaluate.every = 0 measures the accuracy only at the end");
+               "is given, but evaluate.every = 0 measures the accuracy only at the end: set "
+               "evaluate.every to 1 or more");
   };
   rules.need(!job.stop.target_accuracy || has_accuracy(job.model.loss),
              {"stop.target_accuracy", "model.loss"},

@@ -26,8 +26,9 @@ void add_top(Keys& keys) {
           config::name_rule(), [](auto& job) -> auto& { return job.name; })
       .required = true;
   keys.integer(
-      {"seed", "Seed of the initial parameters, the order of samples, and random ties."}, {},
-      [](auto& job) -> auto& { return job.seed; });
+      {"seed",
+       "Random seed for the initial parameters, the order of samples, and breaking tied votes."},
+      {}, [](auto& job) -> auto& { return job.seed; });
 }
 
 KeyInfo input_info() {
@@ -134,9 +135,9 @@ void add_local(Keys& keys) {
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
       by_distribution("training.noise",
-                      "Range of the random noise added before taking signs, relative to the mean "
-                      "absolute value. With noise, large entries are more likely to keep their "
-                      "sign than small ones.",
+                      "Range of the random noise that an agent adds to its update before taking "
+                      "signs, as a multiple of the update's mean absolute value. Large values are "
+                      "more likely to keep their sign than small ones.",
                       "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
   keys.number(
@@ -154,9 +155,10 @@ Key<Job> feedback_key() {
   static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info = by_distribution(
       "vote.feedback",
-      "Error feedback between rounds: none, remainder (the coordinator keeps what the majority "
-      "left out) or carry (each agent keeps what its signs left out). Replaces "
-      "training.error_feedback. Leave it unset with data.distribution = \"auto\".",
+      "Error feedback, which adds the rounding error of a vote to later rounds: none, remainder "
+      "(the coordinator keeps the error of the majority vote) or carry (each agent keeps the error "
+      "of its own signs). Replaces training.error_feedback. Leave vote.feedback unset with "
+      "data.distribution = \"auto\".",
       "\"none\"", "\"remainder\"");
   info.type = "word";
   info.allowed = config::join(words);
@@ -183,8 +185,8 @@ void add_training(Keys& keys) {
       [](auto& job) -> auto& { return job.training.micro_batches; });
   keys.word<bool>(
       {.path = "training.balance_classes",
-       .description =
-           "Favour rare classes: the model then finds more of them, and gives more false alarms.",
+       .description = "Favour rare classes: the model then detects them more often, but gives more "
+                      "false alarms.",
        .example = "\"yes\"",
        .default_text = "\"no\"",
        .omit_default = true},
@@ -208,12 +210,12 @@ void add_training(Keys& keys) {
       [](auto& job) -> auto& { return job.training.zero; });
   keys.number(
       {.path = "training.weight_decay",
-       .description = "Each agent adds this factor times the parameters to its gradient.",
+       .description = "Weight decay (L2): each agent adds the parameters, multiplied by this "
+                      "factor, to its gradient.",
        .example = "0.0001",
-       .default_text = "3 / samples of the fleet (at most 0.001; doubled with ramps) if "
-                       "data.distribution is \"auto\" "
-                       "and there is no "
-                       "model.start; otherwise 0"},
+       .default_text =
+           "3 / (number of samples on all boards), at most 0.001, then doubled if the model has a "
+           "ramps layer; 0 if model.start is set or data.distribution is not \"auto\""},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
@@ -234,10 +236,10 @@ void add_training(Keys& keys) {
 
 Key<Job> smoothness_key() {
   static const config::NumberRange range{0, 1e18, "", true};
-  KeyInfo info{
-      "rate.smoothness",
-      "Smoothness constant L in the paper's equation (1), for the controllers guarded and paper: a "
-      "number, dimension (the number of parameters) or secant (measured by the agents)."};
+  KeyInfo info{"rate.smoothness",
+               "Smoothness constant L in the learning rate equation (docs/voting.md), for the "
+               "controllers guarded and paper: a number, dimension (the number of parameters) or "
+               "secant (measured by the agents)."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
   return {research(info),
@@ -260,12 +262,11 @@ Key<Job> smoothness_key() {
 
 void add_rate(Keys& keys) {
   keys.word<ControllerKind>(
-      research(
-          {"rate.controller",
-           "How the learning rate is chosen: guarded (the paper's equation (1) with a safeguard), "
-           "paper (equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) or cosine "
-           "(cosine "
-           "decay to 0)."}),
+      research({"rate.controller",
+                "How the learning rate is chosen: guarded (automatic, with a safeguard), paper "
+                "(automatic, by equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) "
+                "or cosine (cosine decay to 0). See docs/voting.md for the equation and "
+                "docs/paper.md for the paper."}),
       {{"guarded", ControllerKind::Guarded},
        {"paper", ControllerKind::Paper},
        {"fixed", ControllerKind::Fixed},
@@ -283,15 +284,15 @@ void add_rate(Keys& keys) {
       {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
   keys.custom(smoothness_key());
   keys.word<Statistic>(
-      research({"rate.statistic", "How agents estimate the sum in the paper's equation (1)."}),
+      research({"rate.statistic",
+                "How agents estimate the sum S_k in the learning rate equation (docs/voting.md)."}),
       {{"local", Statistic::Local}, {"cross", Statistic::Cross}},
       [](auto& job) -> auto& { return job.rate.statistic; });
   keys.word<Horizon>(
-      research(
-          {"rate.horizon",
-           "Learning rate decay of the controller guarded. With rounds, the rate decays to 0 at "
-           "stop.rounds. With open, it decays as 1 / sqrt(round), for runs that end on another "
-           "condition."}),
+      research({"rate.horizon",
+                "Learning rate decay for rate.controller = \"guarded\". With \"rounds\", the rate "
+                "decays to 0 at stop.rounds. With \"open\", it decays as 1 / sqrt(round), for runs "
+                "that end on another condition."}),
       {{"rounds", Horizon::Rounds}, {"open", Horizon::Open}},
       [](auto& job) -> auto& { return job.rate.horizon; });
 }
@@ -316,7 +317,7 @@ void add_round(Keys& keys) {
       {"round.heartbeat_s", "Interval between heartbeats, with up to 25 % jitter."},
       {0.01, 3600, "s"}, [](auto& job) -> auto& { return job.round.heartbeat; });
   wait(
-      {"round.silence_s", "An agent is lost after this time without a message."},
+      {"round.silence_s", "An agent counts as lost if it sends no message for this long."},
       {0.02, 86400, "s"}, [](auto& job) -> auto& { return job.round.silence; });
   wait(
       {"round.rejoin_s", "Time that a restarted coordinator waits for known agents."},
@@ -341,8 +342,8 @@ void add_stop(Keys& keys) {
       .may_change = true;
   keys.number(
           {"stop.wall_time_s",
-           "Stop after this training time, across restarts. Time without enough active agents for "
-           "a round does not count.",
+           "Stop after this much training time, summed across restarts. Time spent waiting for "
+           "enough active agents does not count.",
            "3600"},
           {0.001, 1e9, "s"}, [](auto& job) -> auto& { return job.stop.wall_time; })
       .may_change = true;
@@ -355,8 +356,8 @@ void add_state(Keys& keys) {
       .may_change = true;
   keys.word<Durability>(
           {"state.durability",
-           "What survives a power cut: every published round, or only the last snapshot, which is "
-           "faster."},
+           "What survives a power cut: every completed round, or only the last snapshot (training "
+           "is then faster)."},
           {{"round", Durability::Round}, {"snapshot", Durability::Snapshot}},
           [](auto& job) -> auto& { return job.state.durability; })
       .may_change = true;
@@ -370,7 +371,7 @@ void add_state(Keys& keys) {
   keys.number(
       {"evaluate.holdout",
        "Fraction of each board's samples that is held out from training to evaluate the model. The "
-       "split is fixed. Use it if the coordinator has no test data.",
+       "same samples are always held out. Set this key if the coordinator has no test data.",
        "0.1"},
       {0, 0.5, "", true}, [](auto& job) -> auto& { return job.evaluate.holdout; });
 }

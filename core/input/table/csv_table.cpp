@@ -283,7 +283,7 @@ Status CsvTable::take_given_header(TableStart& start) {
     return error_in(start.place(), ErrorKind::Mismatch,
                     "the rows have " + std::to_string(width) + " columns, but data.header names " +
                         std::to_string(spec.table.header.size()) + " columns",
-                    "correct the job, or add a header to the file");
+                    "correct data.header in the job, or add a header line to the file");
   start.below = std::move(lines_);
   return {};
 }
@@ -328,8 +328,9 @@ Result<TableStart> CsvTable::read_start() {
     return start;
   }
   if (lines_.empty() && first_problem_ && text_.find("{\"") != std::string::npos)
-    return with_remedy(without_remedy(*first_problem_),
-                       "for JSON lines, write nothing but a topic before each object");
+    return with_remedy(
+        without_remedy(*first_problem_),
+        "if the file is JSON lines, remove any text before each object, except an MQTT topic");
   if (lines_.empty() && reading_.several) return start;
   if (lines_.empty() && first_problem_) return *first_problem_;
   if (lines_.empty())

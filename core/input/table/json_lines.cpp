@@ -37,7 +37,7 @@ std::string without_python_numbers(std::string_view line) {
 
 Error past_json_limit(const std::string& what) {
   return make_error(ErrorKind::Malformed, what + ", which is the limit",
-                    "write only the values that are needed, as with jq -c");
+                    "remove the values that you do not need, for example with jq -c");
 }
 
 Error too_many_keys() {

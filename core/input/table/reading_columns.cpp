@@ -159,7 +159,8 @@ Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataS
   for (const std::string& name : times) columns.times.push_back(place_of(name));
   if (times.empty()) columns.times = times_by_contents(names, start, spec.series.dates);
   if (columns.times.empty())
-    lack("data.interval needs times, but no column holds them", "name it in data.time_column");
+    lack("data.interval needs times, but no time column was found",
+         "set data.time_column to the name of the time column");
   if (!spec.series.group_column.empty()) columns.group = place_of(spec.series.group_column);
   const TableSpec& table = spec.table;
   if (!table.sensor_columns.empty() || !table.value_column.empty() ||

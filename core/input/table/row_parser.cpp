@@ -160,7 +160,8 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order)
     return error_in(place(record), ErrorKind::Malformed,
-                    quoted_text(row.time_text) + " has day and month in the wrong order",
+                    quoted_text(row.time_text) +
+                        " does not have the order of day and month that data.dates specifies",
                     "correct data.dates in the job, or write dates as 2024-05-31");
   if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
     return with_place(place(record), ambiguous_date(row.time_text));
@@ -220,7 +221,8 @@ bool RowParser::is_decoration(const CsvRecord& record) {
     marked = marked || cells[i].find_first_of("%[(/\xB0") != std::string_view::npos;
   }
   if (units.size() < 2 && !marked) return false;
-  reading_.remark("the line below the header has no values and is ignored as a row of units");
+  reading_.remark(
+      "the line below the header is ignored, because it seems to hold units instead of values");
   return true;
 }
 
@@ -279,9 +281,9 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
     reading_.remark(place(record), what + ", so this line is ignored; correct its column names");
     return false;
   }
-  reading_.remark(
-      place(record),
-      "a second header changes the columns; they are matched by name, and new ones are ignored");
+  reading_.remark(place(record),
+                  "a second header changes the columns; columns are matched by name, and new "
+                  "columns are ignored");
   columns_ = std::move(moved);
   header_ = cells;
   return below_header_ = true;

@@ -42,8 +42,8 @@ TEST_CASE("reconstructions and external models are not adapted", "[core][job]") 
   };
   CHECK(message(
             R"(model = { input = [2], loss = "reconstruction", layers = [{ type = "dense" }] })") ==
-        "jobs/x.toml:2: training.adapt: is yes, which would give a reconstruction more false "
-        "alarms: leave it out");
+        "jobs/x.toml:2: training.adapt: is yes, which would cause more false alarms with "
+        "model.loss = \"reconstruction\": leave it out");
   CHECK(message(R"(model = { type = "external", parameters = 5 })") ==
         "jobs/x.toml:2: training.adapt: is yes, but agents cannot train a copy of an external "
         "model: leave it out");
@@ -184,10 +184,10 @@ TEST_CASE("votes with a carry are refused with learned weights or abstentions", 
 }
 
 TEST_CASE("equation (1) alone is refused where agents do not vote on gradients", "[core][job]") {
-  check_contradiction("data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
-                      "jobs/x.toml:6: rate.controller: is \"paper\", whose equation (1) needs "
-                      "votes on gradients, but "
-                      "agents take local steps: use \"guarded\", or set training.local_steps = 1");
+  check_contradiction(
+      "data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
+      "jobs/x.toml:6: rate.controller: is \"paper\", which needs votes on gradients, but agents "
+      "may take several local steps per round: use \"guarded\", or set training.local_steps = 1");
   // The data may turn out to be unequal.
   const std::string automatic =
       test::smallest_job() + "data.distribution = \"auto\"\nrate.controller = \"paper\"\n";
@@ -479,7 +479,7 @@ TEST_CASE("waits that contradict each other are refused", "[core][job]") {
 TEST_CASE("stopping by accuracy needs a loss and evaluations that give one", "[core][job]") {
   check_contradiction("evaluate.every = 0\nstop.patience = 3\n",
                       "jobs/x.toml:6: stop.patience: is given, but evaluate.every = 0 measures the "
-                      "accuracy only at the end");
+                      "accuracy only at the end: set evaluate.every to 1 or more");
   const auto error = error_of(
       "name = \"x\"\nmodel.input = [4]\nmodel.layers = [{ type = \"dense\", units = 4 }]\n"
       "model.loss = \"reconstruction\"\nstop.target_accuracy = 0.5\n");

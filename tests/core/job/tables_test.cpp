@@ -46,8 +46,9 @@ TEST_CASE("changes need a forecast of each row", "[core][job][tables]") {
   const std::string changes = "derive = \"changes\"\n";
   CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3 }\nrow_interval = \"1h\"").empty());
   CHECK(error_of(changes + "window = { rows = 3 }").find("add data.ahead") != std::string::npos);
-  CHECK(error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }")
-            .find("must have the step 1") != std::string::npos);
+  CHECK(
+      error_of(changes + "ahead = 2\nwindow = { rows = 3, step = 2 }").find("must have step = 1") !=
+      std::string::npos);
   CHECK(error_of(R"(row_interval = "1h")").find("without data.window") != std::string::npos);
 }
 
