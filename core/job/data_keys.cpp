@@ -52,9 +52,9 @@ std::string classes_text(const Job& job) {
 Key<Job> classes_key() {
   KeyInfo info{"data.classes",
                "The class names in order, or the number of classes if the labels are numbered from "
-               "0. Use 0 for regression or reconstruction. For csv and images, gather collects the "
-               "labels from all boards when the run starts; gather is the default for images. The "
-               "last layer needs one unit per class.",
+               "0. Use 0 for regression or reconstruction. For csv, images and audio, gather "
+               "collects the labels from all boards when the run starts; gather is the default for "
+               "images and audio. The last layer needs one unit per class.",
                "[\"off\", \"on\"]"};
   info.type = "integer, list of texts or word";
   info.allowed = "0 to 65536 classes, 2 to 65536 names, or gather";
