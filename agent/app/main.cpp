@@ -83,7 +83,7 @@ Result<std::unique_ptr<Trainer>> external_trainer(const Job& job, const std::str
                                                   const std::string& socket, Waker& waker) {
   if (socket.empty() && command.empty())
     return make_error(
-        ErrorKind::Missing, "trainer.socket: is not set, but the job's model is external",
+        ErrorKind::Missing, "trainer.socket: is not set, but this job needs an external trainer",
         "give --trainer COMMAND, or set socket in [trainer] of the configuration file",
         Cause::NoTrainerSocket);
   const std::string own = socket.empty() ? private_socket_path("trainer") : "";
@@ -119,7 +119,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (external_parameters(job.model) > 0)
       return external_trainer(job, name, command, socket, waker);
     if (!command.empty())
-      log_warning("--trainer is ignored, because the model of job '{}' is not external", job.name);
+      log_warning("--trainer is ignored, because job '{}' uses a built-in model", job.name);
     kept->use_path(config.data_path_of(job.name));
     if (config.data_path_of(job.name).empty())
       return make_error(
@@ -151,8 +151,7 @@ TrainerFactory saving_name(TrainerFactory make, const AgentConfig& config, std::
           key = std::move(public_key)](const Job& job, const std::string& name) {
     if (auto saved = file.save(name, key); !saved)
       log_warning(
-          "cannot save this board's name {}, so predictions will not be published under that name: "
-          "{}",
+          "cannot save the board name '{}': {}; predictions will not be published under this name",
           name, saved.error().message);
     return make(job, name);
   };

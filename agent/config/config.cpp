@@ -27,12 +27,12 @@ std::optional<std::size_t> parse_count(std::string_view digits) {
 }
 
 config::TextRule shard_rule() {
-  return {"\"\" (all samples) or i/n with i from 0 to n - 1 and n at most 100000, such as 0/4",
+  return {"\"\" (all samples) or i/n for shard i of n, such as 0/4 (0 <= i < n <= 100000)",
           [](std::string_view text) { return parse_shard(text).has_value(); }};
 }
 
 config::TextRule server_key_rule() {
-  return {"\"\" or the 40 characters of a public key, as `signet-agent join` writes them",
+  return {"\"\" or a public key of 40 characters, as written by `signet-agent join`",
           [](std::string_view text) { return text.empty() || is_key(text); }};
 }
 
@@ -49,20 +49,20 @@ config::TextRule coordinator_rule() {
 }
 
 Keys make_keys() {
-  Keys keys(
-      "Configuration of a Signet agent. The training job comes from the coordinator.",
-      "`signet-agent sample-config` shows every key",
-      {{"", ""},
-       {"data", "The training data, which never leave this board."},
-       {"training", "Settings for the speed of this board."},
-       {"guest",
-        "When to pause training, to protect the board and its other work. `signet agents` "
-        "shows the reason for a missing vote."},
-       {"model", "How the current model is saved for use on this board."},
-       {"privacy",
-        "A limit on how much all runs together may reveal about any one sample (docs/privacy.md)."},
-       {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
-       {"log", ""}});
+  Keys keys("Configuration of a Signet agent. The training job comes from the coordinator.",
+            "`signet-agent sample-config` shows every key",
+            {{"", ""},
+             {"data", "The training data, which never leave this board."},
+             {"training", "Settings for the speed of this board."},
+             {"guest",
+              "When to pause training, to protect the board and its other work. `signet agents` "
+              "shows why a board is paused."},
+             {"model", "How the current model is saved for use on this board."},
+             {"privacy",
+              "Privacy budget: how much this board may reveal about any one sample, in total over "
+              "all runs (docs/privacy.md)."},
+             {"trainer", "A program of your own that computes the gradients (docs/trainer.md)."},
+             {"log", ""}});
   keys.text(
       {"name",
        "Name of this board. If empty, the board uses its enrolled name, or its host name if it has "
@@ -71,8 +71,8 @@ Keys make_keys() {
       config::optional_name_rule(), [](auto& c) -> auto& { return c.name; });
   keys.text(
       {"coordinator",
-       "Address of the coordinator, or several to try in turn. With mdns, the agent searches the "
-       "local network for the coordinator whose public key is server_key."},
+       "Address of the coordinator, or several addresses to try in turn. The value \"mdns\" "
+       "searches the local network for the coordinator whose public key matches `server_key`."},
       coordinator_rule(), [](auto& c) -> auto& { return c.coordinator; });
   keys.text(
       {"server_key", "Public key of the coordinator."}, server_key_rule(),
@@ -83,8 +83,8 @@ Keys make_keys() {
       config::path_rule(), [](auto& c) -> auto& { return c.key_file; });
   keys.word<config::EncryptionMode>(
       {"encryption",
-       "With auto, the agent encrypts if it has keys; without keys, it only connects to a "
-       "coordinator on this machine. Use off only in a trusted network."},
+       "Whether to encrypt the connection. auto: encrypt if the agent has keys, otherwise connect "
+       "only to this machine; on: always encrypt; off: never encrypt (for trusted networks only)."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"data.path",
@@ -106,16 +106,16 @@ Keys make_keys() {
       {0, 65536, "samples"}, [](auto& c) -> auto& { return c.batch; });
   keys.integer(
       {"training.threads",
-       "Number of threads for gradients; 0 uses all processors but one. It does not affect the "
-       "votes."},
+       "Number of threads that compute gradients (does not affect the result); 0 uses all "
+       "processors but one."},
       {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
   add_guest_keys(keys);
   add_model_keys(keys);
   add_budget_keys(keys);
   keys.text(
       {"trainer.socket",
-       "Unix socket for the trainer of jobs with model.type = \"external\". If empty, trainer.sock "
-       "in the service's runtime folder is used.",
+       "Unix socket that your trainer connects to, for jobs with model.type = \"external\". If "
+       "empty, the systemd service uses the file `trainer.sock` in its runtime folder.",
        "\"/run/signet-agent/trainer.sock\""},
       config::path_rule(), [](auto& c) -> auto& { return c.trainer_socket; });
   config::add_log_level(keys);
@@ -166,10 +166,12 @@ Status check_encryption(const AgentConfig& config) {
   if (looks_for_coordinator(config.coordinator) &&
       (config.server_key.empty() || config.encryption == EncryptionMode::Off))
     return mismatch(
-        "coordinator: mdns needs server_key and encryption, but there are no keys or encryption is "
-        "off",
-        "get the keys with `signet-agent join TOKEN` and keep encryption on, or replace mdns with "
-        "an address");
+        config.server_key.empty()
+            ? "coordinator: \"mdns\" needs the coordinator's public key, but server_key is not set"
+            : "coordinator: \"mdns\" needs encryption to verify server_key, but encryption is off",
+        config.server_key.empty()
+            ? "run `signet-agent join TOKEN`, or replace \"mdns\" with an address"
+            : "set encryption = \"on\", or replace \"mdns\" with an address");
   if (config.encryption == EncryptionMode::Off) return {};
   if (config.server_key.empty() != config.key_file.empty())
     return mismatch("server_key and key_file: must be set together",

@@ -83,8 +83,8 @@ TEST_CASE("errors in an agent's configuration are reported with the allowed valu
   CHECK(config.error().message ==
         "agent.toml:1: name: is 'my pi'; allowed: \"\" or 1 to 64 characters of A-Z a-z 0-9 . _ -\n"
         "agent.toml:2: coordinater: unknown key; did you mean coordinator?\n"
-        "agent.toml:4: data.shard: is '8/8'; allowed: \"\" (all samples) or i/n with i from 0 to n "
-        "- 1 and n at most 100000, such as 0/4\n"
+        "agent.toml:4: data.shard: is '8/8'; allowed: \"\" (all samples) or i/n for shard i of n, "
+        "such as 0/4 (0 <= i < n <= 100000)\n"
         "agent.toml:6: log.level: is 'warnin'; allowed: debug, info, warning, error; did "
         "you mean warning?");
   const auto address = parse_agent_config("coordinator = \"lab:7300\"\n", "agent.toml");
