@@ -17,17 +17,18 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
   const auto now = [](config::KeyInfo& info) { info.may_change = true; };
   auto& hot = keys.integer(
       {"guest.too_hot_c",
-       "Pause when any thermal zone reaches this temperature; resume when all zones are 5 degrees "
-       "below the limit. The default is 80 for the thermal zones of boards (such as cpu-thermal), "
-       "and no limit on a PC. 150 disables the limit.",
+       "Pause training when any temperature sensor reaches this limit; resume when all are 5 "
+       "degrees below it. If unset, the limit is 80 and applies only to the sensors of "
+       "single-board computers (such as cpu-thermal), not to those of a PC. 150 disables the "
+       "limit.",
        "75"},
       {30, Guest::kNeverTooHot, "C"}, [](auto& c) -> auto& { return c.guest.too_hot_c; });
   now(hot);
   now(keys.word<WhenThrottled>(
       {"guest.throttled",
        "What to do when a Raspberry Pi has under-voltage, or heat throttles its CPU below 75 % of "
-       "full speed. The action continues for one minute after the problem ends. With slow, the "
-       "board trains only a quarter of the time."},
+       "full speed. \"pause\": stop training; \"slow\": train only a quarter of the time; "
+       "\"ignore\": train normally. Normal training resumes one minute after the problem ends."},
       {{"pause", WhenThrottled::Pause},
        {"slow", WhenThrottled::Slow},
        {"ignore", WhenThrottled::Ignore}},
@@ -39,8 +40,8 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
       {0, 100, "%"}, [](auto& c) -> auto& { return c.guest.battery_percent; }));
   now(keys.word<WhenMetered>(
       {"guest.metered",
-       "What to do when NetworkManager reports a metered connection. With pause, the board sends "
-       "no votes but still receives model updates."},
+       "What to do when NetworkManager reports a metered connection. \"vote\": train and send "
+       "votes as usual; \"pause\": send no votes, but still receive model updates."},
       {{"vote", WhenMetered::Vote}, {"pause", WhenMetered::Pause}},
       [](auto& c) -> auto& { return c.guest.metered; }));
   now(keys.number(

@@ -66,16 +66,16 @@ std::string keep_text(const AgentConfig& config) {
 
 void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
   config::KeyInfo info{"data.keep",
-                       "Maximum age or number of the samples to use from tables that keep growing. "
-                       "The newest samples are used.",
+                       "Train only on the newest samples of a growing table. Give either a maximum "
+                       "age or a maximum number of samples.",
                        "\"90 days\""};
   info.type = "text or integer";
-  info.allowed = "an age in hours, days or weeks, or 1 to 4000000000 samples";
+  info.allowed = "an age (in hours, days or weeks) or a number of samples (1 to 4000000000)";
   keys.custom({info, agent_keep_keys::read_keep, agent_keep_keys::keep_text});
   keys.word<bool>(
       {"data.delete_old",
-       "To free space, delete files whose rows are all too old for data.keep. The newest file is "
-       "always kept."},
+       "Whether to free disk space by deleting old table files. A file is deleted only if "
+       "data.keep excludes all its rows. The newest file is always kept."},
       {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.keep.deletes; });
 }
 

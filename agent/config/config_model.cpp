@@ -16,16 +16,16 @@ config::TextRule file_rule() {
 void add_model_keys(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"model.file",
-       "File (NAME.safetensors) in which to save the latest model for `signet-agent predict`. Each "
-       "job's model is also saved in the same folder as NAME.JOB.safetensors. If empty, the "
-       "service uses model.safetensors in its state folder, and an agent started by hand uses "
-       "AGENT.JOB.safetensors in the current folder.",
+       "File in which to save the latest model for `signet-agent predict`. A copy is kept for each "
+       "job, with the job's name added (such as model.digits.safetensors). If empty, the service "
+       "saves model.safetensors in its state folder; an agent started by hand saves "
+       "AGENT_NAME.JOB_NAME.safetensors in the current folder.",
        "\"/var/lib/signet-agent/model.safetensors\""},
       agent_model_keys::file_rule(), [](auto& c) -> auto& { return c.model.file; });
   keys.number(
       {"model.every_s",
-       "Minimum time between writes of the model file, to protect SD cards; it is also written "
-       "when the run ends. 0 disables the file."},
+       "Minimum time between saves of the model, to reduce SD card wear. The model is also saved "
+       "when the run ends. If this is 0, the model is never saved."},
       {0, 1e9, "s"}, [](auto& c) -> auto& { return c.model.every; });
   keys.word<bool>(
       {"model.onnx", "Also write the model as .onnx, for other programs."},

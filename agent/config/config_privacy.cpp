@@ -11,7 +11,9 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
        "8"},
       {0.05, 1000, ""}, [](auto& c) -> auto& { return c.privacy.epsilon_max; });
   keys.number(
-      {"privacy.delta", "Probability that the limit of privacy.epsilon_max does not hold."},
+      {"privacy.delta",
+       "The delta of differential privacy: the accepted probability that the privacy guarantee set "
+       "by privacy.epsilon_max fails."},
       {1e-12, 0.01, ""}, [](auto& c) -> auto& { return c.privacy.delta; });
   keys.text(
       {"privacy.ledger",
@@ -34,7 +36,7 @@ Status check_budget(const AgentConfig& config) {
         ErrorKind::Mismatch,
         "data.keep: a limit on the number of samples conflicts with privacy.epsilon_max, because "
         "each new sample would displace an old one",
-        "limit their age instead, such as \"90 days\"");
+        "set data.keep to an age instead, such as \"90 days\"");
   return {};
 }
 
