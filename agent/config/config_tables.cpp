@@ -62,7 +62,7 @@ void read_job_paths(AgentConfig& config, const Value& value, const Place& place)
   for (const auto& [job, path] : config.job_paths)
     if (!is_name(job))
       place.refuse(quoted_text(job) +
-                   " is not the name of a job; use 1 to 64 characters of A-Z a-z 0-9 . _ -");
+                   " is not a valid job name; use 1 to 64 characters from A-Z a-z 0-9 . _ -");
 }
 
 }  // namespace agent_table_keys

@@ -40,15 +40,17 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
                   "Name of this board; default: the name it was enrolled with, or the host name")
       ->type_name("NAME");
   run->add_option("--coordinator", options.coordinator,
-                  "Address of the coordinator: tcp://HOST:PORT, mdns, or a comma-separated list")
+                  "Address of the coordinator: tcp://HOST:PORT, or mdns to search the local "
+                  "network; separate several addresses with commas")
       ->type_name("ADDR");
   run->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
       ->type_name("DIR");
-  run->add_option("--shard", options.shard, "Use only shard i of n of the data (i from 0 to n - 1)")
+  run->add_option("--shard", options.shard,
+                  "Split the data into n shards and use only shard i (0 to n - 1)")
       ->type_name("i/n");
   run->add_option("--encryption", options.encryption,
-                  "Encryption: on, off, or auto (encryption is required unless the coordinator is "
-                  "on this machine)")
+                  "Encryption: on, off or auto; auto requires encryption unless the coordinator is "
+                  "on this machine")
       ->type_name("WHEN");
   run->add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
       ->type_name("LEVEL");
@@ -60,9 +62,9 @@ CLI::App* add_run(CLI::App& app, AgentOptions& options) {
                   "Program that computes the gradients of an external model; the agent starts the "
                   "program and restarts it if it exits (docs/trainer.md)")
       ->type_name("COMMAND");
-  run->add_flag(
-      "--check", options.check,
-      "Check the configuration, the key and the data path, then exit (doctor also reads the data)");
+  run->add_flag("--check", options.check,
+                "Check the configuration, the key and the data path, then exit; to check the data "
+                "itself, run `signet-agent doctor`");
   run->set_version_flag("--version", std::string("signet-agent ") + kVersion);
   return run;
 }
@@ -76,8 +78,8 @@ CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
                                  "stdin, which hides it from `ps`")
                     ->type_name("TOKEN");
   join->add_option("--boot-folder", options.boot_folders,
-                   "In place of TOKEN: read signet-token.txt in this folder, and delete the file "
-                   "after joining; may be repeated")
+                   "Read the token from signet-token.txt in this folder instead of from TOKEN, and "
+                   "delete the file after joining; repeat the option to search several folders")
       ->type_name("DIR")
       ->allow_extra_args(false)
       ->excludes(token);
@@ -146,8 +148,8 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
       ->type_name("PATH");
   predict
       .add_option("--config", options.config_file,
-                  "Agent configuration file to read data.rename from; without DATA or --follow, "
-                  "predict each new sample in its data.path")
+                  "Agent configuration file; its data.rename setting applies to the input, and its "
+                  "data.path setting is the default for --follow if DATA is not given")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,
@@ -168,16 +170,17 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   if (!follow.path && !follow.config_file) {
     if (follow.mqtt || follow.name)
       return wrong(
-          "--mqtt and --name need --follow PATH or --config FILE; to read standard input, use "
-          "`--follow -`");
+          "--mqtt and --name need --follow or --config; add `--follow PATH` (`--follow -` for "
+          "standard input) or `--config FILE`");
     return std::move(*options);
   }
   follow.once = !arguments.data.empty();
   if (follow.once && (follow.path || follow.mqtt || follow.name))
-    return wrong(follow.path ? "DATA: is not allowed with --follow; give --follow only one path, "
-                               "and put a pattern in quotes (such as '*.csv')"
-                             : "DATA: is not allowed with --mqtt or --name; omit DATA to predict "
-                               "each new sample in the data.path of the --config file");
+    return wrong(follow.path
+                     ? "a DATA argument cannot be combined with --follow; give only one path, "
+                       "after --follow, and put a pattern in quotes (such as '*.csv')"
+                     : "a DATA argument cannot be combined with --mqtt or --name; write `--follow "
+                       "PATH` instead, or omit DATA to use data.path from the configuration file");
   if (follow.mqtt && !parse_broker_address(*follow.mqtt))
     return wrong("--mqtt: " + std::string(kBrokerAddressRule));
   AgentConfig scratch;

@@ -63,7 +63,7 @@ TEST_CASE("data.paths gives single jobs their own data", "[agent][config]") {
   CHECK(placed.data_path_of("room") == "/all");
   for (const auto& [wrong, remedy] : {std::pair{R"({ room.2 = "a" })", "quote names"},
                                       {R"("a")", "a table such as"},
-                                      {R"({ "a b" = "a" })", "not the name of a job"},
+                                      {R"({ "a b" = "a" })", "not a valid job name"},
                                       {R"({ a = "" })", "1 to 4000 bytes"}}) {
     const auto refused = parse_agent_config("data.paths = " + std::string(wrong), "a.toml");
     REQUIRE_FALSE(refused);
