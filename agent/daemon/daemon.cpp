@@ -246,9 +246,9 @@ void AgentDaemon::look_for_trouble() {
         "another program listens on that port",
         config_.coordinator, times);
   log_warning(
-      "each connection to {} is closed at once{}: the coordinator's key does not match server_key, "
-      "or only one side uses encryption; start the coordinator in the folder that contains "
-      "signet.fleet, or run `signet-agent join` again",
+      "each connection to {} is closed at once{}: either the server_key setting does not match the "
+      "coordinator's key, or only one side uses encryption; start the coordinator in the folder "
+      "that holds its key and signet.fleet, or run `signet-agent join` again",
       config_.coordinator, times);
 }
 

@@ -61,9 +61,10 @@ void log_growth(const std::string& path, std::size_t before, std::size_t now) {
 }
 
 Error no_data_path() {
-  return make_error(
-      ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
-      "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
+  return make_error(ErrorKind::Missing,
+                    "data.path: is not set, but this job trains on the board's data",
+                    "set `path` in the [data] section of the configuration file, or give --data",
+                    Cause::NoDataPath);
 }
 
 /// Parsing needs much more memory than its result.
@@ -127,7 +128,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   if (!data) return data.error();
   log_data(path_, *data);
   if (data->in_file())
-    log_info("the data need more than {} MB and are kept in a file",
+    log_info("the data need more than {} MB and are kept in a file instead of in memory",
              storage_.memory_max / 1'000'000);
   use(*std::move(data));
   return data_;

@@ -50,9 +50,9 @@ DataFile::~DataFile() {
 Status DataFile::write(std::uint64_t at, ByteView bytes) {
   if (at + bytes.size() > bytes_max_)
     return error_in({file_.path()}, ErrorKind::Full,
-                    "the data need more than " + main_data_file::in_megabytes(bytes_max_) +
-                        ", which is half of the free space on this disk",
-                    "free some space, or use less data with data.shard");
+                    "the data exceed the limit of " + main_data_file::in_megabytes(bytes_max_) +
+                        " (half of the free space on this disk)",
+                    "free some space, or set data.shard to use only part of the data");
   const std::array parts{bytes};
   return file_.write_at(at, parts);
 }
@@ -77,8 +77,8 @@ Result<std::string> data_file_folder() {
   std::string folder = user_cache_folder();
   if (folder.empty())
     return Error{ErrorKind::Missing,
-                 "this user has no cache folder for backbones and for data that exceed "
-                 "data.memory; set XDG_CACHE_HOME to a folder"};
+                 "this user has no cache folder, which is needed to store backbones and data sets "
+                 "larger than the data.memory limit; set XDG_CACHE_HOME to a writable folder"};
   folder += "/signet-agent";
   std::error_code failed;
   std::filesystem::create_directories(folder, failed);
