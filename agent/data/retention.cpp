@@ -28,8 +28,8 @@ std::string delete_unchanged(const FileStamp& stamp) {
   std::filesystem::remove(stamp.path, failed);
   if (!failed) return "";
   return "it cannot be deleted: " + failed.message() +
-         "; give the agent's user write access to the folder; if the agent runs as a service, also "
-         "add the folder to ReadWritePaths= with `systemctl edit signet-agent`";
+         "; make the folder writable for the agent (for the service, also add the folder to "
+         "ReadWritePaths= with `systemctl edit signet-agent`)";
 }
 
 }  // namespace
@@ -112,25 +112,28 @@ std::string Retention::doubt_of_contents(const File& file,
     return "its name marks it as test data";
   const auto& survey = survey_of(file);
   if (!survey) return "this job cannot read it: " + survey.error().message;
-  if (survey->answered == 0) return "it has no row that this job can use";
+  if (survey->answered == 0)
+    return "it may hold unrelated data: this job cannot use any of its rows";
   if (!order_of(columns, survey->columns, "columns"))
-    return "its columns differ from those of the data in use";
+    return "it has different columns from the current training data";
   if (static_cast<double>(survey->unreadable) >
       spec_.unreadable_max * static_cast<double>(survey->rows))
     return "too many of its lines cannot be read: " + survey->first_problem;
   return survey->times_are_guessed
-             ? "several columns contain times; set data.time_column to the correct column"
+             ? "its age is unclear: several columns contain times; set data.time_column to the "
+               "column that says when each row was recorded"
              : "";
 }
 
 std::string Retention::doubt_of_age(const File& file) {
   if (time_since(file.stamp) < std::chrono::hours(24)) return "it was written less than a day ago";
   if (rules_.samples > 0) return doubt_of_order(file);
-  if (survey_of(file)->newest_ms >= since_ms_) return "some of its rows are still within data.keep";
+  if (survey_of(file)->newest_ms >= since_ms_)
+    return "some of its rows are newer than the age limit in data.keep";
   // This does not depend on the clock, which may be wrong.
   return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
              ? ""
-             : "it is still within data.keep, counting back from when the newest file was written";
+             : "the time between this file and the newest file does not exceed data.keep";
 }
 
 /// The times of the rows, or else the names, must agree with the times of the last changes.
@@ -174,7 +177,10 @@ void Retention::delete_old(const std::vector<std::string>& columns,
     }
     if (doubt.empty()) doubt = delete_unchanged(file.stamp);
     if (doubt.empty())
-      log_info("{}: deleted by data.delete_old, because all its rows are outside data.keep", path);
+      log_info(
+          "{}: deleted by data.delete_old, because all its rows are older than those that "
+          "data.keep retains",
+          path);
     if (!doubt.empty() && logged_[path] != doubt)
       log_warning("{}: data.delete_old keeps this file, because {}", path, doubt);
   }

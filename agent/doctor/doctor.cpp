@@ -75,9 +75,10 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
 Finding look_at_keys(CheckContext& context) {
   const AgentConfig& config = context.config;
   if (config.encryption == config::EncryptionMode::Off)
-    return {"keys", Level::Warning,
-            "encryption is off: anyone on the network can read the traffic and vote",
-            "set encryption = \"auto\", and join with a token"};
+    return {
+        "keys", Level::Warning,
+        "encryption is off: anyone on the network can read the traffic and take part in training",
+        "set encryption = \"auto\", and join with a token"};
   if (config.key_file.empty())
     return {"keys", Level::Ok, "none; the agent can only connect to a coordinator on this machine"};
   context.key_seen = !is_private_to_another(config.key_file);
@@ -104,7 +105,8 @@ Finding look_at_kernels() {
     const std::string text = std::string(table.name) + "; self-test passed";
     if (wrong.empty()) return {"kernels", Level::Ok, text};
     return {
-        "kernels", Level::Warning, text + "; self-test failed for" + wrong,
+        "kernels", Level::Warning,
+        "self-test failed for" + wrong + ", but passed for " + std::string(table.name),
         "the processor or the memory may be failing; test the hardware before you use this board"};
   }
   return {"kernels", Level::Problem,
@@ -192,7 +194,7 @@ Finding look_at_service(const AgentConfig& config, const Result<std::string>& sh
   if (!shown) return {"service", Level::Warning, shown.error().message};
   if (shown->empty())
     return {"service", Level::Ok,
-            "this system has no systemd; start the agent with signet-agent run"};
+            "this system has no systemd; start the agent with `signet-agent run`"};
   for (const auto& [job, path] : config.job_paths)
     if (Finding hidden = judge_service(*shown, path); hidden.level == Level::Problem) return hidden;
   return judge_service(*shown, config.data_path);

@@ -137,7 +137,7 @@ Finding judge_clock(std::int64_t now, bool data_have_age) {
   if (data_have_age) return {"clock", Finding::Level::Ok, "is accurate enough for data.keep"};
   return {"clock", Finding::Level::Ok,
           std::string(wrong ? "is years off, which is harmless" : "does not need to be accurate") +
-              ": keys and timeouts do not depend on the date or time"};
+              ": encryption and timeouts do not depend on the date or time"};
 }
 
 Finding judge_address(const AddressCheck& seen) {
@@ -171,14 +171,15 @@ Finding judge_service(std::string_view shown, const std::string& data_path) {
   const std::string state = value_of(shown, "ActiveState"),
                     at_boot = value_of(shown, "UnitFileState");
   if (value_of(shown, "LoadState") != "loaded")
-    return {"service", Level::Ok, "is not installed; start the agent with signet-agent run"};
+    return {"service", Level::Ok, "is not installed; start the agent with `signet-agent run`"};
   if (value_of(shown, "ProtectHome") == "yes" && is_below_home(data_path))
     return {"service", Level::Problem, "cannot see " + data_path, allow_command(data_path),
             ExitCode::Data};
   if (state == "failed")
-    return {
-        "service", Level::Warning, "has failed with exit code " + value_of(shown, "ExecMainStatus"),
-        "see journalctl -u signet-agent, fix the cause, then: sudo systemctl restart signet-agent"};
+    return {"service", Level::Warning,
+            "has failed with exit code " + value_of(shown, "ExecMainStatus"),
+            "find the cause with `journalctl -u signet-agent`, fix it, then run `sudo systemctl "
+            "restart signet-agent`"};
   if (state != "active" && state != "activating")
     return {"service", Level::Warning, "is " + state + ", and " + at_boot,
             "start it: sudo systemctl enable --now signet-agent"};
