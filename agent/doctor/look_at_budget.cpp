@@ -43,7 +43,8 @@ std::optional<Finding> look_at_budget(const PrivacyRules& rules, const std::stri
   const auto ledger = is_new ? Ledger() : Ledger::parse(to_text(*bytes));
   if (!ledger)
     return Finding{"privacy", Finding::Level::Problem, path + " " + ledger.error().message,
-                   "restore it from a backup, or delete it to reset the spent budget"};
+                   "restore the file from a backup, or delete it to count the spent privacy budget "
+                   "from zero again"};
   // The service manager creates the state folder.
   const bool has_place = !rules.ledger.empty() || exists(state_folder);
   if (const Status writable = limited || !has_place ? Status() : check_writable(path); !writable)

@@ -124,7 +124,8 @@ Finding look_at_files(const std::string& path, const Format& format, DataSpec sp
   Finding finding = look_at_rows(path, format, spec, sources, files);
   if (spec.table.interval_ms > 0)
     finding.details.push_back(
-        "this is a long table (one reading per row), so the job needs data.interval, such as \"" +
+        "this table has one sensor reading per row; to group the readings by time, set the job's "
+        "data.interval, such as \"" +
         time_span_text(spec.table.interval_ms) + "\"");
   return finding;
 }
@@ -152,7 +153,7 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
     if (keeps && sources->files.size() > 1 && finding.level == Finding::Level::Problem) {
       finding.level = Finding::Level::Warning;
       finding.details.emplace_back(
-          "ignore this warning if the file is too old to be used under data.keep");
+          "ignore this warning if the file is so old that data.keep excludes it");
     }
     return finding;
   }
@@ -163,11 +164,12 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
       tables && !tables->files[0].label.empty()) {
     Finding finding = look_at_files(path, text_format(), in_folders, *tables, files);
     finding.details.emplace_back(
-        "tables in subfolders are only read if the job has data.label_from");
+        "tables in subfolders are only read if the job sets data.label_from to \"folder\" or "
+        "\"file\"");
     return finding;
   }
   return {"data", Finding::Level::Problem, path + " has no training data, such as " + usual,
-          "put this board's data there, or set path in [data] of the configuration",
+          "put this board's data there, or correct the path in [data] in the configuration file",
           ExitCode::Data};
 }
 
@@ -184,8 +186,8 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;
   current.level = Finding::Level::Warning;
   current.details.push_back(
-      "rotated log files are skipped if they do not fit the job. Checking the data with these "
-      "files included gives: " +
+      "the agent skips rotated (older) log files that the job cannot use. With the rotated files, "
+      "this check reports: " +
       all.text);
   return current;
 }

@@ -14,8 +14,8 @@ Findings look_at_storage(const AgentConfig& config, const std::string& state_fol
     findings.push_back(
         {"storage", Finding::Level::Warning,
          "the key " + key + " is in RAM, so this board has to join again after each reboot",
-         "keep the key on a disk; if the root file system is an overlay in RAM, switch the overlay "
-         "off, join, and switch it on again"});
+         "store the key on a disk; if the root file system is a RAM overlay, disable the overlay "
+         "while you run `signet-agent join`"});
   const PrivacyRules& rules = config.privacy;
   const std::string ledger = ledger_path(rules, rules.epsilon_max ? state_folder : "");
   if (!ledger.empty() && writes_stay_in_ram(ledger))

@@ -31,9 +31,10 @@ Result<std::vector<std::string>> find_coordinator(const std::string& server_key)
   if (!browsed) return cannot_browse(browsed.error());
   auto found = announced_addresses(*browsed, server_key);
   if (!found.empty()) return found;
-  return make_error(ErrorKind::Missing, "no coordinator with this server_key was found by mDNS",
-                    "set up `signet-coordinator announce` on the coordinator's machine, or set the "
-                    "key `coordinator` to that machine's address");
+  return make_error(ErrorKind::Missing,
+                    "mDNS found no coordinator that matches the configured server_key",
+                    "set up `signet-coordinator announce` on the coordinator's machine, or set "
+                    "`coordinator` in the agent's configuration to that machine's address");
 }
 
 }  // namespace signet

@@ -134,7 +134,7 @@ def body(options, rows):
         fleet.start_keyed()
         fleet.join()
         fleet.start_looking()
-        wait_until(lambda: "no coordinator with this server_key" in text_of(fleet.agents[0]), 30,
+        wait_until(lambda: "mDNS found no coordinator" in text_of(fleet.agents[0]), 30,
                    "an agent says that nobody is announced")
 
         def found():
