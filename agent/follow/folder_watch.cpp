@@ -15,7 +15,7 @@ namespace signet {
 FolderWatch::FolderWatch() : fd_(::inotify_init1(IN_NONBLOCK | IN_CLOEXEC)) {
   if (fd_ < 0)
     log_warning(
-        "changes of files are noticed up to a second late, because inotify is not available; "
+        "file changes are detected up to a second late, because inotify is not available; "
         "raise fs.inotify.max_user_instances with sysctl");
 }
 

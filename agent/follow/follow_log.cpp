@@ -34,7 +34,7 @@ class FollowedTable final : public SampleSink {
     const Status done = stream_samples(followed.spec, {{{name_}}}, files, *this);
     if (!done && !has_other_model_ && service_.runs()) {
       service_.warn(located(done.error()).message +
-                    "; no row is predicted until the next header or file");
+                    "; predictions are paused until a new header line or a new file appears");
       service_.blindness().add_failure(located(done.error()).message);
       if (!next_) reader_.skip_table();
     }

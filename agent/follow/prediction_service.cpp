@@ -100,11 +100,10 @@ bool PredictionService::renew_model(bool may_restart) {
   std::string objection = objection_to_model(next->predictor.card(), card());
   if (objection.empty() && restarts && !may_restart)
     objection =
-        "it has different data settings, and input from a pipe cannot be read again with the new "
-        "settings";
+        "it needs different data settings, which cannot be changed while reading from a pipe";
   if (!objection.empty()) {
     log_warning(
-        "{}: the new model is refused, because {}; the previous one stays in use until this "
+        "{}: the new model is refused, because {}; the previous model stays in use until this "
         "service is restarted",
         path, objection);
     return false;
@@ -223,10 +222,10 @@ void PredictionService::note_last_values(const Predictions& predictions,
     first += targets;
     const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
     if (falls_back && fallen_back_.insert(place.group).second)
-      warn("the forecast" + of + " is now the last value" +
-           (spec_.series.is_curve() ? " at some steps" : "") +
-           ", because in recent days the model has been clearly worse than repeating that value; "
-           "retrain the model with recent rows");
+      warn("the forecast" + of + " is now the last value measured" +
+           (spec_.series.is_curve() ? " (for some forecast steps)" : "") +
+           ", because in recent days repeating that value has been clearly more accurate than the "
+           "model; retrain the model with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
       log_info("the model is used again for the forecast{}", of);
   }

@@ -31,8 +31,9 @@ namespace {
 constexpr const char* kService = "signet-agent.service";
 constexpr const char* kServiceData = "/var/lib/signet-agent/data";
 constexpr const char* kAdviceForCopy =
-    "If this board's SD card was copied from another board, run `signet-agent join` with a token "
-    "for another name (signet token --name NAME)";
+    "If this board's SD card was copied from another board, give this board its own key: create a "
+    "token for another name with `signet token --name NAME`, then run `signet-agent join` with "
+    "that token";
 
 ExitCode join_failed(ExitCode code, const Error& error) {
   log_error_lines(error.message);
@@ -89,7 +90,7 @@ ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) 
   const std::string by_hand = "signet-agent run --config " + options.config_file;
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
-        "no training data are configured; set path in [data] of {}, then start the agent with "
+        "no training data are configured; set data.path in {}, then start the agent with "
         "`{}`. To use your own training program instead, add --trainer COMMAND to that command",
         options.config_file, by_hand);
     return ExitCode::Done;
@@ -117,7 +118,7 @@ void warn_if_missing(const std::string& data_path, const std::string& config_fil
   if (const Status reachable = check_reachable(data_path); !reachable)
     return log_warning("{}", reachable.error().message);
   if (exists(data_path) || stands_for_files(data_path, list_folder)) return;
-  log_warning("{} does not exist; put the data there, or correct path in [data] of {}", data_path,
+  log_warning("{} does not exist; put the data there, or correct data.path in {}", data_path,
               config_file);
 }
 
@@ -210,7 +211,7 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
   if (!saved) return join_failed(ExitCode::Configuration, saved.error());
   log_info("this board is agent {} of its fleet; its key is in {}, its configuration in {}",
            attempt.name, key_file, file);
-  if (again && had_key && !replaces_key) log_info("it keeps its key. {}", kAdviceForCopy);
+  if (again && had_key && !replaces_key) log_info("this board keeps its key. {}", kAdviceForCopy);
   warn_about_storage(with_paths_of(config, file, is_visible),
                      file == JoinOptions{}.config_file ? kServiceFolder : "",
                      !had_key || replaces_key);

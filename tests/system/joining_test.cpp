@@ -110,7 +110,7 @@ TEST_CASE("problems when a board joins are reported with a remedy", "[system][ke
   CHECK(words_missing(nowhere.err(), {"--config", "does not exist"}) == "");
   auto mistyped = scene.join(2, scene.token(), {"--data", scene / "logs.csv"});
   require_exit(scene, mistyped, 0);
-  CHECK(words_missing(mistyped.err(), {"logs.csv does not exist", "path in [data]"}) == "");
+  CHECK(words_missing(mistyped.err(), {"logs.csv does not exist", "data.path"}) == "");
   const std::string unreachable = scene.token({"--address", scene.address()});
   coordinator.kill();
   auto nobody = scene.join(1, unreachable, {"--timeout-s", "1"});
