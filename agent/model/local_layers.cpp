@@ -92,8 +92,8 @@ std::vector<float> nearest_of(const std::vector<ModelLabels>& files,
   }
   if (path.empty()) {
     log_info(
-        "the local layers are initialised from model.start, because this board has no matching "
-        "model file");
+        "the local layers are initialised from the starting model (model.start), because this "
+        "board has no matching model file");
   } else {
     log_info("the local layers are initialised from {}", path);
   }

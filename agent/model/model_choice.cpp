@@ -23,13 +23,14 @@
 namespace signet {
 namespace model_choice_detail {
 
-constexpr const char* kWorse = "it is worse than the model in use, with ";
+constexpr const char* kWorse = "it is worse than the old model, with ";
 constexpr const char* kTrivial =
-    "on this board's data, it is not clearly better than the trivial answer";
+    "on this board's data, it is not clearly better than the trivial answer (the best prediction "
+    "without a model)";
 
 constexpr const char* kDoubtful =
-    "the board's labels may be wrong: its data have become much harder to predict. The new model "
-    "is not much better than the old one, with ";
+    "the board's data have become much harder to predict, so their labels may be wrong; the new "
+    "model is not much better than the old one, with ";
 constexpr double kErrorOfDoubtfulMax = 0.75, kHighSkill = 0.4;
 
 /// If many labels are broken, a model that has learned from them fits the board's samples as well
@@ -86,7 +87,7 @@ Choice declined(std::string reason, ModelScore score = {}) {
 Choice not_written(const Error& error) {
   return {OfferOutcome::Failed, error.kind == ErrorKind::Full
                                     ? "the board's disk is full"
-                                    : "the board cannot write its model file; see its log"};
+                                    : "the board cannot write its model file; see the board's log"};
 }
 
 /// The errors of a model on the samples that it has not learned from, and on all samples.
@@ -116,7 +117,7 @@ class Chooser {
       return {OfferOutcome::Failed, own.error().message};
     if (!own)
       return {in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
-              "the board needs its data to compute the model's normalisation: " +
+              "the board cannot use its data to compute the model's normalisation: " +
                   public_data_error(own.error())};
     if (has_diverged(own->model)) return declined("it has diverged");
     if (const std::string doubt = doubt_of_learning(candidate_, *own); !doubt.empty())
@@ -231,7 +232,8 @@ class Chooser {
     if (skill == 0.0 && (may_be_good || !candidate_.run_score.known())) return declined(kTrivial);
     if (!same_task)
       return {OfferOutcome::Taken,
-              "it was not compared with the old model, because the job has another task now"};
+              "it was not compared with the old model, which was trained for another task (for "
+              "example, other targets or labels)"};
     if (is_external()) return by_results_of_runs(in_use, Standing::Alike, "");
 
     const bool paired = have_same_inputs(own.model.card, card);
@@ -277,7 +279,7 @@ class Chooser {
     const Standing runs = standing_of(candidate_.run_score, earlier);
     if (on_board == Standing::Worse && runs != Standing::Better) return declined(kWorse + figures);
     if (runs == Standing::Worse && on_board != Standing::Better)
-      return declined("it scored worse in its run than the model in use did, with " +
+      return declined("its training run scored worse than the old model's run, with " +
                       figures_text(candidate_.run_score, earlier));
     return {OfferOutcome::Taken, figures.empty()
                                      ? "it was not compared with the old model on this board's data"
@@ -290,8 +292,8 @@ class Chooser {
     const bool is_own = !card.adapted_from.empty() || !card.baseline.empty();
     if (!is_own && same_task && have_same_inputs(own.model.card, card))
       return by_results_of_runs(in_use, Standing::Alike, "");
-    return {OfferOutcome::Failed,
-            "the board needs its data to check the model: " + public_data_error(own.data_error)};
+    return {OfferOutcome::Failed, "the board cannot use its data to check the model: " +
+                                      public_data_error(own.data_error)};
   }
 
   Candidate candidate_;

@@ -41,7 +41,7 @@ std::string doubt_of_learning(const ModelCard& card, const std::vector<float>& p
   return private_model_detail::beats_trivial(card, parameters, *data)
              ? ""
              : "it may have learned only noise: on this board's data, it is not clearly better "
-               "than the trivial answer";
+               "than the trivial answer (the best prediction without a model)";
 }
 
 std::string doubt_of_learning(const Candidate& candidate, const OwnCandidate& own) {

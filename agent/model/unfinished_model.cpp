@@ -49,7 +49,7 @@ Result<UnfinishedModel> load_unfinished(const std::string& path, const std::stri
   auto shared = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
   if (!shared) return shared.error();
   if (!job->training.adapt || !is_model_of(*job, shared->card))
-    return Error{ErrorKind::Mismatch, "the job and the model in the file do not match"};
+    return Error{ErrorKind::Mismatch, "the job settings in the file do not match the model"};
   job->data.media.backbone_file = shared->card.data.media.backbone_file;
   auto trainer = make_trainer(*job, agent_name);
   if (!trainer) return trainer.error();

@@ -74,7 +74,8 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
   if (order.job.privacy.enabled()) {
     if (trainer == nullptr)
       return log_warning(
-          "the last model was not written, because a gradient is still being computed");
+          "the last model was not written, because the agent had to stop while it was computing a "
+          "gradient");
     const std::string doubt = doubt_of_learning(order.card, order.parameters, trainer->data());
     if (!doubt.empty())
       return log_warning("the model of round {} is not saved: {}", order.card.round, doubt);
@@ -85,7 +86,8 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
   if (has_local_layers(order.card.model)) {
     if (trainer == nullptr)
       return log_warning(
-          "the last model was not written, because a gradient is still being computed");
+          "the last model was not written, because the agent had to stop while it was computing a "
+          "gradient");
     about.more.emplace_back(kLocalStartKey, local_start_digest(order.card.model, order.parameters));
     if (!trainer->put_own_layers(order.parameters))
       return log_info("no model is written: this board has not trained its local layers yet");

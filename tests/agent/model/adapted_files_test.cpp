@@ -199,7 +199,7 @@ TEST_CASE("a file with the text of another job is not adapted", "[agent][model]"
     const auto model = load_unfinished(board.file(), text, "ada", {});
     return model ? "" : model.error().message;
   };
-  CHECK(error(canonical_text(other)) == "the job and the model in the file do not match");
+  CHECK(error(canonical_text(other)) == "the job settings in the file do not match the model");
   CHECK(error("name = ").starts_with("job_to_adapt:1"));
 }
 
