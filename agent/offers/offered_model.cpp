@@ -27,7 +27,7 @@ Result<Candidate> read_candidate(ByteView file, Job job) {
   if (!model) return model.error();
   ModelCard& card = model->card;
   if (!is_model_of(job, card))
-    return Error{ErrorKind::Mismatch, "the model in the file does not fit the offered job"};
+    return Error{ErrorKind::Mismatch, "it contains a model of a different job"};
   if (external_parameters(card.model) > 0) {
     auto external = read_external_file(file, model->parameters.size());
     if (!external) return external.error();
@@ -71,7 +71,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   auto job = parse_job(fetched.job_text, "job");
   if (!job || job->name != offer.job)
     return result_of(OfferOutcome::Failed,
-                     "the agent cannot read the model's job; update the agent");
+                     "the agent cannot read the job that trained this model; update the agent");
   ByteView file = *fetched.file;
   Bytes with_backbone;
   if (file.size() < offer.bytes) {
@@ -84,11 +84,12 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   }
   if (digest(file) != offer.digest)
     return result_of(OfferOutcome::Failed,
-                     "the file is damaged: its digest differs from the one in the offer");
+                     "the file is damaged: its checksum is wrong after the download");
   const bool is_private = board.has_privacy_limit || job->privacy.enabled();
   auto candidate = read_candidate(file, *std::move(job));
   if (!candidate)
-    return result_of(OfferOutcome::Failed, "the file cannot be read: " + candidate.error().message);
+    return result_of(OfferOutcome::Failed,
+                     "the file cannot be loaded: " + candidate.error().message);
   candidate->forced = offer.forced;
   if (is_private && !has_room_for(file, board.files))
     return result_of(OfferOutcome::Failed, "the board cannot write its model file; see its log");
@@ -98,7 +99,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   const auto writing = board.queue->hold();
   if (has_own_layers && !add_local_layers(*candidate, board.files))
     return {{OfferOutcome::Declined,
-             "the board did not train its local layers in the run that produced this model"},
+             "the model needs local layers, but the board did not train any in that run"},
             is_private};
   return {choose_model(*std::move(candidate), board.files, board.load, cancelled), is_private};
 }

@@ -69,8 +69,8 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
     log_error_lines(learner.error().message);
     log_error(
         "the error above is not sent to the coordinator, because it could reveal a sample. To hide "
-        "the error, this board votes on noise alone, which still spends its privacy budget. "
-        "Correct the data or the job, and restart the agent");
+        "the error, this board votes on noise alone instead of its data. These votes still spend "
+        "its privacy budget. Correct the data or the job, and restart the agent");
     learner = Learner::without_data(job, name);
   }
   if (!learner) return learner;
@@ -81,18 +81,21 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
 
 void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   const PrivacyPlan& plan = learner.plan_of_privacy();
-  log_info("private job: epsilon {} and delta {} over {} votes; sample rate {}, noise {}{}",
-           plan.epsilon, plan.delta, plan.votes, short_number(plan.mechanism.sample_rate),
-           plan.mechanism.noise,
-           has_file_ ? "" : "; set privacy.ledger to record the spent budget");
+  log_info(
+      "the job has a privacy budget of epsilon {} and delta {} for {} votes (sample rate {}, noise "
+      "multiplier {}){}",
+      plan.epsilon, plan.delta, plan.votes, short_number(plan.mechanism.sample_rate),
+      plan.mechanism.noise, has_file_ ? "" : "; set privacy.ledger to record the spent budget");
   if (const auto votes = budget_->affordable(plan); votes && *votes < plan.votes)
-    log_warning("privacy.epsilon_max allows {} more votes, but the run has {} rounds", *votes,
-                plan.votes);
+    log_warning(
+        "this board's privacy budget (privacy.epsilon_max) only allows {} more votes, but the run "
+        "needs {}, one per round",
+        *votes, plan.votes);
   const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
-        "this board has too few samples for the job ({}), so privacy noise will dominate its "
-        "votes. It needs at least {} samples, and ten times that for a good model. Collect more "
+        "this board has too few samples for the job, so privacy noise will dominate its votes. It "
+        "has {}, but needs at least {}, and ten times that for a good model. Collect more "
         "samples, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);
 }

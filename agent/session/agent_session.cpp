@@ -305,7 +305,8 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
           : kAskFirst;
   if (!catch_up_.active && broadcast_.due() != kNever && broadcast_.missed(replica_->next_round()))
     out_.note(NoteLevel::Warning,
-              "the rounds are slowed down, because no updates arrive from the coordinator's port " +
+              "training is slower, because this board receives no model updates from the "
+              "coordinator's port " +
                   std::to_string(update_port_) + "; open that port in the firewall");
   broadcast_.settle();
   catch_up_.active = true;

@@ -102,9 +102,10 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                         "this board refuses jobs without privacy, because privacy.epsilon_max "
                         "is set on the board; set privacy.epsilon in the job");
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
-      return refuse_job(now,
-                        "the job is private, but asks boards for the sizes of their data or "
-                        "for held-out results");
+      return refuse_job(now, holdout ? "the job is private, but asks for exact results on held-out "
+                                       "samples; remove evaluate.holdout from the job"
+                                     : "the job is private, but takes the model's sizes from the "
+                                       "boards' data; state the sizes in the job");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     job->training.adapt = welcome.adapt;

@@ -49,10 +49,10 @@ Result<bool> SnapshotAssembly::add(const SnapshotChunk& chunk) {
   if (chunk.chunks != chunks || from > bytes ||
       chunk.data.size() != std::min(kChunkBytes, bytes - from))
     return Error{ErrorKind::Mismatch,
-                 "received a snapshot of " + std::to_string(chunk.chunks) +
-                     " chunks, but its size does not match this board's model (" +
+                 "the coordinator sent a model of the wrong size (a snapshot of " +
+                     std::to_string(chunk.chunks) + " chunks); this board expects " +
                      std::to_string(dimension_) + " parameters in " + std::to_string(chunks) +
-                     " chunks)"};
+                     " chunks"};
   if (chunk.chunk == 0) {
     round_ = chunk.next_round;
     digest_ = chunk.digest;
