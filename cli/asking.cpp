@@ -64,8 +64,8 @@ Result<std::string> only_socket(const std::vector<std::string>& found) {
         "no coordinator found: there is no control socket (*.signet.control) in this folder or "
         "in " +
             std::string(kServiceFolder) +
-            ". Start a coordinator with `signet-coordinator serve`, go to the folder of the run, "
-            "or name the run's state file with --state FILE"};
+            ". For an existing run, go to its folder or name its state file with --state FILE. "
+            "Otherwise, start a coordinator with `signet-coordinator serve`"};
   return Error{ErrorKind::Malformed,
                "found the control sockets of several coordinators; choose one with --control: " +
                    config::join(found)};

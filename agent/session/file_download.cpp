@@ -59,7 +59,7 @@ Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileCh
   cancel();
   if (!intact)
     return Error{ErrorKind::Corrupt,
-                 "the coordinator's backbone does not match the digest in the job"};
+                 "the backbone downloaded from the coordinator has the wrong checksum"};
   return file;
 }
 

@@ -29,8 +29,10 @@ Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
       data->targets_count() != data_->targets_count() ||
       data->labels().empty() != data_->labels().empty())
     return misfit(
-        "the number of features or targets has changed, or the samples have gained or lost their "
-        "labels");
+        data->features_count() != data_->features_count() ? "the number of features has changed"
+        : data->targets_count() != data_->targets_count() ? "the number of targets has changed"
+        : data->labels().empty()                          ? "the samples no longer have labels"
+                                 : "the samples now have labels, but the run began without labels");
   const DataNotes& of_run = data_->notes();
   Normalisation order;
   order.columns = of_run.columns;

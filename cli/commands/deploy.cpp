@@ -25,7 +25,7 @@ ExitCode run_deploy(const DeployCommand& command) {
   return show_answer(fmt::format(
       "the model of run {} is offered to {}{}; `signet models` shows which boards use it\n",
       order.number, order.boards.empty() ? "all boards" : names_text(order.boards),
-      order.force ? ", without a comparison" : ""));
+      order.force ? ", even if it is worse than the current model" : ""));
 }
 
 struct DeployOptions {
@@ -50,7 +50,7 @@ void add_deploy_command(CommandLine& line) {
   command.required("run", options->run, "N", "Run number, as listed by `signet runs`");
   command.list("boards", options->order.boards, "BOARD", "Boards to offer it to; default: all");
   command.flag("--force", options->order.force,
-               "Make the boards use the model even if it is worse, e.g. to roll back");
+               "Use this model even if a board's current one is better, e.g. to roll back");
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet deploy 3", "sudo signet deploy 2 attic cellar --force"});
   command.on_parsed(

@@ -145,7 +145,7 @@ TEST_CASE("an agent refuses a backbone with another digest", "[agent][session]")
   f.file[100] = std::byte{0};
   for (const std::uint32_t number : {0U, 1U, 2U}) f.chunk(number);
   REQUIRE(f.exit);
-  CHECK(f.exit->text == "the coordinator's backbone does not match the digest in the job");
+  CHECK(f.exit->text == "the backbone downloaded from the coordinator has the wrong checksum");
 }
 
 TEST_CASE("an agent gives up a backbone when the job changes", "[agent][session]") {
