@@ -39,8 +39,11 @@ Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predi
   auto threshold = find_threshold(options, io, predictor);
   if (!threshold || !command.labels || (*threshold && predictor.card().data.format == "csv"))
     return threshold;
-  return Error{ErrorKind::Mismatch,
-               "--labels: needs a model that finds anomalies in tables and has a threshold"};
+  return Error{ErrorKind::Mismatch, predictor.card().model.loss == LossKind::Reconstruction &&
+                                            predictor.card().data.format == "csv"
+                                        ? "--labels: the model has no anomaly threshold; give a "
+                                          "file of normal data with --normal FILE"
+                                        : "--labels: needs a model that finds anomalies in tables"};
 }
 
 /// With the checks of `predict`.
@@ -117,12 +120,14 @@ void add_evaluate_command(CommandLine& line) {
   Command command(line, "evaluate", "Evaluate a model on labelled data.");
   add_model_options(command, options->model, options->job);
   command.required("data", options->data, "DATA",
-                   "A file, a pattern or a folder; in a folder, only the test files are used");
+                   "A file, a file pattern or a folder; if the folder has test files (such as "
+                   "test.csv), only those are used");
   command.flag("--json", options->json, "Print the metrics as JSON");
   command.option("--plot", options->plot, "FILE", kPlotHelp);
   const auto threshold = std::make_shared<PredictArguments>();
   command.option("--coverage", threshold->coverage, "SHARE",
-                 "Count how often the true value lies in the interval from predict --coverage");
+                 "Count how often the true value lies in the prediction interval with this "
+                 "coverage, such as 0.9");
   command.heading("Anomalies");
   command.option("--labels", options->labels, "COLUMN",
                  "Column with 0 for a normal row and 1 for a fault; used to count detected faults");

@@ -68,8 +68,8 @@ void add_export_command(CommandLine& line) {
   command.required("--to", options->to, "FILE",
                    "Output file: .onnx, or .safetensors (readable by Hugging Face Transformers)");
   command.flag("--no-missing", options->no_missing,
-               "Omit the ONNX operators that fill in missing values, for runtimes that lack "
-               "them; inputs must then be complete");
+               "Omit the ONNX operators that fill in missing values (some runtimes lack these "
+               "operators); the inputs must then have no missing values");
   command.option("--normal", options->normal, "FILE", kNormalHelp);
   command.examples({"signet export model.safetensors --to model.onnx"});
   command.on_parsed([options](std::string& errors) {

@@ -40,7 +40,7 @@ void read_ahead(const std::string& text, InitCommand& command, std::string& erro
     append_line(
         errors,
         "--ahead: is " + quoted_text(text) +
-            "; allowed: a time such as 24h, a number of rows, or a range of steps such as 1h..24h");
+            "; allowed: a time such as 24h, a range of times such as 1h..24h, or a number of rows");
   }
 }
 
@@ -101,12 +101,13 @@ void add_init_command(CommandLine& line) {
   InitCommand& into = options->command;
   Command command(line, "init", "Generate a job file from tables, sounds or photos.");
   command.required("data", into.data, "DATA",
-                   "A table, a file pattern, or a folder of tables, sounds or photos; or a folder "
-                   "with one file or subfolder per board");
+                   "A table, a file pattern or a folder. The folder may hold tables, sounds or "
+                   "photos, or one file or subfolder per board");
   command.option("--label", into.label, "COLUMN",
                  "Train a classifier on the labels in this column");
-  command.option("--label-from", options->label_from, "WHERE",
-                 "Use each table's file name or folder name as its label; WHERE is file or folder");
+  command.option(
+      "--label-from", options->label_from, "WHERE",
+      "Source of each table's label: file (its file name) or folder (the name of its folder)");
   command.repeated("--target", into.targets, "COLUMN",
                    "Predict the number in this column; may be repeated");
   command.repeated("--forecast", options->forecast, "COLUMN",
@@ -123,13 +124,15 @@ void add_init_command(CommandLine& line) {
   command.option("--group", into.group, "COLUMN",
                  "Split the rows into one time series per value of this column");
   command.option("--window", options->window, "ROWS",
-                 "Number of consecutive rows per sample, such as for vibration data");
+                 "Number of consecutive rows that form one sample; useful for vibration data");
   command.option("--interval", options->interval, "TIME",
                  "Combine the readings in each interval of this length into one row");
-  command.flag("--boards", into.boards, "DATA has a file or folder for each board");
+  command.flag("--boards", into.boards,
+               "Treat each file or subfolder in DATA as the data of one board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
   command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
-  command.option("--name", into.name, "NAME", "Name of the job, its model files and its services");
+  command.option("--name", into.name, "NAME",
+                 "Name of the job; also used to name its model files and services");
   command.examples({"signet init cellar.csv --label state > job.toml",
                     "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
                     "signet init home.csv --forecast kw --ahead 1h..24h --known celsius > job.toml",
