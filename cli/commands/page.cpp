@@ -22,8 +22,8 @@ std::string page_text(const std::vector<std::string>& links) {
   const bool others_reach_it = links.front().find("?key=") != std::string::npos;
   if (!others_reach_it) {
     log_info(
-        "the page is only reachable from this machine; for other devices, start the coordinator "
-        "with page = \"http://0.0.0.0:7380\" in its configuration");
+        "the page is only reachable from this machine; to reach it from other devices, set page = "
+        "\"http://0.0.0.0:7380\" in the coordinator's configuration and restart the coordinator");
   } else if (stdout_is_terminal()) {
     text += qr_code(links.front());
   }
@@ -39,8 +39,8 @@ ExitCode run_page(const Asked& asked) {
   if (!links) return failed_with(ExitCode::Other, links.error());
   if (links->empty()) {
     log_error(
-        "this coordinator serves no status page; check whether its configuration turns the page "
-        "off (page = \"\"); if not, see the coordinator's log for the reason");
+        "this coordinator serves no status page, because the page is turned off (page = \"\") or "
+        "failed to start; check the coordinator's configuration and log");
     return ExitCode::Other;
   }
   return show_answer(asked.json ? links_json(*links) : page_text(*links));

@@ -16,8 +16,10 @@ namespace {
 
 constexpr std::int64_t kThreadsMax = 1024;
 constexpr double kRateMin = 1e-12, kRateMax = 1000;  // as for the job's rate.value
-constexpr const char* kForLocalSteps = "is for --method fedavg, its variants and scaffold";
-constexpr const char* kForVotesToo = "is for --method vote, fedavg, its variants and scaffold";
+constexpr const char* kForLocalSteps =
+    "is for --method fedavg, fedavgm, fedadam, fedprox or scaffold";
+constexpr const char* kForVotesToo =
+    "is for --method vote, fedavg, fedavgm, fedadam, fedprox or scaffold";
 
 /// The options as texts, before they are checked.
 struct SimulateArguments {
@@ -34,57 +36,65 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
   command.option("--boards", into.boards_folder, "DIR",
                  "Folder with one file or subfolder per board; their names become the board names");
   command.option("--test", into.test_path, "PATH", "Folder, file or pattern of the test data");
-  command.option(
-      "--export", into.export_path, "FILE",
-      "Save the model to FILE (NAME.safetensors); if FILE is NAME.onnx, save both formats");
+  command.option("--export", into.export_path, "FILE",
+                 "Save the model to FILE, which must end in .safetensors or .onnx; with .onnx, a "
+                 ".safetensors file is saved too");
   command.flag("--compare", into.compare,
                "Compare with baselines: the trivial answer (the best prediction without a model), "
                "training on each board alone, and training with Adam on the pooled data");
   command.option("--plot", into.plot_path, "FILE", kPlotHelp);
   command.option("--data", into.data_path, "DIR",
-                 "Folder, file or pattern of the data to split among the boards; if data.format is "
-                 "idx, the default is Debian's Fashion-MNIST");
+                 "Data to split among the boards: a folder, file or pattern. Jobs with data.format "
+                 "= \"idx\" default to the Fashion-MNIST dataset from the Debian package");
   raw.overrides.add_to(command);
   command.option("--json", into.json_file, "FILE", "Write the final metrics to FILE as JSON");
   command.flag("--rows", into.rows, "Include the metrics of each round in the --json file");
-  command.option(
-      "--threads", raw.threads, "T",
-      "Number of threads for gradients (does not affect the result); default: all cores");
+  command.option("--threads", raw.threads, "T",
+                 "Number of threads that compute gradients (does not affect the result); default: "
+                 "one per core");
   command.option("--trainer", into.trainer, "COMMAND",
                  "Command that computes the gradients of an external model; it is run once for "
                  "each board (docs/trainer.md)");
   command.option("--progress", raw.progress, "HOW",
-                 "Progress display: line, log, none, or auto (line on a terminal, otherwise log)");
+                 "Progress display: line (one updating line), log (a new line every few seconds), "
+                 "none, or auto "
+                 "(same as line on a terminal, otherwise same as log)");
   command.version_flag();
 }
 
 void add_research_options(Command& command, SimulateArguments& raw) {
   command.heading("Research options");
-  command.option("--split", raw.split, "SPEC",
-                 "How to split the samples among boards: equal, dirichlet:ALPHA or classes:COUNT "
-                 "(classes per board); default: equal");
+  command.option(
+      "--split", raw.split, "SPEC",
+      "How to split the samples among boards: equal (the default), dirichlet:ALPHA (a smaller "
+      "ALPHA gives a more uneven mix of classes) or classes:COUNT (COUNT classes per board)");
   command.option("--method", raw.command.method, "NAME",
                  "Training method: vote, or one of the baselines " + config::join(method_names()) +
                      "; default: vote");
-  command.option("--rate", raw.rate, "X",
-                 "Learning rate; overrides the job's rate controller, or the baseline's default");
+  command.option(
+      "--rate", raw.rate, "X",
+      "Learning rate; overrides the job's rate.controller and rate.value, or the default rate of a "
+      "baseline --method");
   command.option("--schedule", raw.schedule, "NAME",
                  "Schedule for --rate: constant, cosine or inverse_sqrt");
   command.option("--momentum", raw.momentum, "X",
-                 "Momentum; overrides the job's training.momentum, or the baseline's default");
+                 "Momentum; overrides the job's training.momentum, or the default momentum of a "
+                 "baseline --method");
   command.option("--local-steps", raw.local_steps, "H",
-                 "Local steps per round, for fedavg, its variants and scaffold; default: 10");
+                 "Local training steps per round; default: 10. Only for --method fedavg, fedavgm, "
+                 "fedadam, fedprox or scaffold");
   command.option("--mu", raw.mu, "X", "Weight of FedProx's proximal term; default: 0.01");
   command.option("--liars", raw.liars, "SPEC",
-                 "Simulate malicious agents: SHARE:KIND, such as 0.33:flip. The kinds flip, "
-                 "random, constant, collude, bias and reverse falsify votes or model updates; "
-                 "boast reports false held-out results (vote only)");
+                 "Simulate malicious agents. SPEC is SHARE:KIND, such as 0.33:flip. Kinds that "
+                 "falsify votes or model updates: flip, random, constant, collude, bias, reverse. "
+                 "Kind that falsifies held-out results: boast (only for --method vote)");
   command.option("--combine", raw.combine, "NAME",
-                 "How fedavg, its variants and scaffold aggregate model updates: mean, median or "
-                 "trimmed (the mean without the top and bottom 20%); default: mean");
-  command.option("--presence", raw.presence, "SHARE",
-                 "Fraction of rounds in which each agent takes part; 0.33 means 5 rounds online, "
-                 "then 10 offline. For vote, fedavg, its variants and scaffold");
+                 "How to aggregate model updates: mean, median or trimmed (the mean without the "
+                 "top and bottom 20%); default: mean. For the same methods as --local-steps");
+  command.option(
+      "--presence", raw.presence, "SHARE",
+      "Fraction of rounds in which each agent takes part; 0.33 means 5 rounds online, then 10 "
+      "offline. Only for --method vote, fedavg, fedavgm, fedadam, fedprox or scaffold");
   command.option("--away", raw.away, "FROM-TO",
                  "Rounds in which the first agent is offline, such as 17-51 (counted from 0). For "
                  "the same methods as --presence");
