@@ -200,9 +200,10 @@ void add_start_command(CommandLine& line) {
   command.option(
       "--data", options->command.data, "PATH",
       "File or folder of the test data, or \"\" for none; default: the coordinator's setting");
-  command.flag("--wait", options->command.wait,
-               "Start after any active run, and wait until the new run ends; the exit code is 0 "
-               "only if its model is useful");
+  command.flag(
+      "--wait", options->command.wait,
+      "Wait for any active run to end, then start the new run and wait for it; exit with an "
+      "error if it does not finish or its model is not clearly better than a trivial guess");
   options->overrides.add_to(command);
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet start job.toml --agents 3", "sudo signet start job.toml --wait"});

@@ -43,8 +43,9 @@ ExitCode make_token(const CoordinatorLink& coordinator, const MakeToken& order, 
   if (json) return show_answer(new_token_json(*made));
   const std::string holder = order.name.empty() ? counted(order.uses, "board") : order.name;
   log_info(
-      "join token {} is for {}{}; the coordinator is at {}. On the board, run `signet-agent join "
-      "TOKEN --data PATH`, with sudo if the agent is a service",
+      "the new join token (number {}) is for {}{}; the coordinator is at {}. On the board, run "
+      "`signet-agent join TOKEN --data PATH` with the printed token; use sudo if the agent is a "
+      "service",
       made->number, holder, order.expires_in_s ? " and " + expiry_text(*order.expires_in_s) : "",
       config::join(made->addresses));
   return show_answer(made->token + "\n");
@@ -102,9 +103,11 @@ void read_token_limits(const std::optional<std::string>& uses,
   if (!expires) return;
   order.expires_in_s = token_life_of(*expires);
   if (!order.expires_in_s)
-    append_line(errors, "--expires: is " + quoted_text(*expires) +
-                            "; give a whole number and a unit (s, m, h, d or w), such as 7d; the "
-                            "maximum is 3650 days");
+    append_line(
+        errors,
+        "--expires: " + quoted_text(*expires) +
+            " is not allowed; give a whole number and a unit (s, m, h, d or w), such as 7d; the "
+            "maximum is 3650 days");
 }
 
 struct TokenOptions {
@@ -144,7 +147,7 @@ void add_token_command(CommandLine& line) {
                  "Time after which the token expires, such as 30m, 12h, 7d or 2w; default: never");
   command.list("--address", options->make.addresses, "ADDR",
                "Address at which boards reach the coordinator: tcp://HOST:PORT; may be repeated. "
-               "Default: its listening addresses");
+               "Default: the coordinator's listening addresses");
   command.flag("--list", options->list, "List the tokens that are not used up");
   command.option("--revoke", options->withdraw, "NUMBER",
                  "Withdraw the token with this number; \"all\" withdraws all tokens");
