@@ -47,16 +47,17 @@ Result<std::optional<Evaluator>> load_evaluator(const Job& job, const std::strin
 Status explain_board_scales(const Run& run) {
   if (exports_onnx(run.config))
     return Error{ErrorKind::Mismatch,
-                 "with data.normalise = \"board\", only boards have a complete model to write as "
-                 ".onnx; set model.onnx in an agent's configuration"};
+                 "the coordinator cannot export .onnx, because only the boards have a complete "
+                 "model when data.normalise = \"board\"; export .safetensors instead, and set "
+                 "model.onnx in an agent's configuration"};
   log_info(
       "each board normalises its data with its own statistics and stores its own complete model; "
       "the coordinator's model file has no normalisation, so it can only be used as a starting "
       "model (model.start)");
   if (run.evaluator)
     log_info(
-        "the test data are normalised with their own statistics, as if they came from one more "
-        "board; to evaluate on each board, use evaluate.holdout");
+        "the test data are normalised with their own statistics, like the data of a single board; "
+        "to evaluate the model on each board, set evaluate.holdout");
   return {};
 }
 
@@ -324,8 +325,9 @@ std::optional<Failure> prepare_run(Run& run) {
     if (exports_onnx(run.config))
       return Failure{ExitCode::Configuration,
                      {ErrorKind::Mismatch,
-                      "with per-board layers (trainable = \"local\"), only boards have a complete "
-                      "model to write as .onnx; set model.onnx in an agent's configuration"}};
+                      "the coordinator cannot export .onnx, because only the boards have a "
+                      "complete model when a layer has trainable = \"local\"; export .safetensors "
+                      "instead, and set model.onnx in an agent's configuration"}};
     log_info(
         "each board has its own layers and stores its own complete model; the coordinator's model "
         "file has only the shared layers, so it can only be used as a starting model "

@@ -137,8 +137,8 @@ void Service::reload() const {
 }
 
 Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready) {
-  log_info("job '{}': {} parameters, {} rounds, kernels {}; agents may join at {}", run.job.name,
-           run.network->dimension(), run.job.stop.rounds, best_kernels().name,
+  log_info("job '{}': {} parameters, {} rounds, using {} CPU instructions; agents may join at {}",
+           run.job.name, run.network->dimension(), run.job.stop.rounds, best_kernels().name,
            transport_->agent_endpoint());
   if (page_) page_->show_rounds(*run.store);
   open_mqtt({has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
