@@ -35,8 +35,8 @@ config::TextRule page_rule() {
 
 config::TextRule mqtt_rule() {
   return {
-      "\"\" or mqtt://USER:PASSWORD@HOST:PORT, or mqtts:// for TLS; special characters are written "
-      "as %XX, such as %40 for @",
+      "\"\" or mqtt://USER:PASSWORD@HOST:PORT (mqtts:// for TLS); percent-encode special "
+      "characters in USER and PASSWORD, such as %40 for @",
       [](std::string_view text) { return text.empty() || parse_broker_address(text).has_value(); },
       true};
 }
@@ -53,7 +53,7 @@ Keys make_keys() {
   keys.text(
       {"listen_updates",
        "Address for sending model updates to agents that run version 0.1.0. The host must be * or "
-       "the same as in `listen`. If empty, the `listen` port + 1 is used.",
+       "the same as in `listen`. If no address is set, the port is the `listen` port plus 1.",
        "\"tcp://*:7301\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_updates; });
   keys.text(
@@ -64,37 +64,39 @@ Keys make_keys() {
       config::path_rule(), [](auto& c) -> auto& { return c.state; });
   keys.text(
       {"export",
-       "File for the trained model. If empty, it is saved next to the state file. A name that ends "
-       "in .onnx saves both an ONNX and a .safetensors file.",
+       "File for the trained model. If empty, the model is saved next to the state file. If the "
+       "name ends in .onnx, both an ONNX and a .safetensors file are saved.",
        "\"model.safetensors\""},
       export_rule(), [](auto& c) -> auto& { return c.export_path; });
   keys.text(
       {"control",
        "Unix socket for `signet status` and other commands; only the coordinator's user and root "
-       "can use it. If empty, the state file's path plus .control is used.",
+       "can use it. If empty, the path is the state file's path with .control appended.",
        "\"/var/lib/signet-coordinator/run.signet.control\""},
       config::path_rule(), [](auto& c) -> auto& { return c.control; });
   keys.word<config::EncryptionMode>(
       {"encryption",
-       "Encrypt all traffic and authenticate agents. auto means on, unless the coordinator only "
-       "listens on a loopback address. Use off only in a trusted network."},
+       "\"on\": encrypt all traffic and authenticate agents. \"off\": do neither (for trusted "
+       "networks only). \"auto\": like \"on\", unless the coordinator listens only on a loopback "
+       "address."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"listen_enrolment",
        "Address for enrolling boards that run version 0.1.0. The host must be * or the same as in "
-       "`listen`. If empty, the `listen` port + 2 is used.",
+       "`listen`. If no address is set, the port is the `listen` port plus 2.",
        "\"tcp://*:7302\""},
       config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_enrolment; });
   keys.text(
       {"fleet",
-       "File that lists the enrolled boards, for all runs. If empty, signet.fleet next to the "
-       "state file is used. The coordinator's secret key is at the same path plus .key.",
+       "File that lists the enrolled boards, for all runs. If empty, the file is signet.fleet in "
+       "the state file's folder. The coordinator's secret key file has the same path with .key "
+       "appended.",
        "\"/var/lib/signet-coordinator/signet.fleet\""},
       config::path_rule(), [](auto& c) -> auto& { return c.fleet; });
   keys.word<ChangedJob>(
       {"changed_job",
-       "What to do if the job has changed since the run was saved: refuse exits with an error; "
-       "begin_anew starts a new run and keeps the old one under a dated name."},
+       "What to do if the job has changed since the run was saved. \"refuse\": exit with an error. "
+       "\"begin_anew\": start a new run and keep the old one under a dated name."},
       {{"refuse", ChangedJob::Refuse}, {"begin_anew", ChangedJob::BeginAnew}},
       [](auto& c) -> auto& { return c.changed_job; });
   keys.integer(
@@ -112,8 +114,8 @@ Keys make_keys() {
       {0.1, 1e6, "GB"}, [](auto& c) -> auto& { return c.writes_gb_per_day; });
   keys.text(
       {"page",
-       "Address of the status page and of /metrics for Prometheus; \"\" disables both. With "
-       "0.0.0.0 instead of 127.0.0.1, other machines can open the link that `signet page` prints.",
+       "Address of the status page and of /metrics for Prometheus; \"\" disables both. Use 0.0.0.0 "
+       "instead of 127.0.0.1 to let other machines open the link that `signet page` prints.",
        "\"http://0.0.0.0:7380\""},
       page_rule(), [](auto& c) -> auto& { return c.page; });
   keys.text(

@@ -90,7 +90,8 @@ void add_run(CLI::App& app, Raw& raw) {
   run->add_flag("--fresh", raw.options.fresh,
                 "Start a new run, even if the state file has a saved run");
   run->add_option("--progress", raw.progress,
-                  "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
+                  "Progress display: line (updated in place), log (separate lines), none, or auto "
+                  "(in place only on a terminal)")
       ->type_name("HOW");
   run->add_flag("--check", raw.options.check, "Check the configuration, job and data, then exit");
   run->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
@@ -108,7 +109,8 @@ CLI::App* add_serve(CLI::App& app, Raw& raw) {
       "Folder of the test data, used if `signet start` is run without --data");
   serve
       ->add_option("--progress", raw.progress,
-                   "Progress display: line, log, none, or auto (line on a terminal, otherwise log)")
+                   "Progress display: line (updated in place), log (separate lines), none, or auto "
+                   "(in place only on a terminal)")
       ->type_name("HOW");
   serve->add_flag("--check", raw.options.check, "Check the configuration, then exit");
   serve->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
@@ -153,10 +155,9 @@ Status check_addresses(const CoordinatorConfig& config) {
   if (auto same = check_host("listen_updates", config.listen_updates, host); !same) return same;
   if (auto same = check_host("listen_enrolment", config.listen_enrolment, host); !same) return same;
   if (listen->port == 65535 && config.listen_updates.empty())
-    return Error{
-        ErrorKind::Mismatch,
-        "listen: is port 65535, the highest port, but the next port is needed for updates; "
-        "choose a lower port or set listen_updates"};
+    return Error{ErrorKind::Mismatch,
+                 "listen: port 65535 is too high, because model updates are sent on the next port; "
+                 "choose a lower port or set listen_updates"};
   return {};
 }
 
@@ -196,8 +197,9 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   if (const auto help = help_arguments(arguments)) return parse_coordinator_options(*help);
   coordinator_options_detail::Raw raw;
   AnnounceOptions announce_options;
-  CLI::App app("The Signet coordinator: collects the votes of a fleet and updates the model.",
-               "signet-coordinator");
+  CLI::App app(
+      "The Signet coordinator: trains a model by combining the boards' votes on each update.",
+      "signet-coordinator");
   app.set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
   app.require_subcommand(1);
   if (auto refused = refuse_unknown_command(

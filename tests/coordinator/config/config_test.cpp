@@ -298,7 +298,7 @@ TEST_CASE("addresses that cannot go together are refused", "[coordinator][option
   options.listen = "tcp://*:65535";
   const auto last = merge_coordinator_config({}, options);
   REQUIRE_FALSE(last);
-  CHECK(last.error().message.rfind("listen: is port 65535", 0) == 0);
+  CHECK(last.error().message.rfind("listen: port 65535", 0) == 0);
   options.listen = "tcp//:1";
   const auto wrong = merge_coordinator_config({}, options);
   REQUIRE_FALSE(wrong);
