@@ -65,7 +65,9 @@ std::string board_table(const AdaptedResults& results, const Quality& quality) {
         fmt::format(kRow, row.board, width, row.samples, score_figure(row.shared, quality.targets),
                     score_figure(row.adapted, quality.targets));
   if (results.adapted_boards == results.boards.size()) return text;
-  return text + "  -: no result, usually because the board keeps the shared model; see its log\n";
+  return text +
+         "  A dash means no result, usually because the board keeps the shared model; see its "
+         "log\n";
 }
 
 nlohmann::ordered_json board_list(const AdaptedResults& results) {

@@ -18,7 +18,7 @@ std::string replicas_equal_text(const FinalReport& r) {
   const RunSummary& s = r.summary;
   if (r.replicas_equal()) return "yes";
   if (s.stopped && s.confirmed + s.different == 0)
-    return "not known: only checked at the end of the run";
+    return "not known: the run was stopped before this check";
   return fmt::format("{} ({} of {} agents confirmed the digest, {} differ)",
                      s.different > 0 ? "NO" : "not confirmed", s.confirmed, s.agents, s.different);
 }

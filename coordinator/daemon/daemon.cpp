@@ -152,7 +152,9 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
   if (auto* to = std::get_if<SendTo>(&action)) {
     const Sent sent = parts_.transport.deliver(to->peer, to->frames);
     if (sent != Sent::Queued)
-      log_debug("a connected program has left or is not reading its messages");
+      log_debug(
+          "a message was not sent, because the recipient has disconnected or is not reading its "
+          "messages");
     if (sent == Sent::NoPeer) gone_.push_back(std::move(to->peer));
   } else if (auto* publish = std::get_if<Publish>(&action)) {
     for (PeerId& peer : parts_.transport.publish(publish->frames, publish->peers))

@@ -125,7 +125,8 @@ std::optional<Result<Job>> IdleDaemon::gather_sizes(const Job& job, DataSizes te
   run.quorum = job.round.quorum;
   set_starting(std::move(run));
   log_info(
-      "job '{}' derives the model's sizes from the boards' data; waiting for {} (round.agents)",
+      "job '{}' needs the boards' data to set the model's input and output sizes; waiting for {} "
+      "(round.agents)",
       job.name, counted(job.round.agents, "agent"));
   // On a new connection, agents send their hello at once.
   if (auto opened = parts_.transport.reconnect_agents(frame_max(0)); !opened)
