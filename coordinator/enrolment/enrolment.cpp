@@ -129,8 +129,8 @@ Enrolment::Decision Enrolment::decide(const std::string& key, const EnrolRequest
   const FleetToken* token = token_of(hash_secret(request.secret));
   if (token == nullptr)
     return refusal(EnrolVerdict::BadToken,
-                   "the token is not known here: it was withdrawn, or made by another coordinator; "
-                   "make a new one with `signet token`");
+                   "the token is not known to this coordinator: it was withdrawn, or made by "
+                   "another coordinator; make a new one with `signet token`");
   const auto known = keys_.find(key);
   // The board may have lost the answer, and asks again. That counts as no use of the token.
   const bool repeated = known != keys_.end() && (token->limits || token->used_by == key);

@@ -36,7 +36,7 @@ std::vector<std::string> describe_start(const StartingPoint& start, const std::s
   if (!start.random.empty())
     lines.push_back(
         "the layers " + listed(start.random) +
-        " are initialised at random, because no remaining layer in the file has a matching shape");
+        " are initialised at random, because the file has no unused layers of the same shape");
   if (!start.not_needed.empty())
     lines.push_back("unused in " + file + ": " + listed(start.not_needed));
   return lines;
@@ -83,8 +83,8 @@ Result<GivenModel> load_given_model(const Job& job, const std::string& job_file,
   if (!start) return about_start(start.error());
   GivenModel given{{}, detail::describe_start(*start, path), {}};
   if (const auto card = detail::card_of(*file, job); !card) {
-    given.reservations.push_back("the normalisation and the column and class names in " + path +
-                                 " are not used: " + card.error().message);
+    given.reservations.push_back("ignoring the normalisation, column names and class names in " +
+                                 path + ": " + card.error().message);
   } else if (*card) {
     given.terms = match_start(job, network.blocks(), **card, *start, given.reservations);
     if (!(*card)->adapted_from.empty())

@@ -32,8 +32,8 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
                   std::vector<std::string>& warnings) {
   if (!has_same_features(job.data.media, card.data.media))
     warnings.emplace_back(
-        "the starting model was trained with a different data.sound or model.backbone: use the "
-        "same settings, or expect to retrain its layers");
+        "this job's data.sound or model.backbone settings differ from those of the starting model; "
+        "use the same settings, or the model's layers will need retraining");
   const std::size_t columns = card.columns_count();
   const bool same_count = columns == columns_count(job);
   if (!same_count && card.normalisation.mean.size() > 1) return;
@@ -45,8 +45,11 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   terms.keeps_scales = can_keep_scales(job, card);
   if (card.scales_on_boards != (job.normalise == Normalise::Board))
     warnings.emplace_back(
-        "either this job or the starting model uses data.normalise = \"board\", but not both: the "
-        "inputs are scaled differently, so the first rounds will be worse");
+        std::string(
+            card.scales_on_boards
+                ? "the starting model uses data.normalise = \"board\", but this job does not"
+                : "this job uses data.normalise = \"board\", but the starting model does not") +
+        "; the inputs are scaled differently, so the model will perform worse in the first rounds");
   if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
         "the starting model needs normalised inputs, but data.normalise is \"none\": remove "

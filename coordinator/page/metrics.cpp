@@ -92,8 +92,8 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.one("test_accuracy_ratio", "gauge", "Accuracy on the test data.", s.test.accuracy);
   out.one("test_loss", "gauge", "Mean loss on the test data or the held-out samples.", s.test.loss);
   if (s.privacy_spent)
-    out.one("privacy_spent_epsilon", "gauge", "Largest epsilon that a board has spent in this run.",
-            s.privacy_spent);
+    out.one("privacy_spent_epsilon", "gauge",
+            "Largest privacy budget (epsilon) spent by any board in this run.", s.privacy_spent);
   out.begin("class_accuracy_ratio", "gauge", "Accuracy per class on held-out samples.");
   for (const ClassAnswer& one : s.holdout_classes)
     if (one.accuracy) out.value(*one.accuracy, {{"class", one.name}});
@@ -167,14 +167,16 @@ void write_models(MetricsWriter& out, const PageSnapshot& snapshot, std::string_
 }
 
 void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
-  out.begin("board_connected", "gauge", "1 if the board is connected, even when no run is active.");
+  out.begin("board_connected", "gauge",
+            "1 if the board is connected, otherwise 0. Also reported between runs.");
   for (const BoardModelsAnswer& board : snapshot.models)
     out.value(board.connected ? 1.0 : 0.0, {{"board", board.name}});
   out.begin("board_last_contact_timestamp_seconds", "gauge", "Time of the board's last message.");
   for (const BoardModelsAnswer& board : snapshot.models)
     if (board.heard) out.value(static_cast<double>(*board.heard), {{"board", board.name}});
-  out.begin("board_model_state", "gauge",
-            "Always 1; the state label gives the state of the board's model for each job.");
+  out.begin(
+      "board_model_state", "gauge",
+      "State of the board's model for each job, in the label 'state'. The value is always 1.");
   for (const BoardModelsAnswer& board : snapshot.models)
     for (const ModelAnswer& model : board.models)
       out.value(1.0, {{"board", board.name}, {"training", model.job}, {"state", model.state}});
@@ -186,7 +188,8 @@ void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
                "Mean absolute error of the board's recent forecasts.",
                [](const M& m) { return m.live_error; });
   write_models(out, snapshot, "board_model_live_trivial_error",
-               "Mean absolute error of a trivial baseline on the board's recent forecasts.",
+               "Mean absolute error of a trivial baseline, for comparison with the board's recent "
+               "forecasts.",
                [](const M& m) { return m.live_trivial_error; });
 }
 
@@ -204,7 +207,8 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
     if (run.good) keep_newer(last_good[run.job]);
   }
   out.begin("job_last_run_good", "gauge",
-            "1 if the job's last run was good, 0 if it failed or its model was useless.");
+            "1 if the job's last run succeeded; 0 if it failed or its model did not clearly beat a "
+            "trivial baseline.");
   for (const auto& [job, run] : last) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
   out.begin("job_last_good_run_timestamp_seconds", "gauge", "End of the job's last good run.");
   for (const auto& [job, run] : last_good)
