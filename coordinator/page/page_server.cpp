@@ -224,13 +224,13 @@ void PageServer::answer(mg_connection* connection) const {
       return send(
           connection, {421, "Misdirected Request"},
           "the host in the URL is not a name or address of the coordinator's machine; use the "
-          "link that `signet page` prints, or have your proxy send Host: localhost\n");
+          "link that `signet page` prints, or make your proxy send the header `Host: localhost`\n");
     case PageAccess::Verdict::NeedsKey:
       return send(
           connection,
           {401, "Unauthorized", "text/plain; charset=utf-8", "WWW-Authenticate: Bearer\r\n"},
-          "this page requires an access key: open the link that `signet page` prints on the "
-          "coordinator's machine\n");
+          "this page requires an access key; run `signet page` on the coordinator's machine, and "
+          "open the link that it prints\n");
   }
 }
 

@@ -128,7 +128,7 @@ Result<ModelDownload> model_download(const PageSnapshot& snapshot) {
   const StatusAnswer& status = snapshot.status;
   const RunResult* listed = run_archive_detail::listed_run(snapshot, status.id);
   if (listed == nullptr || (is_open_state(status.state) && status.outcome.empty()))
-    return Error{ErrorKind::Missing, "a model can be downloaded when its run is over"};
+    return Error{ErrorKind::Missing, "the model cannot be downloaded until the run is over"};
   const auto best = best_model_file(status, *listed);
   if (!best) return best.error();
   // A later run with the same `export` may have renamed the file, and taken its path.

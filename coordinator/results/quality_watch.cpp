@@ -33,7 +33,7 @@ std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
 std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
-    return "the last value, yesterday's or last week's, whichever is best on each board";
+    return "best per board of: last value, yesterday's value, last week's value";
   return job.data.series.keeps_windows() ? "each board's mean or last value" : "each board's mean";
 }
 
@@ -104,8 +104,8 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   if (!balanced_ && missed != quality.rare_classes.end())
     quality.warnings.push_back("The model finds only " + percent_text(missed->recall) +
                                " of the samples of the rare class '" + missed->name +
-                               "'. With training.balance_classes = \"yes\" the model finds more of "
-                               "them, but gives more false alarms.");
+                               "'. To find more of them, at the cost of more false alarms, set "
+                               "training.balance_classes = \"yes\".");
   return quality;
 }
 

@@ -81,12 +81,11 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     const bool taken = joined.error().kind == ErrorKind::Denied;
     if (taken) check_holder(now, name);
     if (taken && !shared) note_claim(now, *run_.roster.find_name(name));
-    const std::string why = taken && shared
-                                ? "another board uses the key of '" + name +
-                                      "', too, for example after copying an SD card; on one of the "
-                                      "two boards, join with a token for another name "
-                                      "(signet token --name NAME)"
-                                : joined.error().message;
+    const std::string why = taken && shared ? "another board uses the key of '" + name +
+                                                  "', perhaps because an SD card was copied; enrol "
+                                                  "one of the two boards again under a new name "
+                                                  "(signet token --name NAME)"
+                                            : joined.error().message;
     run_.out.refuse(peer, {taken ? RefusalReason::NameTaken : RefusalReason::Malformed, why, {}});
     return nullptr;
   }
@@ -115,11 +114,10 @@ bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& n
   if (std::exchange(member->displaced, member->peer) != peer) return false;
   member->returned = now;
   if (++member->returns != kReturnsOfTwo) return false;
-  run_.out.note_on_agent(
-      AgentTopic::Shared, NoteLevel::Warning,
-      "two boards use the key of agent " + name +
-          ", for example after copying an SD card, and only one of them can vote: on one of them, "
-          "join with a token for another name (signet token --name NAME)");
+  run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
+                         "two boards use the key of agent " + name +
+                             " (perhaps an SD card was copied), so only one of them can vote; "
+                             "enrol one board again under a new name (signet token --name NAME)");
   return true;
 }
 
@@ -275,10 +273,11 @@ void Admission::refuse_data(Instant now, Member& member, std::string why) {
 void Admission::note_no_holdout(const Member& member) {
   if (!run_.job.evaluate.holdout || member.data.held_out || std::exchange(old_agent_logged_, true))
     return;
-  run_.out.note(NoteLevel::Info,
-                "agent " + member.name +
-                    " is too old for evaluate.holdout, so it trains on all of its samples and does "
-                    "not evaluate the model; upgrade it (only the first such agent is logged)");
+  run_.out.note(
+      NoteLevel::Info,
+      "agent " + member.name +
+          " is too old for evaluate.holdout, so it trains on all of its samples and does "
+          "not evaluate the model; upgrade the agent (only the first such agent is logged)");
 }
 
 void Admission::note_no_adaptation(const Member& member, const Hello& hello) {
@@ -346,8 +345,9 @@ void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye
 
 void Admission::expire(Instant now) {
   if (now < expected_.until()) return;
-  run_.out.note(NoteLevel::Warning, "continuing without " + counted(expected_.count(), "agent") +
-                                        " from before the restart that did not reconnect in time");
+  run_.out.note(NoteLevel::Warning,
+                "continuing without " + counted(expected_.count(), "agent") +
+                    " from before the restart; the time limit for reconnecting has passed");
   expected_.clear();
 }
 

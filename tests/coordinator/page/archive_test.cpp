@@ -110,7 +110,7 @@ TEST_CASE("the download is the best model of a run that is over", "[coordinator]
   std::ofstream(best) << "the best model";
   REQUIRE_FALSE(model_download(snapshot));
   CHECK(model_download(snapshot).error().message ==
-        "a model can be downloaded when its run is over");
+        "the model cannot be downloaded until the run is over");
   snapshot.status.state = "done";
   const auto model = model_download(snapshot);
   REQUIRE(model);
