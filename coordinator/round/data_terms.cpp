@@ -77,11 +77,11 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   add_classes(data.classes, classes);
   const bool full = !data.classes.empty() && classes.size() > terms.classes_max;
   if (full || (terms.begun && !data.classes.empty() && classes.size() != terms.classes.size()))
-    return misfit("has the classes " + names_text(data.classes) + "; the run has " +
+    return misfit("has the classes " + names_text(data.classes) + ", but the run has " +
                   names_text(terms.classes) +
-                  (full ? ", and its model has room for only " + std::to_string(terms.classes_max) +
-                              " classes: correct the labels, or give the last layer more units"
-                        : ", and cannot add classes after it has begun: correct the labels, or "
+                  (full ? ". The model has room for only " + std::to_string(terms.classes_max) +
+                              " classes; correct the labels, or give the last layer more units"
+                        : ". A run cannot add classes after it has begun; correct the labels, or "
                           "start a new run"));
   auto ordered = in_order(data, terms.columns);
   if (!ordered)

@@ -72,7 +72,7 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   if (!fits_model(holdout.sums, run_.job.model)) {
     ++member.refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
     run_.out.refuse(member.peer, {RefusalReason::Malformed,
-                                  "its held-out results do not match the job's classes",
+                                  "the agent's evaluation results do not match the job's classes",
                                   run_.replica.next_round()});
     return false;
   }
@@ -124,7 +124,7 @@ bool Evaluations::close() {
     run_.out.note(NoteLevel::Info,
                   "after round " + std::to_string(closed.round.value) + ", only " +
                       counted(closed.boards.size(), "board") +
-                      " evaluated the model, so stop conditions ignore the result");
+                      " evaluated the model, so the result is not used to decide when to stop");
   // As with test data, the evaluation at the end of the run does not count, unless it was due.
   const std::uint64_t every = run_.job.evaluate.every;
   const bool decides = enough && boards_decide_ && every > 0 && closed.round.value % every == 0;

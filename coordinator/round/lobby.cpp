@@ -227,8 +227,8 @@ void Lobby::complete_job() {
   note_other_shapes(most_usual(all));
   result_ = with_sizes(*job_, all, test_);
   if (*result_)
-    out_.note(NoteLevel::Info, "based on the boards' data, the model has the input shape " +
-                                   shape_text((*result_)->model.input) + " and " +
+    out_.note(NoteLevel::Info, "model size inferred from the boards' data: input shape " +
+                                   shape_text((*result_)->model.input) + ", with " +
                                    counted((*result_)->model.outputs, "output"));
   close_job();
 }
@@ -254,7 +254,7 @@ void Lobby::note_other_shapes(const DataSizes& usual) {
   for (const auto& [name, board] : boards_)
     if (board.sizes && board.sizes->shape != usual.shape) others.push_back(name);
   if (others.empty()) return;
-  out_.note(NoteLevel::Warning, "the model is made for samples of the shape " +
+  out_.note(NoteLevel::Warning, "the model expects inputs with the shape " +
                                     shape_text(usual.shape) + ", but the samples of " +
                                     names_text(others) +
                                     " have another shape; give all boards the same columns, or "

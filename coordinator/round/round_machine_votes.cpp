@@ -58,11 +58,13 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
                                             std::to_string(replica_.signs_count()) + " needs " +
                                             std::to_string(sign_bytes(replica_.signs_count())));
   if (!vote.overflows.empty() && vote.overflows.size() != overflow_bytes(replica_.signs_count()))
-    return no(RefusalReason::Malformed,
-              "the number of overflow bits does not match the number of parameters");
+    return no(
+        RefusalReason::Malformed,
+        "the size of the vote's overflow field does not match the number of model parameters");
   if (!vote.abstained.empty() && job_.training.zero != ZeroRule::Abstain)
     return no(RefusalReason::Malformed,
-              "the vote has abstentions, but training.zero is not 'abstain'");
+              "the agent abstained on some parameters, but the job does not set training.zero = "
+              "'abstain'");
   return std::nullopt;
 }
 

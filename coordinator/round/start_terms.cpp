@@ -87,8 +87,8 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
     notes.push_back({NoteLevel::Warning,
                      "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
                          " are far from the starting model's training data, but this run keeps "
-                         "that model's normalisation. Convert the values to the unit of the "
-                         "training data, or remove model.start from the job"});
+                         "that model's normalisation. Convert the values to the units that the "
+                         "model was trained with, or remove model.start from the job"});
   }
 }
 

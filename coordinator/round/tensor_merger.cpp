@@ -180,7 +180,8 @@ TensorMerger::Reports TensorMerger::usable_buffers(Reports reports, CoordinatorA
     std::ranges::sort(sizes);
     const double limit = kOutlierFactor * sizes[sizes.size() / 2];
     leave_out(
-        "'" + usual.buffers[t].name + "' is far larger than on most boards; check the agent's data",
+        "'" + usual.buffers[t].name +
+            "' has far larger values than on most boards; check the agent's data",
         [&](const ExternalTensors& tensors) { return magnitude(tensors.buffers[t]) > limit; });
   }
   return reports;
@@ -194,8 +195,8 @@ void TensorMerger::warn_of_positions(CoordinatorActions& out) {
     return;
   out.emplace_back(
       Note{NoteLevel::Warning,
-           "the tensors of model.start are sorted by name, but some boards may load tensors by "
-           "position and mix them up; update the agent and signet.py on the boards, or "
+           "the tensors in the model.start file are sorted by name, so boards that load tensors by "
+           "position may mix them up; update the agent and signet.py on the boards, or "
            "write the file with signet.save"});
 }
 

@@ -209,9 +209,9 @@ ReadFile read_copies(std::string folder, RunRequest request) {
           request = std::move(request)](const std::string& path) -> Result<Bytes> {
     const auto found = std::ranges::find(request.files, path);
     if (found == request.files.end())
-      return Error{
-          ErrorKind::Missing,
-          path + ": was not sent with the job; use the same release of signet as the coordinator"};
+      return Error{ErrorKind::Missing, path +
+                                           ": the file was not sent with the job; use the same "
+                                           "release for the signet command and the coordinator"};
     const auto index = static_cast<std::size_t>(found - request.files.begin());
     return read_file(folder + "/" + request.copy_of_file(index));
   };
