@@ -126,10 +126,11 @@ std::string intervals_row(const IntervalCounts& counts) {
   const auto values = static_cast<double>(counts.values);
   return table_row(
       "intervals",
-      fmt::format("{} of {} are within the {:g} % interval, whose mean width is {}",
-                  share_text(static_cast<double>(counts.inside) / values, counts.values),
-                  counted(counts.values, "value"), 100 * counts.coverage,
-                  human_error(counts.width_sum / values)));
+      fmt::format(
+          "{} of {} are within their {:g} % prediction interval; the mean interval width is {}",
+          share_text(static_cast<double>(counts.inside) / values, counts.values),
+          counted(counts.values, "true value"), 100 * counts.coverage,
+          human_error(counts.width_sum / values)));
 }
 
 /// The error below which a share of the samples lies.

@@ -30,12 +30,12 @@ Error mismatch(const char* option, const std::string& what) {
 Error no_column(const char* option, const TableSurvey& survey, const std::string& name) {
   const std::vector<std::string> names = survey.names();
   if (const auto several = names_ending_with(names, name); !several.empty())
-    return mismatch(
-        option, quoted_text(name) + " fits several columns: " + names_text(several) +
-                    (survey.board_starts.size() > 1
-                         ? ". If the boards have recorded different topics, rename the topics to "
-                           "match (docs/recording.md); otherwise give the whole name of one column"
-                         : "; give the whole name of one"));
+    return mismatch(option, quoted_text(name) + " fits several columns: " + names_text(several) +
+                                (survey.board_starts.size() > 1
+                                     ? "; give the whole name of one column. If the boards record "
+                                       "this value under different MQTT topics, rename the topics "
+                                       "so that all boards use the same name (docs/recording.md)"
+                                     : "; give the whole name of one"));
   const auto meant = config::nearest_word(name, names);
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
                               names_text(names) +
@@ -221,7 +221,10 @@ class Chooser {
       return column.has_numbers() ? "" : "holds no numbers; for classes, use --label";
     const std::size_t values = column.different_values();
     if (column.has_numbers() && values > kLabelNumbersMax)
-      return fmt::format("has {} different numbers; to predict a number, use --target", values);
+      return fmt::format(
+          "has {} different numbers, which is too many for classes; to predict a number, use "
+          "--target",
+          values);
     return "";
   }
 

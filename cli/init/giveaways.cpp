@@ -103,9 +103,9 @@ std::vector<double> later_values(const TableSurvey& survey, const TableTimes& ti
 std::string warning_of(const SurveyedColumn& input, const SurveyedColumn& answer, bool later) {
   return "the column " + quoted_text(input.name) +
          " gives the answer away: " + (later ? "the later value of " : "") +
-         quoted_text(answer.name) +
-         " can be derived from this column alone. If the column is not available at prediction "
-         "time, leave it out with --ignore";
+         quoted_text(answer.name) + " can be derived from " + quoted_text(input.name) +
+         " alone. If " + quoted_text(input.name) +
+         " is not available at prediction time, leave it out with --ignore";
 }
 
 }  // namespace giveaways_detail

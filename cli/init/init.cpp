@@ -61,8 +61,8 @@ Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& fi
   if (best.format != nullptr) return best;
   return Error{ErrorKind::Missing,
                command.data +
-                   ": contains no tables, sounds or photos; give the data of one board, or the "
-                   "folder of all boards. For tables "
+                   ": contains no tables, sounds or photos; give the data of one board, or a "
+                   "folder with one file or subfolder per board. For tables "
                    "with an unusual extension, give a file or a pattern such as 'logs/*.txt'"};
 }
 
@@ -114,9 +114,10 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
     auto found = find_data(one, files);
     if (!found) return found.error();
     if (boards.format != nullptr && boards.format != found->format)
-      return Error{ErrorKind::Mismatch, path + ": has another kind of data than " +
-                                            boards.paths[0] +
-                                            "; all boards of a job need the same kind"};
+      return Error{ErrorKind::Mismatch,
+                   path + ": has another kind of data (" + std::string(found->format->name) +
+                       ") than " + boards.paths[0] + " (" + std::string(boards.format->name) +
+                       "); all boards of a job need the same kind"};
     boards.format = found->format;
     boards.sources.push_back(std::move(found->sources));
   }
@@ -130,7 +131,9 @@ std::string misuse_of(const InitCommand& command, const Format& format) {
   if (format.file_is_sample &&
       (command.classifies() || !command.targets.empty() || command.group ||
        !command.ignored.empty() || command.window > 0 || command.interval_ms > 0))
-    return has + ", which are labelled by their folder names; leave out the options for tables";
+    return has +
+           ", which are labelled by their folder names; leave out the options for tables, such as "
+           "--label, --target and --window";
   return "";
 }
 
@@ -145,9 +148,10 @@ Result<JobDraft> draft_job(const InitCommand& command, const FoundBoards& found,
   }
   if (format.name == kAudioFormat) return draft_sound_job(command, all, files, findings);
   if (format.name == "images") return draft_photo_job(command, all, files, findings);
-  return Error{ErrorKind::Mismatch, command.data + ": has arrays (" + std::string(format.name) +
-                                        "), but init is for tables, sounds and photos; start from "
-                                        "the output of `signet-coordinator sample-job`"};
+  return Error{ErrorKind::Mismatch,
+               command.data + ": has arrays (" + std::string(format.name) +
+                   "), but init supports only tables, sounds and photos; write the job by editing "
+                   "the output of `signet-coordinator sample-job`"};
 }
 
 void note_rare_class(const Dataset& data, Findings& findings) {

@@ -43,7 +43,8 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   constexpr std::size_t kShown = 40;
   findings.warnings = sources.remarks;
   if (!classes) {
-    findings.lines.emplace_back("  all files are treated as normal, to train an anomaly detector");
+    findings.lines.emplace_back(
+        "  the job trains an anomaly detector, and assumes that no file contains an anomaly");
     return;
   }
   std::map<std::string, std::size_t> counts;
@@ -62,9 +63,9 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
   };
   if (std::ranges::all_of(counts, is_date))
     findings.warnings.emplace_back(
-        "the classes are dates; to use the subfolders of the date folders as classes, give a "
-        "pattern such as 'DATA/*/*/*.wav' to init and on the boards. To detect anomalies instead, "
-        "add --anomalies");
+        "the classes are dates; to use the subfolders of the date folders as classes, use a "
+        "pattern such as 'DATA/*/*/*.wav' as the data path, both here and on the boards. To detect "
+        "anomalies instead, add --anomalies");
 }
 
 void note_sounds(const InitCommand& command, const DataFiles& files, Findings& findings) {
@@ -101,9 +102,9 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
   const bool scales =
       media.backbone_pixels == PixelScale::Raw || media.backbone_pixels == PixelScale::Unit;
   findings.lines.push_back(fmt::format(
-      "the backbone gives {}{}; check that model.backbone_pixels = \"{}\" matches the pixel range "
-      "that the backbone was trained with",
-      counted(*features, "feature"), scales ? ", and scales its pixels itself" : "", pixels));
+      "the backbone outputs {} per photo{}; check that model.backbone_pixels = \"{}\" is the pixel "
+      "range that the backbone expects",
+      counted(*features, "feature"), scales ? " and scales its pixels itself" : "", pixels));
   return {};
 }
 
@@ -159,11 +160,14 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
   }
   note_sounds(command, files, findings);
   if (!classes)
-    return Error{ErrorKind::Mismatch,
-                 "without classes, init sets up anomaly detection, which needs --backbone "
-                 "FILE.onnx for photos; to classify the photos instead, use one folder per class"};
+    return Error{
+        ErrorKind::Mismatch,
+        command.anomalies
+            ? "anomaly detection on photos needs --backbone FILE.onnx (a pretrained network)"
+            : "the photos are not in class folders; to classify them, use one folder per class. "
+              "Anomaly detection works without classes, but needs --backbone FILE.onnx"};
   draft.model.push_back({"input", fmt::format("[3, {0}, {0}]", kPictureSide),
-                         "colours, height, width; photos are cropped and scaled"});
+                         "colour channels, height, width; photos are cropped and scaled"});
   draft.layers = picture_network();
   findings.lines.emplace_back(
       "a pretrained network (--backbone FILE.onnx) is usually more accurate; see docs/photos.md");
