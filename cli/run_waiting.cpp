@@ -88,8 +88,10 @@ Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
     }
     if (coordinator && ended.error().kind != ErrorKind::Unavailable) return ended.error();
     if (steady_now() - answered > kRestartMax)
-      return Error{ErrorKind::Unavailable, "the coordinator has not answered for a minute; run " +
-                                               id + " continues when the coordinator restarts"};
+      return Error{
+          ErrorKind::Unavailable,
+          "the coordinator has not answered for a minute; when it restarts, it will resume run " +
+              id};
     coordinator = connect_to(asked);
   }
 }
@@ -129,8 +131,8 @@ std::string ending_text(const EndedRun& ended) {
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
   const std::string result = run.score.known() ? ": " + score_text(run.score, run.targets) : "";
   if (run.good) return "is done" + result;
-  return "is done, but not clearly better than the trivial answer" + result + " against " +
-         score_figure(run.trivial, run.targets);
+  return "is done, but its model is not clearly better than the trivial answer" + result +
+         " against " + score_figure(run.trivial, run.targets);
 }
 
 }  // namespace run_waiting_detail

@@ -250,7 +250,8 @@ Status check_steps(const InitCommand& command, const TableSurvey& survey, const 
 Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
   if (command.forecast.ahead_ms > 0 && uses.times.columns.empty())
     return Error{ErrorKind::Mismatch,
-                 "--ahead is a time, but no column holds times; give --ahead as a number of rows"};
+                 "--ahead was given as a duration, but the table has no time column; give --ahead "
+                 "as a number of rows"};
   if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
   return Error{ErrorKind::Mismatch,
                std::string("no numeric column is left to learn from; ") +
@@ -275,8 +276,8 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   if (auto usable = check_steps(command, *survey, uses->times); !usable) return usable.error();
   if (!uses->known.empty())
     findings.lines.emplace_back(
-        "if you train on measured values in the --known columns but later predict from forecast "
-        "values, the errors will be larger than training reports");
+        "if the --known columns hold measurements during training but forecasts at prediction "
+        "time, the model's errors will be larger than those reported during training");
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})

@@ -51,7 +51,7 @@ class ConfusionPlot final : public Plot {
     if (matrix.others > 0)
       page.add_line(
           fmt::format("The {} classes with the most mistakes are shown. The bottom right cell "
-                      "counts only mistakes among the other {}.",
+                      "counts only mistakes among the other {} classes.",
                       kRowsMax - 1, matrix.others));
     draw(page, matrix);
     return page.svg();
