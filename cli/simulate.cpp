@@ -136,8 +136,9 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
   if (test)
     if (auto aligned = test->align(report.trace.model.normalisation); !aligned) return aligned;
   log_info(
-      "now training with Adam{} for comparison, on the pooled data and on each board's own data",
-      job.privacy.enabled() ? " without privacy" : "");
+      "for comparison, now training with the Adam optimiser{} on the pooled data and on each "
+      "board's own data",
+      job.privacy.enabled() ? " (without differential privacy)" : "");
   auto comparison = compare(job, fleet, std::move(test), report.trace, options);
   if (!comparison) return comparison.error();
   report.comparison = *std::move(comparison);
@@ -254,8 +255,8 @@ void warn_of_small_boards(const Job& job, const Network& network, const Simulate
       boards, [&](const SimulatedBoard& board) { return board.data->size() < needed; });
   if (small > 0)
     log_warning(
-        "{} of {} boards have too few samples for this private job: each needs at least {} "
-        "samples, and ten times that for a good model",
+        "{} of {} boards have too few samples for training with differential privacy; each board "
+        "needs at least {} samples, and ten times as many for a good model",
         small, boards.size(), needed);
 }
 
@@ -272,9 +273,9 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
   const std::uint64_t needed_mb =
       (100 + std::uint64_t{13} * job.round.agents) * network.dimension() / 1'000'000 + 1;
   exit_when_out_of_memory(static_cast<int>(ExitCode::Configuration),
-                          "the " + std::to_string(network.dimension()) + " parameters need about " +
-                              std::to_string(needed_mb) +
-                              " MB besides the data: use a smaller model, or fewer agents");
+                          "simulating a model with " + std::to_string(network.dimension()) +
+                              " parameters needs about " + std::to_string(needed_mb) +
+                              " MB, not counting the data; use a smaller model or fewer agents");
   auto data = load_simulation_data(command, job, paths);
   if (!data) return end_with(ExitCode::Data, data.error());
   if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)

@@ -44,7 +44,7 @@ std::string held_out_table(const std::vector<std::string>& names, const Compared
     return fmt::format(kRow, name, width, s.samples, figure(s.trivial), figure(s.alone),
                        figure(s.federated), figure(s.pooled), last_cell(figure(own)));
   };
-  if (held.all.samples == 0) return "\nNo board holds out enough samples for a comparison.\n";
+  if (held.all.samples == 0) return "\nNo board has enough held-out samples for a comparison.\n";
   std::string text = figures_title(held.all.federated, quality, "each board's held-out samples") +
                      fmt::format(kRow, "board", width, "samples", "trivial", "alone", "federated",
                                  "pooled Adam", last_cell("adapted"));

@@ -139,9 +139,10 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
     }
   }
   if (boards.empty())
-    return Error{ErrorKind::Missing, "--boards: " + folder +
-                                         " has no boards; put the data of each board into a " +
-                                         (known.file_is_sample ? "" : "file or ") + "folder there"};
+    return Error{ErrorKind::Missing,
+                 "--boards: the folder " + folder +
+                     " has no boards; put the data of each board into its own " +
+                     (known.file_is_sample ? "" : "file or ") + "subfolder"};
   if (!others.empty())
     remarks.push_back("--boards: these files are ignored: " + names_text(others));
   return boards;
@@ -156,7 +157,8 @@ Result<std::string> data_folder(const SimulateCommand& command, const Job& job) 
   }
   if (job.data.format != "idx")
     return Error{ErrorKind::Missing,
-                 "--data or --boards is needed; only jobs with format idx have default data"};
+                 "--data or --boards is needed; only jobs with data.format = \"idx\" have a "
+                 "default data set"};
   if (exists(kFashionMnist)) return std::string(kFashionMnist);
   return Error{ErrorKind::Missing,
                std::string("the default data folder ") + kFashionMnist +

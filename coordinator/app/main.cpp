@@ -25,8 +25,8 @@ ExitCode announce(const AnnounceOptions& options) {
     fail({ExitCode::Configuration, keys.error()});
     return fail({ExitCode::Configuration,
                  {keys.error().kind,
-                  "give the fleet file with --fleet; the coordinator creates it when it first "
-                  "starts with encryption"}});
+                  "give the fleet file with --fleet; this file is created the first time the "
+                  "coordinator starts with encryption"}});
   }
   const auto text = announcement(*config, keys->public_key);
   if (!text) return fail({ExitCode::Configuration, text.error()});

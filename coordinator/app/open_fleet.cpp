@@ -18,7 +18,7 @@ namespace {
 /// The coordinator's key pair, which is created at the first start.
 Result<KeyPair> own_keys(const std::string& path) {
   if (exists(path)) return read_key_file(path);
-  log_info("first start with encryption: saving the coordinator's keys to {}", path);
+  log_info("the coordinator has no encryption keys yet; creating them in {}", path);
   return create_key_file(path);
 }
 

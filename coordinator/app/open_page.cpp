@@ -50,9 +50,10 @@ Result<std::string> page_key(const std::string& path) {
   std::string key = to_text(*read);
   while (key.ends_with('\n') || key.ends_with('\r') || key.ends_with(' ')) key.pop_back();
   if (!is_page_key(key))
-    return Error{
-        ErrorKind::Malformed,
-        path + " holds no valid page key; delete the file and restart to create a new key"};
+    return Error{ErrorKind::Malformed,
+                 path +
+                     " holds no valid access key for the status page; delete the file and restart "
+                     "the coordinator to create a new key"};
   return key;
 }
 
@@ -103,8 +104,9 @@ Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_
   page.links = links_of(address, setup.key);
   if (address.port != setup.address.port && setup.address.port != 0)
     log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
-  log_info("the status page is at {}{}", address.text(),
-           address.is_loopback() ? "" : "; `signet page` prints a link that includes the page key");
+  log_info(
+      "the status page is at {}{}", address.text(),
+      address.is_loopback() ? "" : "; `signet page` prints a link that includes the access key");
   return {};
 }
 
@@ -131,8 +133,9 @@ std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
   const Status opened = config.page.empty() ? Status() : serve_browsers(config, fleet_file, *page);
   if (!opened)
     log_warning(
-        "cannot serve the status page: {}; choose another address with page = \"http://HOST:PORT\" "
-        "(--page), or turn the page off with page = \"\"",
+        "cannot serve the status page: {}; to use another address, set "
+        "`page = \"http://HOST:PORT\"` in the configuration or use --page. To turn the page off, "
+        "set `page = \"\"`",
         opened.error().message);
   if (page->server == nullptr && config.mqtt.empty()) return nullptr;
   return page;
