@@ -124,7 +124,8 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (config.data_path_of(job.name).empty())
       return make_error(
           ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",
-          "set path in [data] of the configuration file, or give --data", Cause::NoDataPath);
+          "set `path` in the [data] section of the configuration file, or give --data",
+          Cause::NoDataPath);
     auto learner = job.privacy.enabled()
                        ? privacy.make_learner(
                              job, name, [&](const DataSpec& spec) { return kept->load(spec); })

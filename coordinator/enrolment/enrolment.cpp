@@ -162,9 +162,11 @@ Enrolment::Decision Enrolment::decide_name(const std::string& key, const EnrolRe
   if (token.is_for_many() && request.name.empty() && key_by_name_.contains(name))
     name = numbered_name(name);
   if (key_by_name_.contains(name))
-    return refusal(EnrolVerdict::BadName, taken(name) +
-                                              "; give this board another name with --name, or "
-                                              "revoke the old agent first (`signet revoke`)");
+    return refusal(EnrolVerdict::BadName,
+                   taken(name) +
+                       (token.name.empty() ? "; give this board another name with --name"
+                                           : "; make a token for another name") +
+                       ", or revoke the old agent first (`signet revoke`)");
   if (keys_.size() >= kFleetKeysMax)
     return refusal(EnrolVerdict::Full, "this fleet has reached the limit of " +
                                            std::to_string(kFleetKeysMax) +

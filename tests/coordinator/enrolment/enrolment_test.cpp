@@ -97,6 +97,17 @@ TEST_CASE("too many open tokens end the oldest", "[coordinator][enrolment]") {
   CHECK(open.front().number == 2);
 }
 
+TEST_CASE("a token whose name was taken meanwhile advises a new token",
+          "[coordinator][enrolment]") {
+  Enrolment fleet;
+  make_token(fleet, 'b', "ada");
+  make_token(fleet, 'c');
+  REQUIRE(enrol(fleet, key_of("x"), request_with('c', "ada")).verdict == EnrolVerdict::Enrolled);
+  const auto answer = enrol(fleet, key_of("y"), request_with('b'));
+  CHECK(answer.verdict == EnrolVerdict::BadName);
+  CHECK(answer.text.find("make a token for another name") != std::string::npos);
+}
+
 TEST_CASE("a name is one board's", "[coordinator][enrolment]") {
   Enrolment fleet;
   add_board(fleet, "ada");
