@@ -57,8 +57,8 @@ class SqliteFleetStore final : public FleetStore {
   Status create();
   Error not_a_fleet_file(const std::string& what) const {
     return {ErrorKind::Mismatch,
-            file_.path() + ": " + what +
-                "; the file was not changed; choose another path with --fleet"};
+            file_.path() + " " + what +
+                " (the file was not changed); choose another path with --fleet"};
   }
   Error damaged_token() const {
     return {ErrorKind::Corrupt, file_.path() + ": a token in it is damaged; restore a copy"};
@@ -104,8 +104,8 @@ Status SqliteFleetStore::start() {
   const auto version = number_of("PRAGMA user_version");
   if (!version) return version.error();
   if (*version != kVersion)
-    return not_a_fleet_file("has version " + std::to_string(*version) + ", this program knows " +
-                            std::to_string(kVersion));
+    return not_a_fleet_file("has version " + std::to_string(*version) +
+                            ", but this program supports only version " + std::to_string(kVersion));
   const auto limits = number_of("SELECT count(*) FROM sqlite_master WHERE name = 'token_limits'");
   if (!limits) return limits.error();
   has_limits_ = *limits != 0;

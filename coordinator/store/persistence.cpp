@@ -65,8 +65,8 @@ Status replay(Store& store, const ModelSpec& model, RunState& state) {
         if (!before) {
           if (stored.round != replica.next_round() || stored.digest != replica.digest())
             return Error{ErrorKind::Corrupt,
-                         "the state file's round " + std::to_string(stored.round.value) +
-                             " does not match the parameters of the previous rounds; restore a "
+                         "the state file is damaged: round " + std::to_string(stored.round.value) +
+                             " does not continue from the previous round; restore a "
                              "copy or start over with --fresh"};
           replica.apply((*update)->rate, (*update)->signs, (*update)->ties);
         }
@@ -109,7 +109,8 @@ Status restore_tensors(Store& store, RunState& state) {
   auto saved = decode_tensors(*bytes);
   if (!saved || !check_tensors(saved->tensors, state.parameters.size()))
     return Error{ErrorKind::Corrupt,
-                 "the saved tensors cannot be read; restore a copy or start over with --fresh"};
+                 "the model's tensors in the state file cannot be read; restore a copy or start "
+                 "over with --fresh"};
   state.tensors = std::make_shared<const ExternalTensors>(std::move(saved->tensors));
   return {};
 }
@@ -169,7 +170,9 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   if (!snapshot) return snapshot.error();
   if (snapshot->has_value()) {
     if ((*snapshot)->parameters.size() != state.parameters.size())
-      return Error{ErrorKind::Corrupt, "the saved snapshot has the wrong number of parameters"};
+      return Error{ErrorKind::Corrupt,
+                   "the model in the state file has the wrong number of parameters; restore a copy "
+                   "or start over with --fresh"};
     state.next_round = (*snapshot)->next_round;
     state.parameters = std::move((*snapshot)->parameters);
   } else if (plan.given_parameters) {  // ended between its first two steps

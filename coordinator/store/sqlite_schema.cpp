@@ -93,8 +93,8 @@ Status check_version(const std::string& path, std::int64_t version) {
   return naming_file(
       path,
       {ErrorKind::Mismatch,
-       path + " has version " + std::to_string(version) + ", but this program only knows up to " +
-           std::to_string(state_version()) +
+       path + " has version " + std::to_string(version) +
+           ", but this program supports only versions up to " + std::to_string(state_version()) +
            " (the file was left as it is); use a newer program version or choose another path"});
 }
 

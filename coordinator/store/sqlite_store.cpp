@@ -506,7 +506,7 @@ Result<std::optional<StoredEnding>> SqliteStore::ending() {
   if (!*any) return None();
   const auto how = rows->integer(0);
   if (how < 0 || how > static_cast<int>(StoredEnding::How::Failed))
-    return corrupt("the final status of its run cannot be read");
+    return corrupt("the final status of the saved run cannot be read");
   return None(StoredEnding{static_cast<StoredEnding::How>(how), rows->text(1),
                            RoundId{rows->unsigned_integer(2)}, rows->text(3)});
 }

@@ -109,10 +109,9 @@ class GraphReader {
   }
 
   static Error no_picture() {
-    return {
-        ErrorKind::Mismatch,
-        std::string("does not take one input of shape [batch, 1 or 3 channels, height, width]") +
-            kRemedy};
+    return {ErrorKind::Mismatch, std::string("has unsupported inputs: it must have exactly one, of "
+                                             "shape [batch, 1 or 3 channels, height, width]") +
+                                     kRemedy};
   }
 
   /// Networks of TensorFlow take the channels last, and have a Transpose before their first
@@ -245,7 +244,8 @@ class GraphReader {
     into.same = same_padding();
     need(integers("dilations", {1, 1}) == Integers{1, 1}, "has dilations");
     if (!need(within(kernel, 2, 1) && within(strides, 2, 1) && within(pads, 4, 0),
-              "needs two-dimensional kernel sizes, strides and pads, each at most 64"))
+              "has unsupported kernel sizes, strides or pads (they must be two-dimensional, and "
+              "each at most 64)"))
       return;
     const auto axis = [&](std::size_t i) {
       return WindowAxis{static_cast<std::size_t>(kernel[i]), static_cast<std::size_t>(strides[i]),
@@ -291,7 +291,8 @@ class GraphReader {
 
   void transpose() {
     if (need(channels_last_.contains(input(0)) && integers("perm", {}) == Integers{0, 3, 1, 2},
-             "is not a transpose of the picture to channels-first"))
+             "is unsupported: only the input picture may be transposed, from channels-last to "
+             "channels-first"))
       values_[node_->outputs[0]] = channels_last_.at(input(0));
   }
 

@@ -62,7 +62,7 @@ TEST_CASE("a state file of a newer version is left alone, and both versions are 
   REQUIRE(Store::open(folder / "state", Durability::Round));
   REQUIRE(SqliteHandle::open(folder / "state")->execute("PRAGMA user_version = 2"));
   REQUIRE(state_version() == 1);
-  check_left_alone(folder, "state", {"has version 2", "knows up to 1", "newer program"});
+  check_left_alone(folder, "state", {"has version 2", "versions up to 1", "newer program"});
 }
 
 TEST_CASE("a newer version that only the log knows of is refused, too", "[coordinator][store]") {
@@ -74,7 +74,7 @@ TEST_CASE("a newer version that only the log knows of is refused, too", "[coordi
   const auto migrated = migrate(*newer);
   REQUIRE_FALSE(migrated);
   CHECK(migrated.error().kind == ErrorKind::Mismatch);
-  CHECK(words_missing(migrated.error().message, {"has version 2", "knows up to 1"}) == "");
+  CHECK(words_missing(migrated.error().message, {"has version 2", "versions up to 1"}) == "");
 }
 
 TEST_CASE("migration brings an empty file to this version, and does nothing the second time",

@@ -51,7 +51,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   node("has no constant as its second input", "Div");
   node("does not concatenate along the channels", "Concat", {{"axis", std::int64_t{2}}});
   node("is not a mean over all pixels", "ReduceMean", {{"axes", Sizes{1}}});
-  node("is not a transpose of the picture", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
+  node("only the input picture may be transposed", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
   node("pads as large as its kernel", "MaxPool",
        {{"kernel_shape", Sizes{2, 2}}, {"pads", Sizes{2, 0, 0, 0}}});
   check_refusal("does not have two inputs", [](auto& net) {
@@ -70,7 +70,7 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   CHECK(refusal(last.file()).find("differ between pixels") != std::string::npos);
   MadeNetwork table({0, 10});
   table.node("Relu", {"picture"});
-  CHECK(refusal(table.file()).starts_with("does not take one input of shape [batch, 1 or 3"));
+  CHECK(refusal(table.file()).starts_with("has unsupported inputs: it must have exactly one"));
 }
 
 TEST_CASE("a damaged backbone is refused", "[core][backbone]") {
