@@ -135,7 +135,7 @@ class Planner {
     for (const PlacedMap& other : step.inputs)
       if ((other.shape.height != in.height || other.shape.width != in.width) &&
           !(broadcasts && is_pixel(other)))
-        return misfit("joins values of different sizes",
+        return misfit("has layers whose output sizes do not match",
                       "set model.backbone_input to the size that the network was made for");
     if (node.op == BackboneOp::Mean) return MapShape{1, 1, node.channels};
     const MapShape out{positions(in.height, node.rows, node.rounds_up),

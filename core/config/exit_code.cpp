@@ -16,7 +16,7 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::Data, "data", "the data cannot be read or does not fit the job or the model"},
       {ExitCode::State, "state", "the state file cannot be used"},
       {ExitCode::Network, "network",
-       "the network cannot be used, for example the address is in use"},
+       "a networking error, such as an address that is already in use"},
       {ExitCode::Refused, "refused", "the coordinator refused this agent or the command"},
       {ExitCode::TrainingFailed, "training failed", "the training failed, for example it diverged"},
       {ExitCode::RunDone, "run done",
@@ -27,7 +27,8 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::RunKilled, "run killed",
        "signet status or signet agents: the coordinator was killed; the run can be resumed"},
       {ExitCode::RunUseless, "run useless",
-       "signet start --wait: the run has no model that is clearly better than the trivial answer"},
+       "signet start --wait: the run produced no model that is clearly better than a trivial "
+       "answer, such as always predicting the most frequent class"},
   }};
   return rows;
 }

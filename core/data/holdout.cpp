@@ -133,23 +133,23 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 /// Why the share of held-out samples is far from the one requested, and what may help.
 std::string cause_of_odd_share(const Dataset& data) {
   if (data.derive() == Derive::Statistics)
-    return "the first windows (of each class, if any) are always used for training, and most other "
-           "windows overlap them; collect more data, reduce data.window.rows";
+    return "the first windows of the data (or of each class) are reserved for training, and most "
+           "other windows overlap them; collect more data, reduce data.window.rows";
   if (!data.periods().empty())
-    return "a forecast holds out its newest samples, and these data cover too short a time; "
+    return "forecasting jobs hold out the newest samples, and the data cover too short a time; "
            "collect more data";
   const Dataset* rows = data.window_rows();
   std::vector<std::uint64_t> hashes = rows == nullptr ? hashes_of(data) : recent_hashes(*rows);
   std::ranges::sort(hashes);
   const auto repeated = hashes.end() - std::unique(hashes.begin(), hashes.end());
   if (repeated > std::ssize(hashes) / 2)
-    return "most samples repeat others, and equal samples are held out together; collect more "
+    return "most samples are duplicates, and identical samples are held out together; collect more "
            "varied data";
   if (rows == nullptr)
     return "the samples are chosen at random, and the data set is small; collect more data";
   const std::size_t section = section_rows(length_of(data));
-  return "windows overlap, so whole sections of about " + std::to_string(section) +
-         " rows are chosen at random, and " + std::to_string(rows->size()) +
+  return "overlapping windows are held out in random sections of about " + std::to_string(section) +
+         " rows, and " + std::to_string(rows->size()) +
          " rows are too few for an accurate split; collect more data, reduce data.window.rows";
 }
 
@@ -188,8 +188,9 @@ std::string holdout_warning(const Dataset& data, double share) {
   const double wanted = share * static_cast<double>(data.size());
   if (2 * static_cast<double>(held) >= wanted && static_cast<double>(held) <= 2 * wanted) return "";
   return std::to_string(held) + " of " + std::to_string(data.size()) +
-         " samples are held out, far from evaluate.holdout = " + value_text(share) + ", because " +
-         cause_of_odd_share(data) + ", or give the coordinator test data";
+         " samples are held out, far from the requested fraction (evaluate.holdout = " +
+         value_text(share) + "), because " + cause_of_odd_share(data) +
+         ", or give the coordinator test data";
 }
 
 void HoldoutSums::count_classes(std::size_t classes) {
@@ -236,7 +237,7 @@ Status check_sums(const HoldoutSums& sums) {
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
       (!sums.confusion.empty() && sums.confusion.size() != classes * classes))
     return untrue(
-        "the per-class counts disagree on the number of classes, or have too many classes");
+        "the lists of per-class counts have inconsistent lengths, or there are too many classes");
   for (std::size_t i = 0; i < classes; ++i) {
     const auto row = sums.confusion.empty()
                          ? std::span<const std::uint32_t>()

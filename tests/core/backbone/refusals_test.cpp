@@ -104,7 +104,7 @@ TEST_CASE("a backbone that needs too much is refused", "[core][backbone]") {
   check_refusal("needs more than 256 MiB for pictures of 2048 x 2048", conv({64, 3, 1, 1}), 2048);
   check_refusal("more than 50 billion multiplications", conv({8, 3, 64, 64}), 1024);
   check_refusal("give a larger size in model.backbone_input", conv({4, 3, 9, 9}));
-  check_refusal("joins values of different sizes", [](auto& net) {
+  check_refusal("output sizes do not match", [](auto& net) {
     net.node("Add", {"picture", net.conv("picture", {3, 3, 3, 3})});
   });
 }

@@ -160,8 +160,9 @@ TEST_CASE("a held-out share far from the requested one is explained by its cause
     const std::size_t held = split_holdout(windows(kinds), 0.2).held.size();
     const std::string expected =
         std::to_string(held) +
-        " of 1485 samples are held out, far from evaluate.holdout = 0.2, because windows overlap, "
-        "so whole sections of about 128 rows are chosen at random, and 1500 rows are too few for "
+        " of 1485 samples are held out, far from the requested fraction (evaluate.holdout = 0.2), "
+        "because overlapping windows are held out in random sections of about 128 rows, and 1500 "
+        "rows are too few for "
         "an accurate split; collect more data, reduce data.window.rows, or give the coordinator "
         "test data";
     const bool far = held < 149 || held > 594;
@@ -172,8 +173,8 @@ TEST_CASE("a held-out share far from the requested one is explained by its cause
   CHECK(holdout_warning(windows(kinds_to(60'000)), 0.2).empty());
   CHECK(holdout_warning(rows(kinds_to(100)), 0).empty());
   const std::vector<int> constant(1500, 7);
-  CHECK(has(holdout_warning(rows(constant), 0.2), "most samples repeat others"));
-  CHECK(has(holdout_warning(windows(constant), 0.2), "most samples repeat others"));
+  CHECK(has(holdout_warning(rows(constant), 0.2), "most samples are duplicates"));
+  CHECK(has(holdout_warning(windows(constant), 0.2), "most samples are duplicates"));
   CHECK(has(holdout_warning(rows(kinds_to(2)), 0.01), "at random, and the data set is small"));
   CHECK(has(holdout_warning(windows(kinds_to(17), {{0, 16}, {1, 17}}), 0.5), "too short a time"));
 }

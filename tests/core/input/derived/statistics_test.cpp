@@ -362,7 +362,8 @@ TEST_CASE("too few windows are all trained on, with a warning", "[input][statist
   const Dataset data = load(statistics_of(16), table_of({{"a", noise(rng, 40)}}));
   CHECK(split_holdout(data, 0.1).training.empty());
   CHECK(holdout_warning(data, 0.1).starts_with(
-      "0 of 25 samples are held out, far from evaluate.holdout = 0.1, because the first windows"));
+      "0 of 25 samples are held out, far from the requested fraction (evaluate.holdout = 0.1), "
+      "because the first windows"));
 }
 
 }  // namespace statistics_test
