@@ -61,15 +61,15 @@ std::vector<DataKey> make_keys() {
       {.path = "data.bad_lines",
        .type = Number{&DataSpec::unreadable_max, 0, 1},
        .formats = {"csv", "images", "audio"},
-       .help = "Maximum fraction of unreadable lines or files that a board skips; above it, "
-               "loading fails.",
+       .help = "Maximum fraction of lines or files that may be unreadable. A board skips them; if "
+               "there are more, loading fails.",
        .example = "0.01",
        .may_change = true},
       {.path = "data.channels",
        .type = Word{&DataSpec::channels_last, {{"first", false}, {"last", true}}},
        .formats = {"npy"},
-       .help = "Whether the files' samples are [channels, height, width] or [height, width, "
-               "channels].",
+       .help = "Position of the channels in each sample of the files. \"first\": [channels, "
+               "height, width]; \"last\": [height, width, channels].",
        .example = R"("last")"},
       {.path = "data.outliers",
        .type = Word{&DataSpec::outliers,
@@ -77,16 +77,17 @@ std::vector<DataKey> make_keys() {
                      {"replace", OutlierRule::Replace},
                      {"keep", OutlierRule::Keep}}},
        .formats = {"csv", "npy"},
-       .help = "How to treat extreme outliers in the training data: replace clips them to the "
-               "range of the other values, keep leaves them unchanged, and auto clips them unless "
-               "they look like rare events.",
+       .help = "How to treat extreme outliers in the training data. \"replace\": clip them to the "
+               "range of the other values; \"keep\": leave them unchanged; \"auto\": clip them "
+               "unless they look like rare events.",
        .example = R"("keep")"},
 
       {.path = "data.window",
        .type = Table{},
        .formats = {"csv", "npy"},
-       .help = "Sliding window: each sample has `rows` consecutive rows, and a new one starts "
-               "every `step` rows. model.input is then [features, rows].",
+       .help = "Sliding window over the rows: `rows` is the number of consecutive rows in each "
+               "sample, and `step` is the number of rows between the starts of samples. "
+               "model.input is then [features, rows].",
        .example = "{ rows = 50, step = 10 }"},
       {.path = "data.window.rows",
        .type = Integer{&SeriesSpec::rows, 1, 65536, "rows"},
@@ -133,15 +134,15 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Time between the rows of a window. If a log has more frequent rows, one row per "
-               "interval is used; a log with less frequent rows is refused. With this key and "
-               "data.derive = \"changes\", values from the last seven days are also inputs.",
+       .help = "Time between the rows of a window. If the data have rows more often, one row per "
+               "interval is used; if less often, the data are refused. If this key is set and "
+               "data.derive is \"changes\", values from the last seven days are also inputs.",
        .example = R"("5min")"},
       {.path = "data.group",
        .type = Text{&SeriesSpec::group_column},
        .formats = {"csv"},
-       .help = "Column that identifies the series of a row, such as the name of a machine: windows "
-               "never mix series.",
+       .help = "Column that tells which time series a row belongs to, such as the name of a "
+               "machine. A window never contains rows of different series.",
        .example = R"("machine")"},
       {.path = "data.gap_s",
        .type =
@@ -156,8 +157,8 @@ std::vector<DataKey> make_keys() {
        .type = Word{&SeriesSpec::time_features,
                     {{"hour", TimeFeature::Hour}, {"weekday", TimeFeature::Weekday}}},
        .formats = {"csv"},
-       .help = "Add each row's time of day or weekday as inputs, encoded as sine and cosine. Times "
-               "are used as written in the file.",
+       .help = "Time inputs to add to each row, encoded as sine and cosine. \"hour\": the time of "
+               "day; \"weekday\": the day of the week. Times are used as written in the file.",
        .example = R"(["hour", "weekday"])"},
       {.path = "data.time_column",
        .type = Texts{.field = &SeriesSpec::time_columns,
@@ -165,15 +166,15 @@ std::vector<DataKey> make_keys() {
                      .single = Texts::Single::Written,
                      .count_max = 2},
        .formats = {"csv"},
-       .help = "Column with the times of the rows, or the columns of date and time of day; by "
-               "default they are found by their contents.",
+       .help = "Column that holds each row's timestamp, or two columns that hold the date and the "
+               "time of day. By default, the columns are detected from their contents.",
        .example = R"("timestamp")"},
       // Other formats than csv ignore this key, and jobs that have it there must stay valid.
       {.path = "data.dates",
        .type = Word{&SeriesSpec::dates,
                     {{"day_first", DateOrder::DayFirst}, {"month_first", DateOrder::MonthFirst}}},
-       .help = "Order of day and month in dates such as 05/06/2024; required to derive the weekday "
-               "from such dates (csv).",
+       .help = "Order of day and month in dates such as 05/06/2024 in csv files. It is required to "
+               "derive the weekday from such dates.",
        .example = R"("day_first")"},
 
       {.path = "data.categories",
@@ -188,7 +189,7 @@ std::vector<DataKey> make_keys() {
        .type = Texts{&TableSpec::header},
        .formats = {"csv"},
        .since = 2,
-       .help = "Names of all columns of files that have no header.",
+       .help = "Names of all columns, in order, for files that have no header line.",
        .example = R"(["time", "celsius", "state"])"},
       {.path = "data.label_from",
        .type = Word{&TableSpec::label_from,
@@ -197,8 +198,8 @@ std::vector<DataKey> make_keys() {
                      {"folder", LabelSource::Folder}}},
        .formats = {"csv"},
        .since = 2,
-       .help = "Source of the labels: the column data.label, the file name (walk_01.csv) or the "
-               "folder name.",
+       .help = "Source of the labels. \"column\": the column named by data.label; \"file\": the "
+               "file name, such as walk_01.csv; \"folder\": the folder name.",
        .example = R"("file")"},
       {.path = "data.interval",
        .type = TimeSpan{&TableSpec::interval_ms},
@@ -228,9 +229,10 @@ std::vector<DataKey> make_keys() {
        .type = Table{},
        .formats = {"audio"},
        .since = 2,
-       .help = "Clip length (seconds), time between clip starts (step_s), sample rate (rate), "
-               "number of mel bands (bands), and whether to keep the volume (loudness) and the "
-               "microphone's constant offset (offset); see docs/sound.md.",
+       .help = "How sound is turned into samples. `seconds`: clip length; `step_s`: time between "
+               "clip starts; `rate`: sample rate; `bands`: number of mel bands; `loudness`: "
+               "whether to keep or ignore the volume; `offset`: whether to keep or remove the "
+               "microphone's constant offset. See docs/sound.md.",
        .example = "{ seconds = 2, rate = 8000 }",
        .written = WithItsFormats},
       {.path = "data.sound.seconds",
@@ -284,7 +286,8 @@ std::vector<DataKey> make_keys() {
                      {kPixelScaleWords[2], PixelScale::Unit},
                      {kPixelScaleWords[3], PixelScale::Raw}}},
        .since = 2,
-       .help = "Pixel scaling that the backbone was trained with.",
+       .help = "Pixel scaling that the backbone was trained with: a range of values, or "
+               "\"imagenet\", which standardises with the mean and standard deviation of ImageNet.",
        .example = R"("-1 to 1")",
        .default_text = "guessed from the backbone file",
        .in_model = false},
@@ -296,7 +299,7 @@ std::vector<DataKey> make_keys() {
                               text.find_first_not_of("0123456789abcdef") == std::string_view::npos;
                      }}},
        .since = 2,
-       .help = "Expected digest of the backbone file; it is saved with the run.",
+       .help = "Expected checksum of the backbone file. The checksum is saved with the run.",
        .example = R"("0123456789abcdef")",
        .default_text = "computed from the file",
        .in_model = false},

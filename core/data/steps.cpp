@@ -29,9 +29,10 @@ class StepsReader {
     return make_error(ErrorKind::Malformed, "is " + quoted_text(text_) + what, remedy);
   }
   Error unreadable() const {
-    return refusal("",
-                   "allowed: a range such as 1h..24h or 12h..36h/1h, or a list such as 1h,6h, with "
-                   "a unit on each value (or no units, to count rows)");
+    return refusal(
+        "",
+        "allowed: a range (1h..24h), a range with a step size (12h..36h/1h) or a list (1h,6h); "
+        "write times with a unit on each value, and numbers of rows without units");
   }
   Error too_many(std::uint64_t count) const {
     return refusal(", which has " + std::to_string(count) + " steps, and the limit is " +
@@ -59,7 +60,8 @@ class StepsReader {
       const auto step = value_of(text_.substr(from, to - from));
       if (!step) return unreadable();
       if (!steps.empty() && *step <= steps.back())
-        return refusal(", whose steps do not rise", "list each step once, the nearest one first");
+        return refusal(", but the steps must be in increasing order",
+                       "list each step once, the nearest one first");
       steps.push_back(*step);
     }
     if (steps.size() > kCurveStepsMax) return too_many(steps.size());
