@@ -72,10 +72,9 @@ Result<std::vector<std::int64_t>> parse_idx_labels(ByteView bytes, const std::st
   const auto header = read_idx_header(bytes, file);
   if (!header) return header.error();
   if (header->shape.size() != 1 || !header->of_bytes)
-    return error_in({file}, ErrorKind::Mismatch, "labels must be one byte per sample (IDX 2049)",
-                    "this file has IDX type " +
-                        std::to_string(header->of_bytes ? kIdxByte : kIdxFloat) +
-                        " and the shape " + shape_text(header->shape) +
+    return error_in({file}, ErrorKind::Mismatch, "labels must be one byte per sample",
+                    "this file holds " + std::string(header->of_bytes ? "bytes" : "floats") +
+                        " with the shape " + shape_text(header->shape) +
                         "; check that the image and label files are not swapped");
   std::vector<std::int64_t> labels;
   labels.reserve(bytes.size() - header->size);

@@ -61,10 +61,11 @@ class Vocabulary {
     if (unknown_ == 0) return "";
     return (counted ? std::to_string(unknown_) + " of " + std::to_string(cells_) + " " : "") +
            "rows have a word in column " + quoted_text(category_.column) +
-           " that is not in data.categories, such as " + quoted_text(first_unknown_) +
-           (is_flag() ? "; in these rows, the model gets 0 for this column"
-                      : "; unlisted words count as missing values, and are replaced by the "
-                        "column's average");
+           " that data.categories does not list, such as " + quoted_text(first_unknown_) +
+           (is_flag()
+                ? "; in these rows, the model gets 0 for this column"
+                : "; unlisted words count as missing values, so the model gets average inputs for "
+                  "this column");
   }
 
  private:
@@ -95,7 +96,7 @@ class Vocabulary {
         "column " + quoted_text(category_.column) + " has " +
             (is_long ? "a word of more than " + std::to_string(kCategoryWordBytesMax) + " bytes"
                      : "more than " + std::to_string(kCategoryWordsMax) + " different words") +
-            ", which is too much for a category",
+            ", which is over the limit for a category column",
         "list the words that matter in data.categories, or move the column to data.ignore");
   }
 

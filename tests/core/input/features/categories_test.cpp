@@ -41,7 +41,7 @@ TEST_CASE("unknown words are counted, and are missing like empty cells", "[input
                     {2, NAN, NAN, 3, NAN, NAN, 4, NAN, NAN, NAN, 0, 1, 5, NAN, NAN}));
   REQUIRE(data.notes().remarks.size() == 1);
   CHECK(data.notes().remarks[0].starts_with(
-      "2 of 5 rows have a word in column 'wind' that is not in data.categories, such as 'W'; "
+      "2 of 5 rows have a word in column 'wind' that data.categories does not list, such as 'W'; "
       "unlisted words count as missing"));
 }
 
