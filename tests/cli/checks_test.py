@@ -76,8 +76,8 @@ class Checks(Workbench):
         self.write("odd.csv", "lux,celsius,room\n9000,20.5 °C,a\n,20.5 °C,a\n,,b\n210,20.5 °C,b\n")
         for command in ("predict", "evaluate"):
             log = self.signet(command, "m.safetensors", "odd.csv").stderr
-            self.assertIn("1 value of 'lux' such as 9000 is outside the model's training range of 0 to 229", log)
-            self.assertIn("missing values were filled in, as in training: 1 of 'lux'\n", log)
+            self.assertIn("1 value of 'lux' (9000) is outside the model's training range of 0 to 229", log)
+            self.assertIn("missing values were filled in, as in training: 1 in column 'lux'\n", log)
             self.assertIn("1 row got no prediction, because all input values were missing", log)
         self.assertEqual([bool(row["class"]) for row in self.predict("m.safetensors", "odd.csv")],
                          [True, True, False, True])

@@ -97,8 +97,8 @@ class ForecastStep final : public RowFilter {
     if (month == "03" || month == "04" || month == "10" || month == "11")
       reading().remark(
           "the log's clock seems to change for daylight saving time, so the time of a forecast "
-          "may be an hour that is skipped or repeated; write the times with their UTC offset, such "
-          "as 2025-03-30T03:00+02:00");
+          "may fall in the hour that is skipped or repeated; write the times with their UTC "
+          "offset, such as 2025-03-30T03:00+02:00");
   }
 
   std::string file_;

@@ -39,8 +39,7 @@ std::string label_of_file(const std::string& path, const std::vector<std::string
 }
 
 std::string name_the_classes(std::string_view example) {
-  return "name the classes in the job, so that they are numbered alike on every board, as in "
-         "classes = " +
+  return "to number the classes alike on every board, list them in the job, as in classes = " +
          std::string(example) + ", or set classes = \"gather\"";
 }
 
@@ -60,9 +59,11 @@ class LabelStep final : public RowFilter {
       of_path_ = name_part(folder.substr(0, folder.find_last_not_of('/') + 1));
     }
     if (source_ != LabelSource::Column && of_path_.find_first_not_of('.') == std::string::npos)
-      return error_in(
-          {file_}, ErrorKind::Mismatch, "the path gives no label, but data.label_from needs one",
-          "name the file or its folder after the class, and include the folder in the path");
+      return error_in({file_}, ErrorKind::Mismatch,
+                      "the path gives no label, although data.label_from takes labels from paths",
+                      source_ == LabelSource::File ? "name the file after its class"
+                                                   : "put the file in a folder named after its "
+                                                     "class, and include that folder in the path");
     return RowFilter::begin(layout);
   }
 

@@ -65,7 +65,8 @@ class ModelCheckStep final : public RowFilter {
     std::vector<std::string> missing, outside;
     for (const Column& column : columns_) {
       if (column.missing > 0)
-        missing.push_back(std::to_string(column.missing) + " of " + quoted_text(column.name));
+        missing.push_back(std::to_string(column.missing) + " in column " +
+                          quoted_text(column.name));
       if (column.outside > column.told_outside) outside.push_back(outside_text(column));
     }
     if (empty_ > 0)
@@ -147,9 +148,10 @@ class ModelCheckStep final : public RowFilter {
       return value_text(sign * double{value} + 0.0);
     };
     return counted(column.outside, of_steps ? "change" : "value") + " of " +
-           quoted_text(column.name) + " such as " + text(column.example) +
-           (column.outside == 1 ? " is" : " are") + " outside the model's training range of " +
-           text(of_steps ? high : low) + " to " + text(of_steps ? low : high) +
+           quoted_text(column.name) + (column.outside == 1 ? " (" : " (such as ") +
+           text(column.example) + (column.outside == 1 ? ") is" : ") are") +
+           " outside the model's training range of " + text(of_steps ? high : low) + " to " +
+           text(of_steps ? low : high) +
            ", so predictions may be wrong; check the sensor and its unit, or train again";
   }
 
@@ -158,7 +160,7 @@ class ModelCheckStep final : public RowFilter {
     for (std::size_t i = 0; i < std::min(parts.size(), kNamedMax); ++i)
       text += (i == 0 ? "" : ", ") + parts[i];
     if (parts.size() <= kNamedMax) return text;
-    return text + ", and those of " + counted(parts.size() - kNamedMax, "more column");
+    return text + ", and others in " + counted(parts.size() - kNamedMax, "more column");
   }
 
   /// The time of a single row is an input, too. But it must not hide dead sensors from a service.

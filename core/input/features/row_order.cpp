@@ -41,8 +41,8 @@ class RowOrderStep final : public RowFilter {
     if (is_reversed()) {
       std::ranges::reverse(held_);
       reading().remark(
-          "a table has its newest row first, so its rows are read from oldest to newest "
-          "(data.time_column)");
+          "a table has its newest row first, so its rows are read in reverse order; if that is "
+          "wrong, check data.time_column");
     }
     const Status released = release();
     return released ? RowFilter::end() : released;

@@ -90,9 +90,10 @@ class Recording {
                       std::to_string(spec_.rate) +
                       " Hz; record at the job's rate or more, or lower the rate in data.sound");
     if (clips_ == 0 && reading_.answers && log_mel_.empty_bands() > 0)
-      reading_.remark(
-          std::to_string(log_mel_.empty_bands()) + " of the " + std::to_string(spec_.bands) +
-          " bands are too narrow to contain a frequency; use fewer bands in data.sound");
+      reading_.remark(std::to_string(log_mel_.empty_bands()) + " of the " +
+                      std::to_string(spec_.bands) +
+                      " frequency bands are so narrow that they are always empty; use fewer bands "
+                      "in data.sound");
     const std::string start = seconds_of_samples(clip.start, spec_.rate);
     InputRow row{.line = ++clips_, .features = log_mel_.compute(clip.samples)};
     row.label_text = source_.label;

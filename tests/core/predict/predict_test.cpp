@@ -65,7 +65,7 @@ TEST_CASE("predict prints class and probability of each line", "[core][predict]"
   CHECK(machine.run(options_of()) == ExitCode::Done);
   // softmax(-1, 1) has 1 / (1 + exp(-2)) = 0.880797 for the larger.
   CHECK(machine.out == "class,probability\nhigh,0.880797\nlow,0.880797\nlow,0.5\n");
-  CHECK(has(machine.warnings, "filled in, as in training: 1 of '"));
+  CHECK(has(machine.warnings, "filled in, as in training: 1 in column '"));
   CHECK(machine.errors.empty());
 
   Machine json = machine_with(threshold_model(), {"b,a\n0,12\n"});
@@ -134,8 +134,8 @@ TEST_CASE("a line that cannot be read keeps its place in the output", "[core][pr
 TEST_CASE("values outside the range of the training data are counted", "[core][predict]") {
   Machine machine = machine_with(threshold_model(), {"a,b\n21,0\n-1,9\n3,3\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "2 values of 'a' such as -1 are outside"));
-  CHECK(has(machine.warnings, "1 value of 'b' such as 9 is outside"));
+  CHECK(has(machine.warnings, "2 values of 'a' (such as -1) are outside"));
+  CHECK(has(machine.warnings, "1 value of 'b' (9) is outside"));
 }
 
 TEST_CASE("without a known range, values far from the mean are counted", "[core][predict]") {
@@ -143,7 +143,7 @@ TEST_CASE("without a known range, values far from the mean are counted", "[core]
   model.card.seen = {};
   Machine machine = machine_with(model, {"a,b\n29,0\n31,0\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "1 value of 'a' such as 31 is outside"));
+  CHECK(has(machine.warnings, "1 value of 'a' (31) is outside"));
 }
 
 TEST_CASE("predict names the files of several tables, and columns that are missing",

@@ -97,8 +97,8 @@ TEST_CASE("only a model that removes offsets has a format that earlier versions 
 TEST_CASE("bands without a frequency are reported", "[data][sound]") {
   const Job job = *media_job("data.format = 'audio'\ndata.sound = { rate = 8000, bands = 128 }\n");
   const auto data = load_dataset(job.data, "d", Part::Train, files_of({{"d/a/1.wav", beep(440)}}));
-  CHECK(reservations(data->notes()) == Lines{"4 of the 128 bands are too narrow to contain a "
-                                             "frequency; use fewer bands in data.sound"});
+  CHECK(reservations(data->notes()) == Lines{"4 of the 128 frequency bands are so narrow that they "
+                                             "are always empty; use fewer bands in data.sound"});
 }
 
 TEST_CASE("a cut recording is used, and an empty one is reported", "[data][sound]") {
