@@ -85,7 +85,7 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
   if (!table) return table;
   if (!table->newest_)
     return error_in({path}, ErrorKind::Mismatch,
-                    "no row has both a date and a value for data.known",
+                    "no row has both a date and a value in a column that data.known lists",
                     "give the file a column of times such as 2025-03-01T10:00");
   table->path_ = path;
   for (auto& [group, columns] : table->groups_)

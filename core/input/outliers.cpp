@@ -66,10 +66,10 @@ Fence fence_of(std::vector<float>& readings) {
 }
 
 std::string remark_on(const std::string& name, const Fence& fence, float example) {
-  return counted(fence.outside, "reading") + " of " + quoted_text(name) + " such as " +
-         value_text(double{example}) + (fence.outside == 1 ? " is" : " are") +
-         " far from all others, which are " + value_text(double{fence.low}) + " to " +
-         value_text(double{fence.high});
+  return counted(fence.outside, "reading") + " of " + quoted_text(name) +
+         (fence.outside == 1 ? " (" : " (such as ") + value_text(double{example}) +
+         (fence.outside == 1 ? ") is" : ") are") + " far from all others, which range from " +
+         value_text(double{fence.low}) + " to " + value_text(double{fence.high});
 }
 
 /// True for values such as -127, 6553.5, -9999 and 1e30, with which sensors report errors.

@@ -32,10 +32,11 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
   const std::string found = digest_of_backbone(*file);
   if (!media.backbone_digest.empty() && media.backbone_digest != found)
     return about_backbone(
-        path, make_error(ErrorKind::Mismatch,
-                         "has the digest " + found + ", but model.backbone_digest is " +
-                             media.backbone_digest,
-                         "use the file with that digest, or remove model.backbone_digest"));
+        path,
+        make_error(
+            ErrorKind::Mismatch,
+            "has the digest " + found + ", but model.backbone_digest is " + media.backbone_digest,
+            "use the backbone file that the job was written for, or remove model.backbone_digest"));
   media.backbone_digest = found;
   media.backbone_file = std::make_shared<const Bytes>(*std::move(file));
   if (media.backbone_input.empty())
@@ -52,9 +53,10 @@ Result<std::size_t> attach_backbone(MediaSpec& media, const std::string& path,
 Result<BackboneGraph> backbone_graph_of(const MediaSpec& media) {
   const std::string& path = media.backbone_path;
   if (!media.backbone_file || media.backbone_input.size() != 3 || !media.backbone_pixels)
-    return about_backbone(path,
-                          make_error(ErrorKind::Missing, "has not been read",
-                                     "give the job file, and put the backbone file beside it"));
+    return about_backbone(
+        path,
+        make_error(ErrorKind::Missing, "has not been read",
+                   "load the job from its file, and keep the backbone file in the same folder"));
   auto graph = read_backbone_graph(*media.backbone_file);
   if (!graph) return about_backbone(path, graph.error());
   if (graph->channels == media.backbone_input[0]) return graph;

@@ -21,7 +21,7 @@ TEST_CASE("an absurd reading becomes the nearest of the others", "[core][data]")
   const auto remarks = replaced(values);
   CHECK(values == std::vector<float>{20, 21, 24, 22, 19, 18, 23, 24, 20});
   REQUIRE(remarks.size() == 1);
-  CHECK(remarks[0].find("1 reading of 'c0' such as 65535") == 0);
+  CHECK(remarks[0].find("1 reading of 'c0' (65535)") == 0);
 }
 
 TEST_CASE("one in a hundred readings may be absurd, in one column of several", "[core][data]") {

@@ -63,7 +63,7 @@ TEST_CASE("the settings of a backbone are checked", "[core][job][backbone]") {
   };
   check(media_job(kKeys), "jobs/job.toml: model.backbone: jobs/nets/small.onnx: does not exist");
   check(job_of("", Bytes(9)), "the backbone jobs/nets/small.onnx: is damaged");
-  check(job_of("model.backbone_digest = '0123456789abcdef'"), "use the file with that digest");
+  check(job_of("model.backbone_digest = '0123456789abcdef'"), "use the backbone file that the job");
   check(job_of("model.backbone_digest = '../../etc/passwd'"), "16 hexadecimal digits");
   check(job_of("model.backbone_input = [16, 16]"), "must be [3, height, width]");
   check(job_of("model.backbone_input = [1, 16, 16]"), "takes pictures with 3 channels");
