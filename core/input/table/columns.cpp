@@ -60,7 +60,7 @@ class ColumnFinder {
           "no column is left for the features",
           spec_.table.categories.empty()
               ? "check the separator and the ignored columns"
-              : "list at least one text column and its possible words in data.categories");
+              : "in data.categories, give at least one column a list of its possible words");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
@@ -121,9 +121,9 @@ class ColumnFinder {
                       "add the missing name to the header; if that column is not a feature, also "
                       "list it in data.ignore");
     reading_.remark(
-        "the rows have one more column than the header, so the first column is ignored as a row "
-        "index; if that is wrong, add the missing name to the header (and to data.ignore, if that "
-        "column is not a feature)");
+        "the rows have one more column than the header, so the first column is treated as a row "
+        "index and ignored; if this is wrong, add the missing column name to the header, and list "
+        "it in data.ignore unless it is a feature");
     names_.insert(names_.begin(), "");
     return {};
   }
@@ -138,9 +138,9 @@ class ColumnFinder {
       return place;
     }
     if (taken_ && count == 0 && spec_.table.interval_ms == 0 && names_long_table(names_, spec_))
-      taken_ =
-          mismatch("the table has one line for each reading, instead of one column for each sensor",
-                   "set data.interval, such as \"5min\", to combine the readings");
+      taken_ = mismatch(
+          "the table has one line for each reading, instead of one column for each sensor",
+          "to combine the readings into rows, set data.interval to a duration such as \"5min\"");
     if (taken_)
       taken_ =
           mismatch("the " + what + " column " + quoted_text(name) + " is " +
@@ -311,8 +311,8 @@ class ColumnFinder {
                       "; set data.time_column to use another column");
     } else if (choice.other && spec_.series.windows()) {
       reading_.remark("column " + quoted_text(names_[*choice.other]) +
-                      " has no times that can be read, so the rows are used in file order, and "
-                      "gaps in time are not detected; set data.time_column to the time column");
+                      " has no readable times, so the rows are used in file order and gaps in time "
+                      "are not detected; set data.time_column to the name of the time column");
     }
     if (columns_.times.empty() && spec_.series.ahead_ms > 0)
       return mismatch(

@@ -314,7 +314,7 @@ Status NumberForms::judge_line() {
   return make_error(
       ErrorKind::Malformed,
       quoted_text(text) + " is ambiguous: its separator may mark decimals or thousands",
-      "write all numbers with one decimal separator, and without thousands separators");
+      "write all numbers with the same decimal separator, and without thousands separators");
 }
 
 bool looks_like_time(std::string_view text) {

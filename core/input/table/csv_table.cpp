@@ -328,9 +328,9 @@ Result<TableStart> CsvTable::read_start() {
     return start;
   }
   if (lines_.empty() && first_problem_ && text_.find("{\"") != std::string::npos)
-    return with_remedy(
-        without_remedy(*first_problem_),
-        "if the file is JSON lines, remove any text before each object, except an MQTT topic");
+    return with_remedy(without_remedy(*first_problem_),
+                       "if the file holds one JSON object per line, remove the text before each "
+                       "object (an MQTT topic may stay)");
   if (lines_.empty() && reading_.several) return start;
   if (lines_.empty() && first_problem_) return *first_problem_;
   if (lines_.empty())

@@ -174,7 +174,7 @@ TEST_CASE("JSON lines may have a title and any line ends", "[input][exports]") {
   check_fails(parse_csv(table(), view_bytes(written("{'x':1}\r\n{'x':2}\r{\n")), "t"),
               ErrorKind::Malformed, {"t:3"});
   check_fails(parse_csv(table(), view_bytes(written("@00:00 a {'x':1,'y':2}\n")), "t"),
-              ErrorKind::Malformed, {"t:1", "if the file is JSON lines"});
+              ErrorKind::Malformed, {"t:1", "one JSON object per line, remove"});
 }
 
 TEST_CASE("the attributes of a thermostat in Home Assistant's history are sensors",
