@@ -50,12 +50,13 @@ std::string classes_text(const Job& job) {
 }
 
 Key<Job> classes_key() {
-  KeyInfo info{"data.classes",
-               "The class names in order, or the number of classes if the labels are numbered from "
-               "0. Use 0 for regression or reconstruction. For csv, images and audio, gather "
-               "collects the labels from all boards when the run starts; gather is the default for "
-               "images and audio. The last layer needs one unit per class.",
-               "[\"off\", \"on\"]"};
+  KeyInfo info{
+      "data.classes",
+      "The class names in order, or the number of classes if the labels are numbered from "
+      "0. Use 0 for regression or reconstruction. For csv, images and audio, the value \"gather\" "
+      "collects the labels from all boards when the run starts; it is the default for "
+      "images and audio. The last layer needs one unit per class.",
+      "[\"off\", \"on\"]"};
   info.type = "integer, list of texts or word";
   info.allowed = "0 to 65536 classes, 2 to 65536 names, or gather";
   info.unit = "classes";
@@ -65,12 +66,12 @@ Key<Job> classes_key() {
 void add_normalise(Keys& keys) {
   keys.word<Normalise>(
       {.path = "data.normalise",
-       .description = "How to standardise the inputs. With all, all values share one mean and "
-                      "standard deviation; with feature, each feature has its own. Both options "
-                      "use the data of all boards. With board, each board standardises inputs and "
-                      "targets with its own statistics.",
+       .description = "How to standardise the inputs. \"all\": all values share one mean and "
+                      "standard deviation. \"feature\": each feature has its own. Both use the "
+                      "data of all boards. \"board\": each board standardises inputs and "
+                      "targets with its own statistics. \"none\": no standardisation.",
        .example = "\"feature\"",
-       .default_text = "\"feature\" for csv and npy data if model.input is [features] or "
+       .default_text = "\"feature\" for csv and npy data if model.input has one dimension or if "
                        "data.window is set; otherwise \"all\"",
        .unset_in_sample = true},
       {{"none", Normalise::None},
@@ -83,11 +84,11 @@ void add_normalise(Keys& keys) {
 void add_distribution(Keys& keys) {
   keys.word<Distribution>(
       {.path = "data.distribution",
-       .description =
-           "How similar the boards' data are. With equal, each step is a plain majority vote. auto "
-           "starts like equal, and adds error feedback (a carry) if the data differ. With unequal, "
-           "boards take local steps between votes, which suits slow links. Sets the defaults of "
-           "training.local_steps, training.noise and vote.feedback.",
+       .description = "How similar the boards' data are. \"equal\": each step is a plain majority "
+                      "vote. \"auto\": starts like \"equal\", and adds error feedback if the data "
+                      "differ. \"unequal\": boards take local steps between votes, which suits "
+                      "slow links. This key sets the defaults of "
+                      "training.local_steps, training.noise and vote.feedback.",
        .example = "\"auto\"",
        .default_text =
            "\"auto\", or \"equal\" if the job sets certain voting keys (see docs/voting.md)",

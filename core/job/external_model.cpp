@@ -60,9 +60,9 @@ void add_external_keys(config::KeyTable<Job>& keys) {
   const auto never_written = [](const Job& /*job*/) { return std::string(); };
   keys.custom(
       {{.path = "model.type",
-        .description = "With external, your own program trains the model (docs/trainer.md). "
-                       "Replaces model.layers, model.input and model.loss; needs "
-                       "model.parameters and model.start.",
+        .description =
+            "\"external\": your own program trains the model (docs/trainer.md). The job then needs "
+            "model.parameters and model.start instead of model.layers, model.input and model.loss.",
         .example = "\"external\"",
         .type = "word",
         .allowed = config::join(words)},

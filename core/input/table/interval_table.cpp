@@ -253,10 +253,19 @@ class IntervalTable final : public Table {
       return add_timeless(
           record,
           make_error(ErrorKind::Malformed,
-                     quoted_text(cell) + " is not a date and time, which data.interval needs",
-                     "correct the cell, or set data.time_column to the time column"));
+                     quoted_text(cell) + " is not a date and time, but data.interval needs both",
+                     "correct the cell, or set data.time_column to the name of the time column"));
     ++records_;
-    if (time->is_ambiguous() || time->against_order) return leave_out(record, ambiguous_date(cell));
+    if (time->is_ambiguous() || time->against_order)
+      return leave_out(
+          record,
+          time->against_order
+              ? make_error(
+                    ErrorKind::Malformed,
+                    quoted_text(cell) +
+                        " does not have the order of day and month that data.dates specifies",
+                    "correct data.dates in the job, or write dates as 2024-05-31")
+              : ambiguous_date(cell));
     return add_readings(record, {.ms = time->latest_utc_ms(0),
                                  .line = static_cast<std::uint32_t>(record.line),
                                  .offset_ms = time->offset_ms,
@@ -312,7 +321,7 @@ class IntervalTable final : public Table {
     if (!factor)
       return make_error(ErrorKind::Malformed,
                         quoted_text(cell) +
-                            " is in another unit than the first reading of the sensor " +
+                            " has a different unit than the first reading of sensor " +
                             quoted_text(sensor.name),
                         "convert the sensor's readings to one unit");
     reading.sum = reading.last = *number * *factor;
@@ -336,10 +345,9 @@ class IntervalTable final : public Table {
     std::string& known = group.tags.try_emplace(sensor, tags).first->second;
     if (known == tags) return;
     known = tags;
-    reading_.remark(
-        "the readings of " + quoted_text(sensors_[sensor].name) +
-        " have different tags, and are combined; to keep them apart, add the tag's column to "
-        "data.sensor_column or data.group");
+    reading_.remark("the readings of " + quoted_text(sensors_[sensor].name) +
+                    " have different tags in InfluxDB, but are treated as one sensor; to keep them "
+                    "apart, name the tag column in data.sensor_column or data.group");
   }
 
   /// Returns true if a group has complete intervals.

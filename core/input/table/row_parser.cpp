@@ -176,12 +176,13 @@ Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const
   if (parse_number(text))
     return error_in(cell, ErrorKind::Malformed, start + " is not finite as a 32-bit float",
                     "correct it, or add it to data.missing", Cause::NotFinite);
-  const std::string remedy = split_unit(text)
-                                 ? "write all numbers of the column with the same unit"
-                                 : "correct the value or add it to data.missing; if the column "
-                                   "holds words, name it in data.categories";
-  return error_in(cell, ErrorKind::Malformed, start + " is not a number",
-                  remedy + ", or add the column to data.ignore", Cause::NotANumber);
+  const std::string remedy =
+      split_unit(text)
+          ? "write all numbers of the column with the same unit, or add the column to data.ignore"
+          : "correct the value or add it to data.missing; if the column "
+            "holds words, add the column to data.categories or data.ignore";
+  return error_in(cell, ErrorKind::Malformed, start + " is not a number", remedy,
+                  Cause::NotANumber);
 }
 
 /// True for a line of a spreadsheet with a word such as "Total" in place of a time or row number.
@@ -276,8 +277,8 @@ Result<bool> RowParser::take_header(const CsvRecord& record) {
     const std::string what = "a second header lacks the columns " + names_text(lacking);
     if (!has_independent_rows(reading_.spec))
       return error_in(place(record), ErrorKind::Mismatch, what,
-                      "correct that header, split the file there, or list the columns that both "
-                      "headers have in data.features");
+                      "correct that header, split the file there, or set data.features to the "
+                      "columns that are in both headers");
     reading_.remark(place(record), what + ", so this line is ignored; correct its column names");
     return false;
   }

@@ -179,7 +179,7 @@ TEST_CASE("errors of long tables name the remedy", "[input][interval]") {
   check_fails(try_read(each_minute(), "time,a\n05/06/2024,1\n"), ErrorKind::Malformed,
               {"data.dates"});
   check_fails(try_read(each_minute(), "time,a\n@00:00,1 W\n@00:01,1 V\n"), ErrorKind::Malformed,
-              {"t:3", "another unit"});
+              {"t:3", "a different unit"});
   DataSpec named = each_minute();
   named.table.sensor_columns = {"who"};
   check_fails(try_read(named, "time,who,what\n@00:00,a,1\n"), ErrorKind::Mismatch,
