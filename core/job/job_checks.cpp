@@ -71,27 +71,28 @@ void check_labels(const Job& job, Rules& rules) {
       "is " + classes +
           ", but model.loss = \"softmax_cross_entropy\" needs 2 or more: set data.classes to "
           "the number of labels");
-  rules.need(softmax || job.data.classes == 0, {"data.classes", "model.loss"},
-             "is " + classes +
-                 ", but only model.loss = \"softmax_cross_entropy\" has classes: "
-                 "leave data.classes out");
-  const bool in_paths = job.data.table.label_from != LabelSource::Column;
   rules.need(
-      !in_paths || (softmax && job.data.label_column.empty()),
-      {"data.label_from", "data.label", "model.loss"},
-      softmax
-          ? "is given, but data.label names a column for the label: leave one of them out"
-          : "is given, but only model.loss = \"softmax_cross_entropy\" has labels: leave it out");
+      softmax || job.data.classes == 0, {"data.classes", "model.loss"},
+      "is " + classes +
+          ", but only model.loss = \"softmax_cross_entropy\" uses classes: leave data.classes out");
+  const bool in_paths = job.data.table.label_from != LabelSource::Column;
+  rules.need(!in_paths || (softmax && job.data.label_column.empty()),
+             {"data.label_from", "data.label", "model.loss"},
+             softmax
+                 ? "is given, but data.label already names the label column: leave one of them out"
+                 : "is given, but only model.loss = \"softmax_cross_entropy\" uses labels: leave "
+                   "data.label_from out");
   rules.need(!table || !softmax || in_paths || !job.data.label_column.empty(),
              {"data.label", "data.format"},
              "is missing, but data.format = \"" + job.data.format +
                  "\" with classes needs the label's column");
-  rules.need(job.data.label_column.empty() || (table && softmax),
-             {"data.label", "data.format", "model.loss"},
-             "is given, but only data.format = " + formats_with("label") +
-                 " with classes has a label column: " +
-                 (table ? "leave data.label out; to skip the column, list it in data.ignore"
-                        : "set data.format, or leave it out"));
+  rules.need(
+      job.data.label_column.empty() || (table && softmax),
+      {"data.label", "data.format", "model.loss"},
+      table ? std::string("is given, but only model.loss = \"softmax_cross_entropy\" uses labels: "
+                          "leave data.label out; to skip the column, list it in data.ignore")
+            : "is given, but only data.format = " + formats_with("label") +
+                  " with classes has a label column: set data.format, or leave it out");
 }
 
 void check_columns(const Job& job, Rules& rules) {
@@ -104,7 +105,7 @@ void check_columns(const Job& job, Rules& rules) {
              "is missing, but " + loss + " needs the columns to predict");
   rules.need(regression || targets.empty(), {"data.targets", "model.loss"},
              "is given, but only model.loss = \"mean_squared_error\" or \"mean_absolute_error\" "
-             "predicts targets: leave it out");
+             "predicts targets: leave data.targets out");
   rules.need(!regression || format_named(format).supports("targets"), {"data.format", "model.loss"},
              "is " + format + ", which has labels only, but " + loss + " needs targets: use " +
                  formats_with("targets", ""));
@@ -136,8 +137,11 @@ void check_formats(const Job& job, Rules& rules) {
                    (data.series.forecasts() || !names(data.target_columns)) &&
                    !names(data.ignored_columns),
                {"data.features", "data.label", "data.targets", "data.ignore"},
-               "names " + quoted_text(column) +
-                   ", which has another role, such as target or ignored column");
+               "names " + quoted_text(column) + ", which is also in " +
+                   (column == data.label_column   ? "data.label"
+                    : names(data.ignored_columns) ? "data.ignore"
+                                                  : "data.targets") +
+                   ": remove it from one of the two keys");
   }
 }
 
@@ -150,20 +154,24 @@ void check_tables(const DataSpec& data, Rules& rules) {
     rules.need(category.column != data.label_column && !names(data.target_columns) &&
                    !names(data.ignored_columns),
                {"data.categories", "data.label", "data.targets", "data.ignore"},
-               "names " + quoted_text(category.column) +
-                   ", which has another role, such as target or ignored column");
+               "names " + quoted_text(category.column) + ", which is also in " +
+                   (category.column == data.label_column ? "data.label"
+                    : names(data.ignored_columns)        ? "data.ignore"
+                                                         : "data.targets") +
+                   ": remove it from one of the two keys");
   }
   rules.need(
       table.interval_ms > 0 || (table.sensor_columns.empty() && table.value_column.empty()),
       {table.sensor_columns.empty() ? "data.value_column" : "data.sensor_column", "data.interval"},
-      "is given, but a long table needs data.interval, such as \"5min\"");
+      "is given, but data.interval is missing: to combine the readings into rows, set "
+      "data.interval to a duration such as \"5min\"");
   if (!data.series.forecasts()) return;
-  rules.need(
-      !data.target_columns.empty(), {"data.ahead", "data.targets"},
-      "is given, but a forecast needs data.targets, and model.loss = \"mean_squared_error\"");
+  rules.need(!data.target_columns.empty(), {"data.ahead", "data.targets"},
+             "is given, but a forecast needs data.targets: list the columns to predict in "
+             "data.targets, and set model.loss = \"mean_squared_error\"");
   rules.need(data.series.windows(), {"data.ahead", "data.window"},
-             "is given, but a forecast needs data.window (its input rows), such as { rows "
-             "= 24 }");
+             "is given, but a forecast needs data.window: set how many past rows the model sees, "
+             "such as data.window = { rows = 24 }");
   const auto is_multiple = [&](std::int64_t ms) { return ms % table.interval_ms == 0; };
   rules.need(table.interval_ms == 0 || data.series.ahead_rows > 0 ||
                  std::ranges::all_of(steps_of(data.series), is_multiple),
@@ -194,7 +202,8 @@ void check_known(const DataSpec& data, Rules& rules) {
                    column != series.group_column,
                {"data.known", "data.targets", "data.ignore"},
                "names " + quoted_text(column) +
-                   ", which has another role, such as target or ignored column");
+                   ", which is also used in data.targets, data.ignore, data.time, data.time_column "
+                   "or data.group: remove it from data.known");
   }
 }
 
@@ -204,7 +213,7 @@ void check_derive(const Job& job, Rules& rules) {
   rules.need(!series.derives() || series.windows(), {"data.derive", "data.window"},
              "is given, but derived inputs are computed from a window of rows: add data.window");
   rules.need(!series.derives() || job.model.input.size() <= 1, {"model.input", "data.derive"},
-             "must be a single number (the count of inputs) when data.derive is set: leave "
+             "has several dimensions, but data.derive produces a flat list of inputs: leave "
              "model.input out");
   rules.need(!series.derives() || changes == series.forecasts(), {"data.derive", "data.ahead"},
              changes ? "is \"changes\", which is for forecasts: add data.ahead"
@@ -220,7 +229,8 @@ void check_derive(const Job& job, Rules& rules) {
              "must have at least " + std::to_string(kRunningRowsMin) +
                  " rows with data.derive = \"running\"");
   rules.need(series.windows() || series.row_interval_ms == 0, {"data.row_interval", "data.window"},
-             "is given, but without data.window each row is a separate sample: leave it out");
+             "has no effect without data.window, because each row is then a separate sample: "
+             "remove this key, or add data.window");
   const std::int64_t combined_ms = job.data.table.interval_ms;
   rules.need(
       combined_ms == 0 || series.row_interval_ms == 0 || series.row_interval_ms == combined_ms,
@@ -235,7 +245,8 @@ void check_series(const Job& job, Rules& rules) {
   rules.need(series.windows() || job.data.table.interval_ms > 0 ||
                  (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
-             "is given, but without data.window each row is a separate sample: leave it out");
+             "has no effect without data.window, because each row is then a separate sample: "
+             "remove this key, or add data.window");
   if (!series.keeps_windows() || job.model.input.empty()) return;
   const std::string rows = std::to_string(series.rows);
   std::size_t inputs = 1;
@@ -270,14 +281,18 @@ void check_training(const Job& job, Rules& rules) {
   rules.need(!training.balance_classes || (job.model.loss == LossKind::SoftmaxCrossEntropy &&
                                            external_parameters(job.model) == 0),
              {"training.balance_classes"},
-             "is yes, which needs model.loss = \"softmax_cross_entropy\" and does not work with an "
-             "external model: leave it out");
+             external_parameters(job.model) > 0
+                 ? "is \"yes\", which does not work with an external model: leave "
+                   "training.balance_classes out"
+                 : "is \"yes\", which needs model.loss = \"softmax_cross_entropy\": leave "
+                   "training.balance_classes out");
   const bool external = external_parameters(job.model) > 0;
   rules.need(!training.adapt || (!external && job.model.loss != LossKind::Reconstruction),
              {"training.adapt"},
-             external ? "is yes, but agents cannot train a copy of an external model: leave it out"
-                      : "is yes, which would cause more false alarms with model.loss = "
-                        "\"reconstruction\": leave it out");
+             external ? "is \"yes\", but agents cannot train a copy of an external model: leave "
+                        "training.adapt out"
+                      : "is \"yes\", which would cause more false alarms with model.loss = "
+                        "\"reconstruction\": leave training.adapt out");
   rules.need(job.normalise != Normalise::Board || !external, {"data.normalise"},
              "is \"board\", but Signet cannot normalise data that an external trainer reads "
              "itself: leave data.normalise out");
@@ -304,8 +319,8 @@ void check_training(const Job& job, Rules& rules) {
       vote_plan(automatic ? decided(job, Distribution::Unequal) : job).local_steps == 1;
   rules.need(kind != ControllerKind::Paper || gradients,
              {"rate.controller", "training.local_steps", "data.distribution"},
-             "is \"paper\", which needs votes on gradients, but agents may take several local "
-             "steps per round: use \"guarded\", or set training.local_steps = 1");
+             "is \"paper\", which works only with one local step per round, but agents may take "
+             "several: use \"guarded\", or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
              "is \"secant\", which is not used with local steps: leave it out, or use "
@@ -347,7 +362,8 @@ void check_stop(const Job& job, Rules& rules) {
   };
   rules.need(!job.stop.target_accuracy || has_accuracy(job.model.loss),
              {"stop.target_accuracy", "model.loss"},
-             "is given, but only model.loss = \"softmax_cross_entropy\" has an accuracy");
+             "is given, but accuracy is measured only with model.loss = \"softmax_cross_entropy\": "
+             "leave stop.target_accuracy out");
   needs_evaluations("stop.target_accuracy", job.stop.target_accuracy.has_value());
   needs_evaluations("stop.patience", job.stop.patience.has_value());
 }

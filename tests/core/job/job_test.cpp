@@ -42,11 +42,11 @@ TEST_CASE("reconstructions and external models are not adapted", "[core][job]") 
   };
   CHECK(message(
             R"(model = { input = [2], loss = "reconstruction", layers = [{ type = "dense" }] })") ==
-        "jobs/x.toml:2: training.adapt: is yes, which would cause more false alarms with "
-        "model.loss = \"reconstruction\": leave it out");
+        "jobs/x.toml:2: training.adapt: is \"yes\", which would cause more false alarms with "
+        "model.loss = \"reconstruction\": leave training.adapt out");
   CHECK(message(R"(model = { type = "external", parameters = 5 })") ==
-        "jobs/x.toml:2: training.adapt: is yes, but agents cannot train a copy of an external "
-        "model: leave it out");
+        "jobs/x.toml:2: training.adapt: is \"yes\", but agents cannot train a copy of an external "
+        "model: leave training.adapt out");
 }
 
 TEST_CASE("a minimal job has all defaults", "[core][job]") {
@@ -186,8 +186,8 @@ TEST_CASE("votes with a carry are refused with learned weights or abstentions", 
 TEST_CASE("equation (1) alone is refused where agents do not vote on gradients", "[core][job]") {
   check_contradiction(
       "data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
-      "jobs/x.toml:6: rate.controller: is \"paper\", which needs votes on gradients, but agents "
-      "may take several local steps per round: use \"guarded\", or set training.local_steps = 1");
+      "jobs/x.toml:6: rate.controller: is \"paper\", which works only with one local step per "
+      "round, but agents may take several: use \"guarded\", or set training.local_steps = 1");
   // The data may turn out to be unequal.
   const std::string automatic =
       test::smallest_job() + "data.distribution = \"auto\"\nrate.controller = \"paper\"\n";
@@ -384,7 +384,7 @@ TEST_CASE("classes and their label must fit the loss and the format", "[core][jo
       error_of(rest + "data.classes = 1\n").message.rfind("jobs/x.toml:4: data.classes: is 1", 0) ==
       0);
   CHECK(error_of(rest + "data.classes = 3\nmodel.loss = \"reconstruction\"\n").message ==
-        "jobs/x.toml:4: data.classes: is 3, but only model.loss = \"softmax_cross_entropy\" has "
+        "jobs/x.toml:4: data.classes: is 3, but only model.loss = \"softmax_cross_entropy\" uses "
         "classes: leave data.classes out");
   check_contradiction("data.format = \"csv\"\n",
                       "jobs/x.toml:5: data.label: is missing, but data.format = \"csv\" with "
@@ -410,7 +410,7 @@ TEST_CASE("targets and ignored columns must fit the loss and the format", "[core
   check_contradiction(
       "data.targets = [\"a\"]\n",
       "jobs/x.toml:5: data.targets: is given, but only model.loss = "
-      "\"mean_squared_error\" or \"mean_absolute_error\" predicts targets: leave it out");
+      "\"mean_squared_error\" or \"mean_absolute_error\" predicts targets: leave data.targets out");
   check_contradiction("data.ignore = [\"a\"]\n",
                       "jobs/x.toml:5: data.ignore: is given, but only data.format = \"csv\" uses "
                       "it: leave it out");
@@ -484,8 +484,8 @@ TEST_CASE("stopping by accuracy needs a loss and evaluations that give one", "[c
       "name = \"x\"\nmodel.input = [4]\nmodel.layers = [{ type = \"dense\", units = 4 }]\n"
       "model.loss = \"reconstruction\"\nstop.target_accuracy = 0.5\n");
   CHECK(error.message ==
-        "jobs/x.toml:5: stop.target_accuracy: is given, but only model.loss = "
-        "\"softmax_cross_entropy\" has an accuracy");
+        "jobs/x.toml:5: stop.target_accuracy: is given, but accuracy is measured only with "
+        "model.loss = \"softmax_cross_entropy\": leave stop.target_accuracy out");
 }
 
 TEST_CASE("overrides obey the bounds and the rules of the file", "[core][job]") {

@@ -87,12 +87,12 @@ TEST_CASE("settings of tables that cannot work are refused with a remedy", "[cor
   check(job_with("classes = 3\nlabel = \"y\"\nahead = 1", true), "a forecast needs data.targets");
   check(job_with(start + "ahead = \"90s\"\ninterval = \"1min\""), "a multiple of data.interval");
   check(job_with(start + "interval = \"5\""), "data.interval");
-  check(job_with(start + "value_column = \"v\""), "a long table needs data.interval");
-  check(job_with(start + "categories = [\"load\"]"), "'load', which has another role");
+  check(job_with(start + "value_column = \"v\""), "but data.interval is missing");
+  check(job_with(start + "categories = [\"load\"]"), "'load', which is also in data.targets");
   check(job_with(start + "categories = { a = [" + words + "] }"),
         "has 257 words; allowed: at most 256");
   check(job_with(start + "categories = { a = [\"\"] }"), "a word of 1 to 128 bytes");
-  check(job_with(start + "label_from = \"file\""), "has labels: leave it out");
+  check(job_with(start + "label_from = \"file\""), "uses labels: leave data.label_from out");
   check(job_with("label = \"y\"\nlabel_from = \"file\"", true), "leave one of them out");
 }
 
