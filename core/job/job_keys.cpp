@@ -36,9 +36,9 @@ KeyInfo input_info() {
                "Shape of one sample: [features], [channels, length] or [channels, height, width].",
                "[1, 28, 28]"};
   info.type = "list of integers";
-  info.allowed = "1 to 3 of 1 to 65536 values";
+  info.allowed = "1 to 3 sizes, each 1 to 65536 values";
   info.unit = "values";
-  info.default_text = "the shape of the boards' samples";
+  info.default_text = "taken from the boards' samples";
   return info;
 }
 
@@ -65,7 +65,9 @@ std::string input_text(const Job& job) {
 }
 
 Key<Job> layers_key() {
-  KeyInfo info{"model.layers", "The layers in order, as listed in docs/configuration.md.",
+  KeyInfo info{"model.layers",
+               "The layers of the network, from input to output. See docs/configuration.md for the "
+               "layer types.",
                "[{ type = \"dense\", units = 10 }]"};
   info.type = "list of layers";
   info.allowed = "1 to 1000 layers";
@@ -85,9 +87,10 @@ void add_model(Keys& keys) {
   };
   keys.word<LossKind>(
       {"model.loss",
-       "Loss function: cross entropy of the labels, squared or absolute error of the targets, or "
-       "squared error of the reconstructed input. With the absolute error, a model predicts the "
-       "median instead of the mean."},
+       "Loss function. \"softmax_cross_entropy\" is for classification. \"mean_squared_error\" "
+       "predicts the mean of the targets, and \"mean_absolute_error\" predicts their median. "
+       "\"reconstruction\" is the squared error between the input and the model's reconstruction "
+       "of it."},
       {loss(LossKind::SoftmaxCrossEntropy), loss(LossKind::MeanSquaredError),
        loss(LossKind::MeanAbsoluteError), loss(LossKind::Reconstruction)},
       [](auto& job) -> auto& { return job.model.loss; });
@@ -126,26 +129,26 @@ void add_local(Keys& keys) {
           "1", "10"),
       {1, 10000, "steps"}, [](auto& job) -> auto& { return job.training.local_steps; });
   keys.number(
-      research(
-          {.path = "training.local_rate",
-           .description =
-               "Learning rate of the local steps, whose gradients are clipped to a norm of 10.",
-           .example = "0.02",
-           .default_text = "0.02, or 0.05 for local steps with vote.feedback"}),
+      research({.path = "training.local_rate",
+                .description = "Learning rate of the local steps. The gradient of each local step "
+                               "is clipped to a norm of 10.",
+                .example = "0.02",
+                .default_text = "0.02, or 0.05 if local steps are combined with vote.feedback"}),
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
   keys.number(
-      by_distribution("training.noise",
-                      "Range of the random noise that an agent adds to its update before taking "
-                      "signs, as a multiple of the update's mean absolute value. Large values are "
-                      "more likely to keep their sign than small ones.",
-                      "0", "2"),
+      by_distribution(
+          "training.noise",
+          "Random noise that an agent adds to its update before taking signs. The noise range is "
+          "this factor times the mean absolute value of the update. The noise flips the signs of "
+          "small entries more often than those of large entries.",
+          "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
   keys.number(
-      research(
-          {.path = "training.error_feedback",
-           .description = "Fraction of the quantisation error that an agent adds to its next vote.",
-           .example = "0.5",
-           .default_text = "0, or 0.5 with unequal data and vote.feedback = \"none\""}),
+      research({.path = "training.error_feedback",
+                .description = "Fraction of a vote's rounding error (from keeping only the signs) "
+                               "that an agent adds to its next vote.",
+                .example = "0.5",
+                .default_text = "0, or 0.5 with unequal data and vote.feedback = \"none\""}),
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.error_feedback; });
 }
 
@@ -155,10 +158,10 @@ Key<Job> feedback_key() {
   static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info = by_distribution(
       "vote.feedback",
-      "Error feedback, which adds the rounding error of a vote to later rounds: none, remainder "
-      "(the coordinator keeps the error of the majority vote) or carry (each agent keeps the error "
-      "of its own signs). Replaces training.error_feedback. Leave vote.feedback unset with "
-      "data.distribution = \"auto\".",
+      "Error feedback adds the rounding error of a vote to later rounds. \"none\": no feedback; "
+      "\"remainder\": the coordinator keeps the error of the majority vote; \"carry\": each agent "
+      "keeps the error of its own signs. This key replaces training.error_feedback. Do not set "
+      "vote.feedback if data.distribution is \"auto\".",
       "\"none\"", "\"remainder\"");
   info.type = "word";
   info.allowed = config::join(words);
@@ -213,22 +216,22 @@ void add_training(Keys& keys) {
        .description = "Weight decay (L2): each agent adds the parameters, multiplied by this "
                       "factor, to its gradient.",
        .example = "0.0001",
-       .default_text =
-           "3 / (number of samples on all boards), at most 0.001, then doubled if the model has a "
-           "ramps layer; 0 if model.start is set or data.distribution is not \"auto\""},
+       .default_text = "3 / (number of samples on all boards), at most 0.001. This default is "
+                       "doubled if the model has a layer of type \"ramps\". The default is 0 if "
+                       "model.start is set or data.distribution is not \"auto\""},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
   keys.word<TieRule>(
-      research(
-          {"vote.tie", "Result of a tied vote: a random sign, no step, or the previous sign."}),
+      research({"vote.tie",
+                "Result of a tied vote. \"random\": use a random sign; \"hold\": leave the "
+                "parameter unchanged; \"previous\": use the previous sign."}),
       {{"random", TieRule::Random}, {"hold", TieRule::Hold}, {"previous", TieRule::Previous}},
       [](auto& job) -> auto& { return job.tie; });
   keys.word<VoteWeights>(
-      research(
-          {"vote.weights",
-           "How votes are weighted: equally, or by each agent's reliability, which is estimated "
-           "from "
-           "disagreements between agents. Votes that are mostly wrong are inverted."}),
+      research({"vote.weights",
+                "How votes are weighted. \"equal\": all agents have the same weight. \"mismatch\": "
+                "each agent is weighted by its reliability, estimated from how often it disagrees "
+                "with the others; if an agent is mostly wrong, its votes are inverted."}),
       {{"equal", VoteWeights::Equal}, {"mismatch", VoteWeights::Mismatch}},
       [](auto& job) -> auto& { return job.weights; });
   keys.custom(feedback_key());
@@ -237,9 +240,9 @@ void add_training(Keys& keys) {
 Key<Job> smoothness_key() {
   static const config::NumberRange range{0, 1e18, "", true};
   KeyInfo info{"rate.smoothness",
-               "Smoothness constant L in the learning rate equation (docs/voting.md), for the "
-               "controllers guarded and paper: a number, dimension (the number of parameters) or "
-               "secant (measured by the agents)."};
+               "Smoothness constant L in the learning rate equation (docs/voting.md), used if "
+               "rate.controller is \"guarded\" or \"paper\". Give a number, \"dimension\" (L is "
+               "the number of parameters) or \"secant\" (the agents measure L)."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
   return {research(info),
@@ -263,10 +266,11 @@ Key<Job> smoothness_key() {
 void add_rate(Keys& keys) {
   keys.word<ControllerKind>(
       research({"rate.controller",
-                "How the learning rate is chosen: guarded (automatic, with a safeguard), paper "
-                "(automatic, by equation (1) alone), fixed, inverse_sqrt (the paper's Theorem 1) "
-                "or cosine (cosine decay to 0). See docs/voting.md for the equation and "
-                "docs/paper.md for the paper."}),
+                "How the learning rate is chosen. \"guarded\": computed by the equation in "
+                "docs/voting.md, with a safeguard; \"paper\": computed by that equation alone; "
+                "\"fixed\": always rate.value; \"inverse_sqrt\": rate.value / sqrt(stop.rounds), "
+                "as in Theorem 1 of the paper (docs/paper.md); \"cosine\": cosine decay from "
+                "rate.value to 0."}),
       {{"guarded", ControllerKind::Guarded},
        {"paper", ControllerKind::Paper},
        {"fixed", ControllerKind::Fixed},
@@ -274,18 +278,20 @@ void add_rate(Keys& keys) {
        {"cosine", ControllerKind::Cosine}},
       [](auto& job) -> auto& { return job.rate.controller; });
   keys.number(
-      research({.path = "rate.value",
-                .description =
-                    "Learning rate. Required for the controllers fixed and cosine (as the "
-                    "initial rate). "
-                    "inverse_sqrt uses value / sqrt(stop.rounds), with a default value of 1.",
-                .example = "0.0003",
-                .omit_default = true}),
+      research(
+          {.path = "rate.value",
+           .description = "Learning rate. Required if rate.controller is \"fixed\" or \"cosine\" "
+                          "(where it is the initial rate). With \"inverse_sqrt\", the rate is "
+                          "rate.value / sqrt(stop.rounds), and rate.value defaults to 1.",
+           .example = "0.0003",
+           .omit_default = true}),
       {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
   keys.custom(smoothness_key());
   keys.word<Statistic>(
       research({"rate.statistic",
-                "How agents estimate the sum S_k in the learning rate equation (docs/voting.md)."}),
+                "How agents estimate the sum S_k in the learning rate equation (docs/voting.md). "
+                "\"local\": the paper's estimator, which tends to overestimate; \"cross\": an "
+                "unbiased estimator."}),
       {{"local", Statistic::Local}, {"cross", Statistic::Cross}},
       [](auto& job) -> auto& { return job.rate.statistic; });
   keys.word<Horizon>(
@@ -302,7 +308,8 @@ void add_round(Keys& keys) {
       {"round.agents", "Number of agents that must join before the first round."},
       {1, kAgentsMax, "agents"}, [](auto& job) -> auto& { return job.round.agents; });
   keys.integer(
-      {"round.quorum", "Minimum number of votes to close a round at its deadline."},
+      {"round.quorum",
+       "Minimum number of votes that a round needs in order to close at its deadline."},
       {1, kAgentsMax, "votes"}, [](auto& job) -> auto& { return job.round.quorum; });
   const auto wait = [&keys](KeyInfo info, const config::NumberRange& range, auto field) {
     keys.number(std::move(info), range, field).may_change = true;
@@ -320,7 +327,8 @@ void add_round(Keys& keys) {
       {"round.silence_s", "An agent counts as lost if it sends no message for this long."},
       {0.02, 86400, "s"}, [](auto& job) -> auto& { return job.round.silence; });
   wait(
-      {"round.rejoin_s", "Time that a restarted coordinator waits for known agents."},
+      {"round.rejoin_s",
+       "How long a restarted coordinator waits for the run's agents to reconnect."},
       {0, 86400, "s"}, [](auto& job) -> auto& { return job.round.rejoin; });
 }
 
@@ -356,8 +364,8 @@ void add_state(Keys& keys) {
       .may_change = true;
   keys.word<Durability>(
           {"state.durability",
-           "What survives a power cut: every completed round, or only the last snapshot (training "
-           "is then faster)."},
+           "What survives a power cut. \"round\": every completed round; \"snapshot\": only the "
+           "last snapshot, but training is faster."},
           {{"round", Durability::Round}, {"snapshot", Durability::Snapshot}},
           [](auto& job) -> auto& { return job.state.durability; })
       .may_change = true;
