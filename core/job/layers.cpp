@@ -163,8 +163,10 @@ void refuse_missing_units(const config::List& list, const std::vector<LayerSpec>
     if (word == nullptr) continue;
     if (later && *word == "dense" && find_entry(*table, "units") == nullptr)
       config::Place{place.problems, place.path + "[" + std::to_string(i) + "].units", list[i].line}
-          .refuse("is missing in dense; only the last layer may leave it out; allowed: 1 to " +
-                  std::to_string(kDenseLayer.sizes[0].high) + " units");
+          .refuse(
+              "is missing in this dense layer; only the last layer may leave it out; allowed: 1 "
+              "to " +
+              std::to_string(kDenseLayer.sizes[0].high) + " units");
     later = later || has_parameters(layers[i].kind);
   }
 }
@@ -246,8 +248,8 @@ std::string layer_markdown() {
               config::allowed_text(layers_detail::fraction_range()) + ", required";
     if (has_parameters(row.kind))
       keys +=
-          "; `trainable`: false freezes its parameters, \"local\" gives each board its own "
-          "parameters, default: true";
+          "; `trainable`: true (default) trains the layer's parameters, false freezes them, "
+          "\"local\" gives each board its own copy";
     out += "| `" + std::string(row.name) + "` | " + (keys.empty() ? "none" : keys) + " | " +
            row.type->meaning + " |\n";
   }

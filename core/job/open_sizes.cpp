@@ -53,12 +53,14 @@ Result<std::size_t> add_words(std::span<const DataSizes> boards, DataSpec& data)
     std::ranges::sort(column.words);
     column.words.erase(std::unique(column.words.begin(), column.words.end()), column.words.end());
     const std::string start = "data.categories: the column " + quoted_text(column.column) + " has ";
-    if (column.words.empty()) return misfit(start + "no word on any board; leave the column out");
+    if (column.words.empty())
+      return misfit(start + "no values on any board; move the column to data.ignore");
     if (column.words.size() > kCategoryWordsMax)
-      return misfit(start + std::to_string(column.words.size()) +
-                    " different words on all boards together, and the limit is " +
-                    std::to_string(kCategoryWordsMax) +
-                    "; list the words that matter, or leave the column out");
+      return misfit(
+          start + std::to_string(column.words.size()) +
+          " different values across all boards, but the limit is " +
+          std::to_string(kCategoryWordsMax) +
+          "; list the values to use in data.categories, or move the column to data.ignore");
     added.categories.push_back(column);
   }
   return input_names(data, category_feature_names(added)).size();
@@ -98,9 +100,10 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
   sort_classes(names);
   job.data.classes = job.data.gathers_classes ? names.size() : labels;
   if (job.data.classes < 2)
-    return misfit("data.classes: the boards have " +
-                  (names.empty() ? "fewer than two classes" : "only " + names_text(names)) +
-                  ", and a classifier needs two; check the labels, or list the classes in the job");
+    return misfit(
+        "data.classes: the boards have " +
+        (names.empty() ? "fewer than two classes" : "only " + names_text(names) + " as a class") +
+        ", but a classifier needs at least two; check the labels, or list the classes in the job");
   if (job.data.classes > kClassesMax)
     return misfit("data.classes: the boards have " + std::to_string(job.data.classes) +
                   " classes, and the limit is " + std::to_string(kClassesMax) +
@@ -154,7 +157,7 @@ Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards, const 
   if (auto set = open_sizes_detail::set_input(boards, sized); !set) return set.error();
   if (auto set = open_sizes_detail::set_classes(boards, test, sized); !set) return set.error();
   derive_last_units(sized);
-  config::Problems problems("the job, with sizes inferred from the boards' data");
+  config::Problems problems("after inferring sizes from the boards' data");
   check_job(sized, {}, problems);
   if (!problems.none()) return problems.to_error();
   sized = decided(std::move(sized), job.distribution);
@@ -174,9 +177,9 @@ Status check_sizes(const DataSizes& sizes) {
   if (sizes.shape.size() <= 8 && sizes.classes.size() <= kClassesMax &&
       sizes.labels <= kClassesMax && std::ranges::all_of(sizes.words, are_words))
     return {};
-  return Error{
-      ErrorKind::Malformed,
-      "the shape, classes, labels or category words of the data exceed the limits of a job"};
+  return Error{ErrorKind::Malformed,
+               "the board's data have too many dimensions, classes or category values, or a "
+               "category value is empty or too long"};
 }
 
 Job with_sizes_of(Job job, const Job& saved) {

@@ -153,8 +153,8 @@ TEST_CASE("an unknown key of a layer names the nearest of that layer's type", "[
 
 TEST_CASE("errors of layers name missing keys and values out of bounds", "[core][job]") {
   CHECK(message_of("{ type = \"dense\" }, { type = \"dense\" },") ==
-        "x.toml:5: model.layers[0].units: is missing in dense; only the last layer may leave it "
-        "out; allowed: 1 to 1048576 units");
+        "x.toml:5: model.layers[0].units: is missing in this dense layer; only the last layer may "
+        "leave it out; allowed: 1 to 1048576 units");
   CHECK(message_of("{ type = \"dense\", units = 0 },") ==
         "x.toml:5: model.layers[0].units: is 0; allowed: 1 to 1048576 units");
   CHECK(message_of("{ type = \"dense\", units = \"2\" },") ==

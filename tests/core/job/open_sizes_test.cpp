@@ -56,7 +56,7 @@ TEST_CASE("the last layer has the classes, targets or inputs that the job states
 TEST_CASE("only the last layer may leave out its units", "[core][job]") {
   const auto job = parsed("data.classes = 2", R"([{ type = "dense" }, { type = "dense" }])");
   REQUIRE_FALSE(job);
-  CHECK(job.error().message.find("model.layers[0].units: is missing in dense; only the last") !=
+  CHECK(job.error().message.find("model.layers[0].units: is missing in this dense layer") !=
         std::string::npos);
 }
 
@@ -112,7 +112,7 @@ TEST_CASE("sizes that give no model are refused with the key to set", "[core][jo
   CHECK(refuses(table_job(), {{70'000}, {"a", "b"}}, "model.input: the samples have the shape"));
   CHECK(refuses(table_job(), {{}, {"a", "b"}}, "model.input: the input shape cannot be inferred"));
   CHECK(refuses(table_job("data.categories = [\"site\"]"), {{3}, {"a", "b"}},
-                "the column 'site' has no word on any board"));
+                "the column 'site' has no values on any board"));
   const Job wide = job_of("data.classes = 2", R"([{ type = "conv1d", channels = 2, kernel = 9 },
                                                   { type = "flatten" }, { type = "dense" }])");
   CHECK(refuses(wide, {{4}}, "the samples have the shape 1x1x4: "));
