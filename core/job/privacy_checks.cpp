@@ -37,12 +37,13 @@ void check_names(const Job& job, Conflicts& conflicts) {
                     "boards do not send their labels, so list the classes in the job");
   const bool words = std::ranges::any_of(
       data.table.categories, [](const Category& category) { return category.words.empty(); });
-  conflicts.refuse(words, "data.categories", "boards would send the words in their data",
-                   R"(list the words, as in { wind = ["N", "E", "S", "W"] })");
+  conflicts.refuse(words, "data.categories",
+                   "boards would have to send the category values found in their data",
+                   R"(list the values, as in { wind = ["N", "E", "S", "W"] })");
   if (format_named(data.format).has_columns()) {
     conflicts.require(!data.feature_columns.empty() || job.privacy.ranges.empty(), "data.features",
-                      "list the feature columns, or give each of them a range by name in "
-                      "privacy.ranges, without \"*\"");
+                      "list the feature columns, or name every feature column in privacy.ranges "
+                      "(do not use \"*\")");
   } else {
     conflicts.require(
         !job.model.input.empty() || data.media.has_backbone(), "model.input",
@@ -82,11 +83,12 @@ void check_overlap(const DataSpec& data, Conflicts& conflicts) {
                    "a row would be part of several samples",
                    "set the window's step to " + std::to_string(span) + " or more");
   conflicts.refuse(series.row_interval_ms > 0, "data.row_interval",
-                   "removing one row could change which other rows are used", "remove the key");
+                   "one row could affect which other rows are used", "remove the key");
   conflicts.refuse(series.derives(), "data.derive", "privacy.ranges cannot scale derived inputs",
                    "remove the key");
-  conflicts.refuse(data.table.interval_ms > 0, "data.interval", "one reading may fill many rows",
-                   "use a table with one row for each sample");
+  conflicts.refuse(data.table.interval_ms > 0, "data.interval",
+                   "one reading could affect several samples",
+                   "remove the key, and use a table with one row per sample");
   const SoundSpec& sound = data.media.sound;
   conflicts.refuse(sound.step_s > 0 && sound.step_s < sound.seconds, "data.sound",
                    "the clips overlap", "leave out step_s");

@@ -23,13 +23,13 @@ void read_range(const std::string& column, const Value& value, const Place& plac
                 std::vector<ColumnRange>& all) {
   const auto* pair = std::get_if<config::List>(&value.data);
   if (pair == nullptr || pair->size() != 2)
-    return place.refuse("must be the lowest and the highest value, such as [-10, 40]");
+    return place.refuse("must be a list of two numbers, [lowest, highest], such as [-10, 40]");
   const config::NumberRange allowed{-1e30, 1e30, ""};
   const auto low = config::read_number(pair->front(), allowed, place);
   const auto high = config::read_number(pair->back(), allowed, place);
   if (!low || !high) return;
   if (*high - *low < 1e-30)
-    return place.refuse("must have a lower and then a higher value, such as [0, 1]");
+    return place.refuse("the first number must be less than the second, as in [0, 1]");
   all.push_back({column == kOtherColumns ? "" : column, *low, *high});
 }
 
@@ -109,9 +109,9 @@ void add_privacy_keys(config::KeyTable<Job>& keys) {
       "Usual lowest and highest value of each column. A private job uses these ranges to normalise "
       "the data; values outside them are allowed. \"*\" stands for all unlisted columns.",
       "{ celsius = [-10, 40], co2 = [400, 2000] }"};
-  info.type = "table, or one range for all inputs";
-  info.allowed = "two numbers for each column";
-  info.default_text = "known for pictures, sounds and backbones";
+  info.type = "table of ranges by column, or one range for all inputs";
+  info.allowed = "each written as [lowest, highest]";
+  info.default_text = "built in for pictures, sounds and backbones, otherwise not set";
   keys.custom({info, privacy_keys_detail::read_ranges, privacy_keys_detail::ranges_text});
 }
 

@@ -176,7 +176,8 @@ void read_data(CardReader& reader, ModelCard& card) {
     reader.malformed("window", "does not fit the model's input");
   if (series.forecasts() &&
       (!series.windows() || data.target_columns.empty() || data.format != "csv"))
-    reader.malformed("ahead", "does not fit the window, the targets or the format");
+    reader.malformed("ahead",
+                     "does not fit the window, target or format settings stored in the file");
   const bool changes = series.derive == Derive::Changes;
   if (series.is_curve() && !changes) reader.malformed("ahead", "has several steps without derive");
   if (!series.known_columns.empty() &&
@@ -189,7 +190,8 @@ void read_data(CardReader& reader, ModelCard& card) {
       (card.has_running_inputs() &&
        (card.model.loss != LossKind::Reconstruction || series.rows < kRunningRowsMin)) ||
       input_names(data, source_columns(data, card.feature_names)) != card.feature_names)
-    reader.malformed("derive", "does not fit the window, the targets or the features");
+    reader.malformed("derive",
+                     "does not fit the window, target or feature settings stored in the file");
 }
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
@@ -412,7 +414,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   } else {
     return Error{ErrorKind::Missing,
                  "the file does not describe the model's layers (signet 0.1.0 did not store them); "
-                 "specify the job file used for training with --job FILE"};
+                 "use --job FILE to specify the job file used for training"};
   }
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);
