@@ -30,8 +30,8 @@ TrainedModel load(const std::string& path) {
   const auto metadata = metadata_from_safetensors(file);
   if (metadata && !describes_model(*metadata))
     throw SignetError(path +
-                      ": has no layer metadata (as in signet 0.1.0); convert it with `signet "
-                      "export MODEL --job FILE --to NEW.safetensors`");
+                      ": does not describe its layers (signet 0.1.0 did not save them); convert it "
+                      "with `signet export MODEL --job FILE --to NEW.safetensors`");
   auto model = read_model_file(file);
   if (!model) throw SignetError(path + ": " + model.error().message);
   if (external_parameters(model->card.model) > 0)

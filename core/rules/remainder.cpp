@@ -66,11 +66,11 @@ class RemainderRule final : public CountingRule {
     count(voter, oversized ? 0 : weight, &feedback_);
     // The first one is not logged: after a snapshot, an honest agent may not know the noise yet.
     if (!oversized || ++voter.oversized == 1 || !std::has_single_bit(voter.oversized)) return {};
-    return {
-        {NoteLevel::Warning,
-         "agent " + voter.name + " sent " + std::to_string(voter.oversized) +
-             " votes above the size limit, which were left out; check its program and its memory",
-         true}};
+    return {{NoteLevel::Warning,
+             "agent " + voter.name + " sent " + std::to_string(voter.oversized) +
+                 " votes above the size limit for parameter changes; they were ignored; check that "
+                 "agent's software and RAM",
+             true}};
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {

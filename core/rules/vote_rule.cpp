@@ -17,8 +17,9 @@ Result<std::pair<ByteView, ByteView>> split_state(ByteView state) {
   std::uint32_t size = 0;
   if (state.size() >= sizeof size) std::memcpy(&size, state.data(), sizeof size);
   if (state.size() < sizeof size || state.size() - sizeof size < size)
-    return Error{ErrorKind::Corrupt,
-                 "the saved state of the learning rate and the voters' weights is truncated"};
+    return Error{
+        ErrorKind::Corrupt,
+        "cannot resume the run: its saved state (learning rate and vote weights) is truncated"};
   return std::pair(state.subspan(sizeof size, size), state.subspan(sizeof size + size));
 }
 

@@ -244,7 +244,7 @@ Result<std::unique_ptr<SoundReader>> open_held(const SoundBytes& from, Bytes byt
   for (bool more = true; more;) {
     if (!is_checked && bytes.size() >= telling_bytes) {
       if (is_unknown(bytes))
-        return unknown_format("send WAV or AU, as with `arecord -t au -f S16_BE`");
+        return unknown_format("send WAV or AU audio, for example with `arecord -t au -f S16_BE`");
       is_checked = true;
     }
     if (std::max<std::uint64_t>(from.size, bytes.size()) > kHeldBytesMax)

@@ -115,7 +115,9 @@ Bytes PullWatch::state() const {
 }
 
 Status PullWatch::restore(ByteView state) {
-  const Error corrupt{ErrorKind::Corrupt, "the saved bias statistics of the agents are invalid"};
+  const Error corrupt{
+      ErrorKind::Corrupt,
+      "cannot resume the run: its saved statistics for detecting biased votes are invalid"};
   if (state.size() < moves_.size()) return corrupt;
   decltype(sums_) sums;
   constexpr std::size_t kFixed = sizeof(Evidence) + 1;

@@ -174,14 +174,19 @@ Status VoteFeedback::restore(ByteView state) {
   const bool remembers = planes > unsettled;
   const bool due = planes != settled + (remembers ? means : 0);
   if (state.size() < sizeof numbers || (due && planes != unsettled + (remembers ? means : 0)))
-    return Error{ErrorKind::Corrupt, "the saved error-feedback state has the wrong size"};
+    return Error{ErrorKind::Corrupt,
+                 "cannot resume the run: its saved state is damaged (the error feedback data has "
+                 "the wrong size)"};
   std::memcpy(&numbers, state.data(), sizeof numbers);
   if (!(numbers.margin <= kMarginMax) || !std::isfinite(numbers.width) ||
       !std::isfinite(from_bfloat16(numbers.first_width)))
     return Error{ErrorKind::Corrupt,
-                 "the saved error-feedback state has an invalid vote margin or width"};
+                 "cannot resume the run: its saved state is damaged (invalid vote margin or noise "
+                 "scale in the error feedback data)"};
   if (numbers.paid > (due ? kPaidMax : 0) || numbers.up > (due ? kUpMax : 0))
-    return Error{ErrorKind::Corrupt, "the saved error-feedback state has an invalid step size"};
+    return Error{ErrorKind::Corrupt,
+                 "cannot resume the run: its saved state is damaged (invalid step size in the "
+                 "error feedback data)"};
   words_ = std::make_shared<Words>(planes / sizeof(Word));
   if (planes > 0) std::memcpy(words_->data(), state.data() + sizeof numbers, planes);
   foresees_ = false;

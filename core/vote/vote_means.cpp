@@ -99,7 +99,8 @@ SharedBytes VoteMeans::state(Bytes before) const {
 }
 
 Status VoteMeans::restore(ByteView state) {
-  const Error corrupt{ErrorKind::Corrupt, "the saved means of the votes are invalid"};
+  const Error corrupt{ErrorKind::Corrupt,
+                      "cannot resume the run: its saved vote averages are invalid"};
   if (state.empty() || state[0] > std::byte{kProbes}) return corrupt;
   const std::size_t words = state[0] == std::byte{0} ? packed_mean_words(dimension_) : 0;
   const std::size_t groups = units_.size(), first = 1 + groups * (1 + sizeof(float));

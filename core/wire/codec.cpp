@@ -246,14 +246,14 @@ std::optional<E> meaning(std::uint8_t value, E low, E high) {
 Status check_moments(const std::vector<double>& means, const std::vector<double>& variances,
                      const std::vector<std::uint8_t>& magnitudes) {
   if (!magnitudes.empty() && magnitudes.size() != means.size())
-    return malformed("hello: the data statistics have different numbers of means and magnitudes");
+    return malformed("an agent's data statistics have different numbers of means and magnitudes");
   if (means.size() != variances.size())
-    return malformed("hello: the data statistics have different numbers of means and variances");
+    return malformed("an agent's data statistics have different numbers of means and variances");
   for (std::size_t i = 0; i < means.size(); ++i) {
     // Both are NaN if the board has no value for this input.
     if (std::isnan(means[i]) && std::isnan(variances[i])) continue;
     if (!std::isfinite(means[i]) || !std::isfinite(variances[i]) || variances[i] < 0)
-      return malformed("hello: a mean or variance of the data is invalid");
+      return malformed("an agent's data statistics contain an invalid mean or variance");
   }
   return {};
 }
@@ -272,7 +272,7 @@ Result<DataSizes> sizes_of(const fb::Sizes& t) {
     bytes += column->column()->size() + sizeof(std::string);
     for (const std::string& word : *words) bytes += word.size() + sizeof(std::string);
     if (bytes > 4 * kHeaderMax)
-      return malformed("hello: the lists of category values are too long");
+      return malformed("an agent's lists of category values are too long");
     sizes.words[short_text_of(column->column())] = *std::move(words);
   }
   return sizes;
@@ -331,7 +331,8 @@ Result<VoteTerms> terms_of(const Table& t) {
                   t.carry(), t.weight_decay(), t.samples_full(), numbers_of(t.units())};
   for (const float value : {terms.width, terms.local_rate, terms.weight_decay})
     if (!std::isfinite(value) || value < 0)
-      return malformed("the width, rate and weight decay of votes must be finite and not negative");
+      return malformed(
+          "the noise scale, local learning rate or weight decay is negative or not finite");
   return terms;
 }
 
@@ -353,11 +354,11 @@ Result<Message> read(const fb::Welcome& t) {
   if (m.normalisation.mean.size() != m.normalisation.deviation.size() ||
       m.normalisation.target_mean.size() != m.normalisation.target_deviation.size())
     return malformed(
-        "welcome: the normalisation has different numbers of means and standard deviations");
+        "the normalisation statistics have different numbers of means and standard deviations");
   m.name = short_text_of(t.name());
   m.digest = t.digest();
   if (!(t.holdout() >= 0 && t.holdout() < 1))
-    return malformed("welcome: the holdout must be at least 0 and less than 1");
+    return malformed("the fraction of held-out samples must be at least 0 and less than 1");
   m.holdout = t.holdout();
   const auto terms = terms_of(t);
   if (!terms) return terms.error();
@@ -406,7 +407,7 @@ Result<Message> read(const fb::Vote& t) {
   m.pattern = t.pattern();
   if (const auto epsilon = t.epsilon()) m.epsilon = *epsilon;
   if (m.epsilon && !(*m.epsilon >= 0 && std::isfinite(*m.epsilon)))
-    return malformed("vote: an epsilon must be finite, and not negative");
+    return malformed("a vote reports a privacy epsilon that is negative or not finite");
   if (!(std::abs(m.agreement.value_or(0)) <= 1))
     return malformed("vote: the agreement must be from -1 to 1");
   // A number that is not finite would spoil the mean over all agents.
@@ -421,7 +422,7 @@ Result<Message> read(const fb::Update& t) {
   const auto terms = terms_of(t);
   if (!terms) return terms.error();
   if (!std::isfinite(t.rate()) || t.rate() < 0)
-    return malformed("update: the rate must be finite and not negative");
+    return malformed("the learning rate of a model update is negative or not finite");
   return Message{Update{{t.run()},
                         {t.round()},
                         t.rate(),

@@ -145,7 +145,8 @@ TEST_CASE("raw samples in a pipe are refused before it ends", "[core][sound]") {
     ++pieces;
     return Result(Bytes(4000));
   }});
-  CHECK(raw.error().message.ends_with("send WAV or AU, as with `arecord -t au -f S16_BE`"));
+  CHECK(raw.error().message.ends_with(
+      "send WAV or AU audio, for example with `arecord -t au -f S16_BE`"));
   CHECK(pieces == 5);
   const auto samples = tone(440, 5, 8000);
   CHECK(Decoded(encoded(samples, SF_FORMAT_CAF | SF_FORMAT_PCM_16), true).is_near(samples, 1e-4F));
