@@ -183,7 +183,8 @@ Trainer::Trainer(TrainerSettings settings) : settings_(std::move(settings)) {
     throw SignetError("a trainer needs parameters, samples and gradient");
   if ((settings_.evaluate == nullptr) != (settings_.held_out == 0))
     throw SignetError(
-        "set both evaluate and held_out (the number of held-out samples), or neither");
+        "set both `evaluate` and `held_out` (the number of held-out samples) in TrainerSettings, "
+        "or neither");
   settings_.socket = library_trainer_detail::socket_path(settings_.socket);
 }
 

@@ -25,8 +25,8 @@ PackedVote pack_signs(std::span<const float> values, std::uint64_t seed) {
   if (values.empty()) throw SignetError("there are no values to pack");
   const auto odd = std::ranges::find_if_not(values, [](float x) { return std::isfinite(x); });
   if (odd != values.end())
-    throw SignetError("value " + std::to_string(odd - values.begin()) +
-                      " is not finite and has no sign; leave this vote out");
+    throw SignetError("the value at index " + std::to_string(odd - values.begin()) +
+                      " is NaN or infinite; skip this vote");
   PackedSigns packed;
   pack(values, ZeroRule::Random, seed, packed);
   return to_bytes(packed.signs.bytes());

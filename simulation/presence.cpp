@@ -24,8 +24,8 @@ Result<double> parse_presence(std::string_view text) {
   const auto share = number_in<double>(text);
   if (share && *share >= kShareMin && *share <= 1) return *share;
   return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
-                                         "; expected the share of the rounds in which each board "
-                                         "takes part (0.001 to 1), such as 0.33"};
+                                         "; expected a number from 0.001 to 1, such as 0.33: the "
+                                         "fraction of rounds in which each agent is online"};
 }
 
 Result<RoundRange> parse_away(std::string_view text) {
@@ -36,8 +36,8 @@ Result<RoundRange> parse_away(std::string_view text) {
     if (first && last && *first <= *last) return RoundRange{*first, *last};
   }
   return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
-                                         "; expected FROM-TO, the range of rounds in which the "
-                                         "first board is away, such as 17-51"};
+                                         "; expected FROM-TO, such as 17-51: the range of rounds "
+                                         "in which the first agent is offline"};
 }
 
 Presence::Presence(const PresenceSpec& spec, std::size_t agents, std::uint64_t seed)

@@ -31,7 +31,8 @@ class MajorityCheck final : public RuleCheck {
     const auto wrong =
         closed.first_wrong([&](std::size_t i, int sum) { return is_right(closed, i, sum); });
     if (wrong)
-      closed.complain("is not the majority of its votes at coordinate " + std::to_string(*wrong));
+      closed.complain("has a result that differs from the majority vote at coordinate " +
+                      std::to_string(*wrong));
     return state;
   }
 
@@ -117,7 +118,7 @@ void RemainderCheck::check_step(const CheckedRound& closed, const VoteFeedback& 
     means += std::abs(mean);
     const int renewed = ((15 * mean + mean_dither) >> 4) + std::clamp(votes, -64, 63);
     if (saved.mean(i) != (differences && saved.remembers() ? renewed : 0))
-      return closed.complain("is saved with the wrong mean of the votes at coordinate " +
+      return closed.complain("was saved with an incorrect vote average at coordinate " +
                              std::to_string(i));
     const int before = feedback_.remainder(i) + ((mean + mean_dither % 4) >> 2);
     const int r = (differences ? std::clamp(before, -128, 127) : before) + votes;
@@ -125,7 +126,7 @@ void RemainderCheck::check_step(const CheckedRound& closed, const VoteFeedback& 
     const int left = std::clamp(r + (up ? -1 : 1) * static_cast<int>(units.paid), -128, 127);
     if (closed.signs->positive(i) != up || saved.remainder(i) != left)
       return closed.complain(
-          "has a result that does not match its votes and the error feedback at coordinate " +
+          "has a result that does not match its votes (after error feedback) at coordinate " +
           std::to_string(i));
   }
   const double unanimous =

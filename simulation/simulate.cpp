@@ -147,8 +147,8 @@ Result<Trace> vote(const Job& job, const SimulatedBoards& boards, std::optional<
   if (!result.summary && !presence.always())
     return Error{ErrorKind::Unavailable,
                  "round " + std::to_string(result.rounds) +
-                     " cannot finish: the agents that are online have no voting weight or "
-                     "report a loss that is not finite"};
+                     " cannot finish: the agents that are online either have a voting weight of 0 "
+                     "or report a NaN or infinite loss"};
   if (!result.summary) return Error{ErrorKind::Unavailable, "the simulated run did not end"};
   return tracer.take(result, agents);
 }

@@ -24,12 +24,11 @@ constexpr std::size_t kFewestSamples = 10;  // minimum for an agent with the kin
 using Indices = std::vector<std::size_t>;
 
 Error refuse_split(std::string_view text) {
-  return {
-      ErrorKind::Malformed,
-      "is " + quoted_text(text) +
-          "; allowed: equal, dirichlet:ALPHA with ALPHA from 1e-6 to 1e6 "
-          "(a smaller ALPHA gives a more uneven split, for example dirichlet:0.1), classes:COUNT "
-          "with 1 to 65536 classes per agent (for example classes:1)"};
+  return {ErrorKind::Malformed,
+          "is " + quoted_text(text) +
+              "; allowed: equal, dirichlet:ALPHA or classes:COUNT, such as dirichlet:0.1 or "
+              "classes:1. ALPHA is 1e-6 to 1e6 (smaller values split more unevenly); COUNT is the "
+              "number of classes per agent (1 to 65536)"};
 }
 
 /// The numbers below `count` in random order.
@@ -191,7 +190,7 @@ Result<std::vector<Dataset>> split(const Dataset& all, const SplitSpec& spec, st
   if (all.labels().empty())
     return Error{
         ErrorKind::Mismatch,
-        "split " + to_text(spec) +
+        "--split " + to_text(spec) +
             " divides the samples by class, but the samples have no labels; use --split equal"};
   const auto classes = samples_by_class(all, seed);
   auto dealt = spec.kind == SplitKind::Dirichlet

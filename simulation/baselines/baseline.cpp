@@ -85,23 +85,29 @@ Result<Combine> parse_combine(std::string_view text) {
 Status check(const BaselineSpec& spec) {
   if (!std::isfinite(spec.rate) || spec.rate <= 0) return wrong(spec, "the rate must be above 0");
   if (spec.method == Method::Centralised && spec.schedule != Schedule::Constant)
-    return wrong(spec,
-                 "the job's rate controller sets the learning rate, so a schedule cannot be used");
+    return wrong(
+        spec,
+        "the job's rate controller sets the learning rate for this method; remove --schedule");
   if (!(spec.momentum >= 0 && spec.momentum < 1))
     return wrong(spec, "momentum must be 0 to below 1");
   if (spec.momentum > 0 && !has_momentum(spec.method))
-    return wrong(spec, "momentum is only for sgd, signsgd, fedavg and its variants");
+    return wrong(
+        spec,
+        "momentum is only for the methods sgd, signsgd, fedavg, fedprox, fedavgm and fedadam");
   if (spec.local_steps < 1 || spec.local_steps > kLocalStepsMax)
     return wrong(spec, "local steps must be 1 to " + std::to_string(kLocalStepsMax));
   if (spec.local_steps > 1 && !has_local_steps(spec.method))
-    return wrong(spec, "local steps are only for fedavg, its variants and scaffold");
+    return wrong(
+        spec,
+        "local steps are only for the methods fedavg, fedprox, fedavgm, fedadam and scaffold");
   if (!std::isfinite(spec.mu) || spec.mu < 0) return wrong(spec, "mu must not be negative");
   if (spec.mu > 0 && spec.method != Method::FedProx) return wrong(spec, "only fedprox has a mu");
   const bool all_honest_and_there =
       spec.combine == Combine::Mean && spec.liars.share == 0 && spec.presence == PresenceSpec{};
   if (!all_honest_and_there && !has_local_steps(spec.method))
     return wrong(spec,
-                 "--liars, --presence, --away and --combine are only for methods with local steps");
+                 "--liars, --presence, --away and --combine are only for methods with local steps "
+                 "(fedavg, fedprox, fedavgm, fedadam and scaffold)");
   if (spec.liars.share > 0 && spec.liars.kind == LieKind::Boast)
     return wrong(spec, "boast needs held-out samples");
   for (const std::size_t batch : spec.batches)

@@ -137,7 +137,7 @@ Result<Trace> train_baseline(const Job& job, const ReadyFleet& fleet, std::optio
   if (const auto status = check(spec); !status) return status.error();
   if (spec.method == Method::Centralised && std::holds_alternative<BySecant>(job.rate.smoothness))
     return Error{ErrorKind::Mismatch,
-                 "rate.smoothness is secant, which needs measurements from agents, but --method "
+                 "rate.smoothness = \"secant\" needs measurements from agents, but --method "
                  "centralised uses no agents; set rate.smoothness to \"dimension\" or a number"};
   const Presence presence(spec.presence, fleet.boards.size(), job.seed);
   if (const auto enough = presence.check(1, job.stop.rounds); !enough) return enough.error();

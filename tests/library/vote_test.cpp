@@ -50,8 +50,7 @@ TEST_CASE("votes that cannot be used are refused with the reason", "[library]") 
   const std::vector<float> odd{1, std::numeric_limits<float>::quiet_NaN()};
   const std::vector<PackedVote> votes{bits({1, 0}), bits({1})};
   CHECK_THROWS_WITH(pack_signs({}, 1), "there are no values to pack");
-  CHECK_THROWS_WITH(pack_signs(odd, 1),
-                    "value 1 is not finite and has no sign; leave this vote out");
+  CHECK_THROWS_WITH(pack_signs(odd, 1), "the value at index 1 is NaN or infinite; skip this vote");
   CHECK_THROWS_WITH(majority_of({}, 9, 1),
                     "a majority needs at least one vote with at least one value");
   CHECK_THROWS_WITH(majority_of(votes, 9, 1), "1 bytes of signs; dimension 9 needs 2");

@@ -149,8 +149,9 @@ TEST_CASE("Referee with a sample finds a wrong coordinate once in 31 rounds", "[
     }));
   }
   CHECK(h.complaints ==
-        std::vector<std::string>{"round 0 is not the majority of its votes at coordinate 3",
-                                 "round 31 is not the majority of its votes at coordinate 3"});
+        std::vector<std::string>{
+            "round 0 has a result that differs from the majority vote at coordinate 3",
+            "round 31 has a result that differs from the majority vote at coordinate 3"});
 }
 
 TEST_CASE("Referee detects an update that is published before it is saved", "[fleet]") {

@@ -348,7 +348,7 @@ TEST_CASE("a measured smoothness finds a rate that learns, and Algorithm 2 canno
   options.baseline = usual_spec(Method::Centralised);
   const auto refused = simulate(job, blobs(100, 1), std::nullopt, options);
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.find("rate.smoothness is secant") != std::string::npos);
+  CHECK(refused.error().message.find("rate.smoothness = \"secant\"") != std::string::npos);
 }
 
 TEST_CASE("unsupported settings of a simulation are refused with the reason", "[fleet]") {
