@@ -256,16 +256,8 @@ class IntervalTable final : public Table {
                      quoted_text(cell) + " is not a date and time, but data.interval needs both",
                      "correct the cell, or set data.time_column to the name of the time column"));
     ++records_;
-    if (time->is_ambiguous() || time->against_order)
-      return leave_out(
-          record,
-          time->against_order
-              ? make_error(
-                    ErrorKind::Malformed,
-                    quoted_text(cell) +
-                        " does not have the order of day and month that data.dates specifies",
-                    "correct data.dates in the job, or write dates as 2024-05-31")
-              : ambiguous_date(cell));
+    if (time->against_order) return leave_out(record, date_against_order(cell));
+    if (time->is_ambiguous()) return leave_out(record, ambiguous_date(cell));
     return add_readings(record, {.ms = time->latest_utc_ms(0),
                                  .line = static_cast<std::uint32_t>(record.line),
                                  .offset_ms = time->offset_ms,

@@ -158,11 +158,7 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   timeless_ += time ? 0 : 1;
   if (!time || (time->against_order && !columns_.needs_times)) return {};
   row.time_text = record.fields[columns_.times[0]];
-  if (time->against_order)
-    return error_in(place(record), ErrorKind::Malformed,
-                    quoted_text(row.time_text) +
-                        " does not have the order of day and month that data.dates specifies",
-                    "correct data.dates in the job, or write dates as 2024-05-31");
+  if (time->against_order) return with_place(place(record), date_against_order(row.time_text));
   if (time->is_ambiguous() && reading_.spec.series.ahead_ms > 0)
     return with_place(place(record), ambiguous_date(row.time_text));
   row.time = time;

@@ -141,4 +141,11 @@ Error ambiguous_date(std::string_view cell) {
                     R"(set it in the job: data.dates = "day_first" or "month_first")");
 }
 
+Error date_against_order(std::string_view cell) {
+  return make_error(
+      ErrorKind::Malformed,
+      quoted_text(cell) + " does not have the order of day and month that data.dates specifies",
+      "correct data.dates in the job, or write dates as 2024-05-31");
+}
+
 }  // namespace signet

@@ -24,6 +24,8 @@ struct ColumnContent {
 
 /// The error for a date such as 05/06/2024, without a place.
 Error ambiguous_date(std::string_view cell);
+/// For a date whose day and month contradict data.dates.
+Error date_against_order(std::string_view cell);
 
 bool names_time(const std::string& name);
 

@@ -178,6 +178,10 @@ TEST_CASE("errors of long tables name the remedy", "[input][interval]") {
               {"t:2", "not a date and time"});
   check_fails(try_read(each_minute(), "time,a\n05/06/2024,1\n"), ErrorKind::Malformed,
               {"data.dates"});
+  DataSpec day_first = each_minute();
+  day_first.series.dates = DateOrder::DayFirst;
+  check_fails(try_read(day_first, "time,a\n05/31/2024,1\n"), ErrorKind::Malformed,
+              {"t:2", "the order of day and month that data.dates specifies"});
   check_fails(try_read(each_minute(), "time,a\n@00:00,1 W\n@00:01,1 V\n"), ErrorKind::Malformed,
               {"t:3", "a different unit"});
   DataSpec named = each_minute();
