@@ -166,9 +166,10 @@ void check_tables(const DataSpec& data, Rules& rules) {
       "is given, but data.interval is missing: to combine the readings into rows, set "
       "data.interval to a duration such as \"5min\"");
   if (!data.series.forecasts()) return;
-  rules.need(!data.target_columns.empty(), {"data.ahead", "data.targets"},
-             "is given, but a forecast needs data.targets: list the columns to predict in "
-             "data.targets, and set model.loss = \"mean_squared_error\"");
+  rules.need(
+      !data.target_columns.empty(), {"data.ahead", "data.targets"},
+      "is given, but a forecast needs data.targets: list the columns to predict in "
+      "data.targets, and set model.loss to \"mean_squared_error\" or \"mean_absolute_error\"");
   rules.need(data.series.windows(), {"data.ahead", "data.window"},
              "is given, but a forecast needs data.window: set how many past rows the model sees, "
              "such as data.window = { rows = 24 }");

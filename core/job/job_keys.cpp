@@ -139,7 +139,8 @@ void add_local(Keys& keys) {
       by_distribution(
           "training.noise",
           "Random noise that an agent adds to its update before taking signs. The noise range is "
-          "this factor times the mean absolute value of the update. The noise flips the signs of "
+          "this factor times the mean absolute value of the update (with \"unequal\" data, of the "
+          "median agent's update). The noise flips the signs of "
           "small entries more often than those of large entries.",
           "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
@@ -278,13 +279,13 @@ void add_rate(Keys& keys) {
        {"cosine", ControllerKind::Cosine}},
       [](auto& job) -> auto& { return job.rate.controller; });
   keys.number(
-      research(
-          {.path = "rate.value",
-           .description = "Learning rate. Required if rate.controller is \"fixed\" or \"cosine\" "
-                          "(where it is the initial rate). With \"inverse_sqrt\", the rate is "
-                          "rate.value / sqrt(stop.rounds), and rate.value defaults to 1.",
-           .example = "0.0003",
-           .omit_default = true}),
+      research({.path = "rate.value",
+                .description =
+                    "Learning rate. Required if rate.controller is \"fixed\" or \"cosine\" "
+                    "(where it is the initial rate). With \"inverse_sqrt\", the rate is "
+                    "rate.value / sqrt(stop.rounds), and rate.value defaults to 1.",
+                .example = "0.0003",
+                .omit_default = true}),
       {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
   keys.custom(smoothness_key());
   keys.word<Statistic>(
