@@ -39,8 +39,9 @@ Status check_input(const Shape& input) {
 Result<std::size_t> wanted_outputs(const ModelSpec& spec, std::size_t inputs) {
   const std::string loss(loss_kind_name(spec.loss));
   if (spec.loss == LossKind::SoftmaxCrossEntropy && spec.outputs == 0) {
-    return model_error("model loss " + loss +
-                       " needs at least 1 class, but outputs is 0; give the number of classes");
+    return model_error(
+        "the loss " + loss +
+        " needs at least 1 class, but the number of outputs is 0; specify the number of classes");
   }
   if (spec.loss == LossKind::Reconstruction && spec.outputs != 0 && spec.outputs != inputs) {
     return model_error("model loss " + loss + " needs as many outputs as inputs (" +
@@ -55,7 +56,7 @@ Status check_outputs(const ModelSpec& spec, const Shape& shape, std::size_t want
   const std::string text = shape_text(shape), needed = std::to_string(wanted);
   const std::string loss(loss_kind_name(spec.loss));
   if (spec.layers.empty()) {
-    return model_error("model without layers: its outputs are its inputs (" + text +
+    return model_error("a model without layers has as many outputs as inputs (" + text +
                        "), but the loss " + loss + " needs " + needed +
                        " outputs; add a dense layer with units = " + needed);
   }

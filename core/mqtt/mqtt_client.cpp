@@ -114,7 +114,7 @@ std::string MqttClient::error_text() const {
   if (refused_ != 0) return mosquitto_connack_string(refused_);
   if (wrong_host_)
     return "the broker's certificate is not for the host '" + broker_.host +
-           "'; in the setting mqtt, use a host name that the certificate lists";
+           "'; in the broker's URL, use a host name that the certificate lists";
   // Newer versions of libmosquitto report a failed handshake as EPROTO.
   if (outcome_ == MOSQ_ERR_TLS ||
       (broker_.encrypted && outcome_ == MOSQ_ERR_ERRNO && errno_ == EPROTO))

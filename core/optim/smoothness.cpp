@@ -41,7 +41,8 @@ Status SmoothnessEstimate::restore(ByteView state) {
   std::array<double, 2> saved{};
   if (state.size() != (secant_ ? sizeof saved : 0))
     return Error{ErrorKind::Corrupt,
-                 "cannot restore the saved smoothness estimate: it has the wrong number of bytes"};
+                 "cannot resume the run: the saved learning-rate state (smoothness estimate) has "
+                 "the wrong size"};
   if (!secant_) return {};
   std::memcpy(saved.data(), state.data(), sizeof saved);
   seen_ = saved[0];

@@ -46,8 +46,8 @@ std::optional<Error> foreign_format(ByteView file) {
   // ModelProto of ONNX: field 1 is the version of the format, field 2 the name of the producer.
   if (text.size() > 3 && text[0] == '\x08' && (text[2] == '\x12' || text[2] == '\x3a'))
     return file_error(ErrorKind::Malformed,
-                      "the file is an ONNX model, which is for other programs; give the "
-                      ".safetensors file that it was made from");
+                      "the file is an ONNX model, which cannot be used here; use the "
+                      ".safetensors file from which it was exported");
   return std::nullopt;
 }
 
@@ -67,18 +67,18 @@ Result<SplitFile> split_file(ByteView file) {
   if (file.size() < sizeof(header_size)) {
     return file_error(
         ErrorKind::Malformed,
-        std::to_string(file.size()) +
-            " bytes are too few for a header; the file is incomplete or not a safetensors file");
+        "the file has only " + std::to_string(file.size()) +
+            " bytes, too few for a header; the file is incomplete or not a safetensors file");
   }
   std::memcpy(&header_size, file.data(), sizeof(header_size));
   const ByteView rest = file.subspan(sizeof(header_size));
   if (header_size > rest.size() || header_size > kTensorHeaderMax) {
-    return file_error(ErrorKind::Malformed,
-                      "a header of " + std::to_string(header_size) +
-                          " bytes is not possible in a file of " + std::to_string(file.size()) +
-                          " bytes"
-                          "; the file is incomplete or not a safetensors file",
-                      Cause::WrongHeaderLength);
+    return file_error(
+        ErrorKind::Malformed,
+        "this file of " + std::to_string(file.size()) + " bytes claims to have a header of " +
+            std::to_string(header_size) +
+            " bytes, which is too large; the file is incomplete or not a safetensors file",
+        Cause::WrongHeaderLength);
   }
   const ByteView text = rest.first(static_cast<std::size_t>(header_size));
   const auto* begin = reinterpret_cast<const char*>(text.data());

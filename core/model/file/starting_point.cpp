@@ -152,8 +152,8 @@ Result<StartingPoint> begin_with(ByteView file, const std::vector<ParameterBlock
   const auto any = [](const Wanted& /*layer*/, const Source& /*source*/) { return true; };
   if (auto taken = detail::take_all(left, sources, start, any); !taken) return taken.error();
   if (start.taken.empty())
-    return Error{ErrorKind::Mismatch, "none of its layers (" + detail::shapes_text(sources) +
-                                          ") has the shape of a layer of the job (" +
+    return Error{ErrorKind::Mismatch, "no layer in this file (" + detail::shapes_text(sources) +
+                                          ") has the same shape as any layer in the job (" +
                                           detail::shapes_text(all) + ")"};
   for (const auto& [layer, source] : start.taken) {
     start.has_first |= layer == all.front().name && source == sources.front().name;

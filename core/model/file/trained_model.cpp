@@ -81,10 +81,10 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
   auto card = card_from_metadata(*metadata, known);
   if (!card) return card.error();
   if (card->scales_on_boards)
-    return Error{
-        ErrorKind::Mismatch,
-        "the file has no normalisation, because each board has its own (data.normalise = "
-        "\"board\"); use the model that the board stores (its path is in the board's log)"};
+    return Error{ErrorKind::Mismatch,
+                 "the file has no normalisation values, because each board computes its own "
+                 "(data.normalise = \"board\"); use the model that the board stores (see the "
+                 "board's log for the path)"};
   if (card->shared_layers_only)
     return Error{
         ErrorKind::Mismatch,

@@ -63,12 +63,13 @@ MadeLayer make_dropout(const LayerSpec& spec, const Shape& input, std::size_t in
   return std::unique_ptr<Layer>(std::make_unique<Dropout>(input, spec.rate, index));
 }
 
-constexpr FractionKey kDropoutKeys[] = {{"rate", "share of the inputs", &LayerSpec::rate}};
+constexpr FractionKey kDropoutKeys[] = {
+    {"rate", "fraction of the inputs to drop", &LayerSpec::rate}};
 
 }  // namespace
 
 constinit const LayerType kDropoutLayer = {
-    .meaning = "sets a random share of the inputs to 0 in training",
+    .meaning = "during training, sets randomly chosen inputs to 0",
     .fractions = kDropoutKeys,
     .make = make_dropout,
 };

@@ -67,8 +67,8 @@ constexpr SizeKey kRampsKeys[] = {
 
 constinit const LayerType kRampsLayer = {
     .meaning =
-        "outputs each input x and its ramps clamp(2 (x - k), -1, 1); the values of k are spaced 1 "
-        "apart and centred on 0",
+        "keeps each input x and appends `count` ramp features, `clamp(2 * (x - k), -1, 1)`, one "
+        "for each offset k; the offsets are 1 apart and centred on 0",
     .sizes = kRampsKeys,
     .make = make_ramps,
 };

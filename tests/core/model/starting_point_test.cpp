@@ -213,7 +213,7 @@ TEST_CASE("a file that a run cannot begin with is refused with its reason", "[co
   const ModelSpec spec = model({3}, {dense(2)}, 2);
   const Bytes other = torch_file({{"fc1.weight", {"[5,7]", counting(35, 0)}}});
   CHECK(refusal(spec, other) ==
-        "none of its layers (fc1 5x7) has the shape of a layer of the job (0.dense 2x3)");
+        "no layer in this file (fc1 5x7) has the same shape as any layer in the job (0.dense 2x3)");
   Bytes cut = torch_file({{"fc1.weight", {"[2,3]", counting(6, 0)}}});
   cut.pop_back();
   CHECK(refusal(spec, cut).find("tensor 'fc1.weight' has data_offsets 0 to 24 for 2x3 values of "
