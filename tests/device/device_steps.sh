@@ -159,7 +159,7 @@ step_metered() {
   inside sed -i 's/^metered = .*/metered = "pause"/' /etc/signet/agent.toml
   inside systemctl reload signet-agent
   expect_soon "the agent did not ask" 20 journal_says signet-agent \
-    'guest.metered: NetworkManager .*: it does not run; assuming that the connection is not metered'
+    'guest.metered: .*: NetworkManager is not running; assuming that the connection is not metered'
   inside sed -i 's/^metered = .*/metered = "vote"/' /etc/signet/agent.toml
   inside systemctl reload signet-agent
   end_step

@@ -197,8 +197,9 @@ Status write_to_stdout(const std::string& text) {
 Status create_private_file(const std::string& path, ByteView content, const std::string& owner) {
   const passwd* user = owner.empty() ? nullptr : ::getpwnam(owner.c_str());
   if (user == nullptr && !owner.empty())
-    return error_in({path}, ErrorKind::Missing,
-                    "cannot be created, because its owner, the user " + owner + ", does not exist");
+    return error_in(
+        {path}, ErrorKind::Missing,
+        "cannot be created for the user " + owner + ", because that user does not exist");
   std::string name;
   Descriptor file(open_beside(path, 0600, name));
   if (!file) return system_error(errno, path, "cannot be written");

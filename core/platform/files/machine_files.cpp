@@ -69,7 +69,8 @@ class MachineAids final : public ReadingAids {
     if (cache) return *std::move(cache);
     if (!std::exchange(reported_, true))
       log_warning(
-          "the features of photos are not cached ({}); set XDG_CACHE_HOME to a writable folder",
+          "cannot cache the features computed from the photos ({}); set XDG_CACHE_HOME to a "
+          "writable folder",
           cache.error().message);
     return nullptr;
   }

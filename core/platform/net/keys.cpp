@@ -32,8 +32,8 @@ Status check_is_private(const std::string& path) {
   if ((about.st_mode & 077U) != 0)
     return error_in({path}, ErrorKind::Denied, "this secret key is accessible to other users",
                     "run chmod 600 " + path +
-                        ". If the key may have leaked, delete the file, then join again (on a "
-                        "board) or restart the coordinator");
+                        ". If the key may have leaked, delete the file and create a new key (for a "
+                        "board, run `signet-agent join` again; for the coordinator, restart it)");
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
     return error_in({path}, ErrorKind::Denied, "belongs to another user",
                     "run Signet as the file's owner, or change the owner with chown");
@@ -97,13 +97,15 @@ Result<KeyPair> read_key_file(const std::string& path) {
   keys.secret_key = value_of(text, kSecret);
   wipe(text);
   if (keys.public_key.size() != kKeyText || keys.secret_key.size() != kKeyText)
-    return error_in({path}, ErrorKind::Malformed, "is not a Signet key file",
-                    "restore the file from a backup. If you have no backup, delete the file, then "
-                    "join again (on a board) or restart the coordinator");
+    return error_in(
+        {path}, ErrorKind::Malformed, "is not a Signet key file",
+        "restore the file from a backup. If you have no backup, delete the file and create a new "
+        "key (for a board, run `signet-agent join` again; for the coordinator, restart it)");
   if (public_key_of(keys.secret_key) != keys.public_key)
-    return error_in({path}, ErrorKind::Corrupt, "its public and secret keys do not match",
-                    "restore the file from a backup. If you have no backup, delete the file, then "
-                    "join again (on a board) or restart the coordinator");
+    return error_in(
+        {path}, ErrorKind::Corrupt, "its public and secret keys do not match",
+        "restore the file from a backup. If you have no backup, delete the file and create a new "
+        "key (for a board, run `signet-agent join` again; for the coordinator, restart it)");
   return keys;
 }
 

@@ -21,8 +21,8 @@ Error no_answer(int number) {
   // The errno of sd-bus if nobody has this name on the bus.
   const bool not_there = number == -EHOSTUNREACH;
   return {ErrorKind::Missing,
-          std::string("NetworkManager cannot be asked whether the connection is metered: ") +
-              (not_there ? "it does not run" : std::strerror(-number))};
+          std::string("cannot ask NetworkManager whether the connection is metered: ") +
+              (not_there ? "NetworkManager is not running" : std::strerror(-number))};
 }
 
 }  // namespace

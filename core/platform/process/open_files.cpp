@@ -38,9 +38,10 @@ Status OpenFiles::check(std::uint64_t boards) const {
 
 std::string OpenFiles::remedy(std::uint64_t boards) {
   const std::string files = std::to_string(std::bit_ceil(boards + kFilesInUse + kFilesReserved));
-  return "raise the hard limit and restart the coordinator: LimitNOFILE=" + files +
-         " in its systemd unit, `--ulimit nofile=" + files + "` for a container, or `ulimit -n " +
-         files + "` as root";
+  return "raise the coordinator's hard limit on open files (set LimitNOFILE=" + files +
+         " in its systemd unit, pass `--ulimit nofile=" + files +
+         "` to its container, or run `ulimit -n " + files +
+         "` as root), then restart the coordinator";
 }
 
 }  // namespace signet
