@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "core/base/check.hpp"
 #include "core/model/layers/layer.hpp"
 #include "core/model/matrix.hpp"
 #include "core/model/products/patches.hpp"
@@ -34,6 +35,7 @@ class Conv2d final : public Layer {
         sparse_(window, spec.channels),
         padded_(is_padded() ? window.image_size() : 0) {
     const std::size_t row = window.patch_size() * window.out_width;
+    SIGNET_CHECK(row > 0, "a window has at least one value and one position");
     const std::size_t rows_max = std::max<std::size_t>(1, kPatchesMax / row);
     const std::size_t strips = (window.out_height + rows_max - 1) / rows_max;
     strip_rows_ = (window.out_height + strips - 1) / strips;
