@@ -104,7 +104,8 @@ class Adapt(Workbench):
         self.assertRegex(result["out"], r"board +samples +shared +adapted\n +attic +\d+ +[23]\.\d+ +0\.\d+\n")
         self.assertIn("adapted to the samples of one board",
                       self.signet("evaluate", "m.attic.safetensors", "later/attic.csv").stdout)
-        self.assertIn("may reveal those samples", self.signet("export", "m.attic.safetensors", "--to", "attic.onnx").stderr)
+        self.assertIn("may reveal those samples",
+                      self.signet("export", "m.attic.safetensors", "--to", "attic.onnx").stderr)
         self.assertIn(b"adapted_from", (self.folder / "attic.onnx").read_bytes())
         self.assertRegex(self.export("--compare")["out"], r"pooled Adam +adapted\n +attic( +[\d.]+){5} +0\.\d+\n")
         self.edit_job("[model]\n", '[model]\nstart = "m.attic.safetensors"\n')

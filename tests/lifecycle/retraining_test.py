@@ -320,10 +320,13 @@ class Retraining(unittest.TestCase):
         self.assertIn("much harder to predict", self.fleet.models()["c"]["reason"])
 
     def test_the_first_model_of_a_useless_run_does_not_block_a_good_run(self):
-        self.open("a", "b")
-        self.add("c", text=rows(1500, 1, wrong=1))
+        self.open()
+        for board in "abc":
+            self.add(board, text=rows(1500, board, wrong=1))
         self.assertIn("no earlier model on the boards is replaced", self.train(TOO_SLOW, code=USELESS))
         self.await_state("c", "unchecked")
+        for board in "ab":
+            write(self.fleet.log(board), rows(1500, board))
         self.train()
         self.assertRegex(self.fleet.models()["c"]["reason"], r"against the old model's .* held-out samples")
 

@@ -132,18 +132,18 @@ TEST_CASE("a line that cannot be read keeps its place in the output", "[core][pr
 }
 
 TEST_CASE("values outside the range of the training data are counted", "[core][predict]") {
-  Machine machine = machine_with(threshold_model(), {"a,b\n21,0\n-1,9\n3,3\n"});
+  Machine machine = machine_with(threshold_model(), {"a,b\n23,0\n-3,9\n21,3\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "2 values of 'a' (such as -1) are outside"));
+  CHECK(has(machine.warnings, "2 values of 'a' (such as -3) are outside"));
   CHECK(has(machine.warnings, "1 value of 'b' (9) is outside"));
 }
 
 TEST_CASE("without a known range, values far from the mean are counted", "[core][predict]") {
   TrainedModel model = threshold_model();
   model.card.seen = {};
-  Machine machine = machine_with(model, {"a,b\n29,0\n31,0\n"});
+  Machine machine = machine_with(model, {"a,b\n33,0\n35,0\n"});
   CHECK(machine.run(options_of()) == ExitCode::Done);
-  CHECK(has(machine.warnings, "1 value of 'a' (31) is outside"));
+  CHECK(has(machine.warnings, "1 value of 'a' (35) is outside"));
 }
 
 TEST_CASE("predict names the files of several tables, and columns that are missing",
