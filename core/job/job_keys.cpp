@@ -218,7 +218,8 @@ void add_training(Keys& keys) {
                       "factor, to its gradient.",
        .example = "0.0001",
        .default_text = "3 / (number of samples on all boards), at most 0.001. This default is "
-                       "doubled if the model has a layer of type \"ramps\". The default is 0 if "
+                       "doubled if the model has a layer of type \"ramps\". It is at least 0.0001 "
+                       "if rate.horizon is \"open\". The default is 0 if "
                        "model.start is set or data.distribution is not \"auto\""},
       {0, 1, ""}, [](auto& job) -> auto& { return job.training.weight_decay; });
   add_local(keys);
