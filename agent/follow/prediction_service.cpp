@@ -239,7 +239,7 @@ void PredictionService::note_lacks(const Predictions& predictions,
     if (lacks && lacking_.insert(place.group).second)
       warn("the forecast" + of + " lacks " + lacking_known_text(card(), known_table(), place));
     if (!lacks && lacking_.erase(place.group) > 0)
-      log_info("the forecast{} no longer lacks later values", of);
+      log_info("the forecast{} no longer lacks future values", of);
   }
   if (std::ranges::any_of(predictions.low, [](float low) { return std::isnan(low); }) &&
       !std::exchange(told_unbounded_, true))

@@ -77,7 +77,8 @@ Status check_coverage(const ModelCard& card, double coverage, const std::string&
   const std::size_t needed = intervals_detail::errors_min(coverage);
   if (rows->second.size() >= needed) return {};
   return error_in({path}, ErrorKind::Missing,
-                  "has " + counted(rows->second.size(), "held-out error") +
+                  "has prediction errors for only " +
+                      counted(rows->second.size(), "held-out sample") +
                       ", but this coverage needs at least " + std::to_string(needed),
                   "lower --coverage, or train with more data or a higher evaluate.holdout");
 }

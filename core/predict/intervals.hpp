@@ -15,7 +15,8 @@ namespace signet {
 
 inline constexpr double kCoverageMin = 0.5, kCoverageMax = 0.99;
 inline constexpr const char* kMoreErrorsRemedy =
-    "lower --coverage, give a longer log, or use a board's own model trained with evaluate.holdout";
+    "lower --coverage, provide more past readings, or use a model file that a board saved after "
+    "training with evaluate.holdout set";
 
 /// Fails with Mismatch or Missing, naming the file `path`, if the model can never have intervals
 /// that hold this share of the true values.

@@ -130,14 +130,15 @@ class Run final : public SampleSink {
       io_.warn(share(lacking_) + "lack " +
                lacking_known_text(card(), known_table(), last_lacking_));
     if (ends_unbounded_)
-      io_.warn(share(unbounded_) + "lack an interval, because too few past errors are known; " +
+      io_.warn(share(unbounded_) +
+               "lack an interval, because too few forecast errors have been measured; " +
                kMoreErrorsRemedy);
     if (unreadable_ > 1)
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
     if (last_values_ > 0)
-      io_.warn(share(last_values_) + "are the last value" +
+      io_.warn(share(last_values_) + "just repeat the last measured value" +
                (spec_.series.is_curve() ? " at some steps" : "") +
-               ", because repeating that value was clearly more accurate than the model over the "
+               ", because this was clearly more accurate than the model over the "
                "preceding week; train the model again with recent rows");
   }
 
@@ -177,7 +178,7 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
                              model.error().cause == Cause::WrongHeaderLength;
   if (!is_other_file) return with_place({path}, model.error());
   return error_in({path}, ErrorKind::Malformed, "is not a model file (safetensors)",
-                  "name the model first, and then the data");
+                  "put the model file before the data in the command");
 }
 
 Status check_options(const PredictOptions& options, const ModelCard& card) {

@@ -14,7 +14,7 @@ inline constexpr const char* kFalseAlarmsHelp =
 inline constexpr const char* kFixedThresholdHelp =
     "Keep the anomaly threshold fixed instead of adapting it to recent scores";
 inline constexpr const char* kNormalHelp =
-    "Compute the anomaly threshold and the board's baseline from this file of normal data";
+    "Calibrate the anomaly scores and threshold on this file of normal data";
 
 inline constexpr const char* kCoverageHelp =
     "Add prediction intervals that contain this share of the true values, such as 80%";

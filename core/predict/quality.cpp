@@ -77,7 +77,7 @@ std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, Los
       data.derive() == Derive::Changes && best->rules.size() > data.notes().targets.size();
   quality.trivial_answer =
       same       ? quality_detail::words_for(first, data)
-      : is_curve ? "the last value, yesterday's or last week's, whichever is best per step"
+      : is_curve ? "the mean or an earlier value, whichever is best for each forecast step"
                  : "the mean or an earlier value of each target";
   return best;
 }

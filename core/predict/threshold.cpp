@@ -39,7 +39,7 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
       return learned.error();
   const std::vector<ErrorQuantile>& quantiles = predictor.card().normal_errors;
   const std::string remedy =
-      "use a board's copy of the model, or name a file of normal data: --normal FILE";
+      "use the model file that a board saved, or give a file of normal data with --normal FILE";
   if (quantiles.empty()) {
     const std::string text =
         options.model +
@@ -51,14 +51,15 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
   }
   if (predictor.card().has_running_inputs() && predictor.card().baseline.empty())
     io.warn(options.model +
-            ": is the shared model, which has no baseline for this board and so finds fewer "
-            "anomalies; " +
+            ": is the shared model, which has no baseline (statistics of this board's normal data) "
+            "and so finds fewer anomalies; " +
             remedy);
   const double share = options.false_alarms.value_or(0.01);
   if (share < quantiles.back().share_above)
-    io.warn("there are too few normal samples for this false alarm rate (only about " +
+    io.warn("there are too few normal samples (only about " +
             std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +
-            "); using their largest error as the threshold");
+            ") for this false alarm rate; the threshold is set to the highest anomaly score among "
+            "them");
   return std::optional(threshold_for(quantiles, share));
 }
 

@@ -80,7 +80,7 @@ class CarryRule final : public CountingRule {
       return {};
     return {{NoteLevel::Warning,
              "agent " + voter.name + " sent damaged votes (" + std::to_string(voter.oversized) +
-                 " so far), which were left out; check its program and memory",
+                 " so far), which were left out; check that board for faulty software or RAM",
              true}};
   }
 
@@ -119,9 +119,10 @@ class CarryRule final : public CountingRule {
   std::vector<Note> note_older(const Voter& voter) {
     if (voter.vote.carries || std::exchange(older_logged_, true)) return {};
     return {{NoteLevel::Warning,
-             "agent " + voter.name + " is too old for votes with a carry: " +
+             "agent " + voter.name +
+                 " runs a version too old for the voting rule \"votes with a carry\", so " +
                  (state_.means ? "its votes count in only one round out of eight"
-                               : "the plain majority is used while this agent takes part") +
+                               : "plain majority voting is used while this agent takes part") +
                  "; upgrade the agent (only the first such agent is logged)",
              true}};
   }
@@ -153,8 +154,8 @@ class CarryRule final : public CountingRule {
       outcome.notes.push_back(
           {NoteLevel::Warning,
            "agent " + name +
-               " keeps pulling the model in one direction while the loss rises; its votes are left "
-               "out until the pull ends. Check that agent's data and program",
+               " keeps pulling the model in one direction while the loss rises; its votes are "
+               "ignored until it stops doing so. Check that agent's data and program",
            true});
     return outcome;
   }
@@ -203,11 +204,13 @@ class CarryRule final : public CountingRule {
     const bool throughout = disagreement.own - disagreement.between > Disagreement::kMeanExcess;
     notes.push_back({NoteLevel::Info,
                      "the agents' data differ: " + mismatch_text(disagreement.between) +
-                         " of the signs differ between agents, but only " +
+                         " of the gradient signs differ between agents, but only " +
                          mismatch_text(throughout ? disagreement.own : disagreement.highest) +
-                         " within the batches of " + (throughout ? "each agent" : "one agent") +
+                         " between the two halves of " +
+                         (throughout ? "an average agent's batch" : "one agent's batch") +
                          ". From round " + std::to_string(round.value + 1 + VoteMeans::kProbes) +
-                         ", votes with a carry replace the plain majority"});
+                         ", the run uses the voting rule for unequal data (\"votes with a carry\") "
+                         "instead of plain majority voting"});
   }
 
   Job job_;

@@ -26,8 +26,8 @@ Note note_on_sign(const Voter& voter) {
             who + " agrees with the others only at chance level: its votes do not count", true};
   return {NoteLevel::Warning,
           who +
-              " disagrees with the other agents on most signs, so its votes "
-              "are inverted; check whether its data differ from theirs",
+              " disagrees with the other agents on most gradient signs, so the coordinator inverts "
+              "its votes; check whether its data differ from theirs",
           true};
 }
 

@@ -83,7 +83,7 @@ class Forecast(Workbench):
         self.assertEqual([(float(row["kw"]), row["kw_source"]) for row in rows[-DAY:]],
                          [(kw, "last_value") for kw in values[-DAY:]])
         count = sum(row["kw_source"] == "last_value" for row in rows)
-        self.assertIn(f"{count} of {len(rows)} forecasts are the last value",
+        self.assertIn(f"{count} of {len(rows)} forecasts just repeat the last measured value",
                       self.signet("predict", "m.safetensors", "later.csv").stderr)
 
     def follow(self, values, first, end):

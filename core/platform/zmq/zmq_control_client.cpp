@@ -69,10 +69,10 @@ Result<std::unique_ptr<ControlClient>> ControlClient::open(const std::string& pa
         ErrorKind::Missing,
         path + ": control socket not found; check the path, and that the coordinator is running"};
   if (*found == ControlPeer::NoSocket)
-    return Error{
-        ErrorKind::Malformed,
-        path +
-            ": is not a socket; the control socket's path is the state file's path plus .control"};
+    return Error{ErrorKind::Malformed,
+                 path +
+                     ": is not a socket; give the coordinator's control socket (by default, the "
+                     "path of its state file with .control appended)"};
   if (*found == ControlPeer::Stale)
     return Error{ErrorKind::Missing, path +
                                          ": the coordinator that created this socket was killed; "

@@ -79,8 +79,9 @@ TEST_CASE("RoundMachine weights votes by the agents' mismatches, and logs revers
     vote_all(fixture);
     CHECK(fixture.saved.back()->voters == 5);
   }
-  CHECK(fixture.warned(
-      "agent mal disagrees with the other agents on most signs, so its votes are inverted"));
+  CHECK(
+      fixture.warned("agent mal disagrees with the other agents on most gradient signs, so the "
+                     "coordinator inverts its votes"));
   CHECK(fixture.warnings.size() == 1);
   CHECK(fixture.member(kLiar).weight < 0);
   for (const auto& name : kHonest) CHECK(fixture.member(name).weight > 0);

@@ -103,7 +103,7 @@ TEST_CASE("only a model with enough errors has a coverage", "[core][predict][cur
   card.held_out_errors[group_key("")].assign(9, {{}, {1}});
   CHECK(refusal(card, 0.8).empty());
   CHECK(refusal(card, 0.9).starts_with(
-      "m: has 9 held-out errors, but this coverage needs at least 19"));
+      "m: has prediction errors for only 9 held-out samples, but this coverage needs at least 19"));
 }
 
 TEST_CASE("each step falls back to the last value by itself", "[core][predict][curves]") {

@@ -193,7 +193,8 @@ TEST_CASE("a model that cannot be used ends with code 3 and the file's name", "[
   CHECK(has(machine.errors, "nowhere: does not exist\nnowhere: safetensors: the file is a zip"));
   machine.files["nowhere"] = to_bytes(view_bytes("temperature,humidity\n20,45\n"));
   CHECK(machine.run(options) == ExitCode::Configuration);
-  CHECK(has(machine.errors, "nowhere: is not a model file (safetensors); name the model first"));
+  CHECK(
+      has(machine.errors, "nowhere: is not a model file (safetensors); put the model file before"));
   CHECK(machine.out.empty());
 }
 

@@ -140,7 +140,9 @@ TEST_CASE("an older agent keeps the plain majority, or counts less if it comes l
   boards.older = 4;
   boards.play(100);
   CHECK_FALSE(boards.carries());
-  CHECK(boards.noted("agent b4 is too old for votes with a carry: the plain majority"));
+  CHECK(
+      boards.noted("agent b4 runs a version too old for the voting rule \"votes with a carry\", so "
+                   "plain majority"));
 
   boards.older = SIZE_MAX;
   boards.play(40);
@@ -176,9 +178,10 @@ TEST_CASE("an agent that keeps pulling is left out, also after a restart or a ne
       if (!std::ranges::binary_search(kept, group)) signs.words()[group] = 0;
   };
   boards.play(40);
-  CHECK(boards.notes.ends_with(
-      "agent b0 keeps pulling the model in one direction while the loss "
-      "rises; its votes are left out until the pull ends. Check that agent's data and program\n"));
+  CHECK(
+      boards.notes.ends_with("agent b0 keeps pulling the model in one direction while the loss "
+                             "rises; its votes are ignored until it stops doing so. Check that "
+                             "agent's data and program\n"));
 
   const Bytes state = boards.rule->state({}).joined();
   boards.rule = make_vote_rule(boards.job, kDimension);
