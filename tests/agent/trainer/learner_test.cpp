@@ -401,7 +401,7 @@ TEST_CASE("data that do not fit the model are refused with both numbers", "[agen
   CHECK(has(message(job, learner_data(2).shard(2, 3)), "empty"));
   const std::string features = message(job, test::make_blobs(10, 5, 3, 1));
   CHECK(has(features, "5 features"));
-  CHECK(has(features, "has 6"));
+  CHECK(has(features, "requires 6"));
   const Dataset unlabelled({6}, std::vector<float>(60), {}, {});
   CHECK(has(message(job, unlabelled), "no labels"));
   Job regression = job;
