@@ -249,8 +249,10 @@ class ColumnFinder {
       columns_.all[i].role = ColumnRole::Unused;
       if (!what.empty())
         reading_.remark("column " + quoted_text(names_[i]) + " holds " + what +
-                        " and is left out; list it in data.features to use it, or in data.ignore "
-                        "to hide this note");
+                        " and is left out; list it in " +
+                        (kind == CellKind::Words && contents_[i].unit.empty() ? "data.categories"
+                                                                              : "data.features") +
+                        " to use it, or in data.ignore to hide this note");
     }
   }
 

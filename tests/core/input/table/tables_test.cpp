@@ -188,7 +188,7 @@ TEST_CASE("a column of words is ignored if the model needs just the others", "[c
   CHECK(data->notes().unused == std::vector<std::string>{"remark"});
   CHECK(data->notes().remarks ==
         std::vector<std::string>{"column 'remark' holds words and is left out; list it in "
-                                 "data.features to use it, or in data.ignore to hide this note"});
+                                 "data.categories to use it, or in data.ignore to hide this note"});
   // Here it could be a column of numbers that are broken.
   spec.input = {3};
   check_fails(read(spec, text), ErrorKind::Malformed, {"t.csv:3: column 4 ('remark'): 'checked'"});
