@@ -43,9 +43,10 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
                "Compare with baselines: the trivial answer (the best prediction without a model), "
                "training on each board alone, and training with Adam on the pooled data");
   command.option("--plot", into.plot_path, "FILE", kPlotHelp);
-  command.option("--data", into.data_path, "DIR",
-                 "Data to split among the boards: a folder, file or pattern. Jobs with data.format "
-                 "= \"idx\" default to the Fashion-MNIST dataset from the Debian package");
+  command.option(
+      "--data", into.data_path, "DIR",
+      "Data to split among the boards: a folder, file or pattern. If data.format is "
+      "\"idx\", the default is Fashion-MNIST from Debian's package dataset-fashion-mnist");
   raw.overrides.add_to(command);
   command.option("--json", into.json_file, "FILE", "Write the final metrics to FILE as JSON");
   command.flag("--rows", into.rows, "Include the metrics of each round in the --json file");
