@@ -163,7 +163,8 @@ Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& con
   using Encryption = std::optional<AgentTransport::Encryption>;
   const bool off = config.encryption == config::EncryptionMode::Off;
   if (off)
-    log_warning("encryption is off: anyone on the network can read the traffic and can vote");
+    log_warning(
+        "encryption is off: anyone on the network can read the traffic and influence the model");
   if (off || config.key_file.empty()) return Encryption();
   auto keys = read_key_file(config.key_file);
   if (!keys) return keys.error();

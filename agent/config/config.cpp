@@ -65,8 +65,8 @@ Keys make_keys() {
              {"log", ""}});
   keys.text(
       {"name",
-       "Name of this board. If empty, the board uses its enrolled name, or its host name if it has "
-       "no key.",
+       "Name of this board. If empty, the board uses the name it got from `signet-agent join`, or "
+       "its host name if it has not joined.",
        "\"kitchen-pi\""},
       config::optional_name_rule(), [](auto& c) -> auto& { return c.name; });
   keys.text(

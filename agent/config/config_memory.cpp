@@ -49,9 +49,9 @@ std::optional<std::uint64_t> parse_memory(std::string_view text) {
 void add_memory_key(config::KeyTable<AgentConfig>& keys) {
   keys.text(
       {"data.memory",
-       "Memory limit for the training data. Data that exceed it are kept in a cache file (for the "
-       "service, in its state folder). If empty, the limit is a quarter of the memory that the "
-       "agent may use (the board's RAM, or a lower cgroup limit).",
+       "Memory limit for the training data. Data that exceed it are kept in a cache file, which "
+       "the systemd service puts in its state folder. If empty, the limit is a quarter of the "
+       "memory that the agent may use (the board's RAM, or a lower cgroup limit).",
        "\"128 MB\""},
       {"\"\" or at least 1 MB, such as 128 MB or 1.5 GB",
        [](std::string_view text) { return parse_memory(text).has_value(); }},

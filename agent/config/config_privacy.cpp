@@ -28,14 +28,14 @@ Status check_budget(const AgentConfig& config) {
   if (!config.shard.empty())
     return make_error(
         ErrorKind::Mismatch,
-        "data.shard: conflicts with privacy.epsilon_max, because adding one row would "
-        "move all later rows to other shards",
-        "give each board its own files");
+        "data.shard: conflicts with privacy.epsilon_max, because the privacy guarantee does not "
+        "hold when one new row can move later rows to other shards",
+        "remove data.shard and give each board its own files");
   if (config.keep.samples > 0)
     return make_error(
         ErrorKind::Mismatch,
         "data.keep: a limit on the number of samples conflicts with privacy.epsilon_max, because "
-        "each new sample would displace an old one",
+        "the privacy guarantee does not hold when a new sample can displace an old one",
         "set data.keep to an age instead, such as \"90 days\"");
   return {};
 }
