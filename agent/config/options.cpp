@@ -148,8 +148,8 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
       ->type_name("PATH");
   predict
       .add_option("--config", options.config_file,
-                  "Agent configuration file; its data.rename setting applies to the input, and its "
-                  "data.path setting is the default for --follow if DATA is not given")
+                  "Agent configuration file; its data.rename setting applies to the input. Without "
+                  "DATA or --follow, predict each new sample in its data.path")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,

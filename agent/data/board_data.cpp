@@ -220,8 +220,8 @@ bool BoardData::allows_deleting(Sources& sources) const {
       continue;
     sources.remarks.push_back("data.delete_old deletes nothing, because data.path does not match " +
                               file.path +
-                              "; set data.path to a pattern that matches all your data files, "
-                              "including the rotated ones");
+                              ", which is read as a rotated log; set data.path to a pattern that "
+                              "matches all your data files, including the rotated ones");
     return false;
   }
   return true;

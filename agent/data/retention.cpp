@@ -133,7 +133,8 @@ std::string Retention::doubt_of_age(const File& file) {
   // This does not depend on the clock, which may be wrong.
   return time_since(file.stamp, files_.back().stamp.changed) > rules_.age
              ? ""
-             : "the time between this file and the newest file does not exceed data.keep";
+             : "it is within the age limit in data.keep, counting back from when the newest file "
+               "was written";
 }
 
 /// The times of the rows, or else the names, must agree with the times of the last changes.

@@ -151,7 +151,8 @@ Finding judge_address(const AddressCheck& seen) {
   if (!seen.handshake)
     return {"coordinator", Level::Unseen,
             seen.address + " (" + seen.reached->host +
-                ") accepts connections; its identity cannot be checked without the board's key"};
+                ") accepts connections; its identity was not checked, because this user cannot "
+                "read the board's key"};
   if (!*seen.handshake)
     return problem_of("coordinator", seen.handshake->error(), ExitCode::Network);
   return judgements_detail::judge_handshake(seen, **seen.handshake);
