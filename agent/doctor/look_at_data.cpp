@@ -186,8 +186,8 @@ Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;
   current.level = Finding::Level::Warning;
   current.details.push_back(
-      "the agent skips rotated (older) log files that the job cannot use. With the rotated files, "
-      "this check reports: " +
+      "this result leaves out the rotated (older) log files; the agent also skips them if the job "
+      "cannot use them. Including them gives: " +
       all.text);
   return current;
 }

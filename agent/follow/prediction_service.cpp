@@ -222,10 +222,10 @@ void PredictionService::note_last_values(const Predictions& predictions,
     first += targets;
     const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
     if (falls_back && fallen_back_.insert(place.group).second)
-      warn("the forecast" + of + " is now the last value measured" +
+      warn("the forecast" + of + " is now the last value that was measured" +
            (spec_.series.is_curve() ? " (for some forecast steps)" : "") +
-           ", because in recent days repeating that value has been clearly more accurate than the "
-           "model; retrain the model with recent rows");
+           ", because the model has recently been clearly less accurate than repeating that "
+           "value; retrain the model with recent rows");
     if (!falls_back && fallen_back_.erase(place.group) > 0)
       log_info("the model is used again for the forecast{}", of);
   }

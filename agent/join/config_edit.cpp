@@ -104,7 +104,7 @@ Result<std::string> joined_config_text(std::string text, const std::string& file
   if (!edited && plain) edited = with_values(*plain, *before, joined);
   if (edited) return *std::move(edited);
   return error_in({file}, ErrorKind::Malformed,
-                  "has an unusual layout, so its keys cannot be changed automatically",
+                  "has an unusual layout, so its settings cannot be changed automatically",
                   "lay out the file like the output of `signet-agent sample-config`, and join "
                   "again with the same token");
 }

@@ -209,7 +209,7 @@ ExitCode enrol_and_configure(JoinOptions options, const JoinToken& token, AgentC
   if (saved) saved = save_config(file, config);
   if (saved && replaces_key) saved = rename_file(next_key, link_target(key_file));
   if (!saved) return join_failed(ExitCode::Configuration, saved.error());
-  log_info("this board is agent {} of its fleet; its key is in {}, its configuration in {}",
+  log_info("this board has joined the fleet as {}; its key is in {}, its configuration in {}",
            attempt.name, key_file, file);
   if (again && had_key && !replaces_key) log_info("this board keeps its key. {}", kAdviceForCopy);
   warn_about_storage(with_paths_of(config, file, is_visible),

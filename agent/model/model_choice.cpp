@@ -29,8 +29,8 @@ constexpr const char* kTrivial =
     "without a model)";
 
 constexpr const char* kDoubtful =
-    "the board's data have become much harder to predict, so their labels may be wrong; the new "
-    "model is not much better than the old one, with ";
+    "the board's labels may be wrong, because its data have become much harder to predict and the "
+    "new model is not much better than the old one: it has ";
 constexpr double kErrorOfDoubtfulMax = 0.75, kHighSkill = 0.4;
 
 /// If many labels are broken, a model that has learned from them fits the board's samples as well
@@ -216,7 +216,11 @@ class Chooser {
     job.data.class_names = candidate_.job.data.class_names;
     job.data.gathers_classes = candidate_.job.data.gathers_classes;
     auto data = load_samples(load_, job);
-    if (!data) log_info("the model in use cannot read the data: {}", data.error().message);
+    if (!data)
+      log_info(
+          "the old model cannot read the board's data, so the new model is not compared with it: "
+          "{}",
+          data.error().message);
     return data ? *std::move(data) : nullptr;
   }
 

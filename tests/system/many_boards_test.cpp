@@ -117,7 +117,7 @@ TEST_CASE("a token for many boards keeps its count over a restart, until it is w
     joining = join_unnamed(scene, index, {token});
     require_exit(scene, joining, 0);
   }
-  CHECK(joining.says("-2 of its fleet"));
+  CHECK(joining.says("-2; its key is in"));
   CHECK(coordinator.says("is enrolled with token 1 (2 of 5)"));
   CHECK(scene.ordered({"token", "--list"}) == "1  used by 2 of 5 boards  expires in 7 days\n");
   scene.ordered({"token", "--revoke", "1"});

@@ -103,7 +103,7 @@ TEST_CASE("joining changes only the values of its own keys in a file", "[agent][
   const auto escaped =
       joined_config_text(R"("n\u0061me" = "a")", "agent.toml", joined_config({}, {}, token, "k"));
   REQUIRE_FALSE(escaped);
-  CHECK(escaped.error().message.find("its keys cannot be changed") != std::string::npos);
+  CHECK(escaped.error().message.find("settings cannot be changed") != std::string::npos);
 }
 
 }  // namespace signet
