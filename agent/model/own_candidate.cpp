@@ -83,8 +83,8 @@ Status adapt_to_board(const Job& job, OwnCandidate& own, const Cancelled& cancel
   log_info("the model is adapted to the {} of this board", counted(data.size(), "sample"));
   if (own.reference && held_out_samples_harm(job, own)) {
     log_warning(
-        "the model is adapted without the held-out samples, because including them makes it "
-        "clearly worse on the other samples");
+        "adapting to the held-out samples made the model clearly worse on the other samples, so it "
+        "is replaced by a copy adapted without the held-out samples");
     own.model = own_model(std::move(own.model.card), *own.reference, &data);
   }
   return {};

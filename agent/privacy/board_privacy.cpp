@@ -69,8 +69,9 @@ Result<Learner> BoardPrivacy::make_learner(const Job& job, const std::string& na
     log_error_lines(learner.error().message);
     log_error(
         "the error above is not sent to the coordinator, because it could reveal a sample. To hide "
-        "the error, this board votes on noise alone instead of its data. These votes still spend "
-        "its privacy budget. Correct the data or the job, and restart the agent");
+        "the error, this board still takes part, but ignores its data and votes on noise alone. "
+        "These votes still spend its privacy budget. Correct the data or the job, and restart the "
+        "agent");
     learner = Learner::without_data(job, name);
   }
   if (!learner) return learner;
@@ -94,8 +95,8 @@ void BoardPrivacy::log_price(const Job& job, const Learner& learner) const {
   const std::size_t needed = samples_needed(plan, learner.dimension(), job.round.agents);
   if (learner.data() != nullptr && learner.data()->size() < needed)
     log_warning(
-        "this board has too few samples for the job, so privacy noise will dominate its votes. It "
-        "has {}, but needs at least {}, and ten times that for a good model. Collect more "
+        "this board has too few samples ({}), so privacy noise will dominate its votes. The job "
+        "needs at least {} samples per board, and ten times as many for a good model. Collect more "
         "samples, use a smaller model, or raise privacy.epsilon",
         learner.data()->size(), needed);
 }

@@ -14,9 +14,11 @@ Result<RecordedTopics> parse_topics(const std::vector<std::string>& words) {
     const bool named = name != word && is_name(name);
     const std::string topic = named ? word.substr(name.size() + 1) : word;
     if (!is_topic_filter(topic))
-      return make_error(ErrorKind::Malformed, quoted_text(topic) + " is not an MQTT topic",
-                        "a wildcard (+ or #) must stand alone between slashes, and # must come "
-                        "last, as in a/+/b/#");
+      return make_error(
+          ErrorKind::Malformed, quoted_text(topic) + " is not an MQTT topic",
+          topic.empty() ? "give a topic such as sensors/attic"
+                        : "a wildcard (+ or #) must stand alone between slashes, and # must come "
+                          "last, as in a/+/b/#");
     topics.filters.push_back(topic);
     if (!named) continue;
     if (topic.find_first_of("+#") != std::string::npos)

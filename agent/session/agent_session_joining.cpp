@@ -104,8 +104,8 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     if (job->privacy.enabled() && (holdout || has_open_sizes(*job)))
       return refuse_job(now, holdout ? "the job is private, but asks for exact results on held-out "
                                        "samples; remove evaluate.holdout from the job"
-                                     : "the job is private, but takes the model's sizes from the "
-                                       "boards' data; state the sizes in the job");
+                                     : "a private job cannot take its input size, classes or "
+                                       "category words from the boards' data; set them in the job");
     if (training_) return;  // the learner still has the old job; another welcome follows
     job->evaluate.holdout = holdout;
     job->training.adapt = welcome.adapt;
