@@ -126,8 +126,8 @@ void add_evaluate_command(CommandLine& line) {
   command.option("--plot", options->plot, "FILE", kPlotHelp);
   const auto threshold = std::make_shared<PredictArguments>();
   command.option("--coverage", threshold->coverage, "SHARE",
-                 "Count how often the true value lies in the prediction interval with this "
-                 "coverage, such as 0.9");
+                 "Count how often the prediction interval contains the true value; SHARE is the "
+                 "intended coverage, such as 0.9");
   command.heading("Anomalies");
   command.option("--labels", options->labels, "COLUMN",
                  "Column with 0 for a normal row and 1 for a fault; used to count detected faults");
@@ -141,11 +141,17 @@ void add_evaluate_command(CommandLine& line) {
     if (alarms) options->alarms = *alarms;
     if (!alarms) append_line(errors, alarms.error().message);
     if (options->labels && options->data == "-")
-      append_line(errors, "--labels: needs files instead of the standard input");
+      append_line(
+          errors,
+          "--labels: needs files as DATA, not the standard input; replace \"-\" with a data file");
     if (threshold->coverage && options->data == "-")
-      append_line(errors, "--coverage: needs files instead of the standard input");
+      append_line(errors,
+                  "--coverage: needs files as DATA, not the standard input; replace \"-\" with a "
+                  "data file");
     if (options->plot && options->data == "-")
-      append_line(errors, "--plot: needs files instead of the standard input");
+      append_line(
+          errors,
+          "--plot: needs files as DATA, not the standard input; replace \"-\" with a data file");
     check_plot_option(options->plot, errors);
     return Call(run_evaluate, *options);
   });

@@ -10,9 +10,9 @@ void AskingOptions::add_to(Command& command, std::chrono::seconds timeout) {
   asked_.timeout = timeout;
   command.option("--state", asked_.state_file, "FILE", "State file of the run");
   command.option("--control", asked_.control_path, "PATH",
-                 "Control socket of the coordinator. By default, --state determines the socket. "
-                 "Without --state, signet looks for a single *.signet.control in the current "
-                 "folder, then for the socket of the coordinator service");
+                 "Control socket of the coordinator; default: FILE.control if --state FILE is "
+                 "given. Otherwise, signet looks for exactly one active socket (*.signet.control), "
+                 "first in the current folder, then in /var/lib/signet-coordinator");
   command.flag("--json", asked_.json, "Print the result as JSON");
   command.option("--timeout-s", timeout_, "S",
                  "Timeout in seconds; default: " + std::to_string(timeout.count()));

@@ -72,15 +72,14 @@ void add_research_options(Command& command, SimulateArguments& raw) {
   command.option("--method", raw.command.method, "NAME",
                  "Training method: vote, or one of the baselines " + config::join(method_names()) +
                      "; default: vote");
-  command.option(
-      "--rate", raw.rate, "X",
-      "Learning rate; overrides the job's rate.controller and rate.value, or the default rate of a "
-      "baseline --method");
+  command.option("--rate", raw.rate, "X",
+                 "Learning rate; overrides the job's rate.controller and rate.value. If --method "
+                 "is a baseline, overrides its default rate");
   command.option("--schedule", raw.schedule, "NAME",
                  "Schedule for --rate: constant, cosine or inverse_sqrt");
   command.option("--momentum", raw.momentum, "X",
-                 "Momentum; overrides the job's training.momentum, or the default momentum of a "
-                 "baseline --method");
+                 "Momentum; overrides the job's training.momentum. If --method is a baseline, "
+                 "overrides its default momentum");
   command.option("--local-steps", raw.local_steps, "H",
                  "Local training steps per round; default: 10. Only for --method fedavg, fedavgm, "
                  "fedadam, fedprox or scaffold");
