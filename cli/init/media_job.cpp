@@ -104,7 +104,7 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
   findings.lines.push_back(fmt::format(
       "the backbone outputs {} per photo{}; check that model.backbone_pixels = \"{}\" is the pixel "
       "range that the backbone expects",
-      counted(*features, "feature"), scales ? " and scales its pixels itself" : "", pixels));
+      counted(*features, "feature"), scales ? " and normalises its input itself" : "", pixels));
   return {};
 }
 

@@ -47,7 +47,8 @@ class TableDrafter {
     add_network();
     if (draft_.loss != LossKind::Reconstruction)
       draft_.training.push_back(
-          {"adapt", R"("yes")", "each board trains a copy of the shared model on its own rows"});
+          {"adapt", R"("yes")",
+           "each board fine-tunes the shared model and keeps its own version"});
     return std::move(draft_);
   }
 
@@ -276,8 +277,8 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   if (auto usable = check_steps(command, *survey, uses->times); !usable) return usable.error();
   if (!uses->known.empty())
     findings.lines.emplace_back(
-        "if the --known columns hold measurements during training but forecasts at prediction "
-        "time, the model's errors will be larger than those reported during training");
+        "if the --known columns hold measured values in training but estimated values at "
+        "prediction time, the model's errors will be larger than those reported during training");
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})

@@ -46,7 +46,7 @@ TEST_CASE("init gives a backbone that scales its pixels itself 0 to 255", "[cli]
   const auto draft = draft_photo_job(command, {{{"photos/cat/1.jpg", "cat"}}}, files, findings);
   REQUIRE(draft);
   CHECK(job_text(*draft, 2).find("backbone_pixels = \"0 to 255\"") != std::string::npos);
-  CHECK(findings.lines.back().find("scales its pixels itself") != std::string::npos);
+  CHECK(findings.lines.back().find("normalises its input itself") != std::string::npos);
 }
 
 }  // namespace signet
