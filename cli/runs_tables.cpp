@@ -30,8 +30,10 @@ std::string worst_text(const RunResult& run) {
 std::string verdict_line(const RunResult& run) {
   const bool hardly = run.verdict == to_string(Verdict::HardlyBetter);
   if (!hardly && run.verdict != to_string(Verdict::NoBetter)) return "";
-  return fmt::format("run {}: the model is {} better than the trivial answer\n", run.id,
-                     hardly ? "hardly" : "no");
+  return fmt::format(
+      "run {}: the model is {} better than the trivial answer (the best prediction without a "
+      "model)\n",
+      run.id, hardly ? "hardly" : "no");
 }
 
 std::string state_text(const RunResult& run) {

@@ -49,7 +49,7 @@ Status explain_board_scales(const Run& run) {
     return Error{ErrorKind::Mismatch,
                  "the coordinator cannot export .onnx, because only the boards have a complete "
                  "model when data.normalise = \"board\"; export .safetensors instead, and set "
-                 "model.onnx in an agent's configuration"};
+                 "model.onnx = \"yes\" in an agent's configuration"};
   log_info(
       "each board normalises its data with its own statistics and stores its own complete model; "
       "the coordinator's model file has no normalisation, so it can only be used as a starting "
@@ -327,7 +327,7 @@ std::optional<Failure> prepare_run(Run& run) {
                      {ErrorKind::Mismatch,
                       "the coordinator cannot export .onnx, because only the boards have a "
                       "complete model when a layer has trainable = \"local\"; export .safetensors "
-                      "instead, and set model.onnx in an agent's configuration"}};
+                      "instead, and set model.onnx = \"yes\" in an agent's configuration"}};
     log_info(
         "each board has its own layers and stores its own complete model; the coordinator's model "
         "file has only the shared layers, so it can only be used as a starting model "

@@ -55,8 +55,9 @@ Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, st
       budget_(write_limit(config_, lies_on_card(config_.state)), started_) {
   if (!DiskWrites::are_counted())
     log_warning(
-        "writes_gb_per_day has no effect, because this kernel does not count disk writes "
-        "(CONFIG_TASK_IO_ACCOUNTING); do not keep the state file on an SD card");
+        "the daily limit on disk writes (writes_gb_per_day) has no effect, because this kernel "
+        "does not count them (CONFIG_TASK_IO_ACCOUNTING); do not keep the state file on an SD "
+        "card");
 }
 
 std::optional<Failure> Service::open_ports(std::size_t dimension, Operators::RunOrders run_orders) {
