@@ -66,7 +66,7 @@ std::string board_table(const AdaptedResults& results, const Quality& quality) {
                     score_figure(row.adapted, quality.targets));
   if (results.adapted_boards == results.boards.size()) return text;
   return text +
-         "  A dash means no result, usually because the board keeps the shared model; see its "
+         "  A dash means no result, usually because the board has no adapted model; see its "
          "log\n";
 }
 

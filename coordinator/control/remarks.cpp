@@ -43,7 +43,7 @@ std::string signs(const Conduct& c) {
     return "cast the same vote " + std::to_string(c.repeats + 1) + " times in a row";
   if (c.dissent.lasting())
     return percent_text(c.dissent.share()) +
-           " of its signs differ from the vote's result since round " +
+           " of its gradient signs differ from the vote's result since round " +
            std::to_string(c.dissent.since().value) + ": its data may differ from the others'";
   return "";
 }

@@ -36,7 +36,7 @@ std::vector<std::string> describe_start(const StartingPoint& start, const std::s
   if (!start.random.empty())
     lines.push_back(
         "the layers " + listed(start.random) +
-        " are initialised at random, because the file has no unused layers of the same shape");
+        " are initialised at random, because none of the file's other layers has a matching shape");
   if (!start.not_needed.empty())
     lines.push_back("unused in " + file + ": " + listed(start.not_needed));
   return lines;

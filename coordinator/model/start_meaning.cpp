@@ -52,8 +52,8 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
         "; the inputs are scaled differently, so the model will perform worse in the first rounds");
   if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
-        "the starting model needs normalised inputs, but data.normalise is \"none\": remove "
-        "data.normalise from the job, unless the data are scaled already");
+        "the starting model needs normalised inputs, but data.normalise is \"none\"; remove that "
+        "setting to turn normalisation on, unless your data are already normalised");
 }
 
 /// Row i of the last layer gets the values of row order[i].

@@ -106,7 +106,7 @@ std::optional<Word> word_of(std::string_view remark) {
       {"votes against the others", Word::Against},
       {"votes look random", Word::Coins},
       {"cast the same vote", Word::Same},
-      {"of its signs differ from the vote", Word::Differs}};
+      {"of its gradient signs differ from the vote", Word::Differs}};
   for (const auto& [phrase, word] : kPhrases)
     if (remark.find(phrase) != std::string_view::npos) return word;
   return std::nullopt;

@@ -157,7 +157,7 @@ TEST_CASE("a report compares the shared and the adapted model on each board",
       "  attic            20     50.00 %     90.00 %\n"
       "  cellar           30     70.00 %           -\n"
       "  all boards       50     62.00 %     78.00 %\n"
-      "  A dash means no result, usually because the board keeps the shared model; see its log\n"));
+      "  A dash means no result, usually because the board has no adapted model; see its log\n"));
   const auto boards = [&] { return nlohmann::json::parse(report_json(report))["boards"]; };
   CHECK(boards()[0]["name"] == "attic");
   CHECK(boards()[0]["accuracy"] == 0.5);

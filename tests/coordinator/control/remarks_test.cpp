@@ -91,8 +91,8 @@ TEST_CASE("a board that agreed at first gets a remark on the difference, not an 
   for (std::uint64_t round = 0; round < 300; ++round)
     conduct.dissent.add(RoundId{round}, round < 100 ? 0.2 : 0.89);
   CHECK(remark_on(conduct) ==
-        "89 % of its signs differ from the vote's result since round 100: its data may differ from "
-        "the others'");
+        "89 % of its gradient signs differ from the vote's result since round 100: its data may "
+        "differ from the others'");
   conduct.opinion = {true, 0.9, -1, 0.9};
   CHECK(remark_on(conduct) == "votes against the others (90 % of its signs are wrong)");
 }
