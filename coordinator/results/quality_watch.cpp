@@ -33,7 +33,7 @@ std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
 std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
-    return "best per board of: last value, yesterday's value, last week's value";
+    return "the last value, yesterday's or last week's, whichever is best on each board";
   return job.data.series.keeps_windows() ? "each board's mean or last value" : "each board's mean";
 }
 

@@ -136,7 +136,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
         {NoteLevel::Warning,
          "agent " + member.name + ": " + member.outlying +
              (left_out ? "; these values are left out of the normalisation statistics"
-                       : "; no range of values is shared by most boards, so the "
+                       : "; half of the boards differ from the other half, so the "
                          "normalisation may be wrong for all boards") +
              ". Check the sensor and the unit of measurement, then begin a new run with --fresh. "
              "If the values are correct, set data.normalise = \"board\""});
@@ -150,9 +150,8 @@ std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member
   std::vector<Note> notes;
   if (!member.data.magnitude.empty())
     notes.push_back(
-        {NoteLevel::Info,
-         few +
-             " values for some inputs, so it reports only the order of magnitude of those inputs"});
+        {NoteLevel::Info, few + " values for some inputs; to keep these values private, it reports "
+                                "only their order of magnitude, not their mean and variance"});
   if (job.evaluate.holdout && member.data.samples > 0 && member.data.held_out == 0U)
     notes.push_back(
         {NoteLevel::Warning, few + " held-out samples, so it sends no evaluation results; give it "
