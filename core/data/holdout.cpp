@@ -133,8 +133,9 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 /// Why the share of held-out samples is far from the one requested, and what may help.
 std::string cause_of_odd_share(const Dataset& data) {
   if (data.derive() == Derive::Statistics)
-    return "the first windows of the data (or of each class) are reserved for training, and most "
-           "other windows overlap them; collect more data, reduce data.window.rows";
+    return std::string("the first windows") + (data.labels().empty() ? "" : " of each class") +
+           " and all windows that overlap them are reserved for training; collect more data, "
+           "reduce data.window.rows";
   if (!data.periods().empty())
     return "forecasting jobs hold out the newest samples, and the data cover too short a time; "
            "collect more data";

@@ -134,8 +134,8 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 4,
        .changes_inputs = true,
-       .help = "Time between the rows of a window. If the data have rows more often, one row per "
-               "interval is used; if less often, the data are refused. If this key is set and "
+       .help = "Time between the rows of a window. Data logged more often are reduced to one row "
+               "per interval; data logged less often are refused. If this key is set and "
                "data.derive is \"changes\", values from the last seven days are also inputs.",
        .example = R"("5min")"},
       {.path = "data.group",
@@ -158,7 +158,8 @@ std::vector<DataKey> make_keys() {
                     {{"hour", TimeFeature::Hour}, {"weekday", TimeFeature::Weekday}}},
        .formats = {"csv"},
        .help = "Time inputs to add to each row, encoded as sine and cosine. \"hour\": the time of "
-               "day; \"weekday\": the day of the week. Times are used as written in the file.",
+               "day; \"weekday\": the day of the week. Times are used as written in the file, "
+               "without time zone conversion.",
        .example = R"(["hour", "weekday"])"},
       {.path = "data.time_column",
        .type = Texts{.field = &SeriesSpec::time_columns,
