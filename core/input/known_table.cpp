@@ -84,9 +84,10 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
     table = read_with("");
   if (!table) return table;
   if (!table->newest_)
-    return error_in({path}, ErrorKind::Mismatch,
-                    "no row has both a date and a value in a column that data.known lists",
-                    "give the file a column of times such as 2025-03-01T10:00");
+    return error_in(
+        {path}, ErrorKind::Mismatch,
+        "the file has no dates, or its dated rows have no values for the columns in data.known",
+        "give the file a column of times such as 2025-03-01T10:00, and a value for each time");
   table->path_ = path;
   for (auto& [group, columns] : table->groups_)
     for (auto& [name, column] : columns)
@@ -115,7 +116,7 @@ float KnownTable::at(const std::string& group, const std::string& column, const 
 
 std::string KnownTable::shortfall(const WrittenTime& time, const WrittenTime& end) const {
   if (newest_->has_clock && time.has_offset != newest_->has_offset)
-    return "the times of " + path_ + (time.has_offset ? " lack the" : " have a") +
+    return "the times of " + path_ + (time.has_offset ? " have no" : " have a") +
            " UTC offset, unlike those of the log; use the same time format in both";
   if (newest_->latest_utc_ms(0) < end.latest_utc_ms(0))
     return path_ + " ends at " + iso_text(*newest_) + ", and the forecast at " + iso_text(end) +

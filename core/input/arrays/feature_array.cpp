@@ -68,8 +68,8 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
   const auto a = without_ones(sample), b = without_ones(input);
   if (a.size() > 1 && b.size() > 1 && a != b)
     return wrong_shape(
-        "the number of values matches, but their layout does not: if the channels come last, set "
-        "data.channels = \"last\" or store the channels first; otherwise correct the job");
+        "only the layout of the values differs; if your data has its channels last, set "
+        "data.channels = \"last\" or save it with channels first; otherwise correct the job");
   return sample;
 }
 

@@ -39,7 +39,7 @@ std::string label_of_file(const std::string& path, const std::vector<std::string
 }
 
 std::string name_the_classes(std::string_view example) {
-  return "to number the classes alike on every board, list them in the job, as in classes = " +
+  return "to use the same class names on every board, list them in the job, as in classes = " +
          std::string(example) + ", or set classes = \"gather\"";
 }
 
