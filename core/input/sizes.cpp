@@ -71,11 +71,12 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
                     Cause::LabelsAreFreeText);
   for (const auto& [column, words] : sizes.words)
     if (is_free_text(words.size(), samples))
-      return error_in({path}, ErrorKind::Mismatch,
-                      "nearly every sample has a different word in the column " +
-                          quoted_text(column) + counts(words),
-                      "list the words in data.categories, or ignore the column",
-                      Cause::WordsAreFreeText);
+      return error_in(
+          {path}, ErrorKind::Mismatch,
+          "nearly every sample has a different word in the column " + quoted_text(column) +
+              counts(words),
+          "move the column to data.ignore, or list the words that matter in data.categories",
+          Cause::WordsAreFreeText);
   return {};
 }
 

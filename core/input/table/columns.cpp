@@ -57,10 +57,12 @@ class ColumnFinder {
     if (auto done = take_units(); !done) return done.error();
     if (columns_.features.empty() && derived_.empty())
       return mismatch(
-          "no column is left for the features",
+          spec_.table.categories.empty()
+              ? "no column is left for the features"
+              : "all feature columns are categories, and none has a list of its possible words",
           spec_.table.categories.empty()
               ? "check the separator and the ignored columns"
-              : "in data.categories, give at least one column a list of its possible words");
+              : "list the words of at least one category in data.categories");
     columns_.has_rows = true;
     note_unused();
     return std::move(columns_);
@@ -122,8 +124,8 @@ class ColumnFinder {
                       "list it in data.ignore");
     reading_.remark(
         "the rows have one more column than the header, so the first column is treated as a row "
-        "index and ignored; if this is wrong, add the missing column name to the header, and list "
-        "it in data.ignore unless it is a feature");
+        "index and ignored; if it is not an index, add the missing name to the header; if the "
+        "newly named column is not a feature, also list it in data.ignore");
     names_.insert(names_.begin(), "");
     return {};
   }

@@ -177,8 +177,11 @@ Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const
           ? "write all numbers of the column with the same unit, or add the column to data.ignore"
           : "correct the value or add it to data.missing; if the column "
             "holds words, add the column to data.categories or data.ignore";
-  return error_in(cell, ErrorKind::Malformed, start + " is not a number", remedy,
-                  Cause::NotANumber);
+  return error_in(cell, ErrorKind::Malformed,
+                  start + (split_unit(text)
+                               ? " is not a number, or its unit differs from the rest of the column"
+                               : " is not a number"),
+                  remedy, Cause::NotANumber);
 }
 
 /// True for a line of a spreadsheet with a word such as "Total" in place of a time or row number.
