@@ -91,8 +91,8 @@ void check_labels(const Job& job, Rules& rules) {
       {"data.label", "data.format", "model.loss"},
       table ? std::string("is given, but only model.loss = \"softmax_cross_entropy\" uses labels: "
                           "leave data.label out; to skip the column, list it in data.ignore")
-            : "is given, but only data.format = " + formats_with("label") +
-                  " with classes has a label column: set data.format, or leave it out");
+            : "is given, but a label column needs classes and data.format = " +
+                  formats_with("label") + ": change data.format, or leave data.label out");
 }
 
 void check_columns(const Job& job, Rules& rules) {
@@ -266,7 +266,8 @@ void check_model(const Job& job, Rules& rules) {
   const bool learns = std::ranges::any_of(
       layers, [](const LayerSpec& layer) { return has_parameters(layer.kind) && layer.trainable; });
   rules.need(learns || !has_some, {"model.layers"},
-             "has no layer with parameters and trainable = true: there is nothing to train");
+             "has no shared parameters to train, because trainable is false or \"local\" in every "
+             "layer with parameters: set trainable = true in at least one");
   const std::size_t features = columns_count(job);
   rules.need(job.normalise != Normalise::Feature || features <= kOwnStatisticsMax,
              {"data.normalise", "model.input"},
@@ -324,8 +325,8 @@ void check_training(const Job& job, Rules& rules) {
              "several: use \"guarded\", or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
-             "is \"secant\", which is not used with local steps: leave it out, or use "
-             "training.local_steps = 1");
+             "is \"secant\", which works only with one local step per round, but agents may take "
+             "several: leave rate.smoothness out, or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) ||
                  kind == ControllerKind::Paper || kind == ControllerKind::Guarded,
              {"rate.smoothness", "rate.controller"},

@@ -99,9 +99,9 @@ void add_model(Keys& keys) {
   keys.text(
       {.path = "model.start",
        .description =
-           "Model file (.safetensors) that the run starts from, relative to the job file. Layers "
-           "with the same name or shape are loaded from it (docs/model.md); the others are "
-           "initialised at random.",
+           "Model file (.safetensors) that the run starts from, relative to the job file. Each "
+           "layer of the job is loaded from a layer of the same shape in this file, preferably one "
+           "with the same name (docs/model.md). Layers without a match are initialised at random.",
        .example = "\"last-month.safetensors\"",
        .omit_default = true},
       config::path_rule(), [](auto& job) -> auto& { return job.start; });
@@ -138,9 +138,9 @@ void add_local(Keys& keys) {
   keys.number(
       by_distribution(
           "training.noise",
-          "Random noise that an agent adds to its update before taking signs. The noise range is "
-          "this factor times the mean absolute value of the update (with \"unequal\" data, of the "
-          "median agent's update). The noise flips the signs of "
+          "Range of the random noise that an agent adds to its update before taking signs, as a "
+          "multiple of the update's mean absolute value. With \"unequal\" data, all agents base "
+          "the range on the median agent's update. The noise flips the signs of "
           "small entries more often than those of large entries.",
           "0", "2"),
       {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });

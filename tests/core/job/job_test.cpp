@@ -352,10 +352,10 @@ TEST_CASE("an empty job file is refused with all required keys", "[core][job]") 
 
 TEST_CASE("a smoothness by secant is for rates that divide by it", "[core][job]") {
   const std::string secant = "[rate]\nsmoothness = \"secant\"\n";
-  CHECK(
-      error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
-      "jobs/x.toml:6: rate.smoothness: is \"secant\", which is not used with local steps: leave it "
-      "out, or use training.local_steps = 1");
+  CHECK(error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
+        "jobs/x.toml:6: rate.smoothness: is \"secant\", which works only with one local step per "
+        "round, but agents may take several: leave rate.smoothness out, or set "
+        "training.local_steps = 1");
   CHECK(error_after_smallest(secant + "controller = \"fixed\"\nvalue = 0.1\n").message ==
         "jobs/x.toml:6: rate.smoothness: is \"secant\", which has no effect here: only "
         "rate.controller "
@@ -390,8 +390,8 @@ TEST_CASE("classes and their label must fit the loss and the format", "[core][jo
                       "jobs/x.toml:5: data.label: is missing, but data.format = \"csv\" with "
                       "classes needs the label's column");
   check_contradiction("data.label = \"y\"\n",
-                      "jobs/x.toml:5: data.label: is given, but only data.format = \"csv\" with "
-                      "classes has a label column: set data.format, or leave it out");
+                      "jobs/x.toml:5: data.label: is given, but a label column needs classes and "
+                      "data.format = \"csv\": change data.format, or leave data.label out");
 }
 
 TEST_CASE("targets and ignored columns must fit the loss and the format", "[core][job]") {

@@ -122,7 +122,7 @@ TEST_CASE("a layer with parameters can be frozen, and its text only then contain
   CHECK(message_of(R"({ type = "relu", trainable = false })").find("unknown key of relu") !=
         std::string::npos);
   CHECK(message_of(R"({ type = "dense", units = 2, trainable = false })")
-            .find("no layer with parameters and trainable = true: there is nothing to train") !=
+            .find("has no shared parameters to train, because trainable is false or") !=
         std::string::npos);
 }
 
