@@ -177,9 +177,12 @@ Status check_sizes(const DataSizes& sizes) {
   if (sizes.shape.size() <= 8 && sizes.classes.size() <= kClassesMax &&
       sizes.labels <= kClassesMax && std::ranges::all_of(sizes.words, are_words))
     return {};
-  return Error{ErrorKind::Malformed,
-               "the board's data have too many dimensions, classes or category values, or a "
-               "category value is empty or too long"};
+  return Error{
+      ErrorKind::Malformed,
+      std::ranges::all_of(sizes.words, are_words)
+          ? "the board's data have too many classes, or its samples have too many dimensions"
+          : "a category column on the board has too many different values, or a value that is "
+            "empty or too long"};
 }
 
 Job with_sizes_of(Job job, const Job& saved) {

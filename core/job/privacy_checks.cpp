@@ -42,8 +42,8 @@ void check_names(const Job& job, Conflicts& conflicts) {
                    R"(list the values, as in { wind = ["N", "E", "S", "W"] })");
   if (format_named(data.format).has_columns()) {
     conflicts.require(!data.feature_columns.empty() || job.privacy.ranges.empty(), "data.features",
-                      "list the feature columns, or name every feature column in privacy.ranges "
-                      "(do not use \"*\")");
+                      "list the feature columns in this key. Alternatively, give each of them its "
+                      "own entry in privacy.ranges, and remove any \"*\" entry");
   } else {
     conflicts.require(
         !job.model.input.empty() || data.media.has_backbone(), "model.input",

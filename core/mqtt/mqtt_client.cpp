@@ -119,9 +119,8 @@ std::string MqttClient::error_text() const {
   if (outcome_ == MOSQ_ERR_TLS ||
       (broker_.encrypted && outcome_ == MOSQ_ERR_ERRNO && errno_ == EPROTO))
     return "encryption failed: either this port is not encrypted, or this system does not trust "
-           "the broker's certificate (on Debian, copy the certificate into "
-           "/usr/local/share/ca-certificates as a .crt file and run "
-           "update-ca-certificates)";
+           "the broker's certificate; to trust it on Debian, copy it into "
+           "/usr/local/share/ca-certificates as a .crt file and run update-ca-certificates";
   // libmosquitto puts the result of getaddrinfo() into errno.
   if (outcome_ == MOSQ_ERR_EAI) return unknown_name(broker_.host, errno_).message;
   if (outcome_ == MOSQ_ERR_ERRNO && errno_ != 0) return std::generic_category().message(errno_);

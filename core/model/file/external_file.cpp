@@ -111,12 +111,12 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
   auto model = split_tensors(*std::move(views), dimension);
   if (!model) return model;
   if (model->parameters.size() != dimension)
-    return Error{
-        ErrorKind::Mismatch,
-        "has " + std::to_string(model->parameters.size()) + " values, but model.parameters is " +
-            std::to_string(dimension) +
-            "; correct model.parameters. If the file contains tensors that are not trained, remove "
-            "them instead: in Python, call signet.load and then signet.save"};
+    return Error{ErrorKind::Mismatch,
+                 "has " + std::to_string(model->parameters.size()) +
+                     " values, but model.parameters is " + std::to_string(dimension) +
+                     "; correct model.parameters. If the file includes frozen or constant tensors, "
+                     "make a copy without them instead: in Python, call signet.load(path, model), "
+                     "then signet.save(model, new_path)"};
   if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "has values that are not finite"};
   if (is_unnamed(model->tensors.parameters)) model->tensors.parameters.clear();

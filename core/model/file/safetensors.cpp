@@ -31,10 +31,11 @@ std::optional<Error> foreign_format(ByteView file) {
     const char* what;
   };
   constexpr Format formats[] = {
-      {"PK\x03\x04", "a zip archive, such as a PyTorch or Keras model"},
-      {"\x89HDF\r\n", "an HDF5 file, such as a Keras model"},
-      {"GGUF", "a GGUF file"},
-      {"\x93NUMPY", "a NumPy array"},
+      {"PK\x03\x04",
+       "a zip archive, such as a PyTorch or Keras model; use a .safetensors file instead"},
+      {"\x89HDF\r\n", "an HDF5 file, such as a Keras model; use a .safetensors file instead"},
+      {"GGUF", "a GGUF file; use a .safetensors file instead"},
+      {"\x93NUMPY", "a NumPy array; use a .safetensors file instead"},
       {"\x1f\x8b", "compressed with gzip; decompress it first"},
   };
   const std::string_view text(reinterpret_cast<const char*>(file.data()), file.size());
