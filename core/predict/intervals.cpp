@@ -69,11 +69,10 @@ Status check_coverage(const ModelCard& card, double coverage, const std::string&
   if (card.forecasts_changes()) return {};
   const auto rows = card.held_out_errors.find(group_key(""));
   if (rows == card.held_out_errors.end())
-    return error_in({path}, ErrorKind::Missing,
-                    "has no held-out errors (prediction errors on held-out data), so intervals "
-                    "cannot be computed",
-                    "set evaluate.holdout in the job and train again, then use the model file that "
-                    "a board saves");
+    return error_in(
+        {path}, ErrorKind::Missing,
+        "does not store the prediction errors on held-out data, which are needed for intervals",
+        "use a model file that a board saved after training with evaluate.holdout set in the job");
   const std::size_t needed = intervals_detail::errors_min(coverage);
   if (rows->second.size() >= needed) return {};
   return error_in({path}, ErrorKind::Missing,

@@ -78,7 +78,7 @@ std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, Los
   quality.trivial_answer =
       same       ? quality_detail::words_for(first, data)
       : is_curve ? "the mean or an earlier value, whichever is best for each forecast step"
-                 : "the mean or an earlier value of each target";
+                 : "the mean or an earlier value, whichever is best for each target";
   return best;
 }
 

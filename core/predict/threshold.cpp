@@ -51,8 +51,8 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
   }
   if (predictor.card().has_running_inputs() && predictor.card().baseline.empty())
     io.warn(options.model +
-            ": is the shared model, which has no baseline (statistics of this board's normal data) "
-            "and so finds fewer anomalies; " +
+            ": is the model that all boards share, so it has no baseline (statistics of one "
+            "board's normal data) and finds fewer anomalies; " +
             remedy);
   const double share = options.false_alarms.value_or(0.01);
   if (share < quantiles.back().share_above)

@@ -99,7 +99,7 @@ TEST_CASE("only a model with enough errors has a coverage", "[core][predict][cur
   };
   CHECK(refusal(threshold_model().card, 0.8).ends_with("leave out --coverage"));
   ModelCard card = regression_model().card;
-  CHECK(refusal(card, 0.8).starts_with("m: has no held-out errors"));
+  CHECK(refusal(card, 0.8).starts_with("m: does not store the prediction errors"));
   card.held_out_errors[group_key("")].assign(9, {{}, {1}});
   CHECK(refusal(card, 0.8).empty());
   CHECK(refusal(card, 0.9).starts_with(
