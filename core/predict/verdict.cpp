@@ -48,16 +48,16 @@ std::string advice(const Quality& q, const LossCurve& curve) {
     return "The boards' adapted models are better: use those, and not the shared model.";
   const LossCurve::Trend trend = curve.trend();
   if (trend == LossCurve::Trend::Falling)
-    return "Its loss is still falling: train for more rounds (stop.rounds).";
+    return "The model's loss is still falling: train for more rounds (stop.rounds).";
   if (trend == LossCurve::Trend::Rising)
-    return "Its loss on the evaluated samples has risen since round " +
+    return "The model's loss on the evaluated samples has risen since round " +
            std::to_string(curve.lowest_round()) +
            ": train for fewer rounds, or with more data or a smaller model.";
   if (q.score.accuracy) return "Check that the inputs determine the label.";
   if (q.targets.empty())
     return "If the evaluated data contain no anomalies, try a wider bottleneck layer.";
-  return "Check that the inputs determine the targets. If the values have a different offset on "
-         "each board, try data.normalise = \"board\".";
+  return "Check that the inputs determine the targets. If their typical values differ from board "
+         "to board, try data.normalise = \"board\".";
 }
 
 std::string against_trivial(const Quality& q, const LossCurve& curve) {

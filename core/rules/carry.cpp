@@ -202,15 +202,17 @@ class CarryRule final : public CountingRule {
     if (!disagreement.found()) return;
     state_.begin_search();
     const bool throughout = disagreement.own - disagreement.between > Disagreement::kMeanExcess;
-    notes.push_back({NoteLevel::Info,
-                     "the agents' data differ: " + mismatch_text(disagreement.between) +
-                         " of the gradient signs differ between agents, but only " +
-                         mismatch_text(throughout ? disagreement.own : disagreement.highest) +
-                         " between the two halves of " +
-                         (throughout ? "an average agent's batch" : "one agent's batch") +
-                         ". From round " + std::to_string(round.value + 1 + VoteMeans::kProbes) +
-                         ", the run uses the voting rule for unequal data (\"votes with a carry\") "
-                         "instead of plain majority voting"});
+    notes.push_back(
+        {NoteLevel::Info,
+         "the agents' data differ: " + mismatch_text(disagreement.between) +
+             " of the gradient signs differ between agents, but only " +
+             mismatch_text(throughout ? disagreement.own : disagreement.highest) +
+             " differ within a single agent " +
+             (throughout ? "(between the halves of its batch, averaged over all agents)"
+                         : "(between the halves of its batch, for the most consistent agent)") +
+             ". From round " + std::to_string(round.value + 1 + VoteMeans::kProbes) +
+             ", the run uses the voting rule for unequal data (\"votes with a carry\") "
+             "instead of plain majority voting"});
   }
 
   Job job_;

@@ -68,8 +68,8 @@ class RemainderRule final : public CountingRule {
     if (!oversized || ++voter.oversized == 1 || !std::has_single_bit(voter.oversized)) return {};
     return {{NoteLevel::Warning,
              "agent " + voter.name + " sent " + std::to_string(voter.oversized) +
-                 " votes above the size limit for parameter changes; they were ignored; check that "
-                 "agent's software and RAM",
+                 " votes above the size limit (they encode too large a parameter change), so they "
+                 "were ignored; check that agent's software and RAM",
              true}};
   }
 

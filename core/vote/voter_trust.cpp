@@ -290,7 +290,9 @@ Status VoterTrust::restore(ByteView state) {
     Figure figure;
     const std::size_t size = 1 + length + sizeof figure.reliability + sizeof figure.rounds;
     if (state.size() < size)
-      return Error{ErrorKind::Corrupt, "the saved reliability scores of the agents are truncated"};
+      return Error{ErrorKind::Corrupt,
+                   "cannot resume the run: its saved state is damaged (the list of the agents' "
+                   "reliability scores is incomplete)"};
     const std::string name(reinterpret_cast<const char*>(state.data()) + 1, length);
     std::memcpy(&figure.reliability, state.data() + 1 + length, sizeof figure.reliability);
     std::memcpy(&figure.rounds, state.data() + 1 + length + sizeof figure.reliability,
