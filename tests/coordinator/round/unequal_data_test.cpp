@@ -93,7 +93,7 @@ TEST_CASE("with \"auto\", the run chooses its rule unless an agent is too old fo
     }
     CHECK(fixture.last_to<Welcome>("ada")->terms.compare == !older);
     CHECK(found_by(fixture).saved == (older ? std::optional(Distribution::Equal) : std::nullopt));
-    CHECK(fixture.warned("agent bob is too old for votes with a carry") == older);
+    CHECK(fixture.warned("agent bob runs a version too old for the voting rule") == older);
   }
 }
 
