@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/base/check.hpp"
+#include "core/base/text.hpp"
 #include "core/config/text.hpp"
 
 namespace signet {
@@ -88,7 +89,7 @@ std::string time_text(double seconds) {
 std::string to_markdown(const BoardFigures& figures) {
   using figures_detail::or_unknown;
   return or_unknown(figures.board) + ": " + or_unknown(figures.processor) + ", " +
-         std::to_string(figures.cores) + " cores, kernels " + figures.kernels + ", Signet " +
+         counted(figures.cores, "core") + ", kernels " + figures.kernels + ", Signet " +
          figures.version + "; one thread, medians\n\n" +
          figures_detail::kernel_table(figures.kernels_figures) + "\n" +
          figures_detail::gradient_table(figures.gradient_figures);

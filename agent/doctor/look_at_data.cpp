@@ -57,7 +57,7 @@ Finding finding_of_data(const std::string& path, const Dataset& data) {
   if (!classes.empty())
     text += ", " + std::to_string(classes.size()) + " classes from " +
             std::to_string(*classes.begin()) + " to " + std::to_string(*classes.rbegin());
-  if (data.targets_count() > 0) text += ", " + std::to_string(data.targets_count()) + " targets";
+  if (data.targets_count() > 0) text += ", " + counted(data.targets_count(), "target");
   Finding finding{"data", Finding::Level::Ok, text};
   finding.details = describe(data);
   return finding;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "agent/trainer/learner.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -44,9 +45,8 @@ Result<std::string> Learner::renew(std::shared_ptr<const Dataset> data) {
     if (of_run.classes_gathered && !unknown.empty()) {
       aligned = data->of_classes(order.classes);
       if (aligned.size() == 0) return misfit("no sample has a class of the run");
-      remark = std::to_string(data->size() - aligned.size()) +
-               " samples are left out, because their classes were unknown when the run began: " +
-               names_text(unknown);
+      remark = "left out " + counted(data->size() - aligned.size(), "sample") +
+               " of classes that were unknown when the run began: " + names_text(unknown);
     }
     if (auto done = aligned.align(order); !done) return done.error();
     data = std::make_shared<const Dataset>(std::move(aligned));

@@ -269,12 +269,12 @@ Status select_sample_files(Reading& reading, const std::string& items, DataStora
   const std::string first = files[0].path;
   const auto unsorted = std::erase_if(
       files, [&](const Source& file) { return reading.has_labels() && file.label.empty(); });
-  const std::string these =
-      std::to_string(unsorted) + " " + items + " are not in the folder of a class";
+  const std::string these = std::to_string(unsorted) + " of the " + items +
+                            (unsorted == 1 ? " is" : " are") + " not in the folder of a class";
   if (files.empty())
     return error_in({first}, ErrorKind::Missing, these,
                     "use one folder per class, named after the class");
-  if (unsorted > 0) reading.remark(these + ", and are ignored");
+  if (unsorted > 0) reading.remark(these + "; such files are ignored");
   std::vector<Source> own;
   for (std::size_t i = storage.shard; i < files.size(); i += storage.shards)
     own.push_back(std::move(files[i]));

@@ -12,6 +12,7 @@
 #include <sndfile.h>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/sound/sound_header.hpp"
 
 namespace signet {
@@ -75,10 +76,9 @@ Error damaged(const std::string& what, Cause cause = Cause::Damaged) {
 Status check_form(std::size_t rate, std::size_t channels) {
   if (rate >= kFileRateMin && rate <= kFileRateMax && channels >= 1 && channels <= kChannelsMax)
     return {};
-  return make_error(
-      ErrorKind::Mismatch,
-      "has " + std::to_string(channels) + " channels at " + std::to_string(rate) + " Hz",
-      "convert it so that it has 1 to 64 channels and a rate of 1000 to 768000 Hz");
+  return make_error(ErrorKind::Mismatch,
+                    "has " + counted(channels, "channel") + " at " + std::to_string(rate) + " Hz",
+                    "convert it so that it has 1 to 64 channels and a rate of 1000 to 768000 Hz");
 }
 
 /// libsndfile's name of the encoding, if each frame can be decoded alone; else 0.

@@ -96,7 +96,7 @@ class WindowStep final : public RowFilter {
                                : gap.empty() ? "collect more data, or lower data.window.rows"
                                              : "a series ends at a gap" + gap +
                                                    ": set data.gap_s, or lower data.window.rows";
-    reading().notes.series = "samples of " + std::to_string(series_.rows) + " rows, from " +
+    reading().notes.series = "samples of " + counted(series_.rows, "row") + ", from " +
                              std::to_string(count_) + " series without a gap" + gap;
     if (longest_ < needed_ && reading().answers)
       return error_in({file_}, ErrorKind::Missing, "a sample needs " + length + " consecutive rows",

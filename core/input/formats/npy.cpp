@@ -98,7 +98,7 @@ Result<std::vector<float>> npy_targets(Reading& reading, NpyArrays& arrays,
   const std::size_t width = targets->values.size() / rows;
   if (width == 0 || (named > 0 && width != named))
     return error_in({file->name}, ErrorKind::Mismatch,
-                    "has " + std::to_string(width) + " targets for each sample, but the job " +
+                    "has " + counted(width, "target") + " for each sample, but the job " +
                         (named > 0 ? "names " + std::to_string(named) : "needs at least 1"),
                     "correct the file or the job");
   if (auto finite = accept_values(reading, file->name, targets->values, width); !finite)

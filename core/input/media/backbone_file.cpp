@@ -6,6 +6,7 @@
 #include "core/backbone/external_weights.hpp"
 #include "core/backbone/trimmed_file.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/bytes/file_names.hpp"
 
 namespace signet {
@@ -61,9 +62,9 @@ Result<BackboneGraph> backbone_graph_of(const MediaSpec& media) {
   if (!graph) return about_backbone(path, graph.error());
   if (graph->channels == media.backbone_input[0]) return graph;
   return about_backbone(
-      path, make_error(ErrorKind::Mismatch,
-                       "takes pictures with " + std::to_string(graph->channels) + " channels",
-                       "make this the first number of model.backbone_input"));
+      path,
+      make_error(ErrorKind::Mismatch, "takes pictures with " + counted(graph->channels, "channel"),
+                 "make this the first number of model.backbone_input"));
 }
 
 Result<Backbone> backbone_of(const MediaSpec& media) {

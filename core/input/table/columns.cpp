@@ -118,7 +118,7 @@ class ColumnFinder {
     if (width != names_.size() + 1 || longer < 2) return {};
     if (!has_row_names(start_))
       return error_in(start_.place(), ErrorKind::Malformed,
-                      "the rows have " + std::to_string(width) + " columns, but the header has " +
+                      "the rows have " + counted(width, "column") + ", but the header has " +
                           std::to_string(names_.size()),
                       "add the missing name to the header; if that column is not a feature, also "
                       "list it in data.ignore");

@@ -281,8 +281,8 @@ Status CsvTable::take_given_header(TableStart& start) {
   // A pipe may begin inside a line.
   if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several)))
     return error_in(start.place(), ErrorKind::Mismatch,
-                    "the rows have " + std::to_string(width) + " columns, but data.header names " +
-                        std::to_string(spec.table.header.size()) + " columns",
+                    "the rows have " + counted(width, "column") + ", but data.header names " +
+                        counted(spec.table.header.size(), "column"),
                     "correct data.header in the job, or add a header line to the file");
   start.below = std::move(lines_);
   return {};

@@ -23,6 +23,13 @@ namespace {
 constexpr std::size_t kKeyText = 40;  // Z85 characters for 32 bytes
 constexpr std::size_t kKeyFileMax = 4096;
 constexpr std::string_view kPublic = "public = ", kSecret = "secret = ";
+constexpr const char* kNewKeyRemedy =
+    "delete the file and create a new key (for a board, run `signet-agent join` again; for the "
+    "coordinator, restart it)";
+
+std::string damaged_key_remedy() {
+  return std::string("restore the file from a backup. If you have no backup, ") + kNewKeyRemedy;
+}
 
 /// Checks mode and owner before the content is used.
 Status check_is_private(const std::string& path) {
@@ -31,9 +38,7 @@ Status check_is_private(const std::string& path) {
   if (!S_ISREG(about.st_mode)) return error_in({path}, ErrorKind::Denied, "is not a regular file");
   if ((about.st_mode & 077U) != 0)
     return error_in({path}, ErrorKind::Denied, "this secret key is accessible to other users",
-                    "run chmod 600 " + path +
-                        ". If the key may have leaked, delete the file and create a new key (for a "
-                        "board, run `signet-agent join` again; for the coordinator, restart it)");
+                    "run chmod 600 " + path + ". If the key may have leaked, " + kNewKeyRemedy);
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
     return error_in({path}, ErrorKind::Denied, "belongs to another user",
                     "run Signet as the file's owner, or change the owner with chown");
@@ -97,15 +102,10 @@ Result<KeyPair> read_key_file(const std::string& path) {
   keys.secret_key = value_of(text, kSecret);
   wipe(text);
   if (keys.public_key.size() != kKeyText || keys.secret_key.size() != kKeyText)
-    return error_in(
-        {path}, ErrorKind::Malformed, "is not a Signet key file",
-        "restore the file from a backup. If you have no backup, delete the file and create a new "
-        "key (for a board, run `signet-agent join` again; for the coordinator, restart it)");
+    return error_in({path}, ErrorKind::Malformed, "is not a Signet key file", damaged_key_remedy());
   if (public_key_of(keys.secret_key) != keys.public_key)
-    return error_in(
-        {path}, ErrorKind::Corrupt, "its public and secret keys do not match",
-        "restore the file from a backup. If you have no backup, delete the file and create a new "
-        "key (for a board, run `signet-agent join` again; for the coordinator, restart it)");
+    return error_in({path}, ErrorKind::Corrupt, "its public and secret keys do not match",
+                    damaged_key_remedy());
   return keys;
 }
 

@@ -75,7 +75,7 @@ TEST_CASE("samples of classes that a run did not begin with are left out", "[age
   const auto remark =
       learner.renew(data_of({"a", "b"}, {"broken", "on"}, {1, 1, 2, 2, 3, 3}, {0, 1, 1}));
   REQUIRE(remark);
-  CHECK(remark->find("1 samples") == 0);
+  CHECK(remark->find("left out 1 sample ") == 0);
   CHECK(remark->find("'broken'") != std::string::npos);
   CHECK(learner.data()->size() == 2);
   CHECK(learner.data()->labels()[0] == 1);  // "on" has the run's number.

@@ -178,7 +178,7 @@ TEST_CASE("unusable sound files are refused with a remedy", "[core][sound]") {
   CHECK(Decoded(Bytes(100, std::byte{'x'})).error.starts_with("is not a WAV, FLAC"));
   CHECK(Decoded(to_bytes(view_bytes("fLaC" + std::string(20, '\0')))).error ==
         "is damaged or cut short" + again);
-  CHECK(Decoded(wav_of({0}, {.rate = 1})).error.starts_with("has 1 channels at 1 Hz; convert it"));
+  CHECK(Decoded(wav_of({0}, {.rate = 1})).error.starts_with("has 1 channel at 1 Hz; convert it"));
   CHECK(Decoded(wav_of({0}, {.channels = 0})).error.starts_with("has 0 channels"));
   CHECK(
       Decoded(wav_of({INFINITY}, {.bits = 32, .floats = true})).error.starts_with("is damaged: "));

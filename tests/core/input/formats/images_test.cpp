@@ -142,7 +142,7 @@ TEST_CASE("the error explains where pictures of classes and test pictures belong
           "[data][pictures]") {
   const Disk disk{{"d/1.png", shot(1)}};
   check_fails(load_dataset(spec_of({"a"}), "d", Part::Train, files_of(disk)), ErrorKind::Missing,
-              {"1 pictures are not in the folder of a class", "one folder per class"});
+              {"1 of the pictures is not in the folder of a class", "one folder per class"});
   check_fails(load_dataset(spec_of({"a"}), "d", Part::Test, files_of(disk)), ErrorKind::Missing,
               {"d/test: there is no such folder"});
   DataSpec flat = spec_of({"a"});
