@@ -62,7 +62,9 @@ Status check_left_out(const std::vector<Error>& failures, std::size_t files) {
 /// Any file of a long table may lack the sensor of a label or a target, but one must have it.
 Status check_sensors(const Reading& reading, const Sources& sources) {
   const DataSpec& spec = reading.spec;
-  if (!reading.answers || sources.files.size() < 2 || has_independent_rows(spec)) return {};
+  // A forecast also reads its targets when it predicts. In a followed log, they may still appear.
+  const bool is_needed = reading.answers || (spec.series.forecasts() && !reading.is_followed);
+  if (!is_needed || sources.files.size() < 2 || has_independent_rows(spec)) return {};
   std::vector<std::string> absent, present;
   for (const auto& [name, appeared] : reading.sensors) {
     if (appeared) {

@@ -66,6 +66,20 @@ class Forecast(Workbench):
         self.assertLess(self.error(meter[40 * DAY:], ahead=1, skipped=3), 0.15)  # the last value misses by 1
         self.assertNotIn("outside", self.signet("predict", "m.safetensors", "boards/b0.csv").stderr)
 
+    def test_recordings_of_another_topic_are_refused(self):
+        values = routine(20)
+        for folder, topic in (("boards/b0", "meter"), ("other", "tele/plug")):
+            for day in range(20):
+                self.write(f"{folder}/{day:02}.jsonl", "".join(
+                    json.dumps({"time": stamp(hour) + "Z", "topic": topic, "payload": {"kw": values[hour]}}) + "\n"
+                    for hour in range(day * DAY, (day + 1) * DAY)))
+        self.write("job.toml", self.signet("init", "boards/b0", "--forecast", "kw", "--interval", "1h",
+                                           "--ahead", "1h").stdout)
+        self.simulate("--boards", "boards", "--rounds", "500", "--export", "m.safetensors")
+        warning, error = self.signet("predict", "m.safetensors", "other", code=4).stderr.splitlines()
+        self.assertIn("the sensors 'meter.kw' are not in other/00.jsonl", warning)
+        self.assertIn("none of the data files have the sensor 'meter.kw'; their sensors are 'tele/plug.kw'", error)
+
     def test_a_short_log_trains_a_model_that_also_works_on_a_long_one(self):
         watts = [round(1000 * kw) for kw in routine(30)]
         self.train(watts[:5 * DAY])

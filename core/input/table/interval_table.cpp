@@ -154,11 +154,11 @@ class IntervalTable final : public Table {
   /// A sensor that seldom reports may be absent from the first of several files.
   Status add_absent_sensors() {
     if (!reading_.several || !columns_.is_long() || spec_.feature_columns.empty()) return {};
-    Cells absent;
-    for (const std::string& name : wanted_)
-      if (named_index_.find(name) != nullptr && !places_.contains(name)) absent.push_back(name);
-    for (const std::string& name : absent) {
-      reading_.sensors.try_emplace(name, false);
+    Cells absent;  // a sensor that no file has had so far is named only once
+    for (const std::string& name : wanted_) {
+      if (named_index_.find(name) == nullptr || places_.contains(name)) continue;
+      const auto [sensor, is_new] = reading_.sensors.try_emplace(name, false);
+      if (is_new || sensor->second) absent.push_back(name);
       if (auto place = place_of(name); !place) return place.error();
     }
     if (!absent.empty())
