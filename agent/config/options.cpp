@@ -147,9 +147,11 @@ void add_follow(CLI::App& predict, FollowOptions& options) {
                   "pattern; use - for standard input")
       ->type_name("PATH");
   predict
-      .add_option("--config", options.config_file,
-                  "Agent configuration file; its data.rename setting applies to the input. Without "
-                  "DATA or --follow, predict each new sample in its data.path")
+      .add_option(
+          "--config", options.config_file,
+          "Agent configuration file. The columns of the data are renamed as set in data.rename. "
+          "If you give neither DATA nor --follow, the command follows data.path and predicts "
+          "each new sample")
       ->type_name("FILE");
   predict
       .add_option("--mqtt", options.mqtt,

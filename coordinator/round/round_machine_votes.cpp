@@ -4,6 +4,7 @@
 
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/signs/carry.hpp"
 
 namespace signet {
@@ -53,14 +54,15 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
                   std::to_string(open.value) + " is " + to_hex(replica_.digest()));
   if (vote.abstention != Abstention::None) return std::nullopt;
   if (vote.signs.size() != sign_bytes(replica_.signs_count()))
-    return no(RefusalReason::Malformed, std::to_string(vote.signs.size()) +
-                                            " bytes of signs; dimension " +
-                                            std::to_string(replica_.signs_count()) + " needs " +
-                                            std::to_string(sign_bytes(replica_.signs_count())));
+    return no(RefusalReason::Malformed, "the vote has " + counted(vote.signs.size(), "byte") +
+                                            " of signs, but this model needs " +
+                                            std::to_string(sign_bytes(replica_.signs_count())) +
+                                            "; check the agent's software and RAM");
   if (!vote.overflows.empty() && vote.overflows.size() != overflow_bytes(replica_.signs_count()))
     return no(
         RefusalReason::Malformed,
-        "the size of the vote's overflow field does not match the number of model parameters");
+        "the vote has the wrong size for this model (in its part 'overflows'); check the agent's "
+        "software and RAM");
   if (!vote.abstained.empty() && job_.training.zero != ZeroRule::Abstain)
     return no(RefusalReason::Malformed,
               "the agent abstained on some parameters, but the job does not set training.zero = "

@@ -91,8 +91,9 @@ void check_labels(const Job& job, Rules& rules) {
       {"data.label", "data.format", "model.loss"},
       table ? std::string("is given, but only model.loss = \"softmax_cross_entropy\" uses labels: "
                           "leave data.label out; to skip the column, list it in data.ignore")
-            : "is given, but a label column needs classes and data.format = " +
-                  formats_with("label") + ": change data.format, or leave data.label out");
+            : "names a column, but data.format = \"" + job.data.format +
+                  "\" has no columns: leave data.label out, or set data.format = " +
+                  formats_with("label"));
 }
 
 void check_columns(const Job& job, Rules& rules) {

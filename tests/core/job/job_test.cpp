@@ -390,8 +390,8 @@ TEST_CASE("classes and their label must fit the loss and the format", "[core][jo
                       "jobs/x.toml:5: data.label: is missing, but data.format = \"csv\" with "
                       "classes needs the label's column");
   check_contradiction("data.label = \"y\"\n",
-                      "jobs/x.toml:5: data.label: is given, but a label column needs classes and "
-                      "data.format = \"csv\": change data.format, or leave data.label out");
+                      "jobs/x.toml:5: data.label: names a column, but data.format = \"idx\" has no "
+                      "columns: leave data.label out, or set data.format = \"csv\"");
 }
 
 TEST_CASE("targets and ignored columns must fit the loss and the format", "[core][job]") {
