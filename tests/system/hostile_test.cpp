@@ -85,7 +85,7 @@ TEST_CASE(
     const auto refuse = hand.peer.await<Refuse>(60);
     REQUIRE(refuse);
     CHECK(refuse->reason == RefusalReason::Malformed);
-    CHECK(words_missing(refuse->text, {std::to_string(size) + " bytes of signs",
+    CHECK(words_missing(refuse->text, {"the vote has " + std::to_string(size) + " byte",
                                        std::to_string(right.size())}) == "");
   }
   Vote other = hand.vote_with(right);
