@@ -140,18 +140,16 @@ void add_evaluate_command(CommandLine& line) {
     const auto alarms = checked(*threshold);
     if (alarms) options->alarms = *alarms;
     if (!alarms) append_line(errors, alarms.error().message);
-    if (options->labels && options->data == "-")
-      append_line(
-          errors,
-          "--labels: needs files as DATA, not the standard input; replace \"-\" with a data file");
-    if (threshold->coverage && options->data == "-")
-      append_line(errors,
-                  "--coverage: needs files as DATA, not the standard input; replace \"-\" with a "
-                  "data file");
-    if (options->plot && options->data == "-")
-      append_line(
-          errors,
-          "--plot: needs files as DATA, not the standard input; replace \"-\" with a data file");
+    const auto refuse_standard_input = [&](const std::string& option) {
+      if (options->data == "-")
+        append_line(
+            errors,
+            option +
+                ": needs files as DATA, not the standard input; replace \"-\" with a data file");
+    };
+    if (options->labels) refuse_standard_input("--labels");
+    if (threshold->coverage) refuse_standard_input("--coverage");
+    if (options->plot) refuse_standard_input("--plot");
     check_plot_option(options->plot, errors);
     return Call(run_evaluate, *options);
   });

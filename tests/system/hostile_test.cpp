@@ -85,8 +85,9 @@ TEST_CASE(
     const auto refuse = hand.peer.await<Refuse>(60);
     REQUIRE(refuse);
     CHECK(refuse->reason == RefusalReason::Malformed);
-    CHECK(words_missing(refuse->text, {"the vote has " + std::to_string(size) + " byte",
-                                       std::to_string(right.size())}) == "");
+    CHECK(words_missing(refuse->text,
+                        {std::to_string(size) + (size == 1 ? " byte of signs" : " bytes of signs"),
+                         std::to_string(right.size())}) == "");
   }
   Vote other = hand.vote_with(right);
   other.run.value ^= 1;
