@@ -45,12 +45,15 @@ void IdleDaemon::turn() {
   parts_.waker.drain();
   parts_.reload_if_asked(service_);
   worker_.complete();
-  parts_.receive([this](const CoordinatorEvent& event) {
+  look_for_closed_connections();
+  const bool all_read = parts_.receive([this](const CoordinatorEvent& event) {
     step(event);
     return true;
   });
+  // An agent's last message says why it has exited, and the lobby ignores it after PeerGone. The
+  // limit bounds the memory if messages never stop arriving.
+  if (all_read || closed_.size() >= kAgentsMax) forget_closed_connections();
   step(TimePassed{});
-  look_for_closed_connections();
   parts_.operators.answer_question(*this);
   parts_.operators.enrol_board();
   const Instant now = steady_now();
@@ -77,18 +80,18 @@ std::size_t IdleDaemon::boards_expected() const {
 void IdleDaemon::step(const CoordinatorEvent& event) {
   CoordinatorActions actions;
   lobby_.step(steady_now(), event, actions);
-  std::vector<PeerId> gone;
   for (const CoordinatorAction& action : actions) {
     if (const auto* to = std::get_if<SendTo>(&action))
-      if (parts_.transport.deliver(to->peer, to->frames) == Sent::NoPeer) gone.push_back(to->peer);
+      if (parts_.transport.deliver(to->peer, to->frames) == Sent::NoPeer) closed_.insert(to->peer);
     if (const auto* note = std::get_if<Note>(&action)) log_note(*note);
   }
-  for (PeerId& peer : gone) connection_closed(std::move(peer));
 }
 
-void IdleDaemon::connection_closed(PeerId peer) {
-  parts_.models.connection_closed(peer);
-  step(PeerGone{std::move(peer)});
+void IdleDaemon::forget_closed_connections() {
+  for (const PeerId& peer : std::exchange(closed_, {})) {
+    parts_.models.connection_closed(peer);
+    step(PeerGone{peer});
+  }
 }
 
 /// Nothing is sent to idle agents, so that no failed message shows that one has ended.
@@ -96,10 +99,8 @@ void IdleDaemon::look_for_closed_connections() {
   if (lobby_.has_job() || steady_now() < next_look_) return;
   next_look_ = steady_now() + Lobby::kCheckEvery;
   const auto open = parts_.transport.open_peers();
-  std::vector<PeerId> gone;
   for (const auto& [name, board] : lobby_.boards())
-    if (!open.contains(board.peer)) gone.push_back(board.peer);
-  for (PeerId& peer : gone) connection_closed(std::move(peer));
+    if (!open.contains(board.peer)) closed_.insert(board.peer);
 }
 
 void IdleDaemon::work_off(const std::function<void()>& work) {

@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "coordinator/control/answer_waiting.hpp"
@@ -50,7 +51,7 @@ class IdleDaemon final : public RunView {
 
  private:
   void step(const CoordinatorEvent& event);
-  void connection_closed(PeerId peer);
+  void forget_closed_connections();
   void look_for_closed_connections();
   std::size_t boards_expected() const;
   /// The connected and failed agents after a name: all, or more than an answer may have.
@@ -65,7 +66,8 @@ class IdleDaemon final : public RunView {
   std::string problem_;
   std::optional<Error> failure_;
   bool working_ = false;
-  Instant next_look_{};  // for closed connections
+  Instant next_look_{};      // for closed connections
+  std::set<PeerId> closed_;  // their last messages may still be unread
   MemoryGuard guard_;
   ServiceManager service_;
   Worker worker_;

@@ -27,9 +27,10 @@ void LoopParts::reload_if_asked(const ServiceManager& service) const {
   service.ready();
 }
 
-void LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step) const {
+bool LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step) const {
   Received received;
-  for (int n = 0; n < kFramesPerTurn && transport.receive(received); ++n) {
+  for (int n = 0; n < kFramesPerTurn; ++n) {
+    if (!transport.receive(received)) return true;
     std::string name;
     if (const Enrolment* fleet = operators.fleet()) {
       // The transport only accepts messages with a known key.
@@ -42,15 +43,16 @@ void LoopParts::receive(const std::function<bool(const CoordinatorEvent&)>& step
     if (is_model_frame(frames.front())) {
       const Status taken = models.receive(steady_now(), received.peer, name, frames.front());
       if (taken || step(PeerGarbage{received.peer, taken.error().message})) continue;
-      return;
+      return false;
     }
     auto message = decode(frames);
     if (message) models.note(steady_now(), received.peer, name, *message);
     const bool more = message
                           ? step(PeerMessage{received.peer, std::move(*message), std::move(name)})
                           : step(PeerGarbage{received.peer, message.error().message});
-    if (!more) return;
+    if (!more) return false;
   }
+  return false;
 }
 
 void LoopParts::drop_messages() const {

@@ -28,8 +28,8 @@ struct LoopParts {
   std::size_t enrolled() const;
   void reload_if_asked(const ServiceManager& service) const;
   /// Passes the agents' messages to `step`, until it returns false or one turn has had enough.
-  /// Those about models go to `models`.
-  void receive(const std::function<bool(const CoordinatorEvent&)>& step) const;
+  /// Those about models go to `models`. Returns true if no unread message is left.
+  bool receive(const std::function<bool(const CoordinatorEvent&)>& step) const;
   /// Only answers messages about models. Unread messages would end each wait immediately.
   void drop_messages() const;
 };

@@ -117,8 +117,11 @@ void ModelServer::greet(Instant now, const std::string& peer, const std::string&
                                                                          : ModelSupport::NoFiles;
   changed_ |= deployments_.hello(board, {printable(hello.software), unix_time(), support},
                                  !key_name.empty());
-  if (const auto* known = find(peer, ""); known == nullptr || known->first != board) {
-    connection_closed(peer);
+  if (auto* known = find(peer, ""); known == nullptr || known->first != board) {
+    if (known != nullptr) {  // the connection belongs to another board now
+      known->second.peer.clear();
+      known->second.closed = true;
+    }
     unlink(board);
     names_[peer] = board;
     links_[board].peer = peer;
@@ -161,8 +164,7 @@ void ModelServer::take_report(const std::string& board, Link& link, ModelReport 
   if (link.stage == AgentStage::Fetching) send_offers(board, link);
 }
 
-void ModelServer::send_chunk(const std::string& board, const Link& link,
-                             const ModelRequest& request) {
+void ModelServer::send_chunk(const std::string& board, Link& link, const ModelRequest& request) {
   const SavedOffer* saved = deployments_.find(request.offer);
   if (saved == nullptr || !saved->is_for(board) || request.offset >= saved->offer.bytes) return;
   // A board that has the backbone stops where it begins.
@@ -180,7 +182,7 @@ void ModelServer::send_chunk(const std::string& board, const Link& link,
 }
 
 void ModelServer::send_offers(const std::string& board, Link& link) {
-  if (!link.takes_offers || link.peer.empty()) return;
+  if (!link.takes_offers || link.closed) return;
   send(link, ModelOffers{board, open_run_, link.report_digest, deployments_.offers_for(board)});
 }
 
@@ -188,16 +190,13 @@ void ModelServer::send_offers_to_all() {
   for (auto& [board, link] : links_) send_offers(board, link);
 }
 
-void ModelServer::send(const Link& link, const ModelMessage& message) {
+void ModelServer::send(Link& link, const ModelMessage& message) {
   if (transport_.deliver(link.peer, {encode_model_message(message)}) == Sent::NoPeer)
-    connection_closed(std::string(link.peer));
+    link.closed = true;
 }
 
 void ModelServer::connection_closed(const std::string& peer) {
-  auto* entry = find(peer, "");
-  if (entry == nullptr) return;
-  names_.erase(peer);
-  entry->second.peer.clear();
+  if (auto* entry = find(peer, "")) entry->second.closed = true;
 }
 
 void ModelServer::unlink(const std::string& board) {
@@ -269,7 +268,7 @@ bool ModelServer::knows(const std::string& board) const {
 bool ModelServer::boards_fetch(Instant now) const {
   return std::ranges::any_of(links_, [now](const auto& entry) {
     const Link& link = entry.second;
-    return link.stage == AgentStage::Fetching && !link.peer.empty() &&
+    return link.stage == AgentStage::Fetching && !link.closed &&
            now - link.heard < model_server_detail::kLeavingSilence;
   });
 }
@@ -299,7 +298,7 @@ ModelsAnswer ModelServer::answer(std::string_view after, std::size_t count_max, 
     board.heard = unix_time_of(link.heard, now);
     board.connected = link.stage == AgentStage::Gone
                           ? now - link.heard < kRestart
-                          : !link.peer.empty() && now - link.heard < kConnectedFor;
+                          : !link.closed && now - link.heard < kConnectedFor;
   }
   return answer;
 }

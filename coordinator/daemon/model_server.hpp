@@ -33,6 +33,7 @@ class ModelServer {
             const Message& message);
   /// Takes a frame for which is_model_frame() is true. Fails like decode_model_message().
   Status receive(Instant now, const std::string& peer, const std::string& key_name, ByteView frame);
+  /// `peer` gets no more offers, but its unread reports are still accepted.
   void connection_closed(const std::string& peer);
   void rename(const std::string& from, const std::string& to);
   void forget(const std::string& board);
@@ -63,6 +64,7 @@ class ModelServer {
     bool takes_offers = false;
     AgentStage stage = AgentStage::Staying;
     std::uint64_t report_digest = 0;
+    bool closed = false;
   };
   using Links = std::map<std::string, Link>;
 
@@ -72,8 +74,8 @@ class ModelServer {
   void take_report(const std::string& board, Link& link, ModelReport report);
   void send_offers(const std::string& board, Link& link);
   void send_offers_to_all();
-  void send_chunk(const std::string& board, const Link& link, const ModelRequest& request);
-  void send(const Link& link, const ModelMessage& message);
+  void send_chunk(const std::string& board, Link& link, const ModelRequest& request);
+  void send(Link& link, const ModelMessage& message);
   std::string path_of(const SavedOffer& offer) const;
   Status save(const Deployments& deployments) const;
 
@@ -81,7 +83,7 @@ class ModelServer {
   const Enrolment* fleet_;
   Deployments deployments_;
   Links links_;                                         // by name
-  std::unordered_map<std::string, std::string> names_;  // by peer; only of open connections
+  std::unordered_map<std::string, std::string> names_;  // by peer
   RunId open_run_;
   std::string folder_;  // "": nothing is saved
   bool changed_ = false, save_failed_ = false;

@@ -1,6 +1,7 @@
 signet_add_tests(coordinator_config SOURCES config/config_test.cpp LINK signet::coordinator_config)
 add_subdirectory(console)
 add_subdirectory(control)
+add_subdirectory(daemon)
 add_subdirectory(enrolment)
 add_subdirectory(large_fleet)
 add_subdirectory(model)
