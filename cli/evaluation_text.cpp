@@ -12,10 +12,10 @@
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "core/base/text.hpp"
-#include "core/data/steps.hpp"
-#include "core/predict/forecast_steps.hpp"
+#include "core/data/settings/steps.hpp"
+#include "core/predict/evaluation/verdict.hpp"
+#include "core/predict/forecasts/forecast_steps.hpp"
 #include "core/predict/prediction_text.hpp"
-#include "core/predict/verdict.hpp"
 
 namespace signet {
 namespace evaluation_text_detail {

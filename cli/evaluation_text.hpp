@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/model/file/model_card.hpp"
-#include "core/predict/evaluation.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
 
 namespace signet {
 

@@ -12,7 +12,7 @@
 #include "cli/watch_tables.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 namespace runs_tables_detail {

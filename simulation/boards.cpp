@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "agent/trainer/learner.hpp"
-#include "coordinator/round/data_terms.hpp"
+#include "coordinator/round/admission/data_terms.hpp"
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
 #include "core/job/privacy_plan.hpp"

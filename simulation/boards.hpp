@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/round/start_terms.hpp"
+#include "coordinator/round/admission/start_terms.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {

@@ -3,9 +3,9 @@
 #include <span>
 #include <vector>
 
-#include "coordinator/round/holdout_result.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
 #include "core/job/job.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 #include "simulation/boards.hpp"
 
 namespace signet {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "agent/trainer/trainer.hpp"
-#include "coordinator/round/start_terms.hpp"
+#include "coordinator/round/admission/start_terms.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
 #include "core/job/job.hpp"

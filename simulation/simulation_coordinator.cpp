@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "coordinator/round/agents_job.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "core/wire/codec.hpp"
 #include "simulation/simulation_parts.hpp"

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "coordinator/results/exported_model.hpp"
-#include "coordinator/round/holdout_result.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
 #include "core/data/summary.hpp"
 #include "core/model/external_tensors.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

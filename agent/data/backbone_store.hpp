@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/data/media_spec.hpp"
+#include "core/data/settings/media_spec.hpp"
 
 namespace signet {
 

@@ -13,7 +13,7 @@
 #include "agent/data/file_stamps.hpp"
 #include "agent/data/retention.hpp"
 #include "core/base/result.hpp"
-#include "core/data/sizes.hpp"
+#include "core/data/settings/sizes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 

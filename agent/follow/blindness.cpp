@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 namespace blindness_detail {

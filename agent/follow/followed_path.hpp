@@ -6,9 +6,9 @@
 
 #include "agent/follow/file_state.hpp"
 #include "core/base/data_files.hpp"
-#include "core/data/spec.hpp"
-#include "core/predict/alarms.hpp"
-#include "core/predict/forecast_fallback.hpp"
+#include "core/data/settings/spec.hpp"
+#include "core/predict/alarms/alarms.hpp"
+#include "core/predict/forecasts/forecast_fallback.hpp"
 
 namespace signet {
 

@@ -8,7 +8,7 @@
 
 #include "agent/follow/recent_errors.hpp"
 #include "core/base/time.hpp"
-#include "core/predict/intervals.hpp"
+#include "core/predict/intervals/intervals.hpp"
 #include "core/predict/predict.hpp"
 
 namespace signet {

@@ -3,9 +3,9 @@
 #include <set>
 #include <vector>
 
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
-#include "core/predict/threshold.hpp"
+#include "core/predict/alarms/threshold.hpp"
 
 namespace signet {
 namespace {

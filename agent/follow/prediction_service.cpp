@@ -13,7 +13,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/predict/lacking_known.hpp"
+#include "core/predict/forecasts/lacking_known.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {

@@ -18,8 +18,8 @@
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
-#include "core/predict/alarms.hpp"
-#include "core/predict/forecast_fallback.hpp"
+#include "core/predict/alarms/alarms.hpp"
+#include "core/predict/forecasts/forecast_fallback.hpp"
 
 namespace signet {
 

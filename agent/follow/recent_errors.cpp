@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/predict/intervals.hpp"
+#include "core/predict/intervals/intervals.hpp"
 
 namespace signet {
 namespace recent_errors_detail {

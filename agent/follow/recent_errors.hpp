@@ -12,7 +12,7 @@
 
 #include "agent/board/wall_clock.hpp"
 #include "agent/follow/live_error.hpp"
-#include "core/predict/forecast_steps.hpp"
+#include "core/predict/forecasts/forecast_steps.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/job/job_card.hpp"
 #include "core/model/losses.hpp"
 #include "core/model/network.hpp"

@@ -12,8 +12,8 @@
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/evaluation.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 namespace own_candidate_detail {

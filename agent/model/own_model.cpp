@@ -5,9 +5,9 @@
 #include "core/base/digest.hpp"
 #include "core/export/divergence.hpp"
 #include "core/job/job_card.hpp"
-#include "core/predict/board_baseline.hpp"
+#include "core/predict/alarms/board_baseline.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/held_out_errors.hpp"
+#include "core/predict/intervals/held_out_errors.hpp"
 
 namespace signet {
 

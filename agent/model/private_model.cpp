@@ -6,8 +6,8 @@
 #include "agent/model/comparison.hpp"
 #include "agent/session/disclosure.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/evaluation.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 namespace private_model_detail {

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "core/base/short_number.hpp"
-#include "core/data/media_spec.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_spec.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {

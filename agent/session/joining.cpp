@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/data/keys.hpp"
+#include "core/data/settings/keys.hpp"
 
 namespace signet {
 

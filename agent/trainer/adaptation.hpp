@@ -7,7 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {

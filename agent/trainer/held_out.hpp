@@ -6,7 +6,7 @@
 
 #include "agent/trainer/workspace.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 
 namespace signet {
 

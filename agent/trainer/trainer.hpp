@@ -14,7 +14,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
 #include "core/data/dataset.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/job/job.hpp"
 #include "core/rules/vote_encoder.hpp"
 #include "core/wire/messages.hpp"

@@ -4,4 +4,5 @@ add_library(signet_commands STATIC options.cpp shared_options.cpp
   revoke.cpp rounds.cpp runs.cpp simulate.cpp start.cpp status.cpp stop.cpp token.cpp)
 add_library(signet::commands ALIAS signet_commands)
 target_link_libraries(signet_commands
-  PUBLIC signet::cli signet::init PRIVATE signet::given_model signet::onnx signet::warnings CLI11::CLI11)
+  PUBLIC signet::cli signet::init signet::simulate
+  PRIVATE signet::export signet::given_model signet::onnx signet::plot signet::warnings CLI11::CLI11)

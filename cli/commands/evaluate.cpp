@@ -9,14 +9,14 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
-#include "core/predict/evaluation.hpp"
-#include "core/predict/intervals.hpp"
-#include "core/predict/past_forecasts.hpp"
+#include "core/predict/alarms/threshold.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
+#include "core/predict/evaluation/past_forecasts.hpp"
+#include "core/predict/evaluation/worst_part.hpp"
+#include "core/predict/intervals/intervals.hpp"
 #include "core/predict/predict.hpp"
 #include "core/predict/predict_options.hpp"
-#include "core/predict/threshold.hpp"
 #include "core/predict/trained_inputs.hpp"
-#include "core/predict/worst_part.hpp"
 
 namespace signet {
 

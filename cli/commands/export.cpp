@@ -8,9 +8,9 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/alarms/threshold.hpp"
 #include "core/predict/predict.hpp"
 #include "core/predict/predict_options.hpp"
-#include "core/predict/threshold.hpp"
 
 namespace signet {
 

@@ -8,7 +8,7 @@
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/rules.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 

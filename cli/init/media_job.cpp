@@ -12,7 +12,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"

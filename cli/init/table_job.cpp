@@ -9,10 +9,10 @@
 #include "cli/init/table_layout.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
-#include "core/data/derived_names.hpp"
-#include "core/data/running.hpp"
-#include "core/data/statistics.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/anomaly/running.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/statistics.hpp"
+#include "core/data/settings/steps.hpp"
 
 namespace signet {
 namespace table_job_detail {

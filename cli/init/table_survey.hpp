@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/data_files.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/table/time_columns.hpp"
 

@@ -10,8 +10,8 @@
 #include "cli/plot/kinds.hpp"
 #include "cli/plot/panel.hpp"
 #include "cli/plot/recent_forecasts.hpp"
-#include "core/data/steps.hpp"
-#include "core/predict/intervals.hpp"
+#include "core/data/settings/steps.hpp"
+#include "core/predict/intervals/intervals.hpp"
 
 namespace signet::plot {
 namespace forecast_plot_detail {

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "core/predict/forecast_steps.hpp"
+#include "core/predict/forecasts/forecast_steps.hpp"
 
 namespace signet::plot {
 

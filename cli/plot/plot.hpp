@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/input/sources.hpp"
-#include "core/predict/evaluation.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
 
 namespace signet {
 

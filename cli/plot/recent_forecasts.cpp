@@ -4,9 +4,9 @@
 #include <span>
 #include <utility>
 
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/platform/files/data_files.hpp"
-#include "core/predict/past_forecasts.hpp"
+#include "core/predict/evaluation/past_forecasts.hpp"
 
 namespace signet::plot {
 namespace recent_forecasts_detail {

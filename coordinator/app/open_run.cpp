@@ -4,14 +4,14 @@
 #include <utility>
 
 #include "coordinator/app/run.hpp"
-#include "coordinator/round/agents_job.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/runs/find_model.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"

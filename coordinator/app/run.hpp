@@ -11,7 +11,7 @@
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/config/exit_code.hpp"
-#include "core/data/sizes.hpp"
+#include "core/data/settings/sizes.hpp"
 #include "core/job/job.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/files/files.hpp"

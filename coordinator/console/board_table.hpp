@@ -4,8 +4,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "coordinator/round/holdout_result.hpp"
-#include "core/predict/quality.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

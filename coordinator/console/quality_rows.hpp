@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "coordinator/results/exported_model.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

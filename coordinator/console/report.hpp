@@ -6,9 +6,9 @@
 #include <string_view>
 
 #include "coordinator/results/exported_model.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
 #include "coordinator/round/events.hpp"
-#include "coordinator/round/holdout_result.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

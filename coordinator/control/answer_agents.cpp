@@ -3,7 +3,7 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
-#include "coordinator/round/lobby.hpp"
+#include "coordinator/round/lobby/lobby.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {

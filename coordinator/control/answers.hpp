@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/board_budget.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

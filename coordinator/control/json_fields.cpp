@@ -1,6 +1,6 @@
 #include "coordinator/control/json_fields.hpp"
 
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 

@@ -5,7 +5,7 @@
 
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 namespace run_list_detail {

@@ -7,7 +7,7 @@
 
 #include "coordinator/control/answer_waiting.hpp"
 #include "coordinator/daemon/loop_parts.hpp"
-#include "coordinator/round/lobby.hpp"
+#include "coordinator/round/lobby/lobby.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "core/platform/threads/worker.hpp"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/check.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
 
 namespace signet {

@@ -9,7 +9,7 @@
 #include "core/data/dataset.hpp"
 #include "core/job/job.hpp"
 #include "core/model/network.hpp"
-#include "core/predict/quality.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/round/start_terms.hpp"
+#include "coordinator/round/admission/start_terms.hpp"
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"

@@ -4,7 +4,7 @@
 #include <span>
 
 #include "core/data/names.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/job/job_card.hpp"
 
 namespace signet {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/round/start_terms.hpp"
+#include "coordinator/round/admission/start_terms.hpp"
 #include "core/job/job.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/model/file/starting_point.hpp"

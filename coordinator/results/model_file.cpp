@@ -4,8 +4,8 @@
 
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/normal_errors.hpp"
 
 namespace signet {
 

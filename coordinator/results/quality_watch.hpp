@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/round/holdout_result.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
 #include "core/job/job.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 

@@ -1,7 +1,11 @@
-add_library(signet_round STATIC admission.cpp agent_notes.cpp agents_job.cpp awaited_boards.cpp catch_up_server.cpp data_comparison.cpp
-  data_terms.cpp holdout_best.cpp
-  holdout_result.cpp round_machine.cpp evaluations.cpp file_server.cpp ready_data.cpp lobby.cpp run_context.cpp run_end.cpp round_machine_joining.cpp
-  round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp start_terms.cpp tensor_merger.cpp)
+add_library(signet_round STATIC
+  agent_notes.cpp catch_up_server.cpp file_server.cpp round_machine.cpp round_machine_joining.cpp
+  round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp run_context.cpp run_end.cpp
+  tensor_merger.cpp
+  admission/admission.cpp admission/agents_job.cpp admission/awaited_boards.cpp admission/data_comparison.cpp
+  admission/data_terms.cpp admission/ready_data.cpp admission/start_terms.cpp
+  evaluation/evaluations.cpp evaluation/holdout_best.cpp evaluation/holdout_result.cpp
+  lobby/lobby.cpp)
 add_library(signet::round ALIAS signet_round)
 target_link_libraries(signet_round
   PUBLIC signet::job signet::optim signet::roster signet::rules signet::wire PRIVATE signet::warnings)

@@ -11,14 +11,14 @@
 #include <vector>
 
 #include "coordinator/roster/roster.hpp"
-#include "coordinator/round/admission.hpp"
+#include "coordinator/round/admission/admission.hpp"
+#include "coordinator/round/admission/data_comparison.hpp"
+#include "coordinator/round/admission/start_terms.hpp"
 #include "coordinator/round/catch_up_server.hpp"
-#include "coordinator/round/data_comparison.hpp"
-#include "coordinator/round/evaluations.hpp"
+#include "coordinator/round/evaluation/evaluations.hpp"
 #include "coordinator/round/events.hpp"
 #include "coordinator/round/round_status.hpp"
 #include "coordinator/round/run_end.hpp"
-#include "coordinator/round/start_terms.hpp"
 #include "coordinator/round/tensor_merger.hpp"
 #include "core/base/time.hpp"
 #include "core/job/job.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "coordinator/round/best_evaluation.hpp"
+#include "coordinator/round/evaluation/best_evaluation.hpp"
 #include "coordinator/round/run_context.hpp"
 #include "coordinator/round/training_clock.hpp"
 

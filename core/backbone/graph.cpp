@@ -17,7 +17,7 @@
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 
 namespace signet {
 namespace graph_detail {

@@ -6,7 +6,7 @@
 #include "core/backbone/operations.hpp"
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
-#include "core/data/media_spec.hpp"
+#include "core/data/settings/media_spec.hpp"
 
 namespace signet {
 

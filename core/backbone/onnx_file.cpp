@@ -6,7 +6,7 @@
 
 #include "core/backbone/protobuf.hpp"
 #include "core/base/error.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 
 namespace signet::onnx_file {
 namespace {

@@ -9,7 +9,7 @@
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {

@@ -14,7 +14,7 @@
 #include "core/data/data_storage.hpp"
 #include "core/data/feature_rows.hpp"
 #include "core/data/notes.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/data/summary.hpp"
 
 namespace signet {

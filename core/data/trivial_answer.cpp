@@ -4,7 +4,7 @@
 #include <cmath>
 #include <variant>
 
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 
 namespace signet {
 namespace trivial_detail {

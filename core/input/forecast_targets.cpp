@@ -8,9 +8,9 @@
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/data/past_errors.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/input/series_clock.hpp"
 
 namespace signet {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 

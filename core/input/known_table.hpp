@@ -9,7 +9,7 @@
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/data/notes.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/table/written_time.hpp"
 
 namespace signet {

@@ -11,7 +11,7 @@
 
 #include "core/base/data_files.hpp"
 #include "core/data/notes.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/row.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/trained_inputs.hpp"

@@ -8,7 +8,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/reading.hpp"

@@ -3,8 +3,8 @@
 #include <string>
 
 #include "core/base/data_files.hpp"
-#include "core/data/sizes.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/sizes.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/sources.hpp"
 
 namespace signet {

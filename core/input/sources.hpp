@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/data_files.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/data_files.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/table/written_time.hpp"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/base/text.hpp"
-#include "core/data/keys.hpp"
-#include "core/data/sizes.hpp"
+#include "core/data/settings/keys.hpp"
+#include "core/data/settings/sizes.hpp"
 #include "core/job/data_values.hpp"
 
 namespace signet {

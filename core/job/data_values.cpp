@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/text.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 
 namespace signet {
 namespace data_values_detail {

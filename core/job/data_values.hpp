@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/config/key_table.hpp"
-#include "core/data/keys.hpp"
+#include "core/data/settings/keys.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {

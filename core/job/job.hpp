@@ -11,7 +11,7 @@
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/data/summary.hpp"
 #include "core/model/spec.hpp"
 #include "core/optim/rate_spec.hpp"

@@ -7,9 +7,9 @@
 
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
-#include "core/data/keys.hpp"
-#include "core/data/running.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/anomaly/running.hpp"
+#include "core/data/settings/keys.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/model/accuracy.hpp"

@@ -8,7 +8,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/job/job_checks.hpp"
 #include "core/model/network.hpp"

@@ -3,7 +3,7 @@
 #include <span>
 
 #include "core/base/result.hpp"
-#include "core/data/sizes.hpp"
+#include "core/data/settings/sizes.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {

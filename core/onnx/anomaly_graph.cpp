@@ -4,7 +4,7 @@
 #include <numeric>
 #include <span>
 
-#include "core/data/running.hpp"
+#include "core/data/anomaly/running.hpp"
 #include "core/onnx/picker.hpp"
 
 namespace signet::onnx_detail {

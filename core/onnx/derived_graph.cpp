@@ -5,8 +5,8 @@
 #include <span>
 
 #include "core/base/check.hpp"
-#include "core/data/changes.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/changes.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/onnx/anomaly_graph.hpp"
 #include "core/onnx/picker.hpp"
 #include "core/onnx/statistics_graph.hpp"

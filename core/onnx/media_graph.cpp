@@ -10,7 +10,7 @@
 
 #include "core/backbone/plan.hpp"
 #include "core/data/array.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"
 #include "core/onnx/onnx.hpp"

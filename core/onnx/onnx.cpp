@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/version.hpp"
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/model/layers/ramps.hpp"
 #include "core/onnx/anomaly_graph.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/data/statistics.hpp"
+#include "core/data/derived/statistics.hpp"
 #include "core/onnx/graph_writer.hpp"
 
 namespace signet::onnx_detail {

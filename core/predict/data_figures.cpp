@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "core/predict/normal_errors.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {

@@ -9,12 +9,12 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
-#include "core/predict/alarms.hpp"
-#include "core/predict/forecast_fallback.hpp"
-#include "core/predict/intervals.hpp"
-#include "core/predict/lacking_known.hpp"
+#include "core/predict/alarms/alarms.hpp"
+#include "core/predict/alarms/threshold.hpp"
+#include "core/predict/forecasts/forecast_fallback.hpp"
+#include "core/predict/forecasts/lacking_known.hpp"
+#include "core/predict/intervals/intervals.hpp"
 #include "core/predict/prediction_text.hpp"
-#include "core/predict/threshold.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {

@@ -1,7 +1,7 @@
 #include "core/predict/predict_options.hpp"
 
 #include "core/base/text.hpp"
-#include "core/predict/intervals.hpp"
+#include "core/predict/intervals/intervals.hpp"
 
 namespace signet {
 namespace predict_options_detail {

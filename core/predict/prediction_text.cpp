@@ -7,10 +7,10 @@
 #include <span>
 #include <vector>
 
-#include "core/data/derived_names.hpp"
-#include "core/data/media_words.hpp"
-#include "core/data/steps.hpp"
-#include "core/predict/forecast_steps.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/data/settings/media_words.hpp"
+#include "core/data/settings/steps.hpp"
+#include "core/predict/forecasts/forecast_steps.hpp"
 
 namespace signet {
 namespace prediction_text_detail {

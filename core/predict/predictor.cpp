@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "core/data/changes.hpp"
-#include "core/data/derived_names.hpp"
-#include "core/data/running.hpp"
+#include "core/data/anomaly/running.hpp"
+#include "core/data/derived/changes.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/model/losses.hpp"
 
 namespace signet {

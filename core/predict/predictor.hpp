@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/data/changes.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/input/formats/format.hpp"
 
 namespace signet {

@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "core/data/media_spec.hpp"
-#include "core/data/spectrum.hpp"
+#include "core/data/derived/spectrum.hpp"
+#include "core/data/settings/media_spec.hpp"
 
 namespace signet {
 
@@ -19,7 +19,7 @@ struct SoundFrames {
   std::size_t bins() const { return transform / 2 + 1; }
 };
 
-/// `spec` must be within the limits of core/data/media_words.hpp, here and below.
+/// `spec` must be within the limits of core/data/settings/media_words.hpp, here and below.
 SoundFrames frames_of(const SoundSpec& spec);
 
 /// The periodic Hann window, scaled so that a sine of amplitude 1 has the power 1.

@@ -1,7 +1,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/simulate_command.hpp"
+#include "cli/simulate/simulate_command.hpp"
 #include "tests/cli/command_line.hpp"
 #include "tests/support/catch.hpp"
 

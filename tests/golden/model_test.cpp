@@ -6,7 +6,7 @@
 
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/files.hpp"
-#include "core/predict/evaluation.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
 #include "core/predict/predict.hpp"
 #include "core/predict/predictor.hpp"
 #include "tests/support/catch.hpp"

@@ -38,7 +38,8 @@ constexpr Library kLibraries[] = {
      "core/model, core/data and core/privacy"},
     {R"re(protozero/.*)re", R"re((tests/)?core/(onnx|backbone)/.*)re",
      "core/onnx and core/backbone"},
-    {R"re(unsupported/Eigen/.*)re", R"re(core/data/spectrum\.cpp)re", "core/data/spectrum.cpp"},
+    {R"re(unsupported/Eigen/.*)re", R"re(core/data/derived/spectrum\.cpp)re",
+     "core/data/derived/spectrum.cpp"},
     {R"re(flatbuffers/.*|.*_generated\.h)re", R"re((tests/)?core/wire/.*)re", "core/wire"},
 };
 

@@ -1,5 +1,5 @@
-// data.derive = "changes"; core/data/changes.hpp defines the inputs.
-#include "core/data/changes.hpp"
+// data.derive = "changes"; core/data/derived/changes.hpp defines the inputs.
+#include "core/data/derived/changes.hpp"
 
 #include <algorithm>
 #include <cmath>

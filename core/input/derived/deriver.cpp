@@ -6,7 +6,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {

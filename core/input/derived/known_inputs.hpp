@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/input/derived/deriver.hpp"
 
 namespace signet {

@@ -1,5 +1,5 @@
-// data.derive = "running"; core/data/running.hpp defines the inputs.
-#include "core/data/running.hpp"
+// data.derive = "running"; core/data/anomaly/running.hpp defines the inputs.
+#include "core/data/anomaly/running.hpp"
 
 #include <algorithm>
 #include <cmath>

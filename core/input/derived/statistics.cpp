@@ -1,5 +1,5 @@
-// data.derive = "statistics"; core/data/statistics.hpp defines the inputs.
-#include "core/data/statistics.hpp"
+// data.derive = "statistics"; core/data/derived/statistics.hpp defines the inputs.
+#include "core/data/derived/statistics.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -7,7 +7,7 @@
 #include <numeric>
 #include <optional>
 
-#include "core/data/spectrum.hpp"
+#include "core/data/derived/spectrum.hpp"
 #include "core/input/derived/deriver.hpp"
 
 namespace signet {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
-#include "core/data/statistics.hpp"
+#include "core/data/derived/statistics.hpp"
 
 namespace signet {
 

@@ -11,7 +11,7 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/series_clock.hpp"
 

@@ -12,8 +12,8 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/anomaly/running.hpp"
 #include "core/data/array.hpp"
-#include "core/data/running.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/series_clock.hpp"

@@ -8,7 +8,7 @@
 
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/open_sound.hpp"
 #include "core/input/media/sound_shape.hpp"

@@ -5,8 +5,8 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/data/keys.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/keys.hpp"
 #include "core/input/bytes/file_names.hpp"
 
 namespace signet {

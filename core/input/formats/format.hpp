@@ -11,7 +11,7 @@
 namespace signet {
 
 /// A format of data files. It is defined in one file of this folder, and listed in format.cpp.
-/// The rows of core/data/keys.cpp say which keys it supports.
+/// The rows of core/data/settings/keys.cpp say which keys it supports.
 struct Format {
   std::string_view name;  ///< the value of data.format
   /// Endings of its files in a folder, in lower case and without .gz; the usual one is first.

@@ -6,7 +6,7 @@
 
 #include "core/base/version.hpp"
 #include "core/data/array.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/input/media/backbone_file.hpp"
 
 namespace signet {

@@ -5,7 +5,7 @@
 
 #include "core/backbone/backbone.hpp"
 #include "core/base/data_files.hpp"
-#include "core/data/media_spec.hpp"
+#include "core/data/settings/media_spec.hpp"
 
 namespace signet {
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 
 #include "core/base/data_files.hpp"
-#include "core/data/media_spec.hpp"
+#include "core/data/settings/media_spec.hpp"
 #include "core/input/sources.hpp"
 
 namespace signet {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 

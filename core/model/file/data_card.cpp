@@ -9,8 +9,8 @@
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
-#include "core/data/keys.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/settings/keys.hpp"
+#include "core/data/settings/steps.hpp"
 
 namespace signet {
 namespace data_card_detail {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "core/data/spec.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/safetensors.hpp"
 

@@ -11,9 +11,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/data/derived_names.hpp"
-#include "core/data/running.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/anomaly/running.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
 #include "core/model/file/past_errors_text.hpp"

@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "core/base/random.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::comparison_test {

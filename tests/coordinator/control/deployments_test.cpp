@@ -3,7 +3,7 @@
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::deployments_test {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "coordinator/daemon/memory_allowance.hpp"
-#include "coordinator/round/ready_data.hpp"
+#include "coordinator/round/admission/ready_data.hpp"
 #include "coordinator/store/store.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 #include "tests/core/platform/temporary_folder.hpp"

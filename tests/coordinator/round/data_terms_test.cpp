@@ -1,4 +1,4 @@
-#include "coordinator/round/data_terms.hpp"
+#include "coordinator/round/admission/data_terms.hpp"
 
 #include "tests/support/catch.hpp"
 

@@ -1,4 +1,4 @@
-#include "coordinator/round/expected_agents.hpp"
+#include "coordinator/round/admission/expected_agents.hpp"
 
 #include "tests/support/catch.hpp"
 

@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/round/agents_job.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "core/signs/noisy_signs.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 

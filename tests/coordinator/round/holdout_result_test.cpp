@@ -1,8 +1,8 @@
-#include "coordinator/round/holdout_result.hpp"
+#include "coordinator/round/evaluation/holdout_result.hpp"
 
 #include <limits>
 
-#include "coordinator/round/holdout_best.hpp"
+#include "coordinator/round/evaluation/holdout_best.hpp"
 #include "core/base/random.hpp"
 #include "tests/support/catch.hpp"
 

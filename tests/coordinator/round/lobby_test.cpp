@@ -1,4 +1,4 @@
-#include "coordinator/round/lobby.hpp"
+#include "coordinator/round/lobby/lobby.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,4 +1,4 @@
-#include "coordinator/round/agents_job.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {

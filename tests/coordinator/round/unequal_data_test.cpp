@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "coordinator/round/agents_job.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 #include "tests/support/small_fleet.hpp"
 

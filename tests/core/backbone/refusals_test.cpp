@@ -2,7 +2,7 @@
 #include <functional>
 
 #include "core/backbone/backbone.hpp"
-#include "core/data/media_words.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "tests/core/backbone/made_network.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,4 +1,4 @@
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/base/random.hpp"
-#include "core/data/holdout_warning.hpp"
+#include "core/data/holdout/holdout_warning.hpp"
 #include "core/data/sampler.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"

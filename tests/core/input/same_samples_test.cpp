@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
-#include "core/data/keys.hpp"
+#include "core/data/settings/keys.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/sound/log_mel.hpp"

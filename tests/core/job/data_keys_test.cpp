@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "core/base/random.hpp"
-#include "core/data/derived_names.hpp"
-#include "core/data/keys.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/data/settings/keys.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/data_values.hpp"
 #include "core/job/job.hpp"

@@ -2,7 +2,7 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "core/data/derived_names.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/input/derived/deriver.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/predict/predictor.hpp"

@@ -1,4 +1,4 @@
-#include "core/predict/alarms.hpp"
+#include "core/predict/alarms/alarms.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -6,9 +6,9 @@
 #include <set>
 
 #include "core/base/random.hpp"
-#include "core/data/derived_names.hpp"
-#include "core/predict/board_baseline.hpp"
-#include "core/predict/normal_errors.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/predict/alarms/board_baseline.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
 #include "tests/core/predict/some_models.hpp"
 #include "tests/support/catch.hpp"
 

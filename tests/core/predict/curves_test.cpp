@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "core/model/file/past_errors_text.hpp"
-#include "core/predict/forecast_fallback.hpp"
-#include "core/predict/intervals.hpp"
+#include "core/predict/forecasts/forecast_fallback.hpp"
+#include "core/predict/intervals/intervals.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "tests/core/predict/some_curves.hpp"
 #include "tests/core/predict/some_models.hpp"

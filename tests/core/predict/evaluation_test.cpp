@@ -1,9 +1,9 @@
-#include "core/predict/evaluation.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
 
 #include <map>
 #include <set>
 
-#include "core/predict/worst_part.hpp"
+#include "core/predict/evaluation/worst_part.hpp"
 #include "tests/core/predict/some_models.hpp"
 #include "tests/support/catch.hpp"
 

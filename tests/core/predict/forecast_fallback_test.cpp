@@ -1,4 +1,4 @@
-#include "core/predict/forecast_fallback.hpp"
+#include "core/predict/forecasts/forecast_fallback.hpp"
 
 #include <cmath>
 

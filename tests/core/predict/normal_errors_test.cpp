@@ -1,9 +1,9 @@
-#include "core/predict/normal_errors.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
 
 #include <algorithm>
 
 #include "core/base/random.hpp"
-#include "core/data/error_counts.hpp"
+#include "core/data/anomaly/error_counts.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test {

@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "core/predict/evaluation.hpp"
-#include "core/predict/normal_errors.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
+#include "core/predict/evaluation/evaluation.hpp"
 #include "core/predict/predict_options.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "tests/core/input/memory_files.hpp"

@@ -1,6 +1,6 @@
 #include <cmath>
 
-#include "core/predict/verdict.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/data/steps.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/input/stream.hpp"
 #include "core/predict/predictor.hpp"
 

@@ -1,12 +1,12 @@
 // Forecasts that see and predict differences from the last value.
-#include "core/data/changes.hpp"
+#include "core/data/derived/changes.hpp"
 
 #include <cmath>
 #include <map>
 
 #include "core/base/random.hpp"
-#include "core/data/derived_names.hpp"
-#include "core/data/holdout.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"

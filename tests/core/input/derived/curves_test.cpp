@@ -4,8 +4,8 @@
 
 #include "core/base/cause.hpp"
 #include "core/base/random.hpp"
-#include "core/data/changes.hpp"
-#include "core/data/steps.hpp"
+#include "core/data/derived/changes.hpp"
+#include "core/data/settings/steps.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/stream.hpp"
 #include "tests/core/input/memory_files.hpp"

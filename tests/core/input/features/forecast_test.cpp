@@ -2,7 +2,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "core/data/holdout.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"

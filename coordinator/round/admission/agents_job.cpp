@@ -1,0 +1,48 @@
+#include "coordinator/round/admission/agents_job.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/data/settings/keys.hpp"
+#include "core/job/open_sizes.hpp"
+#include "core/model/accuracy.hpp"
+#include "core/rules/table.hpp"
+
+namespace signet {
+
+std::string text_for_agents(Job job) {
+  // The first release does not know model.start, and takes no patience without an accuracy.
+  job.start.clear();
+  if (!has_accuracy(job.model.loss)) job.stop.patience.reset();
+  if (job.training.weight_decay == 0.0) job.training.weight_decay.reset();
+  job.evaluate.holdout.reset();  // see Welcome::holdout
+  job.training.adapt = false;    // see Welcome::adapt
+  if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
+  // Agents have no part in the coordinator's feedback, but need to know that theirs is 0.
+  const double error_feedback = vote_plan(job).error_feedback;
+  for (const VoteRuleType* type : vote_rule_types())
+    if (type->hide_from_agents != nullptr && type->used_by(job)) type->hide_from_agents(job);
+  job.training.error_feedback = error_feedback;
+  return canonical_text(job);
+}
+
+std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
+  if (job_version < 4 && job.model.loss == LossKind::MeanAbsoluteError)
+    return "model.loss = \"mean_absolute_error\"";
+  if (job_version < 4 &&
+      std::ranges::count(job.model.layers, LayerKind::Ramps, &LayerSpec::kind) > 0)
+    return "a layer of the type ramps";
+  if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
+  if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
+  for (const DataKey& key : data_keys())
+    if (job_version < key.since && key.is_set(job.data)) return std::string(key.path);
+  if (job_version >= 2) return "";
+  if (job.model.input.empty()) return "no model.input";
+  if (has_open_sizes(job)) return "a last layer without units";
+  if (job_version >= 1) return "";
+  if (job.normalise == Normalise::Board) return "data.normalise = \"board\"";
+  if (job.training.weight_decay > 0.0) return "training.weight_decay";
+  return job.training.balance_classes ? "training.balance_classes" : "";
+}
+
+}  // namespace signet

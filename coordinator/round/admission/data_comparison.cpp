@@ -1,0 +1,191 @@
+#include "coordinator/round/admission/data_comparison.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/short_number.hpp"
+#include "core/data/names.hpp"
+#include "core/data/outlying_boards.hpp"
+#include "core/data/settings/steps.hpp"
+#include "core/vote/class_separation.hpp"
+
+namespace signet {
+
+namespace {
+
+// Warnings on single agents, so that a large fleet does not fill the log.
+constexpr std::size_t kOutlyingLogged = 20;
+// From this class_separation() on, training for unequal data is better (docs/voting.md).
+constexpr double kSeparated = 0.02;
+// Few samples differ by chance. The separation must also be this many standard deviations.
+constexpr double kBeyondChance = 3;
+
+std::string entry_name(const Job& job, const DataSummary& data, const OutlyingEntry& one) {
+  if (!one.target && data.mean.size() == 1 && columns_count(job) > 1) return "input";
+  const auto names = one.target ? output_names(job.data) : data.columns;
+  return std::string(one.target ? "target " : "column ") + (one.entry < names.size()
+                                                                ? names_text({names[one.entry]})
+                                                                : std::to_string(one.entry + 1));
+}
+
+std::string difference_text(const DataSummary& data, const OutlyingEntry& one) {
+  const std::string factor =
+      one.factor < 1e6 ? std::to_string(std::lround(one.factor)) : short_number(one.factor);
+  switch (one.kind) {
+    case OutlyingEntry::Kind::Stuck: return "stuck at a value far from the other boards'";
+    case OutlyingEntry::Kind::Larger: return factor + " times as large as on the other boards";
+    case OutlyingEntry::Kind::Smaller: return factor + " times smaller than on the other boards";
+    case OutlyingEntry::Kind::Shifted: break;
+  }
+  return "around " + short_number((one.target ? data.target_mean : data.mean)[one.entry]) +
+         ", far from the other boards' values";
+}
+
+/// "its column 'heat' is ...", for the entries of one board.
+std::string outlying_text(const Job& job, const DataSummary& data,
+                          const std::vector<OutlyingEntry>& entries) {
+  constexpr std::size_t kNamed = 3;
+  std::string text;
+  for (const OutlyingEntry& one : std::span(entries).first(std::min(kNamed, entries.size())))
+    text += (text.empty() ? "its " : ", its ") + entry_name(job, data, one) + " is " +
+            difference_text(data, one);
+  if (entries.size() > kNamed)
+    text += ", and " + std::to_string(entries.size() - kNamed) + " more differ";
+  return text;
+}
+
+/// Numbers of samples of each class, in a common order. Empty if an agent did not send them.
+std::vector<std::vector<std::uint32_t>> class_samples_of(const Roster::Participants& participants) {
+  std::vector<std::vector<std::uint32_t>> all;
+  std::map<std::string, std::size_t> places;  // of named classes
+  for (const Member* member : participants) {
+    if (!member->live || !member->ready) continue;
+    const DataSummary& data = member->data;
+    if (data.class_samples.empty()) return {};
+    std::vector<std::uint32_t> own;
+    for (std::size_t c = 0; c < data.class_samples.size(); ++c) {
+      const std::size_t place =
+          c < data.classes.size() ? places.try_emplace(data.classes[c], places.size()).first->second
+                                  : c;
+      if (own.size() <= place) own.resize(place + 1);
+      own[place] += data.class_samples[c];
+    }
+    all.push_back(std::move(own));
+  }
+  return all;
+}
+
+// Only a classifier has a known loss before training; 0 selects the loss of the first round.
+double loss_of_guessing(const ModelSpec& model) {
+  return model.loss == LossKind::SoftmaxCrossEntropy && model.outputs > 1
+             ? std::log(static_cast<double>(model.outputs))
+             : 0;
+}
+
+/// Warns of the first two gathered classes that differ only in letter case.
+void compare_spellings(const std::vector<Member*>& members, std::vector<Note>& notes) {
+  std::map<std::string, std::pair<std::string, std::string>> first;  // spelling and agent
+  for (const Member* member : members)
+    for (const std::string& name : member->data.classes) {
+      const auto& [other, agent] =
+          first.try_emplace(lower_case(name), name, member->name).first->second;
+      // A board that has both spellings reports them itself.
+      if (other == name || std::ranges::count(member->data.classes, other) > 0) continue;
+      notes.push_back({NoteLevel::Warning,
+                       "the class " + names_text({other}) + " of agent " + agent +
+                           " and the class " + names_text({name}) + " of agent " + member->name +
+                           " differ only in letter case, but count as two classes; to merge them, "
+                           "list the classes in data.classes and begin a new run"});
+      return;
+    }
+}
+
+}  // namespace
+
+DataComparison::DataComparison(const Job& job)
+    : likeness_(loss_of_guessing(job.model)),
+      local_steps_(vote_plan(job).local_steps),
+      advises_(job.distribution != Distribution::Unequal && !chooses_rule(job) &&
+               vote_feedback(job) != FeedbackKind::Carry) {}
+
+std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
+                                                           const Roster::Participants& participants,
+                                                           std::vector<Note>& notes) {
+  std::vector<Member*> members;
+  std::vector<DataSummary> parts;
+  for (Member* member : participants) {
+    if (!member->live || !member->ready) continue;
+    members.push_back(member);
+    parts.push_back(member->data);
+  }
+  const std::vector<OutlyingEntry> outlying = find_outlying(parts);
+  leave_out(outlying, parts);
+  std::map<std::size_t, std::vector<OutlyingEntry>> by_board;
+  for (const OutlyingEntry& one : outlying) by_board[one.board].push_back(one);
+  for (const auto& [board, entries] : by_board) {
+    Member& member = *members[board];
+    member.outlying = outlying_text(job, member.data, entries);
+    if (notes.size() >= kOutlyingLogged) continue;
+    const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
+    notes.push_back(
+        {NoteLevel::Warning,
+         "agent " + member.name + ": " + member.outlying +
+             (left_out ? "; these values are left out of the normalisation statistics"
+                       : "; half of the boards differ from the other half, so the "
+                         "normalisation may be wrong for all boards") +
+             ". Check the sensor and the unit of measurement, then begin a new run with --fresh. "
+             "If the values are correct, set data.normalise = \"board\""});
+  }
+  compare_spellings(members, notes);
+  return parts;
+}
+
+std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member& member) {
+  const std::string few = "agent " + member.name + " has fewer than " + std::to_string(kGroupMin);
+  std::vector<Note> notes;
+  if (!member.data.magnitude.empty())
+    notes.push_back(
+        {NoteLevel::Info, few + " values for some inputs; to keep these values private, it reports "
+                                "only their order of magnitude, not their mean and variance"});
+  if (job.evaluate.holdout && member.data.samples > 0 && member.data.held_out == 0U)
+    notes.push_back(
+        {NoteLevel::Warning, few + " held-out samples, so it sends no evaluation results; give it "
+                                   "more data, or raise evaluate.holdout"});
+  return notes;
+}
+
+std::pair<Distribution, Note> DataComparison::find_distribution(
+    const Roster::Participants& participants) {
+  const auto samples = class_samples_of(participants);
+  const auto separation = class_separation(samples);
+  const auto because = [](const char* why, const char* found) {
+    return Note{NoteLevel::Info, std::string(why) + ", so data.distribution = \"auto\" means \"" +
+                                     found + "\" in this run"};
+  };
+  if (!separation)
+    return {Distribution::Equal, because("the agents have no classes to compare", "equal")};
+  if (*separation < std::max(kSeparated, kBeyondChance * separation_by_chance(samples)))
+    return {Distribution::Equal, because("the agents have similar classes", "equal")};
+  return {Distribution::Unequal, because("the agents have different classes", "unequal")};
+}
+
+std::optional<Note> DataComparison::compare_losses(const Roster::Participants& participants) {
+  // The loss of a vote by local steps is that of the first step, at the x_k that all agents share.
+  for (const Member* member : participants)
+    if (member->voted)
+      likeness_.add(member->name, double{member->vote.loss}, member->vote.samples / local_steps_,
+                    member->data.samples);
+  likeness_.end_round();
+  if (!advises_ || !likeness_.unequal()) return std::nullopt;
+  advises_ = false;
+  return Note{NoteLevel::Warning,
+              "the agents' data seem to differ: some agents consistently have a larger loss than "
+              "others; for such data, set data.distribution = \"unequal\" or \"auto\""};
+}
+
+}  // namespace signet

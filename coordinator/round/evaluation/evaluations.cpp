@@ -1,0 +1,158 @@
+#include "coordinator/round/evaluation/evaluations.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/text.hpp"
+#include "core/model/accuracy.hpp"
+
+namespace signet {
+
+namespace {
+
+/// True if the sums have the right number of classes for this model. Trainers of an external model
+/// do not count single classes.
+bool fits_model(const HoldoutSums& sums, const ModelSpec& model) {
+  HoldoutSums usual;
+  if (has_accuracy(model.loss) && external_parameters(model) == 0)
+    usual.count_classes(model.outputs);
+  return sums.class_samples.size() == usual.class_samples.size() &&
+         sums.confusion.size() == usual.confusion.size() &&
+         (has_accuracy(model.loss) || sums.correct == 0);
+}
+
+}  // namespace
+
+Status Evaluations::restore(ByteView state) {
+  if (!boards_decide_) return {};
+  if (!state.empty())
+    if (auto restored = holdout_best_.restore(state); !restored) return restored;
+  best_ = holdout_best_.evaluation();
+  return {};
+}
+
+void Evaluations::test_if_due(CatchUpServer& snapshots) {
+  const std::uint64_t done = run_.replica.next_round().value;
+  if (run_.job.evaluate.every > 0 && done % run_.job.evaluate.every == 0 && !testing_ &&
+      !boards_decide_ && done < run_.job.stop.rounds) {
+    testing_ = true;
+    run_.out.add(Evaluate{snapshots.freeze(run_.replica)});
+  }
+}
+
+void Evaluations::add(const Evaluated& result) {
+  testing_ = false;
+  best_.add(evaluation_score(result.score));
+}
+
+/// True if the boards have to evaluate the model after `done` rounds. They get no request while an
+/// earlier evaluation is open.
+bool Evaluations::boards_evaluate_after(std::uint64_t done) const {
+  return run_.job.evaluate.holdout && run_.job.evaluate.every > 0 &&
+         done % run_.job.evaluate.every == 0 && done < run_.job.stop.rounds && !open_;
+}
+
+/// Expects results from all agents that voted in the round before these parameters.
+void Evaluations::open(Instant now, CatchUpServer& snapshots) {
+  open_ = BoardEvaluation();
+  open_->round = run_.replica.next_round();
+  open_->digest = run_.replica.digest();
+  open_->opened = now;
+  open_->due = now + run_.job.round.deadline_max;
+  for (const Member* member : run_.roster.participants())
+    if (member->live && member->voted && member->data.held_out.value_or(0) > 0)
+      open_->missing.insert(member->name);
+  open_->expected = open_->missing.size();
+  // If this model becomes the best one, it is written to a file, which needs the parameters.
+  if (boards_decide_ && run_.phase == RunPhase::Voting)
+    open_->snapshot = snapshots.freeze(run_.replica);
+}
+
+bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
+  if (!fits_model(holdout.sums, run_.job.model)) {
+    ++member.refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
+    run_.out.refuse(member.peer, {RefusalReason::Malformed,
+                                  "the agent's evaluation results do not match the job's classes",
+                                  run_.replica.next_round()});
+    return false;
+  }
+  const std::uint64_t told = member.data.held_out.value_or(0);
+  const bool wanted = open_ && holdout.run == run_.id && holdout.round == open_->round &&
+                      holdout.digest == open_->digest;
+  if (!wanted || told == 0) return false;  // too late
+  if (holdout.adapted) {
+    add_adapted(member, {told, holdout.sums});
+    return false;
+  }
+  if (!open_->boards.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second)
+    return false;
+  member.judged = {holdout.round, holdout.sums.samples,
+                   score_of(run_.job.model.loss, holdout.sums)};
+  open_->missing.erase(member.name);
+  if (run_.phase == RunPhase::Finishing) return false;  // the end of the run combines the results
+  if (open_->missing.empty()) return close();
+  // As for votes, the deadline depends on the time that half of the boards needed.
+  if (2 * open_->boards.size() < open_->expected) return false;
+  const Duration more = std::clamp<Duration>(2 * (now - open_->opened), run_.job.round.deadline_min,
+                                             run_.job.round.deadline_max);
+  open_->due = std::min(open_->due, now + more);
+  return false;
+}
+
+/// Such results are only shown, beside the board's result of the shared model.
+void Evaluations::add_adapted(Member& member, const BoardHoldout& result) {
+  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing && member.judged &&
+      open_->boards.contains(member.name) && open_->adapted.try_emplace(member.name, result).second)
+    member.judged->adapted = score_of(run_.job.model.loss, result.sums);
+}
+
+bool Evaluations::close() {
+  if (!open_) return false;
+  const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
+  if (closed.boards.empty()) return false;
+  held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
+  held_out_round_ = closed.round;
+  worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
+  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing)
+    adapted_ = adapted_results(run_.job.model.loss, closed.boards, closed.adapted);
+  BoardsJudged judged{closed.round, closed.snapshot, held_out_->score};
+  const std::size_t usual = std::max(closed.expected, run_.job.round.agents);
+  const bool enough =
+      closed.boards.size() >= run_.job.round.quorum && 2 * closed.boards.size() >= usual;
+  judged.enough = enough;
+  if (!enough)
+    run_.out.note(NoteLevel::Info,
+                  "after round " + std::to_string(closed.round.value) + ", only " +
+                      counted(closed.boards.size(), "board") +
+                      " evaluated the model, so the result is not used to decide when to stop");
+  // As with test data, the evaluation at the end of the run does not count, unless it was due.
+  const std::uint64_t every = run_.job.evaluate.every;
+  const bool decides = enough && boards_decide_ && every > 0 && closed.round.value % every == 0;
+  if (decides) judged.best = compare(closed);
+  run_.out.add(std::move(judged));
+  return decides;
+}
+
+/// Returns true if this model is the best so far.
+bool Evaluations::compare(const BoardEvaluation& closed) {
+  const auto verdict = holdout_best_.judge(run_.job.model.loss, closed.boards);
+  if (verdict == HoldoutBest::Verdict::Anew)
+    run_.out.note(NoteLevel::Info, "after round " + std::to_string(closed.round.value) +
+                                       ", a different set of boards evaluated the model, so "
+                                       "the search for the best model starts again");
+  best_ = holdout_best_.evaluation();
+  run_.out.add(SaveHoldout{holdout_best_.state()});
+  return verdict != HoldoutBest::Verdict::NotBetter;
+}
+
+void Evaluations::rename(const std::string& from, const std::string& to) {
+  holdout_best_.rename(from, to);
+  if (worst_board_.name == from) worst_board_.name = to;
+  if (!open_) return;
+  if (open_->missing.erase(from) > 0) open_->missing.insert(to);
+  for (BoardHoldouts* results : {&open_->boards, &open_->adapted})
+    if (auto board = results->extract(from))
+      results->insert_or_assign(to, std::move(board.mapped()));
+}
+
+}  // namespace signet

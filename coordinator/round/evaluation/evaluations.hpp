@@ -1,0 +1,73 @@
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "coordinator/round/catch_up_server.hpp"
+#include "coordinator/round/evaluation/holdout_best.hpp"
+#include "coordinator/round/run_context.hpp"
+
+namespace signet {
+
+/// Has the model evaluated on test data and on the boards' held-out samples, and keeps the best
+/// result. Functions that return a bool after an event tell whether best() was updated.
+class Evaluations {
+ public:
+  /// `boards_decide`: there are no test data, and best() follows the boards.
+  Evaluations(const RunContext& run, BestEvaluation best, bool boards_decide)
+      : run_(run), best_(best), boards_decide_(boards_decide) {}
+  /// Reads SaveHoldout::state, which may be empty. Fails with Corrupt.
+  Status restore(ByteView state);
+
+  /// Asks for an evaluation on test data if one is due and none is in progress.
+  void test_if_due(CatchUpServer& snapshots);
+  void add(const Evaluated& result);
+
+  bool boards_evaluate_after(std::uint64_t done) const;
+  /// Waits for the boards' results on the current parameters, in place of earlier ones.
+  void open(Instant now, CatchUpServer& snapshots);
+  bool add(Instant now, Member& member, const Holdout& holdout);
+  /// Combines the results so far, if an evaluation by boards is open.
+  bool close();
+  bool is_open() const { return open_.has_value(); }
+  Instant due() const { return open_ ? open_->due : kNever; }
+  void forget(const std::string& name) {
+    if (open_) open_->missing.erase(name);
+  }
+  void rename(const std::string& from, const std::string& to);
+
+  const BestEvaluation& best() const { return best_; }
+  const std::optional<HoldoutResult>& held_out() const { return held_out_; }
+  RoundId held_out_round() const { return held_out_round_; }
+  const WorstBoard& worst_board() const { return worst_board_; }
+  const AdaptedResults& adapted() const { return adapted_; }
+
+ private:
+  /// An evaluation by boards that is in progress.
+  struct BoardEvaluation {
+    RoundId round;
+    std::uint64_t digest = 0;
+    SharedSnapshot snapshot;
+    Instant opened{}, due = kNever;
+    std::size_t expected = 0;       // boards
+    std::set<std::string> missing;  // of them
+    BoardHoldouts boards, adapted;
+  };
+
+  void add_adapted(Member& member, const BoardHoldout& result);
+  bool compare(const BoardEvaluation& closed);
+
+  RunContext run_;
+  BestEvaluation best_;
+  bool boards_decide_;
+  bool testing_ = false;
+  std::optional<BoardEvaluation> open_;
+  std::optional<HoldoutResult> held_out_;
+  RoundId held_out_round_;
+  WorstBoard worst_board_;
+  AdaptedResults adapted_;
+  HoldoutBest holdout_best_;
+};
+
+}  // namespace signet

@@ -1,0 +1,169 @@
+#include "coordinator/round/evaluation/holdout_result.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/round/evaluation/best_evaluation.hpp"
+#include "core/base/check.hpp"
+#include "core/model/accuracy.hpp"
+
+namespace signet {
+
+namespace {
+
+/// The median; for an even number, the lower middle value, so that one of two boards cannot
+/// increase it.
+double middle(std::vector<double> values) {
+  const auto at = values.begin() + static_cast<std::ptrdiff_t>((values.size() - 1) / 2);
+  std::ranges::nth_element(values, at);
+  return *at;
+}
+
+std::vector<double> weights_of(std::span<const BoardHoldout* const> boards) {
+  std::vector<double> weights;
+  for (const BoardHoldout* board : boards)
+    weights.push_back(static_cast<double>(std::min(board->sums.samples, board->told)));
+  const double most = kHoldoutWeightMost * middle(weights);
+  for (double& weight : weights) weight = std::min(weight, most);
+  return weights;
+}
+
+using Figure = std::optional<double> ModelScore::*;
+
+/// Empty if a score lacks the figure.
+std::vector<double> values_of(const std::vector<ModelScore>& scores, Figure figure) {
+  std::vector<double> values;
+  for (const ModelScore& score : scores) {
+    const std::optional<double> value = score.*figure;
+    if (!value) return {};
+    values.push_back(*value);
+  }
+  return values;
+}
+
+std::optional<double> limited_mean(const std::vector<double>& values,
+                                   const std::vector<double>& weights, double most) {
+  if (values.empty()) return std::nullopt;
+  double sum = 0, weight = 0;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    sum += weights[i] * std::min(values[i], most);
+    weight += weights[i];
+  }
+  return sum / weight;
+}
+
+/// Model and trivial answer have the same limit, so that it favours neither.
+void add_errors(const std::vector<ModelScore>& scores, const std::vector<ModelScore>& trivials,
+                const std::vector<double>& weights, HoldoutResult& result) {
+  for (const Figure figure : {&ModelScore::loss, &ModelScore::mean_error}) {
+    const std::vector<double> own = values_of(scores, figure),
+                              trivial = values_of(trivials, figure);
+    if (own.empty()) continue;
+    const double most = std::max(kHoldoutLossMost * middle(own),
+                                 trivial.empty() ? 0 : kHoldoutTrivialMost * middle(trivial));
+    result.score.*figure = limited_mean(own, weights, most);
+    result.trivial.*figure = limited_mean(trivial, weights, most);
+  }
+}
+
+void add_classes_of(const HoldoutSums& sums, double scale, HoldoutResult& result) {
+  std::vector<double>& confusion = result.confusion;
+  result.classes.resize(sums.class_samples.size());
+  confusion.resize(sums.confusion.size());
+  for (std::size_t i = 0; i < result.classes.size(); ++i) {
+    result.classes[i].samples += scale * sums.class_samples[i];
+    result.classes[i].correct += scale * sums.class_correct[i];
+  }
+  for (std::size_t i = 0; i < confusion.size(); ++i) confusion[i] += scale * sums.confusion[i];
+}
+
+void find_mistakes(HoldoutResult& result) {
+  const std::vector<double>& confusion = result.confusion;
+  const std::size_t classes = result.classes.size();
+  for (std::size_t i = 0; i < confusion.size(); ++i) {
+    HoldoutResult::Class& one = result.classes[i / classes];
+    const std::size_t found = i % classes;
+    result.classes[found].predicted += confusion[i];
+    if (found == i / classes || confusion[i] <= one.taken) continue;
+    one.taken = confusion[i];
+    one.taken_for = found;
+  }
+}
+
+}  // namespace
+
+ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
+  const auto samples = static_cast<double>(sums.samples);
+  ModelScore score{.loss = sums.loss_sum / samples};
+  if (has_accuracy(loss)) score.accuracy = static_cast<double>(sums.correct) / samples;
+  if (is_regression(loss) && sums.error_sum) score.mean_error = *sums.error_sum / samples;
+  return score;
+}
+
+HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> boards) {
+  SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
+  const std::vector<double> weights = weights_of(boards);
+  HoldoutResult result;
+  std::vector<ModelScore> scores, trivials;
+  double correct = 0;
+  for (std::size_t i = 0; i < boards.size(); ++i) {
+    const HoldoutSums& sums = boards[i]->sums;
+    const double scale = weights[i] / static_cast<double>(sums.samples);
+    ++result.boards;
+    result.weight += weights[i];
+    correct += scale * static_cast<double>(sums.correct);
+    scores.push_back(score_of(loss, sums));
+    trivials.push_back(has_accuracy(loss) ? ModelScore() : sums.trivial);
+    add_classes_of(sums, scale, result);
+    result.error_counts.resize(std::max(result.error_counts.size(), sums.error_counts.size()));
+    for (std::size_t range = 0; range < sums.error_counts.size(); ++range)
+      result.error_counts[range] += scale * sums.error_counts[range];
+  }
+  add_errors(scores, trivials, weights, result);
+  if (has_accuracy(loss)) result.score.accuracy = correct / result.weight;
+  find_mistakes(result);
+  return result;
+}
+
+HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards) {
+  std::vector<const BoardHoldout*> all;
+  for (const auto& [name, board] : boards) all.push_back(&board);
+  return pool_holdouts(loss, all);
+}
+
+AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
+                               const BoardHoldouts& adapted) {
+  AdaptedResults results;
+  BoardHoldouts in_use = shared;
+  for (auto& [name, board] : in_use) {
+    AdaptedResults::Row row{name, board.sums.samples, score_of(loss, board.sums), {}};
+    if (const auto own = adapted.find(name); own != adapted.end()) {
+      // The trivial answer limits both results alike.
+      const ModelScore trivial = board.sums.trivial;
+      board = own->second;
+      board.sums.trivial = trivial;
+      row.adapted = score_of(loss, board.sums);
+    }
+    results.all.samples += row.samples;
+    results.boards.push_back(std::move(row));
+  }
+  results.adapted_boards = adapted.size();
+  results.all.shared = pool_holdouts(loss, shared).score;
+  if (!adapted.empty()) results.all.adapted = pool_holdouts(loss, in_use).score;
+  return results;
+}
+
+WorstBoard find_worst_board(LossKind loss, const BoardHoldouts& boards) {
+  SIGNET_CHECK(!boards.empty(), "somebody has judged the model");
+  const bool by_error = std::ranges::all_of(
+      boards, [](const auto& named) { return named.second.sums.error_sum.has_value(); });
+  const auto worst = std::ranges::min_element(boards, {}, [&](const auto& named) {
+    const ModelScore score = score_of(loss, named.second.sums);
+    return by_error && score.mean_error ? -*score.mean_error : evaluation_score(score);
+  });
+  ModelScore score = score_of(loss, worst->second.sums);
+  if (!by_error) score.mean_error.reset();  // as in the result of all boards
+  return {worst->first, score};
+}
+
+}  // namespace signet

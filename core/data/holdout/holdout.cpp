@@ -1,0 +1,255 @@
+#include "core/data/holdout/holdout.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <numeric>
+#include <span>
+#include <utility>
+#include <variant>
+
+#include "core/base/check.hpp"
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
+#include "core/data/anomaly/error_counts.hpp"
+#include "core/data/array.hpp"
+#include "core/data/holdout/holdout_warning.hpp"
+#include "core/data/holdout/window_holdout.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+
+namespace {
+
+// Mixed into digests, so that these choices do not depend on others that use the same digests.
+constexpr std::uint64_t kHoldoutCoin = 0x686f6c646f7574, kStretchCoin = 0x73747265746368;
+
+/// Converts a share to a limit for 64-bit hashes.
+std::uint64_t bound_of(double share) {
+  constexpr double all = 18446744073709551616.0;  // 2^64
+  return share >= 1 ? std::numeric_limits<std::uint64_t>::max()
+                    : static_cast<std::uint64_t>(share * all);
+}
+
+template <typename T>
+void add_each(const std::vector<T>& more, std::vector<T>& sums) {
+  if (more.empty()) return;  // there are no samples
+  if (sums.empty()) sums.resize(more.size());
+  SIGNET_CHECK(more.size() == sums.size(), "both count the same classes");
+  for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += more[i];
+}
+
+std::uint64_t total(std::span<const std::uint32_t> counts) {
+  return std::accumulate(counts.begin(), counts.end(), std::uint64_t{0});
+}
+
+/// The columns by their names, so that neither the order of a file nor that of a run matters. Empty
+/// if they have no names.
+std::vector<std::size_t> columns_by_name(const std::vector<std::string>& names) {
+  std::vector<std::size_t> order(names.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::sort(order, {},
+                    [&](std::size_t i) { return std::pair(lower_case(names[i]), names[i]); });
+  return order;
+}
+
+/// Hashes of the features of each row, before normalisation.
+std::vector<std::uint64_t> hashes_of(const Dataset& rows) {
+  std::vector<std::uint64_t> hashes;
+  const std::size_t width = rows.features_count();
+  const std::vector<std::size_t> order = columns_by_name(rows.notes().columns);
+  const auto hash_rows = [&]<typename T>(std::span<const T> values) {
+    std::vector<T> sorted(order.size());
+    for (std::size_t at = 0; at < values.size(); at += width) {
+      for (std::size_t i = 0; i < order.size(); ++i) sorted[i] = values[at + order[i]];
+      const auto row = order.empty() ? values.subspan(at, width) : std::span<const T>(sorted);
+      hashes.push_back(mix(digest(std::as_bytes(row)), kHoldoutCoin));
+    }
+  };
+  const Status read =
+      rows.rows().for_each([&](const FeatureView& view) { std::visit(hash_rows, view); });
+  // Without the hashes, samples that were held out before a restart would be used for training.
+  SIGNET_CHECK(read, "data that were written to a file a moment ago can be read");
+  return hashes;
+}
+
+std::vector<bool> held_rows(const Dataset& rows, std::uint64_t bound) {
+  std::vector<bool> held;
+  for (const std::uint64_t hash : hashes_of(rows)) held.push_back(hash < bound);
+  return held;
+}
+
+std::size_t length_of(const Dataset& windows) {
+  return windows.features_count() / windows.columns_count();
+}
+
+/// The hash of each row with the 15 before it, because single rows of switches have few values.
+std::vector<std::uint64_t> recent_hashes(const Dataset& rows) {
+  std::vector<std::uint64_t> hashes = hashes_of(rows);
+  std::uint64_t recent = 0;
+  for (std::uint64_t& hash : hashes) {
+    recent = (recent << 4U) + hash;
+    hash = mix(recent, kHoldoutCoin);
+  }
+  return hashes;
+}
+
+/// The mean number of rows of a section, for windows of `length` rows.
+std::size_t section_rows(std::size_t length) {
+  return 8 * length;
+}
+
+/// Windows share rows with their neighbours, so whole sections of rows are held out. A section
+/// begins at a row selected by its hash, and the same hash decides whether it is held out.
+/// Therefore, adding rows at the end or deleting rows at the beginning does not change the choice.
+/// Rows before the first section are used for training.
+std::vector<bool> held_stretches(const Dataset& rows, std::uint64_t bound, std::size_t length) {
+  std::vector<bool> held;
+  bool side = false;
+  for (const std::uint64_t hash : recent_hashes(rows)) {
+    if (held.size() >= 15 && mix(hash, kStretchCoin) % section_rows(length) == 0)
+      side = hash < bound;
+    held.push_back(side);
+  }
+  return held;
+}
+
+/// The training ends before the first row of the samples that are held out.
+HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
+  std::vector<std::int64_t> starts;
+  for (const SamplePeriod& period : periods) starts.push_back(period.first);
+  const auto held =
+      static_cast<std::ptrdiff_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(starts.size()));
+  if (held == 0) return {};
+  std::ranges::nth_element(starts, starts.end() - held);
+  const std::int64_t limit = *(starts.end() - held);
+  HoldoutSplit split;
+  for (std::uint32_t i = 0; i < periods.size(); ++i) {
+    if (periods[i].first >= limit) split.held.push_back(i);
+    if (periods[i].last < limit) split.training.push_back(i);
+  }
+  return split.training.empty() ? HoldoutSplit() : split;
+}
+
+/// Why the share of held-out samples is far from the one requested, and what may help.
+std::string cause_of_odd_share(const Dataset& data) {
+  if (data.derive() == Derive::Statistics)
+    return std::string("the first windows") + (data.labels().empty() ? "" : " of each class") +
+           " and all windows that overlap them are reserved for training; collect more data, "
+           "reduce data.window.rows";
+  if (!data.periods().empty())
+    return "forecasting jobs hold out the newest samples, and the data cover too short a time; "
+           "collect more data";
+  const Dataset* rows = data.window_rows();
+  std::vector<std::uint64_t> hashes = rows == nullptr ? hashes_of(data) : recent_hashes(*rows);
+  std::ranges::sort(hashes);
+  const auto repeated = hashes.end() - std::unique(hashes.begin(), hashes.end());
+  if (repeated > std::ssize(hashes) / 2)
+    return "most samples are duplicates, and identical samples are held out together; collect more "
+           "varied data";
+  if (rows == nullptr)
+    return "the samples are chosen at random, and the data set is small; collect more data";
+  const std::size_t section = section_rows(length_of(data));
+  return "overlapping windows are held out in random sections of about " + std::to_string(section) +
+         " rows, and " + std::to_string(rows->size()) +
+         " rows are too few for an accurate split; collect more data, reduce data.window.rows";
+}
+
+Error untrue(const char* what) {
+  return {ErrorKind::Malformed, std::string("invalid held-out results: ") + what};
+}
+
+}  // namespace
+
+HoldoutSplit split_holdout(const Dataset& data, double share) {
+  HoldoutSplit split;
+  if (!(share > 0) || data.size() == 0) return split;
+  if (data.derive() == Derive::Statistics) return split_windows(data, share);
+  if (!data.periods().empty()) return newest_held(data.periods(), share);
+  const Dataset* rows = data.window_rows();
+  const std::vector<bool> held = rows == nullptr
+                                     ? held_rows(data, bound_of(share))
+                                     : held_stretches(*rows, bound_of(share), length_of(data));
+  std::vector<std::uint32_t> section(held.size());
+  for (std::size_t row = 1; row < held.size(); ++row)
+    section[row] = section[row - 1] + (held[row] != held[row - 1] ? 1U : 0U);
+  for (std::size_t i = 0; i < data.size(); ++i) {
+    const std::size_t last = rows == nullptr ? i : data.last_row(i);
+    const std::size_t first = rows == nullptr ? i : last + 1 - length_of(data);
+    // Windows with rows of both parts would reveal held-out rows to the training.
+    if (section[first] != section[last]) continue;
+    (held[last] ? split.held : split.training).push_back(static_cast<std::uint32_t>(i));
+  }
+  if (split.training.empty()) split.held.clear();
+  if (split.held.empty()) split.training.clear();
+  return split;
+}
+
+std::string holdout_warning(const Dataset& data, double share) {
+  const std::size_t held = split_holdout(data, share).held.size();
+  const double wanted = share * static_cast<double>(data.size());
+  if (2 * static_cast<double>(held) >= wanted && static_cast<double>(held) <= 2 * wanted) return "";
+  return std::to_string(held) + " of " + std::to_string(data.size()) +
+         " samples are held out, far from the requested fraction (evaluate.holdout = " +
+         value_text(share) + "), because " + cause_of_odd_share(data) +
+         ", or give the coordinator test data";
+}
+
+void HoldoutSums::count_classes(std::size_t classes) {
+  if (classes <= kCountedClassesMax) class_samples.resize(classes);
+  class_correct.resize(class_samples.size());
+  if (classes <= kConfusedClassesMax) confusion.resize(classes * classes);
+}
+
+void HoldoutSums::count(std::int32_t label, std::int32_t found) {
+  if (class_samples.empty()) return;
+  const auto row = static_cast<std::size_t>(label);
+  ++class_samples[row];
+  if (found == label) ++class_correct[row];
+  if (!confusion.empty() && found >= 0)
+    ++confusion[row * class_samples.size() + static_cast<std::size_t>(found)];
+}
+
+void HoldoutSums::add(const HoldoutSums& other) {
+  samples += other.samples;
+  correct += other.correct;
+  loss_sum += other.loss_sum;
+  add_each(other.class_samples, class_samples);
+  add_each(other.class_correct, class_correct);
+  add_each(other.confusion, confusion);
+  if (!trivial.loss) trivial = other.trivial;
+  if (other.error_sum) error_sum = error_sum.value_or(0) + *other.error_sum;
+  error_counts.resize(std::max(error_counts.size(), other.error_counts.size()));
+  for (std::size_t i = 0; i < other.error_counts.size(); ++i)
+    error_counts[i] += other.error_counts[i];
+}
+
+Status check_sums(const HoldoutSums& sums) {
+  const std::size_t classes = sums.class_samples.size();
+  // Not written as "< 0": a NaN is wrong as well.
+  if (!(sums.loss_sum >= 0 && sums.trivial.loss.value_or(0) >= 0))
+    return untrue("the loss must be a non-negative number");
+  if (!(sums.error_sum.value_or(0) >= 0 && sums.trivial.mean_error.value_or(0) >= 0))
+    return untrue("the absolute error must be a non-negative number");
+  if (sums.samples == 0 || sums.correct > sums.samples)
+    return untrue("more correct predictions than samples");
+  if (sums.error_counts.size() > kErrorRanges || total(sums.error_counts) > sums.samples)
+    return untrue(
+        "the histogram of reconstruction errors has too many bins or counts too many samples");
+  if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
+      (!sums.confusion.empty() && sums.confusion.size() != classes * classes))
+    return untrue(
+        "the lists of per-class counts have inconsistent lengths, or there are too many classes");
+  for (std::size_t i = 0; i < classes; ++i) {
+    const auto row = sums.confusion.empty()
+                         ? std::span<const std::uint32_t>()
+                         : std::span(sums.confusion).subspan(i * classes, classes);
+    if (sums.class_correct[i] > sums.class_samples[i] || total(row) > sums.class_samples[i])
+      return untrue("a class has more correct predictions than samples");
+  }
+  if (classes > 0 &&
+      (total(sums.class_samples) != sums.samples || total(sums.class_correct) != sums.correct))
+    return untrue("the classes do not add up");
+  return {};
+}
+
+}  // namespace signet

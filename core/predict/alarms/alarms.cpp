@@ -1,0 +1,117 @@
+#include "core/predict/alarms/alarms.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <limits>
+#include <numeric>
+
+#include "core/data/anomaly/running.hpp"
+#include "core/data/derived/derived_names.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
+
+namespace signet {
+namespace alarms_detail {
+
+/// For the scatter of the recent median.
+constexpr double kMargin = 1.2;
+/// The limit of the threshold per recent median. A signal that is mostly constant has a normal
+/// median near 0, so that any drift would otherwise hide all later faults.
+constexpr double kFactorMax = 20;
+/// The causes of an alarm are the columns with at least this share of the largest blame.
+constexpr double kCauseShare = 0.25;
+constexpr std::size_t kNamesMax = 3;
+
+/// The column of the table that one of the model's columns comes from.
+std::string table_column(const DataSpec& spec, const std::string& column) {
+  for (const Category& category : spec.table.categories)
+    if (column.starts_with(category.column + "=")) return category.column;
+  if (std::ranges::count(time_feature_names(spec.series), column) == 0) return column;
+  return spec.series.time_columns.empty() ? "time" : spec.series.time_columns.back();
+}
+
+}  // namespace alarms_detail
+
+void Alarms::use(const ModelCard& card, std::optional<double> threshold, bool is_fixed) {
+  using namespace alarms_detail;
+  auto groups = std::move(groups_);
+  *this = {};
+  groups_ = std::move(groups);
+  least_ = threshold;
+  if (!least_ || !card.has_running_inputs()) return;
+  span_ = running_span(card.data.series);
+  for (const std::string& column : source_columns(card.data, card.feature_names)) {
+    const std::string name = table_column(card.data, column);
+    name_of_.push_back(static_cast<std::size_t>(std::ranges::find(names_, name) - names_.begin()));
+    if (name_of_.back() == names_.size()) names_.push_back(name);
+  }
+  follows_ = !is_fixed;
+  if (!follows_) return;
+  *least_ *= kMargin;
+  usual_ = threshold_for(card.normal_errors, 0.5);
+  factor_ = *least_ < kFactorMax * usual_ ? *least_ / usual_ : kFactorMax;
+}
+
+std::uint64_t Alarms::rows_remembered(const SeriesSpec& series) {
+  return series.derive == Derive::Running ? series.rows + std::uint64_t{kRecentScores} * series.step
+                                          : 0;
+}
+
+void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places) {
+  if (!least_) return;
+  predictions.alarms.clear();
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    Group& group = groups_[places[i].group];
+    if (places[i].begins_series) group = {};
+    const double score = predictions.errors[i];
+    const auto rows = static_cast<double>(std::max<std::size_t>(1, places[i].series_rows));
+    AlarmState& state = predictions.alarms.emplace_back();
+    state.threshold = (follows_ ? follow(group, score) : *least_) * std::max(1.0, span_ / rows);
+    state.is_anomaly = !(score <= state.threshold);  // also if the score is no number
+    state.phase = advance(group, state.is_anomaly);
+    if (state.phase == AlarmPhase::Start) group.blame.clear();
+    if (state.phase != AlarmPhase::Off) group.blame.resize(names_.size());
+    const std::size_t width = name_of_.size();
+    if (state.is_anomaly)
+      add_blame(group, std::span(predictions.column_parts).subspan(i * width, width));
+    if (state.phase != AlarmPhase::Off) state.causes = causes(group);
+  }
+}
+
+double Alarms::follow(Group& group, double score) {
+  group.recent.resize(kRecentScores, static_cast<float>(usual_));
+  sorted_ = group.recent;
+  const auto median = sorted_.begin() + kRecentScores / 2;
+  std::nth_element(sorted_.begin(), median, sorted_.end());
+  if (score <= double{std::numeric_limits<float>::max()}) {
+    group.recent[group.next] = static_cast<float>(score);
+    group.next = (group.next + 1) % kRecentScores;
+  }
+  return std::max(*least_, factor_ * double{*median});
+}
+
+AlarmPhase Alarms::advance(Group& group, bool is_anomaly) {
+  const bool was_on = group.quiet < kQuietSamples;
+  group.quiet = is_anomaly ? 0 : std::min(group.quiet + 1, kQuietSamples);
+  if (!was_on) return is_anomaly ? AlarmPhase::Start : AlarmPhase::Off;
+  return group.quiet < kQuietSamples ? AlarmPhase::On : AlarmPhase::End;
+}
+
+void Alarms::add_blame(Group& group, std::span<const float> parts) const {
+  for (std::size_t column = 0; column < parts.size(); ++column)
+    if (parts[column] > 0) group.blame[name_of_[column]] += double{parts[column]};
+}
+
+std::vector<std::string> Alarms::causes(const Group& group) const {
+  using namespace alarms_detail;
+  std::vector<std::size_t> order(names_.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::stable_sort(order, std::greater(), [&](std::size_t i) { return group.blame[i]; });
+  std::vector<std::string> found;
+  for (const std::size_t i : order)
+    if (found.size() < kNamesMax && group.blame[i] >= kCauseShare * group.blame[order.front()])
+      found.push_back(names_[i]);
+  return found;
+}
+
+}  // namespace signet

@@ -1,0 +1,81 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/model_score.hpp"
+#include "core/data/dataset.hpp"
+#include "core/data/settings/spec.hpp"
+#include "core/data/trivial_answer.hpp"
+#include "core/model/spec.hpp"
+
+namespace signet {
+
+/// Number of samples of a class, of its predictions, and of those that were correct.
+struct ClassCounts {
+  std::uint64_t samples = 0, predicted = 0, correct = 0;
+
+  /// Correct predictions divided by the samples or predictions of the class; 0 if there are none.
+  double recall() const { return share(correct, samples); }
+  double precision() const { return share(correct, predicted); }
+
+ private:
+  static double share(std::uint64_t part, std::uint64_t all) {
+    return all == 0 ? 0 : static_cast<double>(part) / static_cast<double>(all);
+  }
+};
+
+/// The results of a classifier by class; empty without labels.
+struct ClassResults {
+  std::vector<ClassCounts> classes = {};
+  /// [label][predicted]; empty with more than kConfusedClassesMax classes.
+  std::vector<std::vector<std::uint64_t>> confusion = {};
+};
+
+/// A class with less than a fifth of the samples of the most frequent one.
+struct RareClass {
+  std::string name;
+  std::uint64_t samples = 0;
+  double recall = 0;
+  std::optional<double> precision;  ///< none if it was never predicted, or if that is not known
+};
+
+/// The result of a model, and the figures that show whether it is any good. docs/formats.md has the
+/// keys of its JSON object; nullopt and "" mean unknown. Texts are printable.
+struct Quality {
+  std::uint64_t round = 0;  ///< of the evaluated model
+  ModelScore score;
+  std::uint64_t samples = 0;         ///< that were evaluated
+  std::uint64_t boards = 0;          ///< that evaluated their held-out samples; 0: test data
+  std::vector<std::string> targets;  ///< see error_units()
+  std::string trivial_answer;        ///< the best answer without a model, such as "always 'no'"
+  ModelScore trivial;
+  std::vector<RareClass> rare_classes;  ///< the ten with the lowest recall
+  std::optional<double> mean_recall;    ///< over the classes that have samples
+  std::uint64_t classes = 0;            ///< number of those
+  std::string worst_board;              ///< of two or more that evaluated the model
+  ModelScore worst;
+  /// The held-out result of the boards' own models, of which `adapted_boards` are adapted.
+  ModelScore adapted;
+  std::uint64_t adapted_boards = 0;
+  ModelScore start;                        ///< of model.start, on the test data
+  std::optional<double> start_train_loss;  ///< of the first round
+  std::vector<std::string> warnings;       ///< sentences with a remedy
+};
+
+/// The names of the targets of a regression; else empty.
+std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data);
+
+/// Sets the trivial answer and the rare classes of a classifier. Labels without a name have their
+/// number.
+void add_classes(std::span<const ClassCounts> classes, std::span<const std::string> names,
+                 Quality& quality);
+/// Sets the trivial answer for the targets of `data`, if it has any, and returns it.
+std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, LossKind loss,
+                                                        Quality& quality);
+inline constexpr const char* kTrivialReconstruction = "the mean of each input";
+
+}  // namespace signet

@@ -1,0 +1,155 @@
+#include "core/predict/evaluation/verdict.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+
+namespace signet {
+namespace verdict_detail {
+
+// Smaller changes are not worth a warning: a point of accuracy, a twentieth of the loss.
+constexpr double kAccuracyNoise = 0.01, kLossNoise = 1.05;
+// From this gain in mean recall over a guess, a model has learned to tell classes apart.
+constexpr double kRecallGain = 0.1;
+// A guess is more accurate than the trivial answer by this many standard errors in 1 of 20 cases.
+constexpr double kStandardErrors = 1.645;
+// An error is hardly lower than that of the trivial answer above this share of it.
+constexpr double kHardlyLower = 0.98;
+constexpr std::size_t kPointsMax = 256;
+
+Verdict of_classifier(const Quality& q, double accuracy, double trivial) {
+  if (q.classes < 2) return Verdict::Unknown;
+  const bool finds_rare =
+      !q.rare_classes.empty() && q.mean_recall > 1 / static_cast<double>(q.classes) + kRecallGain;
+  if (accuracy <= trivial) return finds_rare ? Verdict::FindsRareClasses : Verdict::NoBetter;
+  // State files of earlier versions lack the number of samples.
+  if (finds_rare || q.samples == 0) return Verdict::Better;
+  const double standard_error = std::sqrt(trivial * (1 - trivial) / static_cast<double>(q.samples));
+  return accuracy > trivial + kStandardErrors * standard_error ? Verdict::Better
+                                                               : Verdict::HardlyBetter;
+}
+
+/// NaN is no better.
+Verdict of_error(double error, double trivial) {
+  if (!(trivial > 0)) return Verdict::Unknown;
+  if (error < kHardlyLower * trivial) return Verdict::Better;
+  return error < trivial ? Verdict::HardlyBetter : Verdict::NoBetter;
+}
+
+/// The trivial answer must be that of the same samples, and not of test data.
+bool adapted_are_better(Quality q) {
+  q.score = q.adapted;
+  q.rare_classes.clear();  // these are figures of the shared model
+  return q.boards > 0 && verdict_of(q) == Verdict::Better;
+}
+
+std::string advice(const Quality& q, const LossCurve& curve) {
+  if (adapted_are_better(q))
+    return "The boards' adapted models are better: use those, and not the shared model.";
+  const LossCurve::Trend trend = curve.trend();
+  if (trend == LossCurve::Trend::Falling)
+    return "The model's loss is still falling: train for more rounds (stop.rounds).";
+  if (trend == LossCurve::Trend::Rising)
+    return "The model's loss on the evaluated samples has risen since round " +
+           std::to_string(curve.lowest_round()) +
+           ": train for fewer rounds, or with more data or a smaller model.";
+  if (q.score.accuracy) return "Check that the inputs determine the label.";
+  if (q.targets.empty())
+    return "If the evaluated data contain no anomalies, try a wider bottleneck layer.";
+  return "Check that the inputs determine the targets. If their typical values differ from board "
+         "to board, try data.normalise = \"board\".";
+}
+
+std::string against_trivial(const Quality& q, const LossCurve& curve) {
+  const std::string trivial = "the trivial answer (" + q.trivial_answer + ")";
+  switch (verdict_of(q)) {
+    case Verdict::FindsRareClasses:
+      return "The model is no more accurate than " + trivial +
+             ", but it finds rare classes. Judge it by its recall and precision on those classes.";
+    case Verdict::HardlyBetter:
+      return "The model is hardly better than " + trivial + "; the difference may be chance. " +
+             advice(q, curve);
+    case Verdict::NoBetter:
+      return "The model is no better than " + trivial + ". " + advice(q, curve);
+    case Verdict::Unknown:
+    case Verdict::Better: break;
+  }
+  return "";
+}
+
+bool is_worse_than_start(const ModelScore& score, const ModelScore& start) {
+  if (score.accuracy && start.accuracy) return *score.accuracy < *start.accuracy - kAccuracyNoise;
+  return score.loss && start.loss && !(*score.loss <= kLossNoise * *start.loss);
+}
+
+}  // namespace verdict_detail
+
+Verdict verdict_of(const Quality& quality) {
+  const ModelScore &score = quality.score, &trivial = quality.trivial;
+  if (score.accuracy && trivial.accuracy)
+    return verdict_detail::of_classifier(quality, *score.accuracy, *trivial.accuracy);
+  if (score.mean_error && trivial.mean_error)
+    return verdict_detail::of_error(*score.mean_error, *trivial.mean_error);
+  if (score.loss && trivial.loss) return verdict_detail::of_error(*score.loss, *trivial.loss);
+  return Verdict::Unknown;
+}
+
+bool is_useful(const Quality& quality, const ModelScore& best) {
+  const Verdict verdict = verdict_of(quality);
+  if (verdict != Verdict::NoBetter && verdict != Verdict::HardlyBetter) return true;
+  Quality earlier = quality;
+  earlier.score = best;
+  earlier.rare_classes.clear();
+  // The best of many guesses is often lucky, so that it has to be further from the trivial answer.
+  earlier.samples = (quality.samples + 3) / 4;
+  return verdict_of(earlier) == Verdict::Better || verdict_detail::adapted_are_better(quality);
+}
+
+const char* to_string(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::Unknown: return "";
+    case Verdict::Better: return "better";
+    case Verdict::FindsRareClasses: return "finds_rare_classes";
+    case Verdict::HardlyBetter: return "hardly_better";
+    case Verdict::NoBetter: return "no_better";
+  }
+  return "?";
+}
+
+void LossCurve::add(const Evaluated& evaluation) {
+  const std::uint64_t round = evaluation.next_round.value;
+  while (!points_.empty() && points_.back().round >= round) points_.pop_back();
+  if (points_.size() == verdict_detail::kPointsMax) {
+    // The lower point of each pair stays, and with it the lowest of all.
+    for (std::size_t i = 0; 2 * i < points_.size(); ++i)
+      points_[i] = std::ranges::min(points_[2 * i], points_[2 * i + 1], {}, &Point::loss);
+    points_.resize(points_.size() / 2);
+  }
+  const double loss = evaluation.score.loss.value_or(NAN);
+  points_.push_back({round, std::isnan(loss) ? HUGE_VAL : loss});
+}
+
+LossCurve::Trend LossCurve::trend() const {
+  if (points_.size() < 2) return Trend::Unknown;
+  const Point last = points_.back();
+  const double lowest = std::ranges::min(points_, {}, &Point::loss).loss;
+  if (last.loss > verdict_detail::kLossNoise * lowest) return Trend::Rising;
+  const auto half = std::ranges::lower_bound(points_.begin(), points_.end() - 2, last.round / 2, {},
+                                             &Point::round);
+  return verdict_detail::kLossNoise * last.loss < half->loss ? Trend::Falling : Trend::Level;
+}
+
+std::uint64_t LossCurve::lowest_round() const {
+  return std::ranges::min(points_, {}, &Point::loss).round;
+}
+
+void add_warnings(Quality& quality, const LossCurve& curve) {
+  if (std::string text = verdict_detail::against_trivial(quality, curve); !text.empty())
+    quality.warnings.push_back(std::move(text));
+  if (verdict_detail::is_worse_than_start(quality.score, quality.start))
+    quality.warnings.emplace_back(
+        "The model is worse than before training. Keep the starting model, or train again with a "
+        "lower learning rate or with the first layers frozen (trainable = false).");
+}
+
+}  // namespace signet
