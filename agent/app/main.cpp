@@ -26,7 +26,7 @@
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/error.hpp"
-#include "core/data/holdout/holdout_warning.hpp"
+#include "core/data/holdout/holdout.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"

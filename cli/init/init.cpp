@@ -16,7 +16,6 @@
 #include "cli/init/table_job.hpp"
 #include "core/base/text.hpp"
 #include "core/data/holdout/holdout.hpp"
-#include "core/data/holdout/holdout_warning.hpp"
 #include "core/data/settings/media_words.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"

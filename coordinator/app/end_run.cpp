@@ -7,7 +7,7 @@
 #include "coordinator/daemon/daemon.hpp"
 #include "core/base/digest.hpp"
 #include "core/export/kept_file.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"

@@ -8,7 +8,7 @@
 #include "coordinator/daemon/daemon.hpp"
 #include "coordinator/results/result_store.hpp"
 #include "coordinator/runs/saved_runs.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"

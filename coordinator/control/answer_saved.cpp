@@ -12,7 +12,7 @@
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 

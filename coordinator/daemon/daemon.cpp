@@ -5,7 +5,7 @@
 
 #include "coordinator/daemon/memory_allowance.hpp"
 #include "coordinator/store/persistence.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "coordinator/control/words.hpp"
 #include "core/base/short_number.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 

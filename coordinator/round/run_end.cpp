@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/text.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 

@@ -9,8 +9,8 @@
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
-#include "core/model/accuracy.hpp"
 #include "core/model/network.hpp"
+#include "core/model/spec.hpp"
 #include "core/wire/tensors_codec.hpp"
 
 namespace signet {

@@ -9,9 +9,9 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/input/independent_rows.hpp"
 #include "core/input/media/aided_pass.hpp"
 
 namespace signet {

@@ -12,7 +12,7 @@
 #include "core/data/settings/steps.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/data/names.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/input/independent_rows.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/model/network.hpp"

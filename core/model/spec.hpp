@@ -15,6 +15,12 @@ enum class LossKind {
   MeanAbsoluteError,    ///< targets; mean over samples and outputs of |y - t|
 };
 
+/// True if outputs are classes, so that predictions are right or wrong. Other models only have a
+/// loss.
+constexpr bool has_accuracy(LossKind kind) {
+  return kind == LossKind::SoftmaxCrossEntropy;
+}
+
 /// True if the outputs are numbers that are compared with targets.
 constexpr bool is_regression(LossKind kind) {
   return kind == LossKind::MeanSquaredError || kind == LossKind::MeanAbsoluteError;

@@ -5,7 +5,7 @@
 
 #include "core/data/settings/keys.hpp"
 #include "core/job/open_sizes.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 #include "core/rules/table.hpp"
 
 namespace signet {

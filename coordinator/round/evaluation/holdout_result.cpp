@@ -5,7 +5,7 @@
 
 #include "coordinator/round/evaluation/best_evaluation.hpp"
 #include "core/base/check.hpp"
-#include "core/model/accuracy.hpp"
+#include "core/model/spec.hpp"
 
 namespace signet {
 

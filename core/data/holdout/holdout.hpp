@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/base/model_score.hpp"
@@ -24,6 +25,10 @@ struct HoldoutSplit {
 /// a forecast, the newest samples are: new rows move the limit forwards, so that no sample is held
 /// out after it was used for training. If all samples would be held out, none is.
 HoldoutSplit split_holdout(const Dataset& data, double share);
+
+/// If split_holdout() holds out less than half or more than twice `share` of the samples: their
+/// number, the cause and a remedy. Otherwise "".
+std::string holdout_warning(const Dataset& data, double share);
 
 /// Limits of the number of classes, for counts per class and for the confusion matrix.
 inline constexpr std::size_t kCountedClassesMax = 4096, kConfusedClassesMax = 32;

@@ -6,8 +6,8 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/bytes/file_names.hpp"
-#include "core/input/independent_rows.hpp"
 
 namespace signet {
 namespace {

@@ -7,12 +7,12 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/arrays/feature_array.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/features/step.hpp"
-#include "core/input/independent_rows.hpp"
 #include "core/input/table/csv_number.hpp"
 
 namespace signet {

@@ -5,10 +5,10 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/arrays/npy_file.hpp"
 #include "core/input/bytes/zip.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/input/independent_rows.hpp"
 
 namespace signet {
 namespace {

@@ -11,7 +11,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
-#include "core/input/independent_rows.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {

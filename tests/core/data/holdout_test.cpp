@@ -6,7 +6,6 @@
 #include <set>
 
 #include "core/base/random.hpp"
-#include "core/data/holdout/holdout_warning.hpp"
 #include "core/data/sampler.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/synthetic.hpp"

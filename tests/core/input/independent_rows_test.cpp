@@ -1,5 +1,4 @@
 // One odd row must not change what a private job reads from the other rows.
-#include "core/input/independent_rows.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -9,6 +8,7 @@
 
 #include "core/base/cause.hpp"
 #include "core/base/random.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/description.hpp"
 #include "core/input/table/csv_reader.hpp"
 #include "core/job/privacy_checks.hpp"

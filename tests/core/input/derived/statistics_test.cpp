@@ -8,7 +8,6 @@
 #include "core/base/random.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/holdout/holdout.hpp"
-#include "core/data/holdout/holdout_warning.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
