@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/median.hpp"
+
 namespace signet {
 namespace trace_detail {
 
@@ -15,8 +17,8 @@ double loss_noise(const std::vector<TraceRow>& rows) {
         std::isfinite(change))
       changes.push_back(change);
   if (changes.empty()) return 0;
-  std::ranges::sort(changes);
-  return std::min(4 * changes[changes.size() / 2], std::abs(rows.front().train_loss));
+  return std::min(4 * median_of(std::move(changes), Middle::Upper),
+                  std::abs(rows.front().train_loss));
 }
 
 }  // namespace trace_detail

@@ -5,7 +5,6 @@
 #include <cstdio>
 #include <string_view>
 
-#include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 
@@ -59,13 +58,6 @@ std::string or_unknown(const std::string& text) {
 }
 
 }  // namespace figures_detail
-
-double median_of(std::vector<double> values) {
-  SIGNET_CHECK(!values.empty(), "a median of nothing");
-  std::ranges::sort(values);
-  const std::size_t middle = values.size() / 2;
-  return values.size() % 2 == 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2;
-}
 
 std::string time_text(double seconds) {
   double size = seconds;

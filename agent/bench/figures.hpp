@@ -22,9 +22,6 @@ struct BoardFigures {
   std::vector<Figure> gradient_figures;  ///< for 64 samples
 };
 
-/// The median, or the mean of the middle two values. `values` must not be empty.
-double median_of(std::vector<double> values);
-
 /// A duration with at least two digits: "52 us", "0.52 ms", "12 ms", "1.4 s".
 std::string time_text(double seconds);
 

@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "core/base/median.hpp"
 #include "core/base/random.hpp"
 #include "core/kernels/kernels.hpp"
 #include "core/model/network.hpp"

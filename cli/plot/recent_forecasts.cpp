@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "core/base/median.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/predict/evaluation/past_forecasts.hpp"
@@ -90,8 +91,7 @@ class Collector {
     std::vector<double> distances;
     for (std::size_t i = 1; i < log.made.size(); ++i)
       distances.push_back(log.x_of(log.made[i]) - log.x_of(log.made[i - 1]));
-    std::ranges::sort(distances);
-    return distances[(distances.size() - 1) / 2];
+    return median_of(std::move(distances), Middle::Lower);
   }
 
   /// Keeps at least `count` forecasts, and those within `span` and kHorizons of the newest.

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "coordinator/control/answer.hpp"
+#include "core/base/median.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -18,11 +19,10 @@ struct BoardMoments {
   double mean = 0, deviation = 0;
 };
 
-double median_of(std::span<const BoardMoments> boards, double BoardMoments::*figure) {
+double usual_of(std::span<const BoardMoments> boards, double BoardMoments::*figure) {
   std::vector<double> values;
   for (const BoardMoments& one : boards) values.push_back(one.*figure);
-  std::ranges::sort(values);
-  return values[(values.size() - 1) / 2] / 2 + values[values.size() / 2] / 2;
+  return median_of(std::move(values));
 }
 
 /// In usual deviations; infinite for different values of a constant column.
@@ -40,8 +40,8 @@ void keep_largest(std::vector<ColumnDifference>& found) {
 void compare_column(const std::string& column, std::span<const BoardMoments> boards,
                     std::vector<ColumnDifference>& found) {
   if (boards.size() < 2) return;
-  const double mean = median_of(boards, &BoardMoments::mean);
-  const double deviation = median_of(boards, &BoardMoments::deviation);
+  const double mean = usual_of(boards, &BoardMoments::mean);
+  const double deviation = usual_of(boards, &BoardMoments::deviation);
   for (std::size_t i = 0; i < boards.size(); ++i) {
     ColumnDifference one{"", "", boards[i].mean, boards.size() == 2 ? boards[1 - i].mean : mean,
                          deviation};

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/median.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -177,8 +178,7 @@ TensorMerger::Reports TensorMerger::usable_buffers(Reports reports, CoordinatorA
     std::vector<double> sizes;
     for (const BoardReport* report : reports)
       sizes.push_back(magnitude(report->tensors.buffers[t]));
-    std::ranges::sort(sizes);
-    const double limit = kOutlierFactor * sizes[sizes.size() / 2];
+    const double limit = kOutlierFactor * median_of(std::move(sizes), Middle::Upper);
     leave_out(
         "'" + usual.buffers[t].name +
             "' has far larger values than on most boards; check the agent's data",

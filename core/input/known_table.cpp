@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "core/base/error.hpp"
+#include "core/base/median.hpp"
 #include "core/input/reading.hpp"
 #include "core/input/series_clock.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -33,8 +34,7 @@ std::int64_t usual_interval_ms(const std::map<std::int64_t, float>& values) {
   std::vector<std::int64_t> intervals;
   for (auto at = values.begin(); std::next(at) != values.end(); ++at)
     intervals.push_back(std::next(at)->first - at->first);
-  std::ranges::sort(intervals);
-  return intervals.empty() ? 0 : intervals[(intervals.size() - 1) / 2];
+  return intervals.empty() ? 0 : median_of(std::move(intervals), Middle::Lower);
 }
 
 }  // namespace known_table_detail

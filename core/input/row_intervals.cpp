@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/base/median.hpp"
+
 namespace signet {
 
 std::int64_t regular_interval_ms(std::vector<std::int64_t> steps_ms) {
   constexpr std::int64_t interval_ms_min = 10, interval_ms_max = 366 * 86'400'000LL;
   if (steps_ms.size() < 3) return 0;
-  const auto middle = steps_ms.begin() + std::ssize(steps_ms) / 2;
-  std::ranges::nth_element(steps_ms, middle);
-  const std::int64_t median = *middle;
+  const std::int64_t median = median_of(steps_ms, Middle::Upper);
   const auto others = std::ranges::count_if(steps_ms, [&](std::int64_t step) {
     return is_clearly_longer(step, median) || is_clearly_longer(median, step);
   });

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/median.hpp"
+
 namespace signet {
 
 namespace {
@@ -15,31 +17,16 @@ namespace {
 // for equation (1) differ by a factor of about two; losses differ more, if the data do.
 constexpr double kStatisticMost = 10, kLossMost = 100;
 
-/// The upper median; none of no values.
-std::optional<double> median_of(std::vector<double> values) {
-  if (values.empty()) return std::nullopt;
-  const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
-  std::ranges::nth_element(values, middle);
-  return *middle;
-}
-
-/// The median, for an even number the mean of both middle values; 0 of no values.
-double middle_of(std::vector<double> values) {
-  if (values.empty()) return 0;
-  std::ranges::sort(values);
-  return (values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
-}
-
 /// Mean of the values after clamping each to [-median, most * median], where median is that of the
 /// absolute values. Sums in the given order, so that equal votes give equal bits.
 double bounded_mean(const std::vector<double>& values, double most) {
+  if (values.empty()) return 0;
   std::vector<double> sizes;
   sizes.reserve(values.size());
   for (const double value : values) sizes.push_back(std::abs(value));
-  const auto median = median_of(std::move(sizes));
-  if (!median) return 0;
+  const double median = median_of(std::move(sizes), Middle::Upper);
   double sum = 0;
-  for (const double value : values) sum += std::clamp(value, -*median, most * *median);
+  for (const double value : values) sum += std::clamp(value, -median, most * median);
   return sum / static_cast<double>(values.size());
 }
 
@@ -69,10 +56,10 @@ RoundStatistics statistics_of(RoundId round, Voters voters, double first_change)
   s.local = bounded_mean(local, kStatisticMost);
   s.cross = bounded_mean(cross, kStatisticMost);
   s.loss = bounded_mean(loss, kLossMost);
-  s.curvature = median_of(std::move(curvature));
+  if (!curvature.empty()) s.curvature = median_of(std::move(curvature), Middle::Upper);
   const double least = least_change(local, first_change);
-  s.change_mean = std::max(middle_of(std::move(local)), least);
-  s.change_rms = std::max(middle_of(std::move(cross)), least);
+  s.change_mean = std::max(voters.empty() ? 0 : median_of(std::move(local)), least);
+  s.change_rms = std::max(voters.empty() ? 0 : median_of(std::move(cross)), least);
   return s;
 }
 

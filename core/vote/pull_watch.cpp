@@ -5,6 +5,7 @@
 #include <cstring>
 #include <utility>
 
+#include "core/base/median.hpp"
 #include "core/signs/carry.hpp"
 
 namespace signet {
@@ -60,9 +61,7 @@ std::vector<double> PullWatch::pulls_of(std::span<const Voter> voters) const {
 
 std::vector<std::string> PullWatch::add_pulls(std::span<const Voter> voters) {
   const std::vector<double> pulls = pulls_of(voters);
-  std::vector<double> sorted = pulls;
-  std::ranges::sort(sorted);
-  const double usual = std::max(0.0, sorted[(sorted.size() - 1) / 2]);
+  const double usual = std::max(0.0, median_of(pulls, Middle::Lower));
   double room = 0;  // weight that may still be left out
   for (const Voter& voter : voters)
     room += voter.weight / 3 - (is_suspect(voter.name) ? voter.weight : 0);

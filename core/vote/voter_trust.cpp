@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/median.hpp"
 #include "core/base/random.hpp"
 
 namespace signet {
@@ -147,9 +148,8 @@ std::vector<double> first_guess(const Agreements& agreement, std::size_t n) {
       }
     r[i] = weighted_median(terms);
   }
-  const auto middle = sizes.begin() + static_cast<std::ptrdiff_t>(sizes.size() / 2);
-  std::ranges::nth_element(sizes, middle);
-  const double scale = std::max(std::sqrt(*middle), kReliabilityMin);
+  const double scale =
+      std::max(std::sqrt(median_of(std::move(sizes), Middle::Upper)), kReliabilityMin);
   for (double& x : r) x = limited(x / scale);
   // c / r is too large where r is too small. The mean of both is Newton's step for a square root.
   for (int k = 0; k < kFirstSteps; ++k) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <mutex>
 
+#include "core/base/median.hpp"
 #include "core/base/random.hpp"
 #include "simulation/paper/descent.hpp"
 #include "simulation/pool.hpp"
@@ -77,12 +78,10 @@ Trial run_trial(const Method& method, const Figure1& figure, std::size_t dimensi
   return trial;
 }
 
-double median_of(std::span<const Trial> trials) {
+double median_tail(std::span<const Trial> trials) {
   std::vector<double> tails;
   for (const Trial& trial : trials) tails.push_back(trial.tail);
-  std::ranges::sort(tails);
-  const std::size_t n = tails.size();
-  return (tails[(n - 1) / 2] + tails[n / 2]) / 2;
+  return median_of(std::move(tails));
 }
 
 Curve curve_of(const Method& method, std::size_t dimension, std::vector<std::uint64_t> at,
@@ -99,7 +98,7 @@ Curve curve_of(const Method& method, std::size_t dimension, std::vector<std::uin
   for (const Trial& trial : trials)
     squares += (trial.tail - curve.final_mean) * (trial.tail - curve.final_mean);
   if (trials.size() > 1) curve.final_error = std::sqrt(squares / (n - 1) / n);
-  curve.final_median = median_of(trials);
+  curve.final_median = median_tail(trials);
   for (std::size_t i = 0; i < at.size(); ++i) {
     double sum = 0, lowest = trials[0].losses[i], highest = lowest;
     for (const Trial& trial : trials) {

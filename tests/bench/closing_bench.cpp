@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "coordinator/round/round_machine.hpp"
+#include "core/base/median.hpp"
 #include "core/signs/carry.hpp"
 #include "core/signs/common_noise.hpp"
 #include "tests/bench/paired.hpp"
@@ -120,7 +121,7 @@ class VotingMachine {
 double ratio_of(const std::vector<double>& with, const std::vector<double>& without) {
   std::vector<double> ratios;
   for (std::size_t i = 0; i < with.size(); ++i) ratios.push_back(with[i] / without[i]);
-  return median(ratios);
+  return median_of(ratios);
 }
 
 void close_rounds(benchmark::State& state) {
@@ -131,15 +132,15 @@ void close_rounds(benchmark::State& state) {
     for (int i = 0; i < rounds; ++i)
       for (VotingMachine* machine : {&plain, &feedback, &carry}) machine->run_round();
     Row row{"closing", "feedback", kAgents, kDimension};
-    row.more = {{"closing_ms", 1e3 * median(feedback.closings)},
+    row.more = {{"closing_ms", 1e3 * median_of(feedback.closings)},
                 {"closing_against_none", ratio_of(feedback.closings, plain.closings)},
-                {"round_ms", 1e3 * median(feedback.rounds)},
+                {"round_ms", 1e3 * median_of(feedback.rounds)},
                 {"round_against_none", ratio_of(feedback.rounds, plain.rounds)},
-                {"carry_closing_ms", 1e3 * median(carry.closings)},
-                {"carry_round_ms", 1e3 * median(carry.rounds)},
+                {"carry_closing_ms", 1e3 * median_of(carry.closings)},
+                {"carry_round_ms", 1e3 * median_of(carry.rounds)},
                 {"carry_round_against_remainder", ratio_of(carry.rounds, feedback.rounds)}};
     report(state, row);
-    state.SetIterationTime(median(feedback.closings));
+    state.SetIterationTime(median_of(feedback.closings));
   }
 }
 

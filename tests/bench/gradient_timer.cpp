@@ -13,6 +13,7 @@
 #include "agent/bench/models.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/check.hpp"
+#include "core/base/median.hpp"
 #include "core/base/random.hpp"
 #include "core/model/network.hpp"
 #include "core/platform/clock.hpp"
@@ -42,13 +43,6 @@ ModelSpec model_of(const std::string& name) {
   return softmax;
 }
 
-template <typename Value>
-Value median(std::vector<Value>& values) {
-  const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
-  std::ranges::nth_element(values, middle);
-  return *middle;
-}
-
 double median_ms(const ModelSpec& spec, std::size_t samples, double seconds) {
   auto network = Network::create(spec);
   SIGNET_CHECK(network, "the model fits");
@@ -67,7 +61,7 @@ double median_ms(const ModelSpec& spec, std::size_t samples, double seconds) {
     network->loss_and_gradient(parameters, batch, 0, gradient);
     times.push_back(processor_seconds() - begun);
   }
-  return 1000 * median(times);
+  return 1000 * median_of(times);
 }
 
 double vote_ms(std::size_t threads, std::size_t local_steps, double seconds) {
@@ -92,14 +86,14 @@ double vote_ms(std::size_t threads, std::size_t local_steps, double seconds) {
   const std::vector<float> parameters = learner->initial_parameters();
   RoundId round{0};
   learner->learn(round, parameters);
-  std::vector<Duration> times;
+  std::vector<double> times;
   for (const Instant end = steady_now() + Duration(static_cast<Duration::rep>(1e6 * seconds));
        times.size() < 5 || steady_now() < end;) {
     const Instant begun = steady_now();
     learner->learn(round = round.next(), parameters);
-    times.push_back(steady_now() - begun);
+    times.push_back(signet::seconds(steady_now() - begun));
   }
-  return 1000 * signet::seconds(median(times));
+  return 1000 * median_of(times);
 }
 
 }  // namespace

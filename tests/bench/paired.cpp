@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/median.hpp"
+
 namespace signet::bench {
 
 namespace {
@@ -85,13 +87,6 @@ double thread_seconds() {
   return now(Clock::Thread);
 }
 
-double median(std::vector<double> values) {
-  if (values.empty()) return 0;
-  const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
-  std::ranges::nth_element(values, middle);
-  return *middle;
-}
-
 std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds, Clock clock) {
   std::vector<std::size_t> calls;
   for (const Arm& arm : arms) calls.push_back(calls_per_repeat(arm, clock));
@@ -106,7 +101,7 @@ std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds, Clo
   }
   for (std::size_t i = 0; i < arms.size(); ++i) {
     Timing& t = timings[i];
-    t.seconds = median(t.repeats);
+    t.seconds = median_of(t.repeats);
     t.gigabytes_per_second = 1e-9 * arms[i].bytes / t.seconds;
     t.fraction_of_first = paired_ratio(t, arms[i].bytes, timings[0], arms[0].bytes);
     if (arms.size() > 1)
@@ -119,7 +114,7 @@ double paired_ratio(const Timing& timing, double bytes, const Timing& base, doub
   std::vector<double> ratios;
   for (std::size_t i = 0; i < std::min(timing.repeats.size(), base.repeats.size()); ++i)
     ratios.push_back(bytes / timing.repeats[i] / (base_bytes / base.repeats[i]));
-  return median(ratios);
+  return median_of(ratios);
 }
 
 Row make_row(std::string kernel, std::string target, std::size_t voters, std::size_t dimension,

@@ -40,10 +40,8 @@ enum class Clock { Thread, Wall };
 std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds,
                                Clock clock = Clock::Thread);
 
-/// CPU time of the calling thread, and the middle of some values (0 without any), for benchmarks
-/// that time parts of a call themselves.
+/// CPU time of the calling thread, for benchmarks that time parts of a call themselves.
 double thread_seconds();
-double median(std::vector<double> values);
 
 /// Median over the repeats of the speed of `timing` over the speed of `base`, for arms with `bytes`
 /// and `base_bytes`.

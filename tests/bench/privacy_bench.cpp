@@ -9,6 +9,7 @@
 
 #include "agent/bench/models.hpp"
 #include "agent/trainer/private_gradient.hpp"
+#include "core/base/median.hpp"
 #include "core/base/random.hpp"
 
 namespace signet {
@@ -21,11 +22,6 @@ double processor_ms(const Work& work) {
   const std::clock_t begun = std::clock();
   work();
   return 1e3 * static_cast<double>(std::clock() - begun) / CLOCKS_PER_SEC;
-}
-
-double median(std::vector<double> values) {
-  std::ranges::sort(values);
-  return values[values.size() / 2];
 }
 
 Dataset random_pictures(Rng& rng) {
@@ -66,8 +62,8 @@ void compare(const char* name, const ModelSpec& model, std::size_t batch) {
     }));
     ratios.push_back(noised.back() / plain.back());
   }
-  std::printf("%-16s %6zu %9.3f %11.3f %6.2f\n", name, batch, median(plain), median(noised),
-              median(ratios));
+  std::printf("%-16s %6zu %9.3f %11.3f %6.2f\n", name, batch, median_of(plain), median_of(noised),
+              median_of(ratios));
 }
 
 }  // namespace

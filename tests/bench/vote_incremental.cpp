@@ -4,6 +4,7 @@
 #include <deque>
 #include <string>
 
+#include "core/base/median.hpp"
 #include "core/vote/majority_tally.hpp"
 #include "tests/bench/vote_memory.hpp"
 
@@ -95,7 +96,7 @@ void run_once(Path& path, const Round& round) {
 double ratio(const std::vector<double>& a, const std::vector<double>& b) {
   std::vector<double> ratios;
   for (std::size_t i = 0; i < a.size(); ++i) ratios.push_back(a[i] / b[i]);
-  return median(ratios);
+  return median_of(ratios);
 }
 
 std::string bar_of(std::size_t voters, double total, double last) {
@@ -111,11 +112,11 @@ void report_against(benchmark::State& state, const Path& path, const Path& at_en
                     const Round& round) {
   Row row{path.kernel, path.target, round.voters, round.dimension};
   row.layout = name_of(Layout::Heap);
-  row.gigabytes_per_second = 1e-9 * round.bytes() / median(path.total);
+  row.gigabytes_per_second = 1e-9 * round.bytes() / median_of(path.total);
   const double total = ratio(path.total, at_end.total), last = ratio(path.last, at_end.last);
   row.more = {{"total_against_end", total},
               {"last_against_end", last},
-              {"milliseconds_after_last", 1e3 * median(path.last)}};
+              {"milliseconds_after_last", 1e3 * median_of(path.last)}};
   if (&path != &at_end) row.bar = bar_of(round.voters, total, last);
   report(state, row);
 }
@@ -134,7 +135,7 @@ void run_paths(benchmark::State& state, std::vector<Path>& paths, const Round& r
         run_once(paths[(repeat + i) % paths.size()], round);
     for (std::size_t i = paths.size(); i-- > 0;)
       report_against(state, paths[i], paths[i / 2 * 2], round);
-    state.SetIterationTime(median(paths[1].total));
+    state.SetIterationTime(median_of(paths[1].total));
   }
 }
 

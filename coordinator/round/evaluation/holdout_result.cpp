@@ -5,25 +5,18 @@
 
 #include "coordinator/round/evaluation/best_evaluation.hpp"
 #include "core/base/check.hpp"
+#include "core/base/median.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
 
 namespace {
 
-/// The median; for an even number, the lower middle value, so that one of two boards cannot
-/// increase it.
-double middle(std::vector<double> values) {
-  const auto at = values.begin() + static_cast<std::ptrdiff_t>((values.size() - 1) / 2);
-  std::ranges::nth_element(values, at);
-  return *at;
-}
-
 std::vector<double> weights_of(std::span<const BoardHoldout* const> boards) {
   std::vector<double> weights;
   for (const BoardHoldout* board : boards)
     weights.push_back(static_cast<double>(std::min(board->sums.samples, board->told)));
-  const double most = kHoldoutWeightMost * middle(weights);
+  const double most = kHoldoutWeightMost * median_of(weights, Middle::Lower);
   for (double& weight : weights) weight = std::min(weight, most);
   return weights;
 }
@@ -59,8 +52,9 @@ void add_errors(const std::vector<ModelScore>& scores, const std::vector<ModelSc
     const std::vector<double> own = values_of(scores, figure),
                               trivial = values_of(trivials, figure);
     if (own.empty()) continue;
-    const double most = std::max(kHoldoutLossMost * middle(own),
-                                 trivial.empty() ? 0 : kHoldoutTrivialMost * middle(trivial));
+    const double most =
+        std::max(kHoldoutLossMost * median_of(own, Middle::Lower),
+                 trivial.empty() ? 0 : kHoldoutTrivialMost * median_of(trivial, Middle::Lower));
     result.score.*figure = limited_mean(own, weights, most);
     result.trivial.*figure = limited_mean(trivial, weights, most);
   }

@@ -6,6 +6,7 @@
 #include <limits>
 #include <numeric>
 
+#include "core/base/median.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
@@ -80,14 +81,12 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
 
 double Alarms::follow(Group& group, double score) {
   group.recent.resize(kRecentScores, static_cast<float>(usual_));
-  sorted_ = group.recent;
-  const auto median = sorted_.begin() + kRecentScores / 2;
-  std::nth_element(sorted_.begin(), median, sorted_.end());
+  const float median = median_of(group.recent, Middle::Upper);
   if (score <= double{std::numeric_limits<float>::max()}) {
     group.recent[group.next] = static_cast<float>(score);
     group.next = (group.next + 1) % kRecentScores;
   }
-  return std::max(*least_, factor_ * double{*median});
+  return std::max(*least_, factor_ * double{median});
 }
 
 AlarmPhase Alarms::advance(Group& group, bool is_anomaly) {

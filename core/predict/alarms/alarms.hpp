@@ -54,7 +54,6 @@ class Alarms {
   std::vector<std::string> names_;    // the user's columns
   std::vector<std::size_t> name_of_;  // for each of the model's columns
   std::map<std::string, Group> groups_;
-  std::vector<float> sorted_;
 };
 
 }  // namespace signet

@@ -70,7 +70,8 @@ void reconstruct(Predictor& predictor, const Dataset& data, const Visit& visit) 
   }
 }
 
-double median_of(std::vector<double> scores) {
+/// The threshold that half of the scores exceed, interpolated like the others; 0 without scores.
+double usual_score(std::vector<double> scores) {
   const auto quantiles = quantiles_of(std::move(scores));
   return quantiles.empty() ? 0 : threshold_for(quantiles, 0.5);
 }
@@ -85,8 +86,8 @@ std::vector<double> normal_scores(Predictor& predictor, const Dataset& data, con
     scores.push_back(all.score(inputs, outputs, parts));
     if (!others[fold].empty()) unseen.push_back(others[fold].score(inputs, outputs, parts));
   });
-  const double median = median_of(scores);
-  const double factor = median > 0 ? std::max(1.0, median_of(unseen) / median) : 1;
+  const double median = usual_score(scores);
+  const double factor = median > 0 ? std::max(1.0, usual_score(unseen) / median) : 1;
   for (double& score : scores) score *= factor;
   return scores;
 }

@@ -27,12 +27,6 @@ TEST_CASE("the models that a bench times are those of the jobs that ship", "[age
   CHECK(fashion_cnn() == shipped("jobs/fashion-cnn.toml"));
 }
 
-TEST_CASE("a median is the middle one, or between the middle two", "[agent][bench]") {
-  CHECK(median_of({3}) == 3);
-  CHECK(median_of({9, 1, 5}) == 5);
-  CHECK(median_of({4, 1, 9, 2}) == 3);
-}
-
 TEST_CASE("times have two digits at least, and the unit that people use", "[agent][bench]") {
   CHECK(time_text(0.0000021) == "2.1 us");
   CHECK(time_text(0.0000521) == "52 us");
