@@ -5,7 +5,7 @@ add_library(signet_cli STATIC
 add_library(signet::cli ALIAS signet_cli)
 target_link_libraries(signet_cli
   PUBLIC signet::console signet::control signet::platform signet::predict signet::runs
-  PRIVATE signet::warnings nlohmann_json::nlohmann_json PkgConfig::QRENCODE)
+  PRIVATE signet::warnings signet::json PkgConfig::QRENCODE)
 
 add_subdirectory(commands)
 add_subdirectory(init)

@@ -6,11 +6,10 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
-#include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "core/base/json.hpp"
 #include "core/base/text.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/predict/evaluation/verdict.hpp"
@@ -20,7 +19,6 @@
 namespace signet {
 namespace evaluation_text_detail {
 
-using Json = nlohmann::ordered_json;
 using Row = std::vector<std::string>;
 
 /// Up to this number of classes, the complete matrix is shown; otherwise the most frequent errors.
@@ -254,7 +252,6 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
 std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
   using evaluation_text_detail::classes_json;
   using evaluation_text_detail::confusion_json;
-  using evaluation_text_detail::Json;
   using evaluation_text_detail::quantile;
   using evaluation_text_detail::targets_json;
   const Quality& q = e.quality;
@@ -286,7 +283,7 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
                       {"share_99", quantile(e.errors, 0.99)},
                       {"largest", e.errors.back()}};
   if (e.alarms) json["alarms"] = evaluation_text_detail::alarms_json(*e.alarms);
-  return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(json, 2) + "\n";
 }
 
 }  // namespace signet

@@ -30,7 +30,7 @@ set_source_files_properties(${file_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSIO
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp
-  MODULES data model_file model base LINK xxhash)
+  MODULES data model_file model json base LINK xxhash)
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
   SOURCES input.cpp ../core/platform/files/data_files.cpp ${file_sources}
@@ -38,7 +38,7 @@ signet_add_library(input
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ${file_sources}
-  MODULES base LINK xxhash)
+  MODULES json base LINK xxhash)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()

@@ -3,11 +3,11 @@
 #include <thread>
 #include <utility>
 
-#include <nlohmann/json.hpp>
 #include <signet/trainer.hpp>
 
 #include "agent/external/trainer_message.hpp"
 #include "core/base/error.hpp"
+#include "core/base/json.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/local_socket.hpp"
 
@@ -98,7 +98,7 @@ Status Session::greet() {
   if (!welcome) return welcome.error();
   const auto text = receive_text(welcome->bytes);
   if (!text) return text.error();
-  const auto job = nlohmann::json::parse(*text, nullptr, false);
+  const auto job = parse_json(*text);
   const auto number = [&](const char* key) {
     const auto found = job.is_object() ? job.find(key) : job.end();
     return found != job.end() && found->is_number() ? found->get<double>() : -1;

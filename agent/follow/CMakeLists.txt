@@ -1,7 +1,7 @@
 # The errors that a prediction service has saved, for the agent.
 add_library(signet_live_error STATIC live_error.cpp)
 add_library(signet::live_error ALIAS signet_live_error)
-target_link_libraries(signet_live_error PRIVATE signet::platform signet::warnings nlohmann_json::nlohmann_json)
+target_link_libraries(signet_live_error PRIVATE signet::platform signet::warnings signet::json)
 
 # Predictions as a service.
 add_library(signet_agent_follow STATIC
@@ -11,4 +11,4 @@ add_library(signet_agent_follow STATIC
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow
   PUBLIC signet::mqtt_link signet::platform signet::predict
-  PRIVATE signet::agent_board signet::live_error signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::agent_board signet::live_error signet::warnings signet::json)

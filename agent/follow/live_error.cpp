@@ -3,8 +3,7 @@
 #include <filesystem>
 #include <string_view>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/base/name.hpp"
 #include "core/platform/files/files.hpp"
 
@@ -21,11 +20,11 @@ std::string live_error_path(const std::string& model_path, const std::string& jo
 }
 
 std::string live_error_line(const LiveError& error) {
-  const nlohmann::ordered_json json{{"error", error.error},
-                                    {"trivial_error", error.trivial_error},
-                                    {"count", error.count},
-                                    {"until_s", error.until_s}};
-  return json.dump() + "\n";
+  const Json json{{"error", error.error},
+                  {"trivial_error", error.trivial_error},
+                  {"count", error.count},
+                  {"until_s", error.until_s}};
+  return print_json(json) + "\n";
 }
 
 std::optional<LiveError> read_live_error(const std::string& model_path, const std::string& job) {
@@ -33,7 +32,7 @@ std::optional<LiveError> read_live_error(const std::string& model_path, const st
   const auto start = read_file_start(live_error_path(model_path, job), kLineBytesMax);
   if (!start) return std::nullopt;
   const std::string text(to_text(*start));
-  auto json = nlohmann::json::parse(text.substr(0, text.find('\n')), nullptr, false);
+  auto json = parse_json(text.substr(0, text.find('\n')));
   const auto is_error = [&](const char* key) { return json[key].is_number() && json[key] >= 0; };
   if (!json.is_object() || !is_error("error") || !is_error("trivial_error") ||
       !json["count"].is_number_unsigned() || !json["until_s"].is_number_integer())

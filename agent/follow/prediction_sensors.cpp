@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/base/name.hpp"
 #include "core/base/version.hpp"
 
@@ -90,7 +89,6 @@ std::string PredictionSensors::configuration_topic(const Sensor& sensor,
 
 // See home-assistant.io/integrations/mqtt, MQTT discovery.
 MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::string& group) const {
-  using Json = nlohmann::ordered_json;
   const std::string object =
       (group.empty() ? "" : topic_part(group) + "_-") + topic_part(sensor.key);
   std::string value = "value_json[" + json_text(sensor.key) + "]";
@@ -114,8 +112,7 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
   if (sensor.kind == Kind::Number) config["state_class"] = "measurement";
   if (sensor.is_binary())
     config.update({{"device_class", "problem"}, {"payload_on", "1"}, {"payload_off", "0"}});
-  return {configuration_topic(sensor, object),
-          config.dump(-1, ' ', false, Json::error_handler_t::replace)};
+  return {configuration_topic(sensor, object), print_json(config)};
 }
 
 /// A group that has had no prediction since the start keeps its sensors, and with them the settings

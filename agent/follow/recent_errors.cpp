@@ -4,14 +4,11 @@
 #include <cmath>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/predict/intervals/intervals.hpp"
 
 namespace signet {
 namespace recent_errors_detail {
-
-using Json = nlohmann::json;
 
 constexpr std::size_t kDaysKept = 8, kCount = 4;
 
@@ -121,18 +118,17 @@ std::optional<LiveError> RecentErrors::of_all() const {
 
 // [UNTIL_S, [[GROUP_KEY, UNTIL_MS, DAY, [SUMS, ...]], ...]]
 std::string RecentErrors::state() const {
-  using recent_errors_detail::Json;
   Json days = Json::array();
   for (const auto& [key, group] : groups_)
     for (const auto& [day, sums] : group.days)
       days.push_back(
           Json::array({key, group.until_ms ? Json(*group.until_ms) : Json(), day, sums}));
-  return Json::array({until_s_, std::move(days)}).dump();
+  return print_json(Json::array({until_s_, std::move(days)}));
 }
 
 bool RecentErrors::restore(std::string_view state) {
   using namespace recent_errors_detail;
-  const Json json = Json::parse(state, nullptr, false);
+  const Json json = parse_json(state);
   if (!is_list(json, 2) || !json[0].is_number_integer() || !json[1].is_array()) return false;
   std::map<std::uint32_t, Group> groups;
   for (const Json& day : json[1]) {

@@ -3,4 +3,4 @@ add_library(signet_agent_record STATIC daily_files.cpp record.cpp record_line.cp
 add_library(signet::agent_record ALIAS signet_agent_record)
 target_link_libraries(signet_agent_record
   PUBLIC signet::agent_board signet::config signet::mqtt_link signet::platform
-  PRIVATE signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::warnings signet::json)

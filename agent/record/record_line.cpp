@@ -4,7 +4,8 @@
 #include <cstdlib>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
+
+#include "core/base/json.hpp"
 
 namespace signet {
 namespace {
@@ -24,18 +25,12 @@ std::string local_time_text(WallClock clock) {
                      offset_minutes % 60);
 }
 
-/// Replaces bytes that are not valid UTF-8.
-std::string json_string(const std::string& text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-}
-
 std::string payload_json(std::string payload) {
   if (payload.starts_with("\xEF\xBB\xBF")) payload.erase(0, 3);
   if (payload.empty()) return "null";
   // The parser skips another byte order mark, and takes NUL for the end.
-  if (payload.front() == '\xEF' || payload.find('\0') != std::string::npos ||
-      !nlohmann::json::accept(payload))
-    return json_string(payload);
+  if (payload.front() == '\xEF' || payload.find('\0') != std::string::npos || !is_json(payload))
+    return print_json(payload);
   std::erase_if(payload, [](char c) { return c == '\n' || c == '\r'; });
   return payload;
 }
@@ -57,7 +52,7 @@ std::string local_date(WallClock clock) {
 std::string record_line(WallClock clock, const MqttMessage& message) {
   return fmt::format(R"({{"time":"{}","topic":{},{}"payload":{}}})"
                      "\n",
-                     local_time_text(clock), json_string(message.topic),
+                     local_time_text(clock), print_json(message.topic),
                      message.retained ? R"("retain":1,)" : "", payload_json(message.payload));
 }
 

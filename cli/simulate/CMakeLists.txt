@@ -6,4 +6,4 @@ add_library(signet::simulate ALIAS signet_simulate)
 target_link_libraries(signet_simulate
   PUBLIC signet::console signet::simulation
   PRIVATE signet::export signet::external_trainer signet::given_model signet::onnx signet::own_model signet::plot
-          signet::run_model_file signet::runs signet::warnings nlohmann_json::nlohmann_json)
+          signet::run_model_file signet::runs signet::warnings signet::json)

@@ -1,15 +1,14 @@
 #include "cli/simulate/report.hpp"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "cli/simulate/simulate_comparison.hpp"
 #include "coordinator/console/board_table.hpp"
-#include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/json_fields.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/json.hpp"
 
 namespace signet {
 
@@ -42,13 +41,13 @@ std::string model_rows(const SimulateReport& r) {
   return rows + best_row(r.files.best, r.trace.quality);
 }
 
-nlohmann::ordered_json json_score(const ModelScore& score) {
+Json json_score(const ModelScore& score) {
   return {{"accuracy", or_null(score.accuracy)},
           {"loss", or_null(score.loss)},
           {"mean_absolute_error", or_null(score.mean_error)}};
 }
 
-nlohmann::ordered_json json_scores(const ComparedScores& scores) {
+Json json_scores(const ComparedScores& scores) {
   return {{"samples", scores.samples},
           {"trivial", json_score(scores.trivial)},
           {"alone", json_score(scores.alone)},
@@ -56,8 +55,8 @@ nlohmann::ordered_json json_scores(const ComparedScores& scores) {
           {"pooled_adam", json_score(scores.pooled)}};
 }
 
-nlohmann::ordered_json json_compared(const std::vector<std::string>& names,
-                                     const std::optional<ComparedBoards>& compared) {
+Json json_compared(const std::vector<std::string>& names,
+                   const std::optional<ComparedBoards>& compared) {
   if (!compared) return nullptr;
   auto json = json_scores(compared->all);
   for (std::size_t i = 0; i < names.size(); ++i)
@@ -65,7 +64,7 @@ nlohmann::ordered_json json_compared(const std::vector<std::string>& names,
   return json;
 }
 
-nlohmann::ordered_json json_row(const TraceRow& row) {
+Json json_row(const TraceRow& row) {
   return {{"round", row.round},
           {"rate", row.rate},
           {"train_loss", row.train_loss},
@@ -97,7 +96,7 @@ std::string simulate_table(const SimulateReport& r) {
 
 std::string simulate_json(const SimulateReport& r, bool rows) {
   const Trace& t = r.trace;
-  nlohmann::ordered_json json{
+  Json json{
       {"test_accuracy", or_null(t.quality.score.accuracy)},
       {"test_loss", or_null(t.quality.score.loss)},
       {"train_loss", t.train_loss},
@@ -107,7 +106,7 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"bytes_down_per_agent", t.bytes_down_per_agent},
       {"samples", t.samples},
       {"rounds", t.rounds},
-      {"carry_from", t.carry_from ? nlohmann::ordered_json(*t.carry_from) : nullptr},
+      {"carry_from", t.carry_from ? Json(*t.carry_from) : nullptr},
       {"dimension", r.dimension},
       {"agents", r.agents},
       {"method", r.method},
@@ -131,10 +130,10 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
                        {"test", json_compared(c->boards, c->test)},
                        {"held_out", json_compared(c->boards, c->held_out)}};
   if (rows) {
-    json["rows"] = nlohmann::ordered_json::array();
+    json["rows"] = Json::array();
     for (const TraceRow& row : t.rows) json["rows"].push_back(json_row(row));
   }
-  return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return print_json(json, 2) + "\n";
 }
 
 }  // namespace signet

@@ -3,4 +3,4 @@ add_library(signet_console STATIC board_table.cpp progress.cpp quality_rows.cpp 
 add_library(signet::console ALIAS signet_console)
 target_link_libraries(signet_console
   PUBLIC signet::coordinator_config signet::platform signet::quality signet::round
-  PRIVATE signet::control signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::control signet::warnings signet::json)

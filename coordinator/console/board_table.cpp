@@ -4,10 +4,9 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
-#include "coordinator/console/json_value.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "core/base/json.hpp"
 
 namespace signet {
 namespace board_table_detail {
@@ -70,8 +69,8 @@ std::string board_table(const AdaptedResults& results, const Quality& quality) {
          "log\n";
 }
 
-nlohmann::ordered_json board_list(const AdaptedResults& results) {
-  auto list = nlohmann::ordered_json::array();
+Json board_list(const AdaptedResults& results) {
+  auto list = Json::array();
   for (const auto& [name, samples, shared, adapted] : results.boards)
     list.push_back({{"name", name},
                     {"holdout_samples", samples},

@@ -1,14 +1,13 @@
 #include "coordinator/console/report.hpp"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "coordinator/console/board_table.hpp"
-#include "coordinator/console/json_value.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/json_fields.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/json.hpp"
 
 namespace signet {
 
@@ -61,7 +60,7 @@ std::string report_table(const FinalReport& r) {
 }
 
 std::string report_json(const FinalReport& r) {
-  const nlohmann::ordered_json json{
+  const Json json{
       {"test_accuracy", or_null(r.quality.score.accuracy)},
       {"test_loss", or_null(r.quality.score.loss)},
       {"test_mean_error", or_null(r.quality.score.mean_error)},
@@ -87,11 +86,11 @@ std::string report_json(const FinalReport& r) {
       {"boards", board_list(r.adapted)},
   };
   // File names may not be valid UTF-8.
-  return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return print_json(json, 2) + "\n";
 }
 
 std::string run_of_report(std::string_view json) {
-  const auto report = nlohmann::ordered_json::parse(json, nullptr, false);
+  const auto report = parse_json(json);
   if (!report.is_object()) return "";
   const auto run = report.find("run");
   return run != report.end() && run->is_string() ? run->get<std::string>() : "";

@@ -6,4 +6,4 @@ add_library(signet_control STATIC answer_agents.cpp answer_saved.cpp answer_stat
 add_library(signet::control ALIAS signet_control)
 target_link_libraries(signet_control
   PUBLIC signet::deployment signet::enrolment signet::quality signet::round
-  PRIVATE signet::config signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::config signet::warnings signet::json)

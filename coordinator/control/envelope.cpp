@@ -24,12 +24,8 @@ std::string objection_to_version(const Json& question) {
 
 }  // namespace
 
-std::string written(const Json& json, int indent) {
-  return json.dump(indent, ' ', false, Json::error_handler_t::replace);
-}
-
 std::string enveloped(const char* key, Json content) {
-  return written(Json{{"version", kControlProtocol}, {key, std::move(content)}});
+  return print_json(Json{{"version", kControlProtocol}, {key, std::move(content)}});
 }
 
 std::string error_answer(const std::string& why) {
@@ -37,10 +33,9 @@ std::string error_answer(const std::string& why) {
 }
 
 Result<std::pair<std::string, Json>> open_question(std::string_view text) {
-  // Limits the depth of the JSON, which is copied by recursion.
   if (text.size() > kQuestionTextMax)
     return no_question("a request can have at most " + std::to_string(kQuestionTextMax) + " bytes");
-  Json json = Json::parse(text, nullptr, false);
+  Json json = parse_json(text);
   if (!json.is_object()) return no_question("a request must be a JSON object");
   if (const auto objection = objection_to_version(json); !objection.empty())
     return no_question(objection);
@@ -56,7 +51,7 @@ Error no_answer(const std::string& why) {
 }
 
 Result<Json> open_answer(std::string_view text) {
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = parse_json(text);
   if (!json.is_object()) return no_answer("not a JSON object");
   std::uint64_t version = 0;
   FieldReader reader{json, ""};

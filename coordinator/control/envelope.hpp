@@ -13,9 +13,6 @@ namespace signet {
 
 inline constexpr std::size_t kQuestionTextMax = 4096;
 
-/// Converts JSON to text. Replaces invalid UTF-8 instead of failing.
-std::string written(const Json& json, int indent = -1);
-
 // For the coordinator:
 std::string enveloped(const char* key, Json content);
 std::string error_answer(const std::string& why);

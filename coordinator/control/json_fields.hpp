@@ -8,14 +8,11 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "coordinator/control/answers.hpp"
 #include "coordinator/control/fields.hpp"
+#include "core/base/json.hpp"
 
 namespace signet {
-
-using Json = nlohmann::ordered_json;
 
 // These are objects in the answer's own; their fields are written and read below.
 Json to_json_value(const std::vector<ClassAnswer>& classes);

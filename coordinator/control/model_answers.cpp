@@ -131,7 +131,7 @@ void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boa
 }
 
 std::string models_question(std::string_view after) {
-  return written(
+  return print_json(
       Json{{"version", kControlProtocol}, {"ask", "models"}, {"after", std::string(after)}});
 }
 
@@ -165,7 +165,7 @@ Result<ModelsAnswer> read_models(std::string_view answer) {
 }
 
 std::string models_json(std::span<const BoardModelsAnswer> boards) {
-  return written(Json{{"boards", model_answers_detail::list_of(boards)}}, 2) + "\n";
+  return print_json(Json{{"boards", model_answers_detail::list_of(boards)}}, 2) + "\n";
 }
 
 }  // namespace signet

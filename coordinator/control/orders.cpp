@@ -116,7 +116,7 @@ Json made_json(const NewTokenAnswer& made) {
 }  // namespace
 
 std::string order_text(const Order& order) {
-  return written(std::visit([](const auto& one) { return order_json(one); }, order));
+  return print_json(std::visit([](const auto& one) { return order_json(one); }, order));
 }
 
 std::optional<Result<Order>> read_order(std::string_view question) {
@@ -185,11 +185,11 @@ Result<std::vector<TokenAnswer>> read_tokens(std::string_view answer) {
 }
 
 std::string new_token_json(const NewTokenAnswer& made) {
-  return written(made_json(made), 2) + "\n";
+  return print_json(made_json(made), 2) + "\n";
 }
 
 std::string tokens_json(const std::vector<TokenAnswer>& open) {
-  return written(list_json(open), 2) + "\n";
+  return print_json(list_json(open), 2) + "\n";
 }
 
 }  // namespace signet

@@ -40,11 +40,11 @@ std::string answer_for_agents(const Json& question, const AgentPages& agents) {
 }  // namespace
 
 std::string status_question() {
-  return written(Json{{"version", kControlProtocol}, {"ask", "status"}});
+  return print_json(Json{{"version", kControlProtocol}, {"ask", "status"}});
 }
 
 std::string agents_question(std::string_view after) {
-  return written(
+  return print_json(
       Json{{"version", kControlProtocol}, {"ask", "agents"}, {"after", std::string(after)}});
 }
 
@@ -72,7 +72,7 @@ std::string status_json(const StatusAnswer& status, AnswerOf source) {
   if (source == AnswerOf::StateFile)
     for (const char* counted : {"refused", "bytes_up", "bytes_down", "uptime_s"})
       json[counted] = nullptr;
-  return written(json, 2) + "\n";
+  return print_json(json, 2) + "\n";
 }
 
 std::string agents_json(std::span<const AgentAnswer> agents, AnswerOf source) {
@@ -81,7 +81,7 @@ std::string agents_json(std::span<const AgentAnswer> agents, AnswerOf source) {
     for (Json& agent : list)
       for (const char* counted : {"votes", "abstentions", "late", "refused", "resyncs"})
         agent[counted] = nullptr;
-  return written(Json{{"agents", std::move(list)}}, 2) + "\n";
+  return print_json(Json{{"agents", std::move(list)}}, 2) + "\n";
 }
 
 }  // namespace signet

@@ -51,11 +51,11 @@ std::optional<Json> asked(std::string_view question, std::string_view what) {
 }  // namespace
 
 std::string rounds_question(std::uint64_t from) {
-  return written(Json{{"version", kControlProtocol}, {"ask", "rounds"}, {"from", from}});
+  return print_json(Json{{"version", kControlProtocol}, {"ask", "rounds"}, {"from", from}});
 }
 
 std::string page_question() {
-  return written(Json{{"version", kControlProtocol}, {"ask", "page"}});
+  return print_json(Json{{"version", kControlProtocol}, {"ask", "page"}});
 }
 
 std::optional<std::uint64_t> rounds_question(std::string_view question) {
@@ -118,7 +118,7 @@ Result<std::vector<std::string>> read_page(std::string_view answer) {
 std::string rounds_json(const std::vector<RoundRow>& rows, bool first) {
   std::string text;
   for (const RoundRow& row : rows) {
-    text += (first ? "[\n" : ",\n") + written(row_json(row));
+    text += (first ? "[\n" : ",\n") + print_json(row_json(row));
     first = false;
   }
   return text;

@@ -77,13 +77,13 @@ void add_holdout(const Quality& quality, StatusAnswer& status) {
 Bytes pack_results(const SavedResults& results) {
   Json json{{"time", results.time}, {"boards", to_json_value(results.boards)}};
   each_status_field(results.status, FieldWriter{json});
-  return to_bytes(view_bytes(written(json)));
+  return to_bytes(view_bytes(print_json(json)));
 }
 
 Result<SavedResults> unpack_results(ByteView saved) {
   SavedResults results;
   if (saved.empty()) return results;
-  const Json json = Json::parse(to_text(saved), nullptr, false);
+  const Json json = parse_json(to_text(saved));
   FieldReader reader{json, ""};
   reader("time", results.time);
   reader("boards", results.boards);
@@ -161,7 +161,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
 }
 
 std::string runs_question(std::string_view id) {
-  return written(Json{{"version", kControlProtocol}, {"ask", "runs"}, {"id", std::string(id)}});
+  return print_json(Json{{"version", kControlProtocol}, {"ask", "runs"}, {"id", std::string(id)}});
 }
 
 std::optional<std::string> read_runs_question(std::string_view question) {
@@ -203,7 +203,7 @@ Result<std::vector<RunResult>> read_runs(std::string_view answer) {
 }
 
 std::string runs_json(std::span<const RunResult> runs, bool details) {
-  return written(run_list_detail::list_of(runs, details), 2) + "\n";
+  return print_json(run_list_detail::list_of(runs, details), 2) + "\n";
 }
 
 bool is_open_state(std::string_view state) {

@@ -23,36 +23,36 @@ Json head(const char* ask) {
 }
 
 std::string text_of(const BeginUpload& /*order*/) {
-  return written(head("upload"));
+  return print_json(head("upload"));
 }
 std::string text_of(const UploadPart& order) {
   Json json = head("file");
   json["upload"] = order.upload;
   json["name"] = order.name;
   json["offset"] = order.offset;
-  return written(json) + '\0' + order.content;
+  return print_json(json) + '\0' + order.content;
 }
 std::string text_of(const StartRun& order) {
   Json json = head("start");
   json["upload"] = order.upload;
   each_request_field(order.request, FieldWriter{json});
-  return written(json);
+  return print_json(json);
 }
 std::string text_of(const StopRun& /*order*/) {
-  return written(head("stop"));
+  return print_json(head("stop"));
 }
 std::string text_of(const ResumeRun& order) {
   Json json = head("resume");
   json["number"] = order.number;
   json["rounds"] = to_json_value(order.rounds);
-  return written(json);
+  return print_json(json);
 }
 std::string text_of(const DeployRun& order) {
   Json json = head("deploy");
   json["number"] = order.number;
   json["boards"] = order.boards;
   json["force"] = order.force;
-  return written(json);
+  return print_json(json);
 }
 
 Result<RunOrder> checked(const FieldReader& reader, const RunOrder& order) {
@@ -124,11 +124,11 @@ std::string RunRequest::copy_of_data() const {
 std::string request_text(const RunRequest& request) {
   Json json = Json::object();
   run_orders_detail::each_request_field(request, FieldWriter{json});
-  return written(json, 2) + "\n";
+  return print_json(json, 2) + "\n";
 }
 
 Result<RunRequest> read_request(std::string_view text) {
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = parse_json(text);
   RunRequest request;
   FieldReader reader{json, ""};
   run_orders_detail::each_request_field(request, reader);
@@ -156,11 +156,11 @@ std::optional<Result<RunOrder>> read_run_order(std::string_view question) {
 }
 
 std::string busy_answer(const std::string& why) {
-  return written(Json{{"version", kControlProtocol}, {"error", why}, {"busy", true}});
+  return print_json(Json{{"version", kControlProtocol}, {"error", why}, {"busy", true}});
 }
 
 bool is_busy_answer(std::string_view answer) {
-  const Json json = Json::parse(answer, nullptr, false);
+  const Json json = parse_json(answer);
   bool busy = false;
   FieldReader{json, ""}.later("busy", busy);
   return busy;

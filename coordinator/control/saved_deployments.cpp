@@ -109,16 +109,16 @@ std::string deployments_text(const DeploymentRecord& record) {
   for (const SavedOffer& offer : record.offers)
     each_offer_field(offer, FieldWriter{offers.emplace_back(Json::object())});
   for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
-  return written(Json{{"version", saved_deployments_detail::kVersion},
-                      {"last_id", record.last_id},
-                      {"offers", std::move(offers)},
-                      {"boards", std::move(boards)}}) +
+  return print_json(Json{{"version", saved_deployments_detail::kVersion},
+                         {"last_id", record.last_id},
+                         {"offers", std::move(offers)},
+                         {"boards", std::move(boards)}}) +
          "\n";
 }
 
 Result<DeploymentRecord> read_deployments(std::string_view text) {
   using namespace saved_deployments_detail;
-  const Json json = Json::parse(text, nullptr, false);
+  const Json json = parse_json(text);
   DeploymentRecord record;
   std::uint64_t version = 0;
   FieldReader reader{json, ""};

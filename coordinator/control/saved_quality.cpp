@@ -8,13 +8,13 @@ Bytes pack_quality(const SavedQuality& saved) {
   Json json = to_json_value(saved.quality);
   json["comparable"] = saved.comparable;
   json["error_counts"] = saved.error_counts;
-  return to_bytes(view_bytes(written(json)));
+  return to_bytes(view_bytes(print_json(json)));
 }
 
 Result<SavedQuality> unpack_quality(ByteView bytes) {
   SavedQuality saved;
   if (bytes.empty()) return saved;
-  Json json = Json::parse(to_text(bytes), nullptr, false);
+  Json json = parse_json(to_text(bytes));
   // State files may have this key under its other name.
   if (json.contains("round")) json["evaluated_round"] = Json(json["round"]);
   FieldReader reader{json, ""};

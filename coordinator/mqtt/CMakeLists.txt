@@ -3,4 +3,4 @@ add_library(signet_mqtt STATIC home_assistant.cpp)
 add_library(signet::mqtt ALIAS signet_mqtt)
 target_link_libraries(signet_mqtt
   PUBLIC signet::coordinator_config signet::mqtt_link signet::page
-  PRIVATE signet::platform signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::platform signet::warnings signet::json)

@@ -10,8 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/base/random.hpp"
 #include "core/base/version.hpp"
 
@@ -19,15 +18,8 @@ namespace signet {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 // States are repeated before they expire, and rarely enough for a database that keeps each one.
 constexpr Duration kRepeat = std::chrono::minutes(1);
-
-/// Replaces bytes that are not valid UTF-8, in names of boards and jobs.
-std::string text_of(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
 
 /// Rounds to four significant digits.
 Json rounded(const std::optional<double>& value, double factor = 1) {
@@ -99,7 +91,7 @@ std::string discovery(const Entity& entity, const Json& device, const std::strin
   if (expires)
     config["expire_after"] =
         std::chrono::duration_cast<std::chrono::seconds>(HomeAssistant::kExpires).count();
-  return text_of(config);
+  return print_json(config);
 }
 
 bool is_connected(const AgentAnswer& agent) {
@@ -153,18 +145,18 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
   }
   for (const std::string& topic : std::exchange(retained_, {})) send_config(now, topic, "");
   const std::string& voted = last_vote("", snapshot.rounds_since_start);
-  send_state(now,
-             {state_topic, text_of({{"state", s.state},
-                                    {"waiting", s.waiting},
-                                    {"ended", s.ended},
-                                    {"learning", snapshot.learning.text},
-                                    {"round", s.round},
-                                    {"rounds", s.rounds},
-                                    {"train_loss", rounded(s.train_loss)},
-                                    {"test_accuracy", rounded(s.test.accuracy, 100)},
-                                    {"test_loss", rounded(s.test.loss)},
-                                    {"boards", s.agents_ready},
-                                    {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
+  send_state(
+      now, {state_topic, print_json({{"state", s.state},
+                                     {"waiting", s.waiting},
+                                     {"ended", s.ended},
+                                     {"learning", snapshot.learning.text},
+                                     {"round", s.round},
+                                     {"rounds", s.rounds},
+                                     {"train_loss", rounded(s.train_loss)},
+                                     {"test_accuracy", rounded(s.test.accuracy, 100)},
+                                     {"test_loss", rounded(s.test.loss)},
+                                     {"boards", s.agents_ready},
+                                     {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
 }
 
 void HomeAssistant::announce_board(Instant now, const std::string& name) {
@@ -186,16 +178,15 @@ void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
     announce_board(now, agent.name);
   const std::string& voted = last_vote(agent.name, agent.votes);
   // Home Assistant would take a retained state for a new one after it has expired.
-  send_state(
-      now,
-      {state_topic,
-       text_of({{"state", agent.state},
-                {"connected", is_connected(agent) ? "ON" : "OFF"},
-                {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)},
-                {"agreement", agent.mismatch ? rounded(1 - *agent.mismatch, 100) : Json(nullptr)},
-                {"heat_c", rounded(agent.heat_c)},
-                {"remark", agent.remark}}),
-       false});
+  send_state(now, {state_topic,
+                   print_json({{"state", agent.state},
+                               {"connected", is_connected(agent) ? "ON" : "OFF"},
+                               {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)},
+                               {"agreement",
+                                agent.mismatch ? rounded(1 - *agent.mismatch, 100) : Json(nullptr)},
+                               {"heat_c", rounded(agent.heat_c)},
+                               {"remark", agent.remark}}),
+                   false});
 }
 
 /// An empty message deletes the retained one.

@@ -14,5 +14,5 @@ add_library(signet_page STATIC ${signet_page_code} answer_strips.cpp compressed.
 add_library(signet::page ALIAS signet_page)
 target_link_libraries(signet_page
   PUBLIC signet::control signet::coordinator_config signet::round signet::runs
-  PRIVATE signet::platform signet::warnings nlohmann_json::nlohmann_json Threads::Threads ZLIB::ZLIB ${CIVETWEB_LIBRARY})
+  PRIVATE signet::platform signet::warnings signet::json Threads::Threads ZLIB::ZLIB ${CIVETWEB_LIBRARY})
 target_include_directories(signet_page SYSTEM PRIVATE ${CIVETWEB_INCLUDE})

@@ -152,11 +152,11 @@ std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selec
   Json list = Json::array();
   for (std::size_t i = 0; i < std::min(boards.size(), selection.count_max); ++i)
     list.push_back(ranked_json(boards[i], listed));
-  return written({{"total", snapshot.models.size()},
-                  {"matching", boards.size()},
-                  {"problems", std::move(problems)},
-                  {"in_use", models_in_use(snapshot.models, listed)},
-                  {"boards", std::move(list)}});
+  return print_json({{"total", snapshot.models.size()},
+                     {"matching", boards.size()},
+                     {"problems", std::move(problems)},
+                     {"in_use", models_in_use(snapshot.models, listed)},
+                     {"boards", std::move(list)}});
 }
 
 }  // namespace signet

@@ -120,25 +120,26 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
   const auto download = model_download(s);
   Json status = Json::object();
   each_status_field(s.status, FieldWriter{status});
-  return written({{"status", std::move(status)},
-                  {"good", is_good_run(s.status)},
-                  {"download", download ? download->path : std::string()},
-                  {"earlier", context.earlier},
-                  {"as_service", context.as_service},
-                  {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
-                  {"seconds_left", figure(s.seconds_left)},
-                  {"dimension", s.dimension},
-                  {"has_keys", s.has_keys},
-                  {"address", s.address},
-                  {"runs", s.runs ? s.runs->size() : 0},
-                  {"float32_up", s.float32_bytes_up},
-                  {"float32_down", s.float32_bytes_down},
-                  {"disk", disk_of(s)},
-                  {"agreement", figure(mean_agreement(s.agents))},
-                  {"boards", json_of(s.agents)},
-                  {"rounds", json_of(s.points)},
-                  {"newest", json_of(s.newest)},
-                  {"evaluations", json_of(s.evaluations)}});
+  return print_json(
+      {{"status", std::move(status)},
+       {"good", is_good_run(s.status)},
+       {"download", download ? download->path : std::string()},
+       {"earlier", context.earlier},
+       {"as_service", context.as_service},
+       {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
+       {"seconds_left", figure(s.seconds_left)},
+       {"dimension", s.dimension},
+       {"has_keys", s.has_keys},
+       {"address", s.address},
+       {"runs", s.runs ? s.runs->size() : 0},
+       {"float32_up", s.float32_bytes_up},
+       {"float32_down", s.float32_bytes_down},
+       {"disk", disk_of(s)},
+       {"agreement", figure(mean_agreement(s.agents))},
+       {"boards", json_of(s.agents)},
+       {"rounds", json_of(s.points)},
+       {"newest", json_of(s.newest)},
+       {"evaluations", json_of(s.evaluations)}});
 }
 
 std::string page_runs_json(const PageSnapshot& s, std::string_view id) {
@@ -152,7 +153,7 @@ std::optional<std::string> board_json(const PageSnapshot& snapshot, std::string_
   if (found == snapshot.agents.end()) return std::nullopt;
   Json agent = Json::object();
   each_agent_field(*found, FieldWriter{agent});
-  return written({{"agent", std::move(agent)}, {"strip", strip_of(snapshot, name)}});
+  return print_json({{"agent", std::move(agent)}, {"strip", strip_of(snapshot, name)}});
 }
 
 }  // namespace signet

@@ -6,3 +6,7 @@ target_link_libraries(signet_base PUBLIC signet::options PRIVATE signet::warning
 # Only this file depends on the version.
 set_source_files_properties(version.cpp PROPERTIES
   COMPILE_DEFINITIONS SIGNET_VERSION="${SIGNET_VERSION}" SKIP_UNITY_BUILD_INCLUSION ON)
+
+add_library(signet_json STATIC json.cpp)
+add_library(signet::json ALIAS signet_json)
+target_link_libraries(signet_json PUBLIC signet::base nlohmann_json::nlohmann_json PRIVATE signet::warnings)

@@ -15,4 +15,4 @@ add_library(signet_input STATIC
   features/backbone.cpp formats/audio.cpp media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp)
 add_library(signet::core_input ALIAS signet_input)
 target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound
-  PRIVATE signet::pictures signet::warnings nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)
+  PRIVATE signet::pictures signet::warnings signet::json $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)

@@ -12,4 +12,4 @@ add_library(signet_predict STATIC
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::core_input signet::job signet::model_file signet::quality
-  PRIVATE signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::warnings)

@@ -6,4 +6,4 @@ target_link_libraries(signet_paper
 
 add_executable(signet-figure-1 main.cpp)
 target_link_libraries(signet-figure-1
-  PRIVATE signet::paper CLI11::CLI11 nlohmann_json::nlohmann_json signet::warnings)
+  PRIVATE signet::paper CLI11::CLI11 signet::json signet::warnings)

@@ -3,15 +3,15 @@
 #include <cstdio>
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 #include <unistd.h>
 
+#include "core/base/json.hpp"
 #include "core/base/version.hpp"
 #include "simulation/paper/figure_1.hpp"
 
 namespace {
 
-using Json = nlohmann::ordered_json;
+using signet::Json;
 using signet::paper::Curve;
 using signet::paper::Figure1;
 
@@ -78,6 +78,6 @@ int main(int argc, char** argv) {
   const auto began = std::chrono::steady_clock::now();
   const auto curves = signet::paper::draw_figure_1(figure, threads, show_progress);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-  const std::string text = to_json(figure, curves, took.count()).dump(1) + "\n";
+  const std::string text = signet::print_json(to_json(figure, curves, took.count()), 1) + "\n";
   return std::fwrite(text.data(), 1, text.size(), stdout) == text.size() ? 0 : 1;
 }

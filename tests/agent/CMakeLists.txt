@@ -11,7 +11,7 @@ signet_add_tests(agent_model SOURCES model/adapted_files_test.cpp model/comparis
   model/offer_client_test.cpp LINK signet::agent_daemon)
 signet_add_tests(agent_follow SOURCES follow/blindness_test.cpp follow/live_error_test.cpp follow/log_reader_test.cpp
   follow/new_files_test.cpp follow/publishing_test.cpp
-  LINK signet::agent_follow signet::live_error nlohmann_json::nlohmann_json)
+  LINK signet::agent_follow signet::live_error signet::json)
 signet_add_tests(guest SOURCES guest/guest_test.cpp guest/hours_test.cpp LINK signet::guest)
 signet_add_tests(agent_board SOURCES board/board_files_test.cpp LINK signet::agent_board)
 signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/held_out_test.cpp trainer/learner_test.cpp trainer/own_layers_test.cpp trainer/renewal_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp

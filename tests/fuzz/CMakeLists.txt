@@ -5,7 +5,7 @@ add_library(signet_fuzz_targets OBJECT
 target_link_libraries(signet_fuzz_targets
   PUBLIC signet::agent_config signet::agent_record signet::agent_session signet::control signet::coordinator_config
          signet::core_input signet::identity signet::model_file signet::pictures signet::persistence signet::round signet::store
-  PRIVATE signet_made_networks signet_made_pictures signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet_made_networks signet_made_pictures signet::warnings signet::json)
 
 # GCC 12 takes what a moved-from alternative of a variant holds for uninitialised, at -O3 and in one file.
 target_compile_options(signet_fuzz_targets PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)

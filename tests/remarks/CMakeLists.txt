@@ -8,4 +8,4 @@ signet_add_tests(remarks SOURCES remarks_rates_test.cpp
 
 add_executable(signet-remarks EXCLUDE_FROM_ALL main.cpp)
 target_link_libraries(signet-remarks PRIVATE signet_remark_trials signet::control signet::simulation
-  signet::platform signet::agent_trainer signet::warnings CLI11::CLI11 nlohmann_json::nlohmann_json)
+  signet::platform signet::agent_trainer signet::warnings CLI11::CLI11 signet::json)

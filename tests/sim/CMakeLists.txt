@@ -7,7 +7,7 @@ signet_add_tests(sim SOURCES fleet_faults_test.cpp fleet_run_test.cpp simulation
 
 add_library(signet_sim_main OBJECT main.cpp)
 target_link_libraries(signet_sim_main
-  PUBLIC signet::simulation CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE signet::warnings)
+  PUBLIC signet::simulation CLI11::CLI11 signet::json PRIVATE signet::warnings)
 add_executable(signet-sim)
 target_link_libraries(signet-sim PRIVATE
   signet_sim_main signet_faulty_fleet signet_crash_disk signet::simulation)

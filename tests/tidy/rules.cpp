@@ -34,6 +34,7 @@ constexpr Library kLibraries[] = {
     {R"re(CLI/.*)re",
      R"re(((agent|coordinator)/config/options|(simulation/paper|tests/(sim|remarks))/main|cli/commands/(options|predict))\.cpp)re",
      "the options.cpp of each program"},
+    {R"re(nlohmann/json\.hpp)re", R"re(core/base/json\.hpp|tests/.*)re", "core/base/json.hpp"},
     {R"re(Eigen/.*)re", R"re((tests/)?core/(model|data|privacy)/.*)re",
      "core/model, core/data and core/privacy"},
     {R"re(protozero/.*)re", R"re((tests/)?core/(onnx|backbone)/.*)re",

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "core/base/error.hpp"
+#include "core/base/json.hpp"
 #include "core/base/text.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -49,33 +48,27 @@ Error too_many_keys() {
 using StoreJsonValue = std::function<bool(const std::string& key, std::string_view value)>;
 
 /// Receives the events of nlohmann's parser, which stops when one returns false.
-class Flattener {
+class Flattener final : public Json::json_sax_t {
  public:
   Flattener(std::string_view root, const StoreJsonValue& store)
       : store_(store), name_(root), is_named_(!root.empty()) {}
 
   std::optional<Error> problem;  ///< none if the syntax is wrong
 
-  bool null() { return value(""); }
-  bool boolean(bool yes) { return value(yes ? "true" : "false"); }
-  bool number_integer(std::int64_t number) { return value(std::to_string(number)); }
-  bool number_unsigned(std::uint64_t number) { return value(std::to_string(number)); }
-  bool number_float(double /*number*/, const std::string& text) { return value(text); }
-  bool string(const std::string& text) { return value(text); }
-  static bool binary(const nlohmann::json::binary_t& /*bytes*/) { return false; }
-  bool start_object(std::size_t /*size*/) { return open(false); }
-  bool start_array(std::size_t /*size*/) { return is_inside() && open(true); }
-  bool end_object() { return close(); }
-  bool end_array() { return close(); }
-  bool key(const std::string& text) {
-    name_.resize(levels_.back().name_size);
-    name_ += (levels_.size() > 1 || is_named_ ? "." : "") + text;
-    return name_.size() <= kJsonNameBytesMax ||
-           refuse("a nested key's full name has more than " + std::to_string(kJsonNameBytesMax) +
-                  " bytes");
-  }
-  static bool parse_error(std::size_t /*at*/, const std::string& /*token*/,
-                          const nlohmann::json::exception& /*error*/) {
+  bool null() override { return value(""); }
+  bool boolean(bool yes) override { return value(yes ? "true" : "false"); }
+  bool number_integer(std::int64_t number) override { return value(std::to_string(number)); }
+  bool number_unsigned(std::uint64_t number) override { return value(std::to_string(number)); }
+  bool number_float(double /*number*/, const std::string& text) override { return value(text); }
+  bool string(std::string& text) override { return value(text); }
+  bool binary(Json::binary_t& /*bytes*/) override { return false; }
+  bool start_object(std::size_t /*size*/) override { return open(false); }
+  bool start_array(std::size_t /*size*/) override { return is_inside() && open(true); }
+  bool end_object() override { return close(); }
+  bool end_array() override { return close(); }
+  bool key(std::string& text) override { return name(text); }
+  bool parse_error(std::size_t /*at*/, const std::string& /*token*/,
+                   const Json::exception& /*error*/) override {
     return false;
   }
 
@@ -91,9 +84,16 @@ class Flattener {
     return false;
   }
   bool is_inside() const { return is_named_ || !levels_.empty(); }
+  bool name(const std::string& text) {
+    name_.resize(levels_.back().name_size);
+    name_ += (levels_.size() > 1 || is_named_ ? "." : "") + text;
+    return name_.size() <= kJsonNameBytesMax ||
+           refuse("a nested key's full name has more than " + std::to_string(kJsonNameBytesMax) +
+                  " bytes");
+  }
   bool name_item() {
     return levels_.empty() || !levels_.back().is_array ||
-           key(std::to_string(levels_.back().items++));
+           name(std::to_string(levels_.back().items++));
   }
   bool value(std::string_view text) {
     if (!is_inside() || !name_item()) return false;
@@ -124,7 +124,7 @@ class Flattener {
 std::optional<Error> flatten_json(std::string_view json, std::string_view root,
                                   const StoreJsonValue& store) {
   Flattener flattener(root, store);
-  if (nlohmann::json::sax_parse(json, &flattener)) return std::nullopt;
+  if (walk_json(json, flattener)) return std::nullopt;
   return flattener.problem.value_or(make_error(
       ErrorKind::Malformed, "the line is not one JSON object", "correct it, or remove it"));
 }

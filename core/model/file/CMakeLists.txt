@@ -3,4 +3,4 @@ add_library(signet_model_file STATIC data_card.cpp external_file.cpp model_card.
 add_library(signet::model_file ALIAS signet_model_file)
 target_link_libraries(signet_model_file
   PUBLIC signet::core_model
-  PRIVATE signet::warnings nlohmann_json::nlohmann_json)
+  PRIVATE signet::warnings signet::json)

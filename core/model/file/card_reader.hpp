@@ -11,8 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/base/result.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
@@ -20,16 +19,9 @@
 
 namespace signet {
 
-/// JSON as the metadata have it.
-inline std::string card_text(const nlohmann::ordered_json& json) {
-  return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
-}
-
 /// Reads values from the metadata of a model file, and keeps the first error.
 class CardReader {
  public:
-  using Json = nlohmann::json;
-
   explicit CardReader(const Metadata& metadata) : metadata_(metadata) {}
 
   const std::optional<Error>& error() const { return error_; }
@@ -54,7 +46,7 @@ class CardReader {
     return found == nullptr ? std::string() : *found;
   }
   /// Has none of the JSON types if the key does not exist or is no JSON.
-  Json json(std::string_view key) const { return Json::parse(text(key), nullptr, false); }
+  Json json(std::string_view key) const { return parse_json(text(key)); }
 
   /// A JSON list; empty if the key does not exist.
   Json list(std::string_view key) {

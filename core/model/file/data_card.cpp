@@ -15,8 +15,6 @@
 namespace signet {
 namespace data_card_detail {
 
-using Json = nlohmann::ordered_json;
-
 /// These keys come first, in another order than in the canonical text.
 constexpr std::array<std::string_view, 13> kFirstKeys{
     "label", "targets",     "ignore",  "window",   "group",     "gap_s",   "time",
@@ -82,7 +80,7 @@ struct Writer {
 /// Checks a value and stores it in `data`, or reports an error for `place`.
 struct Reader {
   const DataKey& key;
-  const nlohmann::json& json;
+  const Json& json;
   std::string place;
   CardReader& card;
   DataSpec& data;
@@ -134,6 +132,7 @@ struct Reader {
         return card.malformed(place, "has no list of words for " + quoted_text(column));
       type.field.in(data).push_back({column, card.names(place, words)});
     }
+    std::ranges::sort(type.field.in(data), {}, &Category::column);
   }
   void operator()(const key_type::Table& /*type*/) const {
     if (!json.is_object()) return card.malformed(place, "is not a JSON object");
@@ -152,7 +151,7 @@ struct Reader {
     card.malformed(place, "is not a string");
     return {};
   }
-  std::size_t size_of(const nlohmann::json& item, std::int64_t low, std::int64_t high) const {
+  std::size_t size_of(const Json& item, std::int64_t low, std::int64_t high) const {
     return card.size(place, item, static_cast<std::size_t>(low), static_cast<std::size_t>(high));
   }
 };
@@ -167,7 +166,7 @@ void read_key(CardReader& card, const DataKey& key, DataSpec& data) {
   const std::string name = name_in_model(key);
   const bool required = key.written == DataKey::Written::WithItsFormats && key.is_for(data.format);
   if (const std::string* text = card.find(name)) {
-    const auto json = is_plain_text(key.type) ? nlohmann::json(*text) : card.json(name);
+    const auto json = is_plain_text(key.type) ? Json(*text) : card.json(name);
     Reader{key, json, name, card, data}.read();
   } else if (required) {
     card.malformed(name, "is missing");
@@ -191,7 +190,7 @@ void read_format(CardReader& card, DataSpec& data) {
 
 void read_backbone(CardReader& card, DataSpec& data) {
   if (card.find("backbone") == nullptr) return;
-  const nlohmann::json json = card.json("backbone");
+  const Json json = card.json("backbone");
   const Reader reader{data_key("backbone"), json, "backbone", card, data};
   for (const auto& [name, key] : kBackboneMembers) reader.read_member(name, data_key(key));
   if (!data.media.has_backbone() || data.media.backbone_digest.empty())
@@ -218,18 +217,18 @@ void add_data_settings(Metadata& metadata, DataSpec data) {
     // Unlike the canonical text, a model file has no empty values.
     const bool always = key->written == DataKey::Written::Always;
     if (!(always ? key->is_set(data) : key->is_written(data))) continue;
-    const detail::Json json = std::visit(detail::Writer{*key, data}, key->type);
+    const Json json = std::visit(detail::Writer{*key, data}, key->type);
     const bool rows = json.is_number() && std::holds_alternative<key_type::TimeSpan>(key->type);
     metadata.emplace_back(detail::name_in_model(*key) + (rows ? "_rows" : ""),
-                          json.is_string() ? json.get<std::string>() : card_text(json));
+                          json.is_string() ? json.get<std::string>() : print_json(json));
   }
   if (!media.has_backbone()) return;
   // The folders are those of the coordinator, and no concern of those who get the model.
   media.backbone_path.erase(0, media.backbone_path.rfind('/') + 1);
-  detail::Json backbone;
+  Json backbone;
   for (const auto& [name, key] : detail::kBackboneMembers)
     backbone[name] = std::visit(detail::Writer{data_key(key), data}, data_key(key).type);
-  metadata.emplace_back("backbone", card_text(backbone));
+  metadata.emplace_back("backbone", print_json(backbone));
 }
 
 void read_data_settings(CardReader& reader, DataSpec& data) {

@@ -6,49 +6,49 @@
 #include <optional>
 #include <utility>
 
-#include <nlohmann/json.hpp>
+#include "core/base/json.hpp"
 
 namespace signet {
 namespace {
 
 /// A list in a JSON object; an empty one if the key is absent, null if it is of another type.
-const nlohmann::json* list_in(const nlohmann::json& object, const char* key) {
-  static const nlohmann::json empty = nlohmann::json::array();
+const Json* list_in(const Json& object, const char* key) {
+  static const Json empty = Json::array();
   const auto found = object.find(key);
   if (found == object.end()) return &empty;
   return found->is_array() ? &*found : nullptr;
 }
 
-bool is_size(const nlohmann::json& value) {
+bool is_size(const Json& value) {
   return value.is_number_unsigned() && value.get<std::uint64_t>() <= kElementsMax;
 }
 
 /// NaN for anything that is not a finite float.
-float float_of(const nlohmann::json& value) {
+float float_of(const Json& value) {
   using Limits = std::numeric_limits<float>;
   const bool fits = value.is_number() && std::abs(value.get<double>()) <= double{Limits::max()};
   return fits ? value.get<float>() : Limits::quiet_NaN();
 }
 
-std::optional<NamedTensor> tensor_of(const nlohmann::json& entry) {
+std::optional<NamedTensor> tensor_of(const Json& entry) {
   const auto name = entry.find("name"), row = entry.find("fixed_row");
-  const nlohmann::json *shape = list_in(entry, "shape"), *values = list_in(entry, "values");
+  const Json *shape = list_in(entry, "shape"), *values = list_in(entry, "values");
   if (name == entry.end() || !name->is_string() || shape == nullptr || values == nullptr ||
       (row != entry.end() && !is_size(*row)))
     return std::nullopt;
   NamedTensor tensor{name->get<std::string>(), {}};
-  for (const nlohmann::json& size : *shape) {
+  for (const Json& size : *shape) {
     if (!is_size(size)) return std::nullopt;
     tensor.shape.push_back(size.get<std::size_t>());
   }
-  for (const nlohmann::json& value : *values) tensor.values.push_back(float_of(value));
+  for (const Json& value : *values) tensor.values.push_back(float_of(value));
   if (row != entry.end() && !values->empty()) tensor.fixed_row = row->get<std::uint32_t>();
   return tensor;
 }
 
-bool read_list(const nlohmann::json* list, std::vector<NamedTensor>& tensors) {
+bool read_list(const Json* list, std::vector<NamedTensor>& tensors) {
   if (list == nullptr) return false;
-  for (const nlohmann::json& entry : *list) {
+  for (const Json& entry : *list) {
     auto tensor = tensor_of(entry);
     if (!tensor) return false;
     tensors.push_back(*std::move(tensor));
@@ -155,10 +155,9 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
 }
 
 std::string tensors_to_json(const ExternalTensors& tensors) {
-  nlohmann::json json{{"parameters", nlohmann::json::array()},
-                      {"buffers", nlohmann::json::array()}};
+  Json json{{"parameters", Json::array()}, {"buffers", Json::array()}};
   for (const NamedTensor& tensor : tensors.parameters) {
-    nlohmann::json entry{{"name", tensor.name}, {"shape", tensor.shape}};
+    Json entry{{"name", tensor.name}, {"shape", tensor.shape}};
     if (!tensor.values.empty()) {
       entry["fixed_row"] = tensor.fixed_row;
       entry["values"] = tensor.values;
@@ -167,17 +166,17 @@ std::string tensors_to_json(const ExternalTensors& tensors) {
   }
   for (const NamedTensor& tensor : tensors.buffers)
     json["buffers"].push_back(
-        nlohmann::json{{"name", tensor.name}, {"shape", tensor.shape}, {"values", tensor.values}});
-  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+        Json{{"name", tensor.name}, {"shape", tensor.shape}, {"values", tensor.values}});
+  return print_json(json);
 }
 
 Result<ExternalTensors> tensors_from_json(std::string_view text) {
-  // Bounds the nesting and the number of lists, each of which takes much more memory than text.
+  // Bounds the number of lists, each of which takes much more memory than text.
   constexpr auto kListsMax =
       static_cast<std::ptrdiff_t>(4 * kTensorBytesMax / tensor_bytes(0, 0, 0));
   const Error invalid{ErrorKind::Malformed, "the list of tensors is invalid (docs/trainer.md)"};
   if (std::ranges::count(text, '[') + std::ranges::count(text, '{') > kListsMax) return invalid;
-  const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+  const Json json = parse_json(text);
   ExternalTensors tensors;
   if (!json.is_object() || !read_list(list_in(json, "parameters"), tensors.parameters) ||
       !read_list(list_in(json, "buffers"), tensors.buffers))

@@ -9,8 +9,7 @@
 #include <span>
 #include <string_view>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/settings/steps.hpp"
@@ -22,8 +21,6 @@
 
 namespace signet {
 namespace model_card_detail {
-
-using Json = nlohmann::ordered_json;
 
 /// The limits of a job, so that a model file cannot request more memory than a job.
 constexpr std::size_t kLayersMax = 1000, kExtentMax = 65536, kValuesMax = std::size_t{1} << 24;
@@ -66,11 +63,11 @@ std::string layers_json(const std::vector<LayerSpec>& layers) {
     for (const FractionKey& key : type.fractions) one[key.name] = layer.*key.field;
     list.push_back(std::move(one));
   }
-  return card_text(list);
+  return print_json(list);
 }
 
 void add_names(Metadata& metadata, const char* key, const std::vector<std::string>& names) {
-  if (!names.empty()) metadata.emplace_back(key, card_text(Json(names)));
+  if (!names.empty()) metadata.emplace_back(key, print_json(Json(names)));
 }
 void add_numbers(Metadata& metadata, const char* key, const std::vector<float>& numbers) {
   if (!numbers.empty()) metadata.emplace_back(key, list_text(std::span(numbers)));
@@ -79,12 +76,12 @@ void add_numbers(Metadata& metadata, const char* key, const std::vector<float>& 
 std::string quantiles_json(const std::vector<ErrorQuantile>& quantiles) {
   Json list = Json::array();
   for (const auto& [share, error] : quantiles) list.push_back({share, error});
-  return card_text(list);
+  return print_json(list);
 }
 
 void add_baseline(Metadata& metadata, const Baseline& baseline) {
   if (baseline.empty()) return;
-  metadata.emplace_back("baseline_blocks", card_text(Json(baseline.blocks)));
+  metadata.emplace_back("baseline_blocks", print_json(Json(baseline.blocks)));
   add_numbers(metadata, "baseline_whitening", baseline.whitening);
   add_numbers(metadata, "baseline_mean", baseline.mean);
   add_numbers(metadata, "baseline_error_mean", baseline.error_mean);
@@ -93,9 +90,7 @@ void add_baseline(Metadata& metadata, const Baseline& baseline) {
 
 // ---------------------------------------------------------------- reading
 
-using Parsed = CardReader::Json;
-
-double read_fraction(CardReader& reader, const Parsed& json, const std::string& place,
+double read_fraction(CardReader& reader, const Json& json, const std::string& place,
                      const char* key) {
   const auto found = json.find(key);
   const double value = found != json.end() && found->is_number() ? found->get<double>() : -1;
@@ -104,7 +99,7 @@ double read_fraction(CardReader& reader, const Parsed& json, const std::string& 
   return value;
 }
 
-LayerSpec read_layer(CardReader& reader, const Parsed& json, std::size_t index) {
+LayerSpec read_layer(CardReader& reader, const Json& json, std::size_t index) {
   const std::string place = "layers[" + std::to_string(index) + "]";
   LayerSpec layer;
   const std::string type = json.is_object() && json.contains("type") && json["type"].is_string()
@@ -143,14 +138,14 @@ LayerSpec read_layer(CardReader& reader, const Parsed& json, std::size_t index) 
 }
 
 void read_model(CardReader& reader, ModelSpec& model) {
-  const Parsed layers = reader.list("layers"), input = reader.list("input");
+  const Json layers = reader.list("layers"), input = reader.list("input");
   if (layers.size() > kLayersMax) return reader.malformed("layers", "has more than 1000 layers");
-  for (const Parsed& layer : layers)
+  for (const Json& layer : layers)
     model.layers.push_back(read_layer(reader, layer, model.layers.size()));
   std::size_t values = 1;  // at most 2^48 after three extents
   if (input.size() != 1 && input.size() != 3)
     return reader.malformed("input", "must have 1 or 3 dimensions");
-  for (const Parsed& extent : input) {
+  for (const Json& extent : input) {
     model.input.push_back(reader.size("input", extent, 1, kExtentMax));
     values = std::min(values * model.input.back(), kValuesMax * 2);
   }
@@ -196,7 +191,7 @@ void read_data(CardReader& reader, ModelCard& card) {
 
 void read_quantiles(CardReader& reader, std::vector<ErrorQuantile>& quantiles) {
   constexpr const char* kKey = "normal_errors";
-  for (const Parsed& pair : reader.list(kKey)) {
+  for (const Json& pair : reader.list(kKey)) {
     const bool numbers =
         pair.is_array() && pair.size() == 2 && pair[0].is_number() && pair[1].is_number();
     if (!numbers) return reader.malformed(kKey, "must contain only pairs of numbers");
@@ -215,7 +210,7 @@ void read_traits(CardReader& reader, RowTraits& rows) {
     if (rows.interval_ms == 0) reader.malformed("seen_interval", "is not a duration such as 5min");
   }
   if (reader.find("units") == nullptr) return;
-  const Parsed units = reader.json("units");
+  const Json units = reader.json("units");
   if (!units.is_object()) return reader.malformed("units", "is not a JSON object");
   for (const auto& [column, unit] : units.items()) {
     if (!unit.is_string()) return reader.malformed("units", "must contain only texts");
@@ -237,7 +232,7 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.adapted_from = reader.text("adapted_from");
   card.shared_layers_only = reader.has_word("trained", kSharedLayers);
   card.scales_on_boards = reader.has_word("normalise", "board");
-  const Parsed epsilon = reader.json("privacy_epsilon"), delta = reader.json("privacy_delta");
+  const Json epsilon = reader.json("privacy_epsilon"), delta = reader.json("privacy_delta");
   if (epsilon.is_number() && delta.is_number())
     card.privacy = {epsilon.get<double>(), delta.get<double>()};
 }
@@ -258,11 +253,11 @@ void read_baseline(CardReader& reader, ModelCard& card) {
   const std::size_t inputs = card.inputs_count();
   Baseline& baseline = card.baseline;
   std::set<std::size_t> listed;
-  for (const Parsed& block : reader.list(kBlocks)) {
+  for (const Json& block : reader.list(kBlocks)) {
     if (!block.is_array() || block.empty())
       return reader.malformed(kBlocks, "must contain only lists of inputs");
     baseline.blocks.emplace_back();
-    for (const Parsed& input : block) {
+    for (const Json& input : block) {
       baseline.blocks.back().push_back(reader.size(kBlocks, input, 0, inputs - 1));
       if (!listed.insert(baseline.blocks.back().back()).second)
         return reader.malformed(kBlocks, "has an input twice");
@@ -283,13 +278,13 @@ void read_baseline(CardReader& reader, ModelCard& card) {
 void read_held_out_errors(CardReader& reader, ModelCard& card) {
   constexpr const char* kErrors = "held_out_errors";
   if (reader.find("holdout") != nullptr) {
-    const Parsed share = reader.json("holdout");
+    const Json share = reader.json("holdout");
     card.holdout = share.is_number() ? share.get<double>() : -1;
     if (!(card.holdout >= 0 && card.holdout < 1))
       reader.malformed("holdout", "is not a number from 0 to below 1");
   }
   if (reader.find("trained_until_ms") != nullptr) {
-    const Parsed ms = reader.json("trained_until_ms");
+    const Json ms = reader.json("trained_until_ms");
     if (!ms.is_number_integer()) return reader.malformed("trained_until_ms", "is not an integer");
     card.trained_until_ms = ms.get<std::int64_t>();
   }
@@ -351,7 +346,7 @@ std::vector<std::vector<float>> ModelCard::missing_codes() const {
 }
 
 std::string json_text(const std::string& text) {
-  return card_text(text);
+  return print_json(text);
 }
 
 Metadata to_metadata(const ModelCard& card) {
@@ -365,12 +360,12 @@ Metadata to_metadata(const ModelCard& card) {
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
   if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
   if (card.privacy) {
-    metadata.emplace_back("privacy_epsilon", card_text(Json(card.privacy->epsilon)));
-    metadata.emplace_back("privacy_delta", card_text(Json(card.privacy->delta)));
+    metadata.emplace_back("privacy_epsilon", print_json(Json(card.privacy->epsilon)));
+    metadata.emplace_back("privacy_delta", print_json(Json(card.privacy->delta)));
   }
   add_numbers(metadata, "mean", card.normalisation.mean);
   add_numbers(metadata, "deviation", card.normalisation.deviation);
-  metadata.emplace_back("input", card_text(Json(card.model.input)));
+  metadata.emplace_back("input", print_json(Json(card.model.input)));
   metadata.emplace_back("layers", layers_json(card.model.layers));
   metadata.emplace_back("loss", loss_kind_name(card.model.loss));
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
@@ -378,7 +373,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_names(metadata, "features", card.feature_names);
   if (card.rows.interval_ms > 0)
     metadata.emplace_back("seen_interval", time_span_text(card.rows.interval_ms));
-  if (!card.rows.units.empty()) metadata.emplace_back("units", card_text(Json(card.rows.units)));
+  if (!card.rows.units.empty()) metadata.emplace_back("units", print_json(Json(card.rows.units)));
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
@@ -389,7 +384,7 @@ Metadata to_metadata(const ModelCard& card) {
   if (!card.normal_errors.empty())
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
   add_baseline(metadata, card.baseline);
-  if (card.holdout > 0) metadata.emplace_back("holdout", card_text(Json(card.holdout)));
+  if (card.holdout > 0) metadata.emplace_back("holdout", print_json(Json(card.holdout)));
   if (card.trained_until_ms)
     metadata.emplace_back("trained_until_ms", std::to_string(*card.trained_until_ms));
   if (!card.held_out_errors.empty())

@@ -7,7 +7,7 @@
 #include <limits>
 #include <utility>
 
-#include <nlohmann/json.hpp>
+#include "core/base/json.hpp"
 
 namespace signet {
 namespace past_errors_text_detail {
@@ -22,9 +22,9 @@ void append_row(const ErrorRow& row, std::string& text) {
   text += "]";
 }
 
-std::optional<ErrorRow> row_of(const nlohmann::json& json, std::size_t width) {
+std::optional<ErrorRow> row_of(const Json& json, std::size_t width) {
   constexpr double kMsMax = 1e15, kErrorMax = std::numeric_limits<float>::max();
-  const auto is_within = [](const nlohmann::json& value, double limit) {
+  const auto is_within = [](const Json& value, double limit) {
     return value.is_null() || (value.is_number() && std::abs(value.get<double>()) <= limit);
   };
   if (!json.is_array() || json.size() != width + 1 || !is_within(json[0], kMsMax))
@@ -54,7 +54,7 @@ std::string past_errors_text(const PastErrors& errors) {
 }
 
 std::optional<PastErrors> parse_past_errors(std::string_view text, std::size_t width) {
-  const auto json = nlohmann::json::parse(text, nullptr, false);
+  const auto json = parse_json(text);
   if (!json.is_object()) return std::nullopt;
   PastErrors errors;
   for (const auto& [name, rows] : json.items()) {
@@ -62,7 +62,7 @@ std::optional<PastErrors> parse_past_errors(std::string_view text, std::size_t w
     const auto [end, code] = std::from_chars(name.data(), name.data() + name.size(), group);
     if (code != std::errc() || end != name.data() + name.size() || !rows.is_array())
       return std::nullopt;
-    for (const nlohmann::json& each : rows) {
+    for (const Json& each : rows) {
       auto row = past_errors_text_detail::row_of(each, width);
       if (!row) return std::nullopt;
       errors[group].push_back(*std::move(row));

@@ -4,15 +4,12 @@
 #include <cstring>
 #include <optional>
 
-#include <nlohmann/json.hpp>
-
 #include "core/base/cause.hpp"
+#include "core/base/json.hpp"
 #include "core/model/shape.hpp"
 
 namespace signet {
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// Limit of the reference implementation; larger headers are attacks.
 constexpr std::uint64_t kTensorHeaderMax = 100'000'000;
@@ -82,8 +79,7 @@ Result<SplitFile> split_file(ByteView file) {
         Cause::WrongHeaderLength);
   }
   const ByteView text = rest.first(static_cast<std::size_t>(header_size));
-  const auto* begin = reinterpret_cast<const char*>(text.data());
-  Json header = Json::parse(begin, begin + text.size(), nullptr, false);
+  Json header = parse_json(to_text(text));
   if (!header.is_object()) {
     return file_error(ErrorKind::Malformed, "the header is not a JSON object");
   }
@@ -217,7 +213,7 @@ Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metada
         {"dtype", "U8"},
         {"shape", Shape{backbone_bytes}},
         {"data_offsets", {end * sizeof(float), end * sizeof(float) + backbone_bytes}}};
-  std::string text = header.dump(-1, ' ', false, Json::error_handler_t::replace);
+  std::string text = print_json(header);
   text.append((8 - text.size() % 8) % 8, ' ');
 
   const auto header_size = static_cast<std::uint64_t>(text.size());

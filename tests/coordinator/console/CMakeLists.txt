@@ -1,2 +1,2 @@
 signet_add_tests(console SOURCES console_test.cpp evaluator_test.cpp
-                 LINK signet::console signet::evaluator nlohmann_json::nlohmann_json)
+                 LINK signet::console signet::evaluator signet::json)

@@ -1,3 +1,3 @@
 signet_add_tests(mqtt
   SOURCES home_assistant_test.cpp
-  LINK signet::mqtt signet::platform nlohmann_json::nlohmann_json)
+  LINK signet::mqtt signet::platform signet::json)

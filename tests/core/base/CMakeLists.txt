@@ -1,1 +1,3 @@
-signet_add_tests(base SOURCES base_test.cpp endpoint_test.cpp error_test.cpp median_test.cpp name_test.cpp text_test.cpp LINK signet::base)
+signet_add_tests(base
+  SOURCES base_test.cpp endpoint_test.cpp error_test.cpp json_test.cpp median_test.cpp name_test.cpp text_test.cpp
+  LINK signet::base signet::json)

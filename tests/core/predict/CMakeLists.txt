@@ -1,7 +1,7 @@
 signet_add_tests(predict
   SOURCES alarms_test.cpp curves_test.cpp evaluation_test.cpp forecast_fallback_test.cpp normal_errors_test.cpp pictures_test.cpp
           predict_test.cpp quality_test.cpp windows_test.cpp
-  LINK signet::predict signet_made_pictures nlohmann_json::nlohmann_json)
+  LINK signet::predict signet_made_pictures signet::json)
 
 # Sounds and photos from the job to the exported model.
 signet_add_tests(media SOURCES photos_test.cpp sounds_test.cpp
