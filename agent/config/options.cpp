@@ -1,17 +1,13 @@
 #include "agent/config/options.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <utility>
-
-#include <CLI/CLI.hpp>
 
 #include "agent/config/config_keys.hpp"
 #include "core/base/error.hpp"
-#include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
+#include "core/config/command_parser.hpp"
 #include "core/config/daemon_keys.hpp"
-#include "core/config/help_examples.hpp"
 #include "core/mqtt/broker_address.hpp"
 #include "core/predict/predict_options.hpp"
 
@@ -31,138 +27,108 @@ Status apply(const AgentOptions& options, AgentConfig& into) {
                           into);
 }
 
-CLI::App* add_run(CLI::App& app, AgentOptions& options) {
-  auto* run =
-      app.add_subcommand("run", "Connect to the coordinator and train on this board's data.");
-  run->add_option("--config", options.config_file, "Configuration file (see sample-config)")
-      ->type_name("FILE");
-  run->add_option("--name", options.name,
-                  "Name of this board; default: the name it was enrolled with, or the host name")
-      ->type_name("NAME");
-  run->add_option("--coordinator", options.coordinator,
-                  "Address of the coordinator: tcp://HOST:PORT, or mdns to search the local "
-                  "network; separate several addresses with commas")
-      ->type_name("ADDR");
-  run->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
-      ->type_name("DIR");
-  run->add_option("--shard", options.shard,
-                  "Split the data into n shards and use only shard i (0 to n - 1)")
-      ->type_name("i/n");
-  run->add_option("--encryption", options.encryption,
-                  "Encryption: on, off or auto; auto requires encryption unless the coordinator is "
-                  "on this machine")
-      ->type_name("WHEN");
-  run->add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
-      ->type_name("LEVEL");
-  run->add_option(
-         "--board-root", options.board_root,
-         "Folder that contains the host's /sys and /proc, for use in a container; default: /")
-      ->type_name("DIR");
-  run->add_option("--trainer", options.trainer_command,
-                  "Program that computes the gradients of an external model; the agent starts the "
-                  "program and restarts it if it exits (docs/trainer.md)")
-      ->type_name("COMMAND");
-  run->add_flag("--check", options.check,
-                "Check the configuration, the key and the data path, then exit; to check the data "
-                "itself, run `signet-agent doctor`");
-  run->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+CommandOptions add_run(CommandParser& parser, AgentOptions& options) {
+  auto run = parser.add("run", "Connect to the coordinator and train on this board's data.");
+  run.examples(
+      {"signet-agent run --config agent.toml",
+       "signet-agent run --name cellar --coordinator tcp://127.0.0.1:7300 --data cellar.csv"});
+  run.option("--config", options.config_file, "FILE", "Configuration file (see sample-config)");
+  run.option("--name", options.name, "NAME",
+             "Name of this board; default: the name it was enrolled with, or the host name");
+  run.option("--coordinator", options.coordinator, "ADDR",
+             "Address of the coordinator: tcp://HOST:PORT, or mdns to search the local "
+             "network; separate several addresses with commas");
+  run.option("--data", options.data_path, "DIR", "Folder (or csv file) of the training data");
+  run.option("--shard", options.shard, "i/n",
+             "Split the data into n shards and use only shard i (0 to n - 1)");
+  run.option("--encryption", options.encryption, "WHEN",
+             "Encryption: on, off or auto; auto requires encryption unless the coordinator is "
+             "on this machine");
+  run.option("--log-level", options.log_level, "LEVEL", "Log level: debug, info, warning or error");
+  run.option("--board-root", options.board_root, "DIR",
+             "Folder that contains the host's /sys and /proc, for use in a container; default: /");
+  run.option("--trainer", options.trainer_command, "COMMAND",
+             "Program that computes the gradients of an external model; the agent starts the "
+             "program and restarts it if it exits (docs/trainer.md)");
+  run.flag("--check", options.check,
+           "Check the configuration, the key and the data path, then exit; to check the data "
+           "itself, run `signet-agent doctor`");
+  run.version_flag();
   return run;
 }
 
-CLI::App* add_join(CLI::App& app, JoinOptions& options, bool& do_not_start) {
-  auto* join = app.add_subcommand(
+CommandOptions add_join(CommandParser& parser, JoinOptions& options, bool& do_not_start) {
+  auto join = parser.add(
       "join",
       "Enrol this board in a fleet: create its key and configuration, and start the service.");
-  auto* token = join->add_option("token", options.token,
-                                 "The output of `signet token`; use - to read the token from "
-                                 "stdin, which hides it from `ps`")
-                    ->type_name("TOKEN");
-  join->add_option("--boot-folder", options.boot_folders,
-                   "Read the token from signet-token.txt in this folder instead of from TOKEN, and "
-                   "delete the file after joining; repeat the option to search several folders")
-      ->type_name("DIR")
-      ->allow_extra_args(false)
-      ->excludes(token);
-  join->add_option("--config", options.config_file,
-                   "Configuration file to write; default: /etc/signet/agent.toml. The key pair is "
-                   "saved next to it")
-      ->type_name("FILE");
-  join->add_option("--name", options.name,
-                   "Name of this board; default: the name in the token, or the host name")
-      ->type_name("NAME");
-  join->add_option("--data", options.data_path, "Folder (or csv file) of the training data")
-      ->type_name("DIR");
-  join->add_flag("--no-start", do_not_start, "Do not enable or start the service");
-  join->add_option("--timeout-s", options.timeout_s,
-                   "Time in seconds to wait for the coordinator; default: 60")
-      ->type_name("S")
-      ->check(CLI::Range(0.1, 3600.0));
-  join->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+  join.examples({"sudo signet-agent join TOKEN --data /var/lib/signet-agent/data"});
+  join.option("token", options.token, "TOKEN",
+              "The output of `signet token`; use - to read the token from "
+              "stdin, which hides it from `ps`");
+  join.repeated("--boot-folder", options.boot_folders, "DIR",
+                "Read the token from signet-token.txt in this folder instead of from TOKEN, and "
+                "delete the file after joining; repeat the option to search several folders");
+  join.exclude("--boot-folder", "token");
+  join.option("--config", options.config_file, "FILE",
+              "Configuration file to write; default: /etc/signet/agent.toml. The key pair is "
+              "saved next to it");
+  join.option("--name", options.name, "NAME",
+              "Name of this board; default: the name in the token, or the host name");
+  join.option("--data", options.data_path, "DIR", "Folder (or csv file) of the training data");
+  join.flag("--no-start", do_not_start, "Do not enable or start the service");
+  join.seconds("--timeout-s", options.timeout_s,
+               "Time in seconds to wait for the coordinator; default: 60");
+  join.version_flag();
   return join;
 }
 
-CLI::App* add_doctor(CLI::App& app, DoctorOptions& options) {
-  auto* doctor = app.add_subcommand(
+CommandOptions add_doctor(CommandParser& parser, DoctorOptions& options) {
+  auto doctor = parser.add(
       "doctor", "Check this board's setup and suggest fixes, without changing anything.");
-  doctor
-      ->add_option("--config", options.config_file,
-                   "Configuration file to check; default: /etc/signet/agent.toml")
-      ->type_name("FILE");
-  doctor
-      ->add_option("--timeout-s", options.timeout_s,
-                   "Timeout in seconds for each coordinator address; default: 5")
-      ->type_name("S")
-      ->check(CLI::Range(0.1, 3600.0));
-  doctor->add_flag("--json", options.json, "Print the findings as JSON");
-  doctor->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+  doctor.examples({"sudo signet-agent doctor", "signet-agent doctor --config agent.toml --json"});
+  doctor.option("--config", options.config_file, "FILE",
+                "Configuration file to check; default: /etc/signet/agent.toml");
+  doctor.seconds("--timeout-s", options.timeout_s,
+                 "Timeout in seconds for each coordinator address; default: 5");
+  doctor.flag("--json", options.json, "Print the findings as JSON");
+  doctor.version_flag();
   return doctor;
 }
 
-CLI::App* add_allow(CLI::App& app, AllowOptions& options) {
-  auto* allow = app.add_subcommand(
+CommandOptions add_allow(CommandParser& parser, AllowOptions& options) {
+  auto allow = parser.add(
       "allow", "Let this board's services read data in a private folder, such as a home folder.");
-  allow->add_option("path", options.path, "File, folder or pattern of the data")
-      ->type_name("PATH")
-      ->required();
-  allow->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+  allow.examples({"sudo signet-agent allow /home/pi/log.csv"});
+  allow.required("path", options.path, "PATH", "File, folder or pattern of the data");
+  allow.version_flag();
   return allow;
 }
 
-CLI::App* add_bench(CLI::App& app, BenchOptions& options) {
-  auto* bench =
-      app.add_subcommand("bench", "Benchmark this board and print the results as Markdown tables.");
-  bench->add_option("--seconds", options.seconds, "Approximate duration in seconds; default: 20")
-      ->type_name("S")
-      ->check(CLI::Range(0.1, 3600.0));
-  bench->add_option("--json", options.json_file, "Also write the results to FILE as JSON")
-      ->type_name("FILE");
-  bench->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+CommandOptions add_bench(CommandParser& parser, BenchOptions& options) {
+  auto bench =
+      parser.add("bench", "Benchmark this board and print the results as Markdown tables.");
+  bench.examples({"signet-agent bench --seconds 60"});
+  bench.seconds("--seconds", options.seconds, "Approximate duration in seconds; default: 20");
+  bench.option("--json", options.json_file, "FILE", "Also write the results to FILE as JSON");
+  bench.version_flag();
   return bench;
 }
 
-void add_follow(CLI::App& predict, FollowOptions& options) {
-  predict
-      .add_option("--follow", options.path,
-                  "Keep running, and predict each new sample in this log file, folder or file "
-                  "pattern; use - for standard input")
-      ->type_name("PATH");
-  predict
-      .add_option(
-          "--config", options.config_file,
-          "Agent configuration file. The columns of the data are renamed as set in data.rename. "
-          "If you give neither DATA nor --follow, the command follows data.path and predicts "
-          "each new sample")
-      ->type_name("FILE");
-  predict
-      .add_option("--mqtt", options.mqtt,
-                  "Publish the predictions to this MQTT broker as Home Assistant sensors: "
-                  "mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
-      ->type_name("URL");
-  predict
-      .add_option("--name", options.name,
-                  "Name of this board in MQTT topics; default: the agent's name if --config is "
-                  "given, otherwise the host name")
-      ->type_name("NAME");
+void add_follow(CommandOptions& predict, FollowOptions& options) {
+  predict.option("--follow", options.path, "PATH",
+                 "Keep running, and predict each new sample in this log file, folder or file "
+                 "pattern; use - for standard input");
+  predict.option(
+      "--config", options.config_file, "FILE",
+      "Agent configuration file. The columns of the data are renamed as set in data.rename. "
+      "If you give neither DATA nor --follow, the command follows data.path and predicts "
+      "each new sample");
+  predict.option("--mqtt", options.mqtt, "URL",
+                 "Publish the predictions to this MQTT broker as Home Assistant sensors: "
+                 "mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT");
+  predict.option("--name", options.name, "NAME",
+                 "Name of this board in MQTT topics; default: the agent's name if --config is "
+                 "given, otherwise the host name");
 }
 
 AgentCommand predict_command(const PredictArguments& arguments, FollowOptions follow) {
@@ -193,24 +159,19 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   return follow;
 }
 
-CLI::App* add_record(CLI::App& app, RecordOptions& options) {
-  auto* record = app.add_subcommand(
-      "record", "Record MQTT messages in one file per day, for use as training data.");
-  record
-      ->add_option("folder", options.folder,
-                   "Folder for the recorded files; it is created if necessary")
-      ->type_name("FOLDER")
-      ->required();
-  record
-      ->add_option("topics", options.topics,
-                   "MQTT topics to record; + matches one level, and # matches all remaining "
-                   "levels. NAME=TOPIC records TOPIC under the name NAME")
-      ->type_name("TOPIC");
-  record
-      ->add_option("--mqtt", options.mqtt,
-                   "The MQTT broker: mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT")
-      ->type_name("URL");
-  record->set_version_flag("--version", std::string("signet-agent ") + kVersion);
+CommandOptions add_record(CommandParser& parser, RecordOptions& options) {
+  auto record =
+      parser.add("record", "Record MQTT messages in one file per day, for use as training data.");
+  record.examples(
+      {"signet-agent record readings tele/+/SENSOR room/state --mqtt mqtt://broker.local"});
+  record.required("folder", options.folder, "FOLDER",
+                  "Folder for the recorded files; it is created if necessary");
+  record.list("topics", options.topics, "TOPIC",
+              "MQTT topics to record; + matches one level, and # matches all remaining "
+              "levels. NAME=TOPIC records TOPIC under the name NAME");
+  record.option("--mqtt", options.mqtt, "URL",
+                "The MQTT broker: mqtt://USER:PASSWORD@HOST:PORT; default: $SIGNET_MQTT");
+  record.version_flag();
   return record;
 }
 
@@ -239,64 +200,38 @@ std::string objections(const JoinOptions& options) {
 }  // namespace agent_options_detail
 
 AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
-  if (const auto help = help_arguments(arguments)) return parse_agent_options(*help);
   AgentOptions options;
   JoinOptions join_options;
   DoctorOptions doctor_options;
   BenchOptions bench_options;
   bool do_not_start = false;
-  CLI::App app("The Signet agent: trains on the data of one board.", "signet-agent");
-  app.set_version_flag("--version", std::string("signet-agent ") + kVersion);
-  app.require_subcommand(1);
-  if (auto refused = refuse_unknown_command(
-          "signet-agent",
-          {"run", "join", "doctor", "allow", "bench", "predict", "record", "sample-config"},
-          arguments))
-    return std::move(*refused);
-  agent_options_detail::add_run(app, options);
-  const auto* join = agent_options_detail::add_join(app, join_options, do_not_start);
-  const auto* doctor = agent_options_detail::add_doctor(app, doctor_options);
+  CommandParser parser("signet-agent", "The Signet agent: trains on the data of one board.");
+  agent_options_detail::add_run(parser, options);
+  const auto join = agent_options_detail::add_join(parser, join_options, do_not_start);
+  const auto doctor = agent_options_detail::add_doctor(parser, doctor_options);
   AllowOptions allow_options;
-  const auto* allow = agent_options_detail::add_allow(app, allow_options);
-  const auto* bench = agent_options_detail::add_bench(app, bench_options);
+  const auto allow = agent_options_detail::add_allow(parser, allow_options);
+  const auto bench = agent_options_detail::add_bench(parser, bench_options);
   PredictArguments predict_arguments;
   FollowOptions follow_options;
-  auto* predict = add_predict(app, predict_arguments);
-  agent_options_detail::add_follow(*predict, follow_options);
+  auto predict = add_predict(parser, predict_arguments);
+  predict.examples(
+      {"signet-agent predict model.safetensors readings.csv",
+       "signet-agent predict model.safetensors --follow log.csv --mqtt mqtt://broker.local"});
+  agent_options_detail::add_follow(predict, follow_options);
   RecordOptions record_options;
-  const auto* record = agent_options_detail::add_record(app, record_options);
-  const auto* sample =
-      app.add_subcommand("sample-config", "Print a configuration file with every key.");
-  add_examples(
-      app,
-      {
-          "signet-agent run --config agent.toml",
-          "signet-agent run --name cellar --coordinator tcp://127.0.0.1:7300 --data cellar.csv",
-          "sudo signet-agent join TOKEN --data /var/lib/signet-agent/data",
-          "sudo signet-agent doctor",
-          "signet-agent doctor --config agent.toml --json",
-          "sudo signet-agent allow /home/pi/log.csv",
-          "signet-agent bench --seconds 60",
-          "signet-agent predict model.safetensors readings.csv",
-          "signet-agent predict model.safetensors --follow log.csv --mqtt mqtt://broker.local",
-          "signet-agent record readings tele/+/SENSOR room/state --mqtt mqtt://broker.local",
-          "signet-agent sample-config > agent.toml",
-      });
-  try {
-    app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
-  } catch (const CLI::Error& error) {
-    std::ostringstream out, err;
-    const int code = app.exit(error, out, err);
-    return end_of_parsing("signet-agent", code, out.str(), err.str());
-  }
-  if (sample->parsed()) return ExitNow{ExitCode::Done, sample_agent_config()};
-  if (doctor->parsed()) return doctor_options;
-  if (allow->parsed()) return allow_options;
-  if (bench->parsed()) return bench_options;
-  if (predict->parsed())
+  const auto record = agent_options_detail::add_record(parser, record_options);
+  auto sample = parser.add("sample-config", "Print a configuration file with every key.");
+  sample.examples({"signet-agent sample-config > agent.toml"});
+  if (auto ended = parser.parse(arguments)) return std::move(*ended);
+  if (sample.is_given()) return ExitNow{ExitCode::Done, sample_agent_config()};
+  if (doctor.is_given()) return doctor_options;
+  if (allow.is_given()) return allow_options;
+  if (bench.is_given()) return bench_options;
+  if (predict.is_given())
     return agent_options_detail::predict_command(predict_arguments, std::move(follow_options));
-  if (record->parsed()) return agent_options_detail::record_command(std::move(record_options));
-  if (join->parsed()) {
+  if (record.is_given()) return agent_options_detail::record_command(std::move(record_options));
+  if (join.is_given()) {
     join_options.start = !do_not_start;
     const auto wrong = agent_options_detail::objections(join_options);
     if (!wrong.empty()) return usage_error("signet-agent", wrong);

@@ -5,4 +5,4 @@ add_library(signet_commands STATIC options.cpp shared_options.cpp
 add_library(signet::commands ALIAS signet_commands)
 target_link_libraries(signet_commands
   PUBLIC signet::cli signet::init signet::simulate
-  PRIVATE signet::export signet::given_model signet::onnx signet::plot signet::warnings CLI11::CLI11)
+  PRIVATE signet::export signet::given_model signet::onnx signet::plot signet::command_parser signet::warnings)

@@ -1,18 +1,14 @@
 #pragma once
 
 #include <functional>
-#include <initializer_list>
 #include <optional>
 #include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include "core/config/command_parser.hpp"
 #include "core/config/exit_code.hpp"
-
-namespace CLI {  // NOLINT: its own name
-class App;
-}
 
 namespace signet {
 
@@ -37,38 +33,20 @@ class Call {
 /// Done; unknown words, missing values and invalid values end with Usage.
 std::variant<Action, ExitNow> parse_signet_options(const std::vector<std::string>& arguments);
 
-/// The parser, and what the given command made of its options. The files of the commands use it
-/// through Command, because CLI11 compiles slowly.
+/// The parser, and what the given command made of its options.
 struct CommandLine {
-  CLI::App& app;
+  CommandParser parser;
   Action action = {};
   std::string errors = {};  ///< one per line
 };
 
-/// Declares one command. The parser stores each value in `into`, which must outlive it: the
-/// callback of on_parsed() owns these values. A name without "--" is a positional argument. `type`
-/// is the name of the value in the help.
-class Command {
+/// A command of `signet`. The callback of on_parsed() owns the values of its options.
+class Command : public CommandOptions {
  public:
-  Command(CommandLine& line, const char* name, const char* description);
+  Command(CommandLine& line, const char* name, const char* description)
+      : Command(line, line.parser.add(name, description)) {}
   /// For a command that was already added to the parser.
-  Command(CommandLine& line, CLI::App& command) : line_(line), command_(command) {}
-
-  void flag(const char* name, bool& into, const std::string& help);
-  void required(const char* name, std::string& into, const char* type, const std::string& help);
-  void option(const char* name, std::string& into, const char* type, const std::string& help);
-  void option(const char* name, std::optional<std::string>& into, const char* type,
-              const std::string& help);
-  /// Takes all following values.
-  void list(const char* name, std::vector<std::string>& into, const char* type,
-            const std::string& help);
-  /// Takes one value each time it is given.
-  void repeated(const char* name, std::vector<std::string>& into, const char* type,
-                const std::string& help);
-  void version_flag();
-  /// The help shows the following options under this heading.
-  void heading(const char* title);
-  void examples(std::initializer_list<std::string> lines);
+  Command(CommandLine& line, CommandOptions options) : CommandOptions(options), line_(line) {}
 
   /// If this command is given, `check` appends a line to `errors` for each invalid option, and
   /// returns the action. The action only runs if there are no errors.
@@ -76,7 +54,6 @@ class Command {
 
  private:
   CommandLine& line_;
-  CLI::App& command_;
 };
 
 }  // namespace signet

@@ -1,5 +1,3 @@
-#include <CLI/CLI.hpp>
-
 #include "cli/commands/commands.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/pipe.hpp"
@@ -20,7 +18,7 @@ ExitCode run_predict(const PredictOptions& options) {
 
 void add_predict_command(CommandLine& line) {
   const auto arguments = std::make_shared<PredictArguments>();
-  Command command(line, *add_predict(line.app, *arguments));
+  Command command(line, add_predict(line.parser, *arguments));
   command.examples({"signet predict model.safetensors readings.csv --json"});
   command.on_parsed([arguments](std::string& errors) -> Action {
     auto options = checked(*arguments);

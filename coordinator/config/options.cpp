@@ -2,18 +2,14 @@
 
 #include <array>
 #include <cstdint>
-#include <sstream>
 #include <utility>
-
-#include <CLI/CLI.hpp>
 
 #include "coordinator/config/config_keys.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/base/text.hpp"
-#include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
+#include "core/config/command_parser.hpp"
 #include "core/config/daemon_keys.hpp"
-#include "core/config/help_examples.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/rules.hpp"
 #include "core/config/text.hpp"
@@ -44,92 +40,71 @@ Status apply(const CoordinatorOptions& options, CoordinatorConfig& into) {
                           into);
 }
 
-void add_machine_options(CLI::App& run, CoordinatorOptions& options) {
-  run.add_option("--config", options.config_file, "Configuration file (see sample-config)")
-      ->type_name("FILE");
-  run.add_option("--listen", options.listen, "Address to listen on for agents: tcp://HOST:PORT")
-      ->type_name("ADDR");
-  run.add_option("--state", options.state,
-                 "State file; default: NAME.signet, where NAME is the job's name")
-      ->type_name("FILE");
-  run.add_option(
-         "--control", options.control,
-         "Control socket for the signet command; default: the state file's path plus .control")
-      ->type_name("PATH");
-  run.add_option("--encryption", options.encryption,
-                 "Encryption: on, off, or auto (on unless --listen is a loopback address)")
-      ->type_name("WHEN");
-  run.add_option(
-         "--fleet", options.fleet,
-         "File that lists the enrolled boards; default: signet.fleet next to the state file")
-      ->type_name("FILE");
-  run.add_option("--page", options.page,
-                 "Address of the status page: http://HOST:PORT, or \"\" to disable it")
-      ->type_name("ADDR");
-  run.add_option("--data", options.data_path, "Folder of the test data; default: no evaluation")
-      ->type_name("DIR");
-  run.add_option(
-         "--export", options.export_path,
-         "Output file for the model (.safetensors or .onnx); default: next to the state file")
-      ->type_name("FILE");
-  run.add_option("--log-level", options.log_level, "Log level: debug, info, warning or error")
-      ->type_name("LEVEL");
+void add_machine_options(CommandOptions& run, CoordinatorOptions& options) {
+  run.option("--config", options.config_file, "FILE", "Configuration file (see sample-config)");
+  run.option("--listen", options.listen, "ADDR",
+             "Address to listen on for agents: tcp://HOST:PORT");
+  run.option("--state", options.state, "FILE",
+             "State file; default: NAME.signet, where NAME is the job's name");
+  run.option("--control", options.control, "PATH",
+             "Control socket for the signet command; default: the state file's path plus .control");
+  run.option("--encryption", options.encryption, "WHEN",
+             "Encryption: on, off, or auto (on unless --listen is a loopback address)");
+  run.option("--fleet", options.fleet, "FILE",
+             "File that lists the enrolled boards; default: signet.fleet next to the state file");
+  run.option("--page", options.page, "ADDR",
+             "Address of the status page: http://HOST:PORT, or \"\" to disable it");
+  run.option("--data", options.data_path, "DIR", "Folder of the test data; default: no evaluation");
+  run.option("--export", options.export_path, "FILE",
+             "Output file for the model (.safetensors or .onnx); default: next to the state file");
+  run.option("--log-level", options.log_level, "LEVEL", "Log level: debug, info, warning or error");
 }
 
-void add_run(CLI::App& app, Raw& raw) {
-  auto* run = app.add_subcommand("run", "Coordinate one training run, then exit.");
-  run->add_option("job", raw.options.job_file, "Job file (see sample-job)")
-      ->required()
-      ->type_name("JOB");
-  add_machine_options(*run, raw.options);
-  run->add_option("--agents", raw.agents, "Override the job's round.agents")->type_name("N");
-  run->add_option("--seed", raw.seed, "Override the job's seed")->type_name("S");
-  run->add_option("--rounds", raw.rounds, "Override the job's stop.rounds")->type_name("R");
-  run->add_option("--json", raw.options.json_file, "Write the final metrics to FILE as JSON")
-      ->type_name("FILE");
-  run->add_flag("--fresh", raw.options.fresh,
-                "Start a new run, even if the state file has a saved run");
-  run->add_option("--progress", raw.progress,
-                  "Progress display: line (updated in place), log (separate lines), none, or auto "
-                  "(in place only on a terminal)")
-      ->type_name("HOW");
-  run->add_flag("--check", raw.options.check, "Check the configuration, job and data, then exit");
-  run->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
+void add_run(CommandParser& parser, Raw& raw) {
+  auto run = parser.add("run", "Coordinate one training run, then exit.");
+  run.examples({"signet-coordinator run job.toml --agents 3 --listen tcp://0.0.0.0:7300"});
+  run.required("job", raw.options.job_file, "JOB", "Job file (see sample-job)");
+  add_machine_options(run, raw.options);
+  run.option("--agents", raw.agents, "N", "Override the job's round.agents");
+  run.option("--seed", raw.seed, "S", "Override the job's seed");
+  run.option("--rounds", raw.rounds, "R", "Override the job's stop.rounds");
+  run.option("--json", raw.options.json_file, "FILE", "Write the final metrics to FILE as JSON");
+  run.flag("--fresh", raw.options.fresh, "Start a new run, even if the state file has a saved run");
+  run.option("--progress", raw.progress, "HOW",
+             "Progress display: line (updated in place), log (separate lines), none, or auto "
+             "(in place only on a terminal)");
+  run.flag("--check", raw.options.check, "Check the configuration, job and data, then exit");
+  run.version_flag();
 }
 
-CLI::App* add_serve(CLI::App& app, Raw& raw) {
-  auto* serve = app.add_subcommand(
+CommandOptions add_serve(CommandParser& parser, Raw& raw) {
+  auto serve = parser.add(
       "serve", "Run as a server: boards stay connected, and `signet start JOB` starts a run.");
-  add_machine_options(*serve, raw.options);
-  serve->get_option("--state")->description(
-      "Store the runs in the folder that contains FILE; default: the current folder");
-  serve->get_option("--control")
-      ->description("Control socket for the signet command; default: serve.signet.control");
-  serve->get_option("--data")->description(
-      "Folder of the test data, used if `signet start` is run without --data");
-  serve
-      ->add_option("--progress", raw.progress,
-                   "Progress display: line (updated in place), log (separate lines), none, or auto "
-                   "(in place only on a terminal)")
-      ->type_name("HOW");
-  serve->add_flag("--check", raw.options.check, "Check the configuration, then exit");
-  serve->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
+  serve.examples({"signet-coordinator serve --listen tcp://0.0.0.0:7300"});
+  add_machine_options(serve, raw.options);
+  serve.describe("--state",
+                 "Store the runs in the folder that contains FILE; default: the current folder");
+  serve.describe("--control",
+                 "Control socket for the signet command; default: serve.signet.control");
+  serve.describe("--data", "Folder of the test data, used if `signet start` is run without --data");
+  serve.option("--progress", raw.progress, "HOW",
+               "Progress display: line (updated in place), log (separate lines), none, or auto "
+               "(in place only on a terminal)");
+  serve.flag("--check", raw.options.check, "Check the configuration, then exit");
+  serve.version_flag();
   return serve;
 }
 
-CLI::App* add_announce(CLI::App& app, CoordinatorOptions& options) {
-  auto* announce = app.add_subcommand(
+CommandOptions add_announce(CommandParser& parser, CoordinatorOptions& options) {
+  auto announce = parser.add(
       "announce", "Print an Avahi service file, so that agents can find this coordinator by mDNS.");
-  announce->add_option("--config", options.config_file, "The coordinator's configuration file")
-      ->type_name("FILE");
-  announce
-      ->add_option("--listen", options.listen, "Address to listen on for agents: tcp://HOST:PORT")
-      ->type_name("ADDR");
-  announce
-      ->add_option("--fleet", options.fleet,
-                   "Fleet file, used to find the coordinator's public key; default: signet.fleet")
-      ->type_name("FILE");
-  announce->set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
+  announce.examples({"signet-coordinator announce --listen tcp://0.0.0.0:7300 > signet.service"});
+  announce.option("--config", options.config_file, "FILE", "The coordinator's configuration file");
+  announce.option("--listen", options.listen, "ADDR",
+                  "Address to listen on for agents: tcp://HOST:PORT");
+  announce.option("--fleet", options.fleet, "FILE",
+                  "Fleet file, used to find the coordinator's public key; default: signet.fleet");
+  announce.version_flag();
   return announce;
 }
 
@@ -194,41 +169,22 @@ void parse_progress(const std::string& word, Progress& into, std::string& messag
 }
 
 CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arguments) {
-  if (const auto help = help_arguments(arguments)) return parse_coordinator_options(*help);
   coordinator_options_detail::Raw raw;
   AnnounceOptions announce_options;
-  CLI::App app(
-      "The Signet coordinator: trains a model by combining the boards' votes on each update.",
-      "signet-coordinator");
-  app.set_version_flag("--version", std::string("signet-coordinator ") + kVersion);
-  app.require_subcommand(1);
-  if (auto refused = refuse_unknown_command(
-          "signet-coordinator", {"run", "serve", "announce", "sample-job", "sample-config"},
-          arguments))
-    return std::move(*refused);
-  coordinator_options_detail::add_run(app, raw);
-  const auto* serve = coordinator_options_detail::add_serve(app, raw);
-  const auto* announce = coordinator_options_detail::add_announce(app, announce_options.machine);
-  const auto* job = app.add_subcommand("sample-job", "Print a job file with every key.");
-  const auto* sample =
-      app.add_subcommand("sample-config", "Print a configuration file with every key.");
-  add_examples(app, {
-                        "signet-coordinator run job.toml --agents 3 --listen tcp://0.0.0.0:7300",
-                        "signet-coordinator serve --listen tcp://0.0.0.0:7300",
-                        "signet-coordinator announce --listen tcp://0.0.0.0:7300 > signet.service",
-                        "signet-coordinator sample-job > job.toml",
-                        "signet-coordinator sample-config > coordinator.toml",
-                    });
-  try {
-    app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
-  } catch (const CLI::Error& error) {
-    std::ostringstream out, err;
-    const int code = app.exit(error, out, err);
-    return end_of_parsing("signet-coordinator", code, out.str(), err.str());
-  }
-  if (job->parsed()) return ExitNow{ExitCode::Done, sample_job()};
-  if (sample->parsed()) return ExitNow{ExitCode::Done, sample_coordinator_config()};
-  if (announce->parsed()) {
+  CommandParser parser(
+      "signet-coordinator",
+      "The Signet coordinator: trains a model by combining the boards' votes on each update.");
+  coordinator_options_detail::add_run(parser, raw);
+  const auto serve = coordinator_options_detail::add_serve(parser, raw);
+  const auto announce = coordinator_options_detail::add_announce(parser, announce_options.machine);
+  auto job = parser.add("sample-job", "Print a job file with every key.");
+  job.examples({"signet-coordinator sample-job > job.toml"});
+  auto sample = parser.add("sample-config", "Print a configuration file with every key.");
+  sample.examples({"signet-coordinator sample-config > coordinator.toml"});
+  if (auto ended = parser.parse(arguments)) return std::move(*ended);
+  if (job.is_given()) return ExitNow{ExitCode::Done, sample_job()};
+  if (sample.is_given()) return ExitNow{ExitCode::Done, sample_coordinator_config()};
+  if (announce.is_given()) {
     CoordinatorConfig scratch;
     const auto valid = coordinator_options_detail::apply(announce_options.machine, scratch);
     if (!valid) return usage_error("signet-coordinator", valid.error().message);
@@ -236,7 +192,7 @@ CoordinatorCommand parse_coordinator_options(const std::vector<std::string>& arg
   }
   if (const auto message = coordinator_options_detail::check(raw); !message.empty())
     return usage_error("signet-coordinator", message);
-  raw.options.serve = serve->parsed();
+  raw.options.serve = serve.is_given();
   return raw.options;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/config/command_line.hpp"
+#include "core/config/command_parser.hpp"
 #include "core/predict/predict.hpp"
 
 namespace signet {
@@ -27,32 +28,23 @@ struct PredictArguments {
   std::optional<std::string> coverage = {};
 };
 
-/// Adds the command `predict` to a CLI11 parser. A template, because core/predict does not include
-/// CLI11 and two programs have this command.
-template <typename App>
-App* add_predict(App& app, PredictArguments& into) {
+/// Adds the command `predict`, which two programs have. Inline, so that only they link the parser.
+inline CommandOptions add_predict(CommandParser& parser, PredictArguments& into) {
   PredictOptions& options = into.options;
-  auto* predict =
-      app.add_subcommand("predict", "Run a model on data and print one prediction per sample.");
-  predict->add_option("model", options.model, "Trained model (.safetensors)")
-      ->required()
-      ->type_name("MODEL");
-  predict
-      ->add_option("data", into.data,
-                   "Files, folders or patterns, as for training; default: - (standard input)")
-      ->type_name("DATA");
-  predict->add_flag("--json", options.json, "Print JSON Lines instead of CSV");
-  predict->add_flag("--probabilities", options.all_probabilities,
-                    "Print the probability of every class");
-  predict->add_option("--coverage", into.coverage, kCoverageHelp)->type_name("SHARE");
-  predict
-      ->add_option("--known", options.known, "Table with later values of a forecast's known inputs")
-      ->type_name("FILE");
-  predict->add_option("--false-alarms", into.false_alarms, kFalseAlarmsHelp)->type_name("SHARE");
-  predict->add_flag("--fixed-threshold", options.fixed_threshold, kFixedThresholdHelp);
-  predict->add_option("--normal", options.normal, kNormalHelp)->type_name("FILE");
-  predict->add_option("--job", options.job, "Job file, for models without layer metadata")
-      ->type_name("JOB");
+  auto predict = parser.add("predict", "Run a model on data and print one prediction per sample.");
+  predict.required("model", options.model, "MODEL", "Trained model (.safetensors)");
+  predict.list("data", into.data, "DATA",
+               "Files, folders or patterns, as for training; default: - (standard input)");
+  predict.flag("--json", options.json, "Print JSON Lines instead of CSV");
+  predict.flag("--probabilities", options.all_probabilities,
+               "Print the probability of every class");
+  predict.option("--coverage", into.coverage, "SHARE", kCoverageHelp);
+  predict.option("--known", options.known, "FILE",
+                 "Table with later values of a forecast's known inputs");
+  predict.option("--false-alarms", into.false_alarms, "SHARE", kFalseAlarmsHelp);
+  predict.flag("--fixed-threshold", options.fixed_threshold, kFixedThresholdHelp);
+  predict.option("--normal", options.normal, "FILE", kNormalHelp);
+  predict.option("--job", options.job, "JOB", "Job file, for models without layer metadata");
   return predict;
 }
 

@@ -163,7 +163,8 @@ TEST_CASE("a library's header outside its one module is found", "[tidy]") {
       {"spdlog/spdlog.h", "core/platform/log.cpp", "core/base/check.cpp"},
       {"sqlite3.h", "coordinator/store/sqlite_store.cpp", "coordinator/daemon/daemon.cpp"},
       {"toml++/toml.h", "core/config/read.cpp", "core/job/job.cpp"},
-      {"CLI/CLI.hpp", "agent/config/options.cpp", "agent/app/main.cpp"},
+      {"CLI/CLI.hpp", "core/config/command_parser.cpp", "agent/config/options.cpp"},
+      {"nlohmann/json.hpp", "core/base/json.hpp", "agent/follow/live_error.cpp"},
       {"flatbuffers/flatbuffers.h", "core/wire/encode.cpp", "core/signs/sign_vector.cpp"},
   };
   for (const auto& c : cases) {

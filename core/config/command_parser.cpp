@@ -1,0 +1,142 @@
+#include "core/config/command_parser.hpp"
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include <CLI/CLI.hpp>
+
+#include "core/base/text.hpp"
+#include "core/base/version.hpp"
+#include "core/config/command_line.hpp"
+#include "core/config/nearest.hpp"
+#include "core/config/text.hpp"
+
+namespace signet {
+
+namespace {
+
+/// "COMMAND --help" for the arguments "help COMMAND", and "--help" for "help"; none for others.
+std::optional<std::vector<std::string>> help_arguments(const std::vector<std::string>& arguments) {
+  if (arguments.empty() || arguments.front() != "help") return std::nullopt;
+  if (arguments.size() == 1) return std::vector<std::string>{"--help"};
+  return std::vector<std::string>{arguments[1], "--help"};
+}
+
+/// Checks that the first argument is one of the commands, or an option of the program such as
+/// --help. Otherwise the error shows the argument, all commands, and the most similar one.
+std::optional<ExitNow> refuse_unknown_command(const std::string& program,
+                                              const std::vector<std::string>& commands,
+                                              const std::vector<std::string>& arguments) {
+  const std::string help = "\nRun with --help for more information.";
+  const std::string all = config::join(commands);
+  if (arguments.empty()) return usage_error(program, "a command is needed, one of: " + all + help);
+  const auto& first = arguments.front();
+  if (first.starts_with('-')) return std::nullopt;
+  if (std::find(commands.begin(), commands.end(), first) != commands.end()) return std::nullopt;
+  const auto meant = config::nearest_word(first, commands);
+  return usage_error(program, "unknown command " + quoted_text(first) + "; allowed: " + all +
+                                  (meant ? "; did you mean " + *meant + "?" : "") + help);
+}
+
+/// CLI11 also throws for help and version.
+ExitNow end_of_parsing(const CLI::App& app, const CLI::Error& error) {
+  std::ostringstream out, err;
+  if (app.exit(error, out, err) != 0) return usage_error(app.get_name(), err.str());
+  std::string text = out.str();
+  if (!text.ends_with('\n')) text += '\n';
+  return {ExitCode::Done, std::move(text)};
+}
+
+}  // namespace
+
+void CommandOptions::flag(const char* name, bool& into, const std::string& help) {
+  command_.add_flag(name, into, help);
+}
+
+void CommandOptions::required(const char* name, std::string& into, const char* type,
+                              const std::string& help) {
+  command_.add_option(name, into, help)->type_name(type)->required();
+}
+
+void CommandOptions::option(const char* name, std::string& into, const char* type,
+                            const std::string& help) {
+  command_.add_option(name, into, help)->type_name(type);
+}
+
+void CommandOptions::option(const char* name, std::optional<std::string>& into, const char* type,
+                            const std::string& help) {
+  command_.add_option(name, into, help)->type_name(type);
+}
+
+void CommandOptions::list(const char* name, std::vector<std::string>& into, const char* type,
+                          const std::string& help) {
+  command_.add_option(name, into, help)->type_name(type);
+}
+
+void CommandOptions::repeated(const char* name, std::vector<std::string>& into, const char* type,
+                              const std::string& help) {
+  command_.add_option(name, into, help)->type_name(type)->allow_extra_args(false);
+}
+
+void CommandOptions::seconds(const char* name, double& into, const std::string& help) {
+  command_.add_option(name, into, help)->type_name("S")->check(CLI::Range(0.1, 3600.0));
+}
+
+void CommandOptions::version_flag() {
+  command_.set_version_flag("--version", command_.get_parent()->get_name() + " " + kVersion);
+}
+
+void CommandOptions::exclude(const char* name, const char* other) {
+  command_.get_option(name)->excludes(command_.get_option(other));
+}
+
+void CommandOptions::describe(const char* name, const std::string& help) {
+  command_.get_option(name)->description(help);
+}
+
+void CommandOptions::heading(const char* title) {
+  command_.option_defaults()->group(title);
+}
+
+void CommandOptions::examples(std::initializer_list<std::string> lines) {
+  std::string text = lines.size() == 1 ? "Example:" : "Examples:";
+  for (const std::string& line : lines) text += "\n  " + line;
+  command_.footer(text);
+}
+
+bool CommandOptions::is_given() const {
+  return command_.parsed();
+}
+
+void CommandOptions::when_given(std::function<void()> call) {
+  command_.callback(std::move(call));
+}
+
+CommandParser::CommandParser(const char* program, const char* description)
+    : app_(std::make_unique<CLI::App>(description, program)) {
+  app_->set_version_flag("--version", app_->get_name() + " " + kVersion);
+  app_->require_subcommand(1);
+  app_->footer("Run `" + app_->get_name() +
+               " COMMAND --help` for the options of a command, with examples.");
+}
+
+CommandParser::~CommandParser() = default;
+
+CommandOptions CommandParser::add(const char* name, const char* description) {
+  commands_.emplace_back(name);
+  return CommandOptions(*app_->add_subcommand(name, description));
+}
+
+std::optional<ExitNow> CommandParser::parse(const std::vector<std::string>& arguments) {
+  if (const auto help = help_arguments(arguments)) return parse(*help);
+  if (auto refused = refuse_unknown_command(app_->get_name(), commands_, arguments)) return refused;
+  try {
+    app_->parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
+  } catch (const CLI::Error& error) {
+    return end_of_parsing(*app_, error);
+  }
+  return std::nullopt;
+}
+
+}  // namespace signet
