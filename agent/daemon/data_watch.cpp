@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/data/dataset.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 

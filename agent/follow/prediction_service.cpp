@@ -10,6 +10,7 @@
 
 #include "agent/board/wall_clock.hpp"
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/job/job_card.hpp"
 #include "core/model/losses.hpp"

@@ -7,10 +7,11 @@
 
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
 #include "core/model/file/model_card.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// A comparison on fewer held-out samples than this shows next to nothing.
 inline constexpr std::size_t kComparedSamplesMin = 20;

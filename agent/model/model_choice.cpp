@@ -13,6 +13,7 @@
 #include "agent/session/disclosure.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/export/divergence.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/data/dataset.hpp"
 #include "core/export/divergence.hpp"
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms/board_baseline.hpp"

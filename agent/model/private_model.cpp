@@ -5,6 +5,7 @@
 
 #include "agent/model/comparison.hpp"
 #include "agent/session/disclosure.hpp"
+#include "core/data/dataset.hpp"
 #include "core/predict/data_figures.hpp"
 #include "core/predict/evaluation/evaluation.hpp"
 #include "core/predict/evaluation/verdict.hpp"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/data/dataset.hpp"
 #include "core/export/model_labels.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"

@@ -9,6 +9,7 @@
 #include "agent/model/private_model.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/export/divergence.hpp"
 #include "core/platform/log.hpp"
 

@@ -8,6 +8,7 @@
 #include "agent/trainer/held_out.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
 #include "core/model/losses.hpp"
 

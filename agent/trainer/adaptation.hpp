@@ -6,11 +6,12 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Returns true if the result of a long computation is no longer needed. May be empty.
 using Cancelled = std::function<bool()>;

@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/data/anomaly/error_counts.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/model/network.hpp"
 

@@ -5,10 +5,12 @@
 #include <vector>
 
 #include "agent/trainer/workspace.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
+#include "core/data/summary.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Chooses the held-out samples that results are sent of, so that the difference of two results is
 /// never that of a few samples.

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
+#include "core/data/dataset.hpp"
 
 namespace signet {
 

@@ -7,10 +7,12 @@
 #include "agent/trainer/side_by_side.hpp"
 #include "agent/trainer/workspace.hpp"
 #include "core/base/ids.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
+#include "core/data/summary.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Steps of SGD that an agent takes between two votes.
 struct LocalSteps {

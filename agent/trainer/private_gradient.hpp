@@ -7,11 +7,12 @@
 
 #include "agent/trainer/side_by_side.hpp"
 #include "agent/trainer/workspace.hpp"
-#include "core/data/dataset.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/privacy/secret_random.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// The sum of clipped gradients with noise, in units of the noise.
 struct PrivateGradient {

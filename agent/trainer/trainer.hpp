@@ -13,13 +13,14 @@
 #include "agent/trainer/adaptation.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/job/job.hpp"
 #include "core/rules/vote_encoder.hpp"
 #include "core/wire/messages.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// The contribution of an agent to a round.
 struct Contribution : EncodedVote {

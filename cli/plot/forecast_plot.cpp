@@ -10,6 +10,7 @@
 #include "cli/plot/kinds.hpp"
 #include "cli/plot/panel.hpp"
 #include "cli/plot/recent_forecasts.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/predict/intervals/intervals.hpp"
 

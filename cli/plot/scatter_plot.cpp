@@ -7,6 +7,7 @@
 
 #include "cli/plot/kinds.hpp"
 #include "cli/plot/panel.hpp"
+#include "core/data/dataset.hpp"
 
 namespace signet::plot {
 namespace scatter_plot_detail {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/digest.hpp"
+#include "core/data/dataset.hpp"
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/data_figures.hpp"

@@ -14,7 +14,6 @@
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/data/dataset.hpp"
 #include "core/rules/voter.hpp"
 #include "core/vote/dissent.hpp"
 #include "core/wire/messages.hpp"

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <variant>
 
+#include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
 
 namespace signet {

@@ -7,9 +7,11 @@
 #include <vector>
 
 #include "core/base/model_score.hpp"
-#include "core/data/dataset.hpp"
+#include "core/data/summary.hpp"
 
 namespace signet {
+
+class Dataset;
 
 // The best answers that need no model. The functions judge `samples` of `data`, or all samples if
 // that list is empty.

@@ -7,6 +7,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/dataset.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/interval_table.hpp"

@@ -4,10 +4,12 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
+#include "core/data/notes.hpp"
 #include "core/input/sources.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Summary of a data set for people, as a table: the role, range and missing values of each column,
 /// the number of samples of each class, and everything that was ignored.

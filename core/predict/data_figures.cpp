@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/data/dataset.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
 

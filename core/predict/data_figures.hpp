@@ -3,10 +3,11 @@
 #include <span>
 #include <vector>
 
-#include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Adds figures of data that resemble the training data: the range of each input, the mean that
 /// replaces missing values, and the errors of a reconstruction. Of large data sets, 20,000 evenly

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/data/dataset.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"

@@ -8,6 +8,7 @@
 
 #include "core/base/check.hpp"
 #include "core/data/anomaly/running.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/model/losses.hpp"

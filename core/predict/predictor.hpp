@@ -7,11 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
+
+class Dataset;
 
 enum class AlarmPhase { Off, Start, On, End };
 

@@ -8,9 +8,9 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/ids.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/settings/sizes.hpp"
+#include "core/data/summary.hpp"
 #include "core/model/external_tensors.hpp"
 
 namespace signet {

@@ -11,6 +11,7 @@
 #include "agent/trainer/private_gradient.hpp"
 #include "core/base/median.hpp"
 #include "core/base/random.hpp"
+#include "core/data/dataset.hpp"
 
 namespace signet {
 namespace {

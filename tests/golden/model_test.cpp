@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/data/dataset.hpp"
 #include "core/onnx/onnx.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/predict/evaluation/evaluation.hpp"

@@ -12,6 +12,7 @@
 #include "core/base/random.hpp"
 #include "core/data/anomaly/error_counts.hpp"
 #include "core/data/array.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/holdout/window_holdout.hpp"
 #include "core/data/names.hpp"
 

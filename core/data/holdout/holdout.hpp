@@ -8,9 +8,10 @@
 
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// The samples that a board trains on, and those that it holds out to evaluate models.
 struct HoldoutSplit {

@@ -5,6 +5,8 @@
 #include <map>
 #include <set>
 
+#include "core/data/dataset.hpp"
+
 namespace signet {
 namespace window_holdout_detail {
 

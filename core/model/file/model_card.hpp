@@ -8,9 +8,10 @@
 
 #include "core/base/result.hpp"
 #include "core/data/anomaly/baseline.hpp"
-#include "core/data/dataset.hpp"
+#include "core/data/notes.hpp"
 #include "core/data/past_errors.hpp"
 #include "core/data/settings/spec.hpp"
+#include "core/data/summary.hpp"
 #include "core/model/external_tensors.hpp"
 #include "core/model/file/safetensors.hpp"
 #include "core/model/spec.hpp"

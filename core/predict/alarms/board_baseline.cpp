@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/data/anomaly/running.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/predictor.hpp"

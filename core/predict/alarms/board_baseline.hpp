@@ -1,9 +1,10 @@
 #pragma once
 
-#include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// The model for the board with these normal samples, if it has running inputs: with its baseline,
 /// its means in place of missing values, and its scores as the normal errors. Other models do not

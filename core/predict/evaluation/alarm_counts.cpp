@@ -7,6 +7,7 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {

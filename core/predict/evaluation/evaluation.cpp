@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/data/dataset.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 #include "core/predict/prediction_text.hpp"

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/predict/evaluation/alarm_counts.hpp"
@@ -17,6 +16,8 @@
 #include "core/predict/predictor.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Errors of one target in its own units, over all steps of a curve.
 struct TargetErrors {

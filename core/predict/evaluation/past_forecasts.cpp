@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/data/dataset.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/predict/forecasts/forecast_fallback.hpp"
 #include "core/predict/intervals/intervals.hpp"

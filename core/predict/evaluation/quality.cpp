@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/text.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/trivial_answer.hpp"
 
 namespace signet {

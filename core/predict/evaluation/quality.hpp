@@ -7,12 +7,13 @@
 #include <vector>
 
 #include "core/base/model_score.hpp"
-#include "core/data/dataset.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// Number of samples of a class, of its predictions, and of those that were correct.
 struct ClassCounts {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/predict/forecasts/forecast_steps.hpp"
 #include "core/predict/predictor.hpp"

@@ -4,10 +4,11 @@
 #include <cstdint>
 #include <span>
 
-#include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
+
+class Dataset;
 
 /// The limit of a group's rows of errors: one for each hour of four weeks.
 inline constexpr std::size_t kErrorRowsMax = 28 * std::size_t{24};

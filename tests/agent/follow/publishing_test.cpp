@@ -6,6 +6,7 @@
 #include "agent/follow/backlog.hpp"
 #include "agent/follow/model_watch.hpp"
 #include "agent/follow/prediction_sensors.hpp"
+#include "core/data/dataset.hpp"
 #include "tests/core/predict/some_models.hpp"
 #include "tests/support/catch.hpp"
 

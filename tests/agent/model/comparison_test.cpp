@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "core/base/random.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "tests/support/catch.hpp"
 

@@ -5,6 +5,7 @@
 #include <future>
 #include <thread>
 
+#include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"

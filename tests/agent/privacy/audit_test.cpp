@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "agent/trainer/private_gradient.hpp"
+#include "core/data/dataset.hpp"
 #include "tests/agent/privacy/private_jobs.hpp"
 
 namespace signet {

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/data/dataset.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {

@@ -7,6 +7,7 @@
 
 #include <protozero/pbf_reader.hpp>
 
+#include "core/data/dataset.hpp"
 #include "core/predict/predictor.hpp"
 #include "tests/core/model/layer_examples.hpp"
 

@@ -2,6 +2,7 @@
 #include <cstdlib>
 #include <fstream>
 
+#include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/input/derived/deriver.hpp"
 #include "core/onnx/onnx.hpp"

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/random.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/predict/alarms/board_baseline.hpp"
 #include "core/predict/alarms/normal_errors.hpp"

@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "core/data/dataset.hpp"
 #include "core/predict/evaluation/worst_part.hpp"
 #include "tests/core/predict/some_models.hpp"
 #include "tests/support/catch.hpp"
