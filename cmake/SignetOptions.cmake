@@ -1,4 +1,4 @@
-# Compiler options of all targets. Only the language standard is global.
+# Compiler options of all targets. Only the language standard and the linker are global.
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -25,7 +25,7 @@ if(SIGNET_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER
       ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
       LC_ALL=C.UTF-8  # as in ./dev, because ccache keeps separate results for each locale
-      CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${SIGNET_CCACHE})
+      CCACHE_SLOPPINESS=pch_defines,time_macros ${SIGNET_CCACHE})
 endif()
 
 add_library(signet_options INTERFACE)
@@ -42,6 +42,16 @@ option(SIGNET_SMALL "Leave out functions that nobody calls, which takes the link
 if(SIGNET_SMALL)
   target_compile_options(signet_options INTERFACE -ffunction-sections -fdata-sections)
   target_link_options(signet_options INTERFACE LINKER:--gc-sections)
+endif()
+
+option(SIGNET_LLD "Link with lld if it is installed, which is several times as fast as the default linker" OFF)
+if(SIGNET_LLD)
+  find_program(SIGNET_LLD_PROGRAM ld.lld)
+  if(SIGNET_LLD_PROGRAM)
+    add_link_options(-fuse-ld=lld)
+  else()
+    message(STATUS "lld is not installed; the default linker is used")
+  endif()
 endif()
 
 # In unity builds gcc spends a twelfth of its time on freeing memory, of which machines with 8 GB have enough.

@@ -34,7 +34,7 @@ function(signet_sources_to_join target result options_result)
   set(${options_result} "${found_options}" PARENT_SCOPE)
 endfunction()
 
-# Writes files that include SOURCES, UNITY_BUILD_BATCH_SIZE each, and compiles these instead.
+# Writes files that include SOURCES, in equal parts of at most UNITY_BUILD_BATCH_SIZE, and compiles these instead.
 function(signet_join_group target name options)
   set(sources ${ARGN})
   list(LENGTH sources count)
@@ -42,6 +42,8 @@ function(signet_join_group target name options)
   if(NOT batch)
     set(batch ${count})
   endif()
+  math(EXPR units "(${count} + ${batch} - 1) / ${batch}")
+  math(EXPR batch "(${count} + ${units} - 1) / ${units}")
   get_target_property(folder ${target} BINARY_DIR)
   set(first 0)
   while(first LESS count)

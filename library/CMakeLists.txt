@@ -34,7 +34,7 @@ signet_add_library(model
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
   SOURCES input.cpp ../core/platform/files/data_files.cpp ${file_sources}
-  MODULES input backbone pictures sound LINK signet_library_model jpeg png webp sndfile soxr z)
+  MODULES input backbone pictures sound version LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ${file_sources}

@@ -2,7 +2,7 @@ find_package(Catch2 REQUIRED)
 include(Catch)
 
 # main() and the reporters, built once and outside unity builds (the runner part of Catch is large).
-add_library(signet_test_main OBJECT support/main.cpp support/source_folder.cpp)
+add_library(signet_test_main OBJECT support/main.cpp support/source_folder.cpp support/version.cpp)
 target_link_libraries(signet_test_main PUBLIC Catch2::Catch2 PRIVATE signet::options)
 target_compile_options(signet_test_main PRIVATE -O0 -g0)
 target_include_directories(signet_test_main PUBLIC ${PROJECT_SOURCE_DIR})
@@ -35,7 +35,7 @@ function(signet_add_tests module)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(test_${module} ${ARG_SOURCES})
   target_link_libraries(test_${module} PRIVATE signet_test_main ${ARG_LINK} signet::warnings Catch2::Catch2)
-  set_target_properties(test_${module} PROPERTIES SIGNET_HEADERS signet_precompiled_tests)
+  set_target_properties(test_${module} PROPERTIES SIGNET_HEADERS signet_precompiled_tests SIGNET_OWN_VERSION ON)
   # At -O1 gcc 12 sees sizes that wrap around in vector::resize().
   target_compile_options(test_${module} PRIVATE
     ${signet_test_options} $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)

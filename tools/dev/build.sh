@@ -10,6 +10,7 @@ require_preset() {
 
 groups_of_preset() {
   case $1 in
+    dev) say build dev test ;;
     release) say build ;;
     asan | parsers | tsan | fuzz) say build test asan ;;
     bench) say build test bench ;;

@@ -33,6 +33,9 @@ build libsystemd-dev           a service tells its manager how it does
 build libcivetweb-dev          the page that shows a run in a browser
 build libqrencode-dev          its link for a phone
 build libmosquitto-dev         reports runs and predictions to Home Assistant
+dev   lld                      links the programs quickly
+dev   catch2                   the build that the demo shares with the tests looks for it
+dev   python3                  the same
 test  catch2                   tests
 test  mosquitto                MQTT broker for tests
 test  mosquitto-clients        publishes and reads its messages
@@ -190,7 +193,7 @@ require_sudo() { # REMEDY
 need_packages() { # GROUP...
   local packages missing package
   [[ ${SIGNET_PACKAGES:-} == skip ]] && return
-  mapfile -t packages < <(packages_of "$@")
+  mapfile -t packages < <(packages_of "$@" | awk '!seen[$0]++')
   if ! has_apt; then
     fail "$(system_field PRETTY_NAME) is not Debian, Ubuntu or a system derived from them. Install the equivalents of" \
       "these Debian packages, then run again with SIGNET_PACKAGES=skip: ${packages[*]}"

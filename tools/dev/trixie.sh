@@ -5,7 +5,7 @@
 
 # Packages that trixie needs for building and testing, in addition to those of the table.
 trixie_packages() {
-  packages_of build test readers gaps
+  packages_of build dev test readers gaps
   printf '%s\n' git python3 python3-numpy python3-matplotlib iproute2
 }
 
