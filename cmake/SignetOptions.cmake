@@ -9,11 +9,12 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
-# The presets for development use AUTO: a new warning of another compiler must not stop a user's build.
+# The presets for development use AUTO: a new warning of another compiler or processor must not stop a user's build.
 set(SIGNET_WERROR OFF CACHE STRING
-    "Warnings of our own code are errors: ON, OFF, or AUTO for the compilers of Debian 12 (gcc 12, clang 14) only")
+    "Warnings of our own code are errors: ON, OFF, or AUTO for the compilers of Debian 12 (gcc 12, clang 14) on x86-64")
 set(signet_werror ${SIGNET_WERROR})
-if(SIGNET_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 14)[.]")
+if(SIGNET_WERROR STREQUAL "AUTO" AND
+   NOT "${CMAKE_SYSTEM_PROCESSOR} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^x86_64 (GNU 12|Clang 14)[.]")
   set(signet_werror OFF)
 endif()
 set(SIGNET_CPU "baseline" CACHE STRING

@@ -64,6 +64,14 @@ run_build() {
   build_preset "$preset"
 }
 
+run_programs() {
+  (($# == 0)) || fail_usage "./dev programs takes nothing"
+  need_packages build dev
+  build_preset dev signet_programs
+  say "to use signet, signet-coordinator and signet-agent in this shell:"
+  say "  export PATH=$(printf '%q:' "$root"/build/dev/{cli,coordinator,agent})\$PATH"
+}
+
 # The commands that compile the programs, without files to write and this processor's flags.
 commands_to_check() {
   ninja -C "$root/build/release" -t commands signet-agent signet-coordinator signet |

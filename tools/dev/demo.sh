@@ -39,9 +39,9 @@ read_demo_options() {
   [[ -f $demo_job ]] || fail_usage "--job: there is no file $demo_job"
   if [[ $own_data == yes ]]; then
     [[ -e $demo_data ]] || fail_usage "--data: there is no $demo_data"
-    need_packages build
+    need_packages build dev
   else
-    need_packages build demo
+    need_packages build dev demo
   fi
 }
 
@@ -61,7 +61,7 @@ choose_port() {
 }
 
 start_demo() { # PORT
-  local port=$1 name agent binaries=$root/build/release
+  local port=$1 name agent binaries=$root/build/dev
   name=$(basename "$demo_job" .toml)
   demo_crashed=0
   "$binaries/coordinator/signet-coordinator" run "$demo_job" \
@@ -154,7 +154,7 @@ await_demo() {
 run_demo() {
   local code=0 tries port
   read_demo_options "$@"
-  build_preset release signet-coordinator signet-agent
+  build_preset dev signet-coordinator signet-agent
   mkdir -p "$demo_folder"
   say "demo: $(basename "$demo_job" .toml), $demo_agents agents; logs and results in build/demo/"
   trap stop_demo EXIT
