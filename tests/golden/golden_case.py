@@ -1,12 +1,20 @@
 """Compares today's answers with those of a release."""
 from __future__ import annotations
 
+import json
 import math
 import unittest
+from pathlib import Path
 from typing import Any
 
 #: Keys with texts for people, which later versions may reword.
 TEXTS = ("ended", "problem", "remark", "trivial", "waiting", "warnings")
+
+
+def answers_of(folder: Path) -> Any:
+    """Without the paths of models, which `signet` shows only while the files are there."""
+    return json.loads((folder / "answers.json").read_text(), object_pairs_hook=lambda pairs: {
+        key: value for key, value in pairs if not (key in ("model", "best_model") and value)})
 
 
 class GoldenTest(unittest.TestCase):

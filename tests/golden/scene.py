@@ -109,20 +109,24 @@ class Scene:
             print(f"--- {log.name}\n{log.read_text()}")
         shutil.rmtree(self.folder)
 
-    def _start(self, name: str, *command: str) -> subprocess.Popen[bytes]:
+    def start(self, name: str, *command: str, **variables: str) -> subprocess.Popen[bytes]:
+        """Starts a program with these further environment variables. Its output goes to NAME.log."""
         with open(self.folder / f"{name}.log", "ab") as log:
             self.processes.append(
-                subprocess.Popen(command, cwd=self.folder, env=self.environment, stdout=log, stderr=log))
+                subprocess.Popen(command, cwd=self.folder, env=self.environment | variables, stdout=log, stderr=log))
         return self.processes[-1]
 
+    def log(self, name: str) -> str:
+        return (self.folder / f"{name}.log").read_text()
+
     def start_coordinator(self, *options: str) -> subprocess.Popen[bytes]:
-        return self._start("coordinator", self.programs.coordinator, "run", "job.toml", "--config", "coordinator.toml",
-                           "--listen", self.address, "--state", "run.signet", *options)
+        return self.start("coordinator", self.programs.coordinator, "run", "job.toml", "--config", "coordinator.toml",
+                          "--listen", self.address, "--state", "run.signet", *options)
 
     def serve(self) -> subprocess.Popen[bytes]:
         """Starts `signet-coordinator serve`, and waits until it answers."""
-        coordinator = self._start("coordinator", self.programs.coordinator, "serve", "--config", "coordinator.toml",
-                                  "--listen", self.address)
+        coordinator = self.start("coordinator", self.programs.coordinator, "serve", "--config", "coordinator.toml",
+                                 "--listen", self.address)
         wait_for(lambda: self._run("status", "--control", "serve.signet.control").returncode == 0, "the coordinator")
         return coordinator
 
@@ -130,8 +134,8 @@ class Scene:
         (self.folder / f"{board}.toml").write_text(
             f'model.file = "{board}.safetensors"\ntrainer.socket = "{self.folder}/{board}.sock"\n'
             f'privacy.ledger = "{board}.ledger"\nguest.too_hot_c = 150\n')
-        return self._start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
-                           "--coordinator", self.address, *options)
+        return self.start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
+                          "--coordinator", self.address, *options)
 
     def start_agents(self, tables: Path | None = None) -> list[subprocess.Popen[bytes]]:
         """With the tables in this folder, or else for trainers."""

@@ -1,14 +1,12 @@
 """The runs and models of tests/golden/v3 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
-import json
 import shutil
 import sys
 import unittest
 from pathlib import Path
-from typing import Any
 
-from golden_case import GoldenTest
+from golden_case import GoldenTest, answers_of
 from scene import WAIT_S, Programs, Scene, metadata_of, tensors_of, wait_for
 from v3_runs import TABLES, saved_runs, train_all, train_model, use_model
 
@@ -18,12 +16,6 @@ PROGRAMS = Programs(*(str(Path(argument).resolve()) for argument in sys.argv[1:]
 #: Metadata that differ between two runs of a job, or between processors.
 MEASURED = ("run", "digest", "mean", "deviation", "missing", "lowest", "highest", "normal_errors", "test_loss",
             "test_accuracy")
-
-
-def answers_of(folder: Path) -> Any:
-    """Without the paths of models, which `signet` shows only while the files are there."""
-    return json.loads((folder / "answers.json").read_text(), object_pairs_hook=lambda pairs: {
-        key: value for key, value in pairs if not (key in ("model", "best_model") and value)})
 
 
 class Carry(GoldenTest):
