@@ -1,4 +1,4 @@
-"""Generates the data of the models in v3/models. Each function writes the files of one model into its data/."""
+"""Generates the files of v4/data."""
 from __future__ import annotations
 
 import math
@@ -8,19 +8,20 @@ import wave
 import zlib
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Callable, Iterator
+from typing import Iterator
 
 import numpy as np
 import onnx
 from onnx import helper, numpy_helper
 
 
-def readings(seed: int, rows: int) -> Iterator[tuple[datetime, float, int, str]]:
-    """Hourly time, temperature, power and direction of the wind."""
-    draw = random.Random(seed)
+def readings(rows: int) -> Iterator[tuple[datetime, float, int, str, int]]:
+    """Hourly time, temperature, power, direction of the wind, and a number that nothing predicts."""
+    draw = random.Random(1)
     for row in range(rows):
-        heat = round(20 + 5 * seed + 4 * math.sin(row * math.pi / 12) + draw.gauss(0, 0.5), 1)
-        yield datetime(2025, 3, 1) + timedelta(hours=row), heat, round(30 * heat + draw.gauss(0, 9)), draw.choice("NSW")
+        heat = round(20 + 4 * math.sin(row * math.pi / 12) + 3 * math.sin(row / 17) + draw.gauss(0, 0.3), 1)
+        yield (datetime(2025, 1, 6) + timedelta(hours=row), heat, round(30 * heat + draw.gauss(0, 9)),
+               draw.choice("NSW"), draw.randint(1, 6))
 
 
 def write_lines(path: Path, lines: list[str]) -> None:
@@ -28,23 +29,41 @@ def write_lines(path: Path, lines: list[str]) -> None:
     path.write_text("\n".join(lines) + "\n")
 
 
-def write_log(data: Path) -> None:
-    write_lines(data / "log.csv", ["time,heat,power,wind"] + [
-        f"{time:%Y-%m-%dT%H:%M},{heat},{power},{wind}" for time, heat, power, wind in readings(0, 60)])
+def write_logs(data: Path) -> None:
+    """30 days for training and the next nine, whose last rows have a fault in fault.csv. plan.csv goes further."""
+    rows = list(readings(40 * 24))
+    later = rows[30 * 24:-24]
+    fault = later[:90] + [(time, heat, power + 400, wind, dice) for time, heat, power, wind, dice in later[90:110]]
+    for name, part in (("log", rows[:30 * 24]), ("later", later), ("fault", fault)):
+        write_lines(data / f"{name}.csv", ["time,heat,power,wind,dice,state"] + [
+            f"{time:%Y-%m-%dT%H:%M}Z,{heat},{power},{wind},{dice},{'on' if power > 600 else 'off'}"
+            for time, heat, power, wind, dice in part])
+    write_lines(data / "plan.csv", ["time,heat"] + [f"{row[0]:%Y-%m-%dT%H:%M}Z,{row[1]}" for row in rows[-25:]])
 
 
-def write_long_table(data: Path) -> None:
-    write_lines(data / "history.csv", ["at,room,kind,amount"] + [
-        f"{time:%Y-%m-%dT%H:%M},hall,{kind},{amount}" for time, heat, power, wind in readings(0, 48)
-        for kind, amount in (("heat", heat), ("power", power), ("wind", wind))])
+def write_groups(data: Path) -> None:
+    write_lines(data / "rooms.csv", ["time,room,heat"] + [
+        f"{time:%d/%m/%Y %H:%M},{room},{heat + more:.1f}" for time, heat, *_ in list(readings(300))[150:]
+        for room, more in (("hall", 0), ("bath", 5))])
 
 
-def write_named_tables(data: Path) -> None:
-    """Without headers, with ambiguous dates and with a code for missing values."""
-    for seed, label in enumerate(("idle", "busy")):
-        write_lines(data / f"{label}_01.csv", [
-            f"{time:%d/%m/%Y},{time:%H:%M},{-999 if time.hour == 7 else heat},{power},{wind}"
-            for time, heat, power, wind in readings(seed, 30)])
+def write_irregular_logs(data: Path) -> None:
+    """Rows at random times with a long gap, and the same as an export of Home Assistant."""
+    draw = random.Random(2)
+    rows = [(f"{time + timedelta(minutes=draw.randrange(60)):%Y-%m-%dT%H:%M}+01:00", heat, power)
+            for time, heat, power, _, dice in readings(240) if dice > 1 and time.day != 10]
+    write_lines(data / "irregular.csv", ["time,heat,power"] + [",".join(map(str, row)) for row in rows])
+    write_lines(data / "events.csv", ["entity_id,state,last_changed"]
+                + [f"sensor.heat,{'unavailable' if power % 40 == 0 else heat},{time}" for time, heat, power in rows]
+                + [f"switch.fan,{'on' if heat > 20 else 'off'},{time}"
+                   for (_, before, _), (time, heat, _) in zip(rows, rows[1:]) if (before > 20) != (heat > 20)])
+
+
+def write_vibrations(data: Path) -> None:
+    draw = random.Random(3)
+    for label, pitch in (("smooth", 0.4), ("worn", 1.8)):
+        write_lines(data / f"{label}_01.csv", ["x,y"] + [
+            f"{50 * math.sin(pitch * row) + draw.gauss(0, 9):.0f},{draw.gauss(40, 9):.0f}" for row in range(320)])
 
 
 def write_arrays(data: Path) -> None:
@@ -57,7 +76,7 @@ def write_arrays(data: Path) -> None:
 def write_sounds(data: Path) -> None:
     for label, pitch in (("low", 0.4), ("high", 1.8)):
         (data / label).mkdir()
-        tone = 8000 * np.sin(pitch * np.arange(2400)) + np.random.default_rng(1).normal(0, 900, 2400)
+        tone = 3000 + 8000 * np.sin(pitch * np.arange(4800)) + np.random.default_rng(1).normal(0, 900, 4800)
         with wave.open(str(data / label / "tone.wav"), "wb") as file:
             file.setparams((1, 2, 4000, 0, "NONE", ""))
             file.writeframes(tone.astype("<i2").tobytes())
@@ -72,7 +91,7 @@ def png_of(photo: np.ndarray) -> bytes:
 
 
 def write_photos(data: Path) -> None:
-    """Noise with a colour for each class, and a backbone beside data/."""
+    """Noise with a colour for each class, and a backbone beside the folder."""
     draw = np.random.default_rng(1)
     for channel, label in enumerate(("red", "green")):
         (data / label).mkdir()
@@ -87,12 +106,11 @@ def write_photos(data: Path) -> None:
     onnx.save(helper.make_model(graph), str(data.parent / "backbone.onnx"))
 
 
-#: The other models have write_log().
-WRITERS: dict[str, Callable[[Path], None]] = {
-    "arrays": write_arrays, "long": write_long_table, "named": write_named_tables, "photos": write_photos,
-    "sounds": write_sounds}
-
-
-def write_data(model: Path) -> None:
-    (model / "data").mkdir()
-    WRITERS.get(model.name, write_log)(model / "data")
+def write_data(data: Path) -> None:
+    write_logs(data)
+    write_groups(data)
+    write_irregular_logs(data)
+    for name, write in (("arrays", write_arrays), ("photos", write_photos), ("sounds", write_sounds),
+                        ("vibrations", write_vibrations)):
+        (data / name).mkdir()
+        write(data / name)

@@ -1,32 +1,27 @@
-// write_golden FOLDER: writes the messages and the fleet file of a release. See README.md here.
+// write_golden FOLDER: writes the messages of a release. See README.md here.
 #include <cstdio>
+#include <map>
 #include <string>
+#include <vector>
 
-#include "coordinator/store/fleet_file.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v3.hpp"
+#include "tests/golden/v4.hpp"
 
 namespace signet::test {
 
 namespace {
 
-Status write_fleet(const std::string& path) {
-  const auto fleet = open_fleet_file(path);
-  if (!fleet) return fleet.error();
-  for (const FleetChange& change : v3::fleet_changes())
-    if (auto done = (*fleet)->save(change); !done) return done;
-  return {};
-}
-
 Status write_all(const std::string& folder) {
-  for (const auto& [name, message] : v3::messages()) {
-    const Bytes file = packed(encode(message));
-    if (auto done = write_file_atomically(folder + "/" + name + ".frames", file); !done)
+  std::map<std::string, std::vector<Bytes>> files;
+  for (const auto& [name, message] : v4::messages()) files[name] = encode(message);
+  for (const auto& [name, message] : v4::model_messages())
+    files[name] = {encode_model_message(message)};
+  for (const auto& [name, frames] : files)
+    if (auto done = write_file_atomically(folder + "/" + name + ".frames", packed(frames)); !done)
       return done;
-  }
-  return write_fleet(folder + "/signet.fleet");
+  return {};
 }
 
 }  // namespace

@@ -1,0 +1,98 @@
+// The messages, saved jobs, model files and deployments of version 4. v4_models_test.py has its
+// predictions, and v4_fleet_test.py runs its coordinator and boards.
+#include "tests/golden/v4.hpp"
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "agent/model/board_models.hpp"
+#include "coordinator/control/saved_deployments.hpp"
+#include "core/base/digest.hpp"
+#include "tests/golden/golden_checks.hpp"
+#include "tests/golden/golden_files.hpp"
+#include "tests/golden/packed.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet::test::v4 {
+
+std::vector<std::string> model_folders() {
+  std::vector<std::string> folders;
+  for (const auto& entry : std::filesystem::directory_iterator(golden_file("v4/models")))
+    folders.push_back("v4/models/" + entry.path().filename().string());
+  REQUIRE(folders.size() == 20);
+  return folders;
+}
+
+void check_reference(const BoardModels& files, const std::string& path) {
+  INFO(path);
+  const auto file = read_file(path);
+  if (!file) FAIL(file.error().message);
+  const auto model = read_model_file(*file);
+  if (!model) FAIL(model.error().message);
+  const auto reference = files.read_reference(*model).value_or(std::vector<float>());
+  CHECK(reference.size() == model->parameters.size());
+  CHECK(reference != model->parameters);
+}
+
+TEST_CASE("every message of version 4 is decoded with its original content", "[golden][wire]") {
+  for (const auto& [name, message] : messages())
+    golden::check_message("v4/" + name + ".frames", message);
+}
+
+TEST_CASE("every model message of version 4 has its original content", "[golden][wire]") {
+  for (const auto& [name, message] : model_messages()) {
+    INFO(name);
+    const Bytes file = golden_bytes("v4/" + name + ".frames");
+    const auto frames = unpacked(file);
+    REQUIRE(frames.size() == 1);
+    CHECK(is_model_frame(frames[0]));
+    const auto read = decode_model_message(frames[0]);
+    if (!read) FAIL(read.error().message);
+    CHECK((*read == message));
+  }
+}
+
+TEST_CASE("the saved jobs of version 4 keep their keys and values", "[golden][job]") {
+  for (const std::string& folder : model_folders())
+    golden::check_saved_job(folder + "/saved-job.toml");
+}
+
+TEST_CASE("a model of version 4 keeps its metadata when it is written again", "[golden][model]") {
+  for (const std::string& folder : model_folders()) {
+    golden::check_rewritten_model(folder + "/shared.safetensors", {"test_"});
+    golden::check_rewritten_model(folder + "/board.safetensors",
+                                  {"board_", "offered_digest", "private_job", "run_test_"});
+  }
+}
+
+TEST_CASE("the offers of version 4 match their files and their jobs", "[golden][store]") {
+  const auto record = read_deployments(to_text(golden_bytes("v4/serve/signet.deployments")));
+  if (!record) FAIL(record.error().message);
+  REQUIRE_FALSE(record->offers.empty());
+  CHECK(record->last_id == record->offers.back().offer.id);
+  for (const SavedOffer& saved : record->offers) {
+    INFO(saved.path);
+    const Bytes file = golden_bytes("v4/serve/" + saved.path);
+    CHECK(saved.offer.bytes == file.size());
+    CHECK(saved.offer.digest == digest(ByteView(file)));
+    CHECK(saved.offer.forced == (saved.offer.run_name == "3" && !saved.automatic));
+    const auto job = parse_job(saved.job_text, "the offer");
+    if (!job) FAIL(job.error().message);
+    CHECK(job->name == saved.offer.job);
+  }
+}
+
+TEST_CASE("a board of version 4 finds its models and their reference copies", "[golden][model]") {
+  const BoardModels files({.file = golden_file("v4/boards/attic/model.safetensors")}, "attic");
+  const ModelLabels current = files.current("power").value_or(ModelLabels());
+  const auto replaced = files.replaced("power");
+  REQUIRE(replaced.size() == 1);
+  check_reference(files, current.path);
+  check_reference(files, replaced[0].path);
+  CHECK(files.newest().value_or(ModelLabels()).run() == current.run());
+  CHECK(files.in_use().size() == 2);
+  golden::check_rewritten_model("v4/boards/attic/model.power.training.safetensors", {"board_"});
+}
+
+}  // namespace signet::test::v4
