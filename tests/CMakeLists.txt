@@ -24,32 +24,14 @@ else()
 endif()
 
 # The programs that test parsers of external data. The preset "parsers" builds and runs only these, with sanitizers.
-set(signet_parser_tests agent_config backbone broker_address config control coordinator_config external_file external_trainer
+set(signet_parser_tests agent_config backbone broker_address config control coordinator_config external_trainer
   fuzz identity input job model_file pictures privacy sound wire)
 list(TRANSFORM signet_parser_tests PREPEND test_)
 add_custom_target(parser_tests)
 add_dependencies(parser_tests ${signet_parser_tests})
 
-# signet_add_tests(MODULE SOURCES... LINK targets...): one program test_MODULE, one ctest per TEST_CASE.
-function(signet_add_tests module)
-  cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
-  add_executable(test_${module} ${ARG_SOURCES})
-  target_link_libraries(test_${module} PRIVATE signet_test_main ${ARG_LINK} signet::warnings Catch2::Catch2)
-  set_target_properties(test_${module} PROPERTIES SIGNET_HEADERS signet_precompiled_tests SIGNET_OWN_VERSION ON)
-  # At -O1 gcc 12 sees sizes that wrap around in vector::resize().
-  target_compile_options(test_${module} PRIVATE
-    ${signet_test_options} $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
-  # Tests index vectors by 64-bit rounds; where sizes have 32 bits that is a conversion, and harmless.
-  if(CMAKE_SIZEOF_VOID_P EQUAL 4)
-    set_source_files_properties(${ARG_SOURCES} PROPERTIES COMPILE_OPTIONS -Wno-conversion)
-  endif()
-  if(test_${module} IN_LIST signet_parser_tests)
-    set(label LABELS parsers)
-  endif()
-  # Skipped tests are counted as such: SKIP of tests/support/catch.hpp, unless something failed.
-  catch_discover_tests(test_${module} TEST_PREFIX "${module}: "
-    PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds} ${label})
-endfunction()
+find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)  # Debian's, which has the packages of tests
+include(suites.cmake)
 
 foreach(module core/base core/identity core/privacy core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim
              core/config core/job core/predict core/wire core/platform core/export core/mqtt agent coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)

@@ -37,7 +37,7 @@ jobs:
             build/bench.json
             build/bench.md
           if-no-files-found: error
-      - run: ./dev test
+      - run: ./dev test dev
 
   # Formatting, lint and warnings as errors depend on the tools of Debian 12.
   debian:

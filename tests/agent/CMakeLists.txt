@@ -12,37 +12,43 @@ signet_add_tests(agent_model SOURCES model/adapted_files_test.cpp model/comparis
 signet_add_tests(agent_follow SOURCES follow/blindness_test.cpp follow/live_error_test.cpp follow/log_reader_test.cpp
   follow/new_files_test.cpp follow/publishing_test.cpp
   LINK signet::agent_follow signet::live_error signet::json)
-signet_add_tests(guest SOURCES guest/guest_test.cpp guest/hours_test.cpp LINK signet::guest)
-signet_add_tests(agent_board SOURCES board/board_files_test.cpp LINK signet::agent_board)
+signet_add_tests(guest PROGRAM agent SOURCES guest/guest_test.cpp guest/hours_test.cpp
+  LINK signet::guest)
+signet_add_tests(agent_board PROGRAM agent SOURCES board/board_files_test.cpp
+  LINK signet::agent_board)
 signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/held_out_test.cpp trainer/learner_test.cpp trainer/own_layers_test.cpp trainer/renewal_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp
   LINK signet::platform signet::agent_trainer)
 signet_add_tests(external_trainer
   SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp
   LINK signet::external_trainer signet::agent_session)
-signet_add_tests(agent_join SOURCES join/enrolled_name_test.cpp join/joined_config_test.cpp LINK signet::agent_join signet::platform)
-signet_add_tests(agent_record SOURCES record/recording_test.cpp LINK signet::agent_record)
-signet_add_tests(agent_doctor SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp LINK signet::agent_doctor)
-signet_add_tests(agent_bench SOURCES bench/bench_test.cpp LINK signet::agent_bench signet::data signet::job)
-signet_add_tests(agent_finder SOURCES finder/announcements_test.cpp LINK signet::agent_finder)
+signet_add_tests(agent_join PROGRAM agent SOURCES join/enrolled_name_test.cpp join/joined_config_test.cpp
+  LINK signet::agent_join signet::platform)
+signet_add_tests(agent_record PROGRAM agent SOURCES record/recording_test.cpp
+  LINK signet::agent_record)
+signet_add_tests(agent_doctor PROGRAM agent SOURCES doctor/finding_test.cpp doctor/judgements_test.cpp
+  LINK signet::agent_doctor)
+signet_add_tests(agent_bench PROGRAM agent SOURCES bench/bench_test.cpp
+  LINK signet::agent_bench signet::data signet::job)
+signet_add_tests(agent_finder PROGRAM agent SOURCES finder/announcements_test.cpp
+  LINK signet::agent_finder)
 signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp data/rotated_logs_test.cpp
   LINK signet::board_data signet::platform signet_made_pictures)
 
 if(NOT CMAKE_CROSSCOMPILING)
-  find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-  function(signet_add_trainer_test name script)
-    add_test(NAME "trainer: ${name}" COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/external/${script} ${ARGN})
-    set_tests_properties("trainer: ${name}" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4 ENVIRONMENT OPENBLAS_NUM_THREADS=1)
-  endfunction()
   set(programs $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> $<TARGET_FILE_DIR:signet>)
-  foreach(script first_model home_assistant predictions recording)
-    add_test(NAME "broker: ${script}" COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/broker/${script}_test.py ${programs})
-    set_tests_properties("broker: ${script}" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4 LABELS slow)
+  # The quick suite's fleet of real processes with keys.
+  signet_add_script("broker: first_model" broker/first_model_test.py ${programs})
+  foreach(script home_assistant predictions recording)
+    signet_add_script("broker: ${script}" broker/${script}_test.py ${programs} LONG)
   endforeach()
+  function(signet_add_trainer_test name script)
+    signet_add_script("trainer: ${name}" external/${script} ${ARGN})
+    set_tests_properties("trainer: ${name}" PROPERTIES ENVIRONMENT OPENBLAS_NUM_THREADS=1)
+  endfunction()
   signet_add_trainer_test("signet.py passes on refusals and finds wrong gradients" signet_module_test.py)
-  signet_add_trainer_test("pip installs signet.py from its folder and from git" pip_test.py)
-  set_tests_properties("trainer: pip installs signet.py from its folder and from git" PROPERTIES LABELS slow)
-  signet_add_trainer_test("signet.py takes the usual PyTorch models and data" torch_module_test.py)
-  signet_add_trainer_test("a PyTorch model comes out as it was evaluated" torch_fleet_test.py ${programs})
-  signet_add_trainer_test("the NumPy commands of docs/trainer.md work" trainer_page_test.py numpy ${programs})
-  signet_add_trainer_test("the PyTorch commands of docs/trainer.md work" trainer_page_test.py torch ${programs})
+  signet_add_trainer_test("pip installs signet.py from its folder and from git" pip_test.py LONG)
+  signet_add_trainer_test("signet.py takes the usual PyTorch models and data" torch_module_test.py SLOW)
+  signet_add_trainer_test("a PyTorch model comes out as it was evaluated" torch_fleet_test.py ${programs} SLOW)
+  signet_add_trainer_test("the NumPy commands of docs/trainer.md work" trainer_page_test.py numpy ${programs} SLOW)
+  signet_add_trainer_test("the PyTorch commands of docs/trainer.md work" trainer_page_test.py torch ${programs} SLOW)
 endif()

@@ -4,18 +4,16 @@ signet_add_tests(cli
   LINK signet::agent_config signet::commands signet_made_networks)
 
 if(NOT CMAKE_CROSSCOMPILING)
-  find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
-  add_test(NAME "cli: the commands of docs/model.md do what it says"
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/model_page_test.py $<TARGET_FILE_DIR:signet>
-            $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator>)
-  set_tests_properties("cli: the commands of docs/model.md do what it says" PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
-  foreach(script adapt checks curve events examples forecast init init_logs init_pages init_property plot privacy simulate stability verdict)
-    add_test(NAME "cli: ${script}" COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}_test.py $<TARGET_FILE_DIR:signet>)
-    set_tests_properties("cli: ${script}" PROPERTIES TIMEOUT 600)
-  endforeach()
-  add_test(NAME "cli: anomalies"
-    COMMAND ${SIGNET_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/anomalies_test.py $<TARGET_FILE_DIR:signet>
-            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
-  set_tests_properties("cli: anomalies" PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 4)
-  set_tests_properties("cli: examples" "cli: privacy" PROPERTIES LABELS slow)
+  signet_add_script("cli: the commands of docs/model.md do what it says" model_page_test.py
+    $<TARGET_FILE_DIR:signet> $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> SLOW)
+  function(signet_add_cli_tests speed)
+    foreach(script ${ARGN})
+      signet_add_script("cli: ${script}" ${script}_test.py $<TARGET_FILE_DIR:signet> ${speed} TIMEOUT 600 NEEDS signet_programs)
+    endforeach()
+  endfunction()
+  signet_add_cli_tests("" plot simulate)
+  signet_add_cli_tests(SLOW adapt checks curve events forecast init init_logs init_pages init_property stability verdict)
+  signet_add_cli_tests(LONG examples privacy)
+  signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>
+    $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW TIMEOUT 600)
 endif()

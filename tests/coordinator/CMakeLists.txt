@@ -1,16 +1,21 @@
 signet_add_tests(coordinator_config SOURCES config/config_test.cpp LINK signet::coordinator_config)
-add_subdirectory(console)
 add_subdirectory(control)
-add_subdirectory(daemon)
 add_subdirectory(enrolment)
 add_subdirectory(large_fleet)
-add_subdirectory(model)
-add_subdirectory(mqtt)
 add_subdirectory(page)
 add_subdirectory(results)
-add_subdirectory(runs)
 add_subdirectory(store)
-signet_add_tests(roster SOURCES roster/roster_test.cpp LINK signet::round)
+signet_add_tests(console PROGRAM coordinator SOURCES console/console_test.cpp console/evaluator_test.cpp
+  LINK signet::console signet::evaluator signet::json)
+signet_add_tests(coordinator_daemon PROGRAM coordinator SOURCES daemon/last_messages_test.cpp
+  LINK signet::coordinator_daemon)
+signet_add_tests(given_model PROGRAM coordinator SOURCES model/given_model_test.cpp
+  LINK signet::given_model)
+signet_add_tests(mqtt PROGRAM coordinator SOURCES mqtt/home_assistant_test.cpp
+  LINK signet::mqtt signet::platform signet::json)
+signet_add_tests(runs PROGRAM coordinator SOURCES runs/find_model_test.cpp runs/saved_rounds_test.cpp
+  LINK signet::memory_store signet::platform signet::runs)
+signet_add_tests(roster PROGRAM round SOURCES roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
   SOURCES round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
           round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp

@@ -10,7 +10,7 @@ target_link_libraries(signet_fuzz_targets
 # GCC 12 takes what a moved-from alternative of a variant holds for uninitialised, at -O3 and in one file.
 target_compile_options(signet_fuzz_targets PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
-signet_add_tests(fuzz SOURCES fuzz_test.cpp LINK signet_fuzz_targets signet_crash_disk)
+signet_add_tests(fuzz SLOW SOURCES fuzz_test.cpp LINK signet_fuzz_targets signet_crash_disk)
 
 option(SIGNET_FUZZ "libFuzzer's program; needs clang++" OFF)
 if(SIGNET_FUZZ)

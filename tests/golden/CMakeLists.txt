@@ -4,19 +4,17 @@ signet_add_tests(golden
        signet::store signet::wire)
 
 function(signet_add_golden_script script name)
-  add_test(NAME "golden: ${name}"
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}
-            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:signet>)
-  set_tests_properties("golden: ${name}" PROPERTIES TIMEOUT ${signet_test_seconds} SKIP_RETURN_CODE 4)
+  signet_add_script("golden: ${name}" ${script}
+    $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:signet> ${ARGN})
 endfunction()
 
 if(NOT CMAKE_CROSSCOMPILING)
   foreach(version 2 3)
     signet_add_golden_script(v${version}_runs_test.py
-      "the runs of version ${version} continue, and its models and trainers work")
+      "the runs of version ${version} continue, and its models and trainers work" SLOW)
   endforeach()
   signet_add_golden_script(v4_models_test.py "the models of version 4 give the same predictions")
-  signet_add_golden_script(v4_fleet_test.py "the coordinator and the boards of version 4 continue")
+  signet_add_golden_script(v4_fleet_test.py "the coordinator and the boards of version 4 continue" SLOW)
 endif()
 
 add_executable(write_golden EXCLUDE_FROM_ALL write_golden.cpp)

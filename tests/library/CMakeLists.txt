@@ -6,10 +6,8 @@ set_target_properties(test_library PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # 
 if(NOT CMAKE_CROSSCOMPILING AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
   foreach(way installed built fetched)
     set(name "library: the examples of docs/library.md build and run with the library ${way}")
-    add_test(NAME ${name}
-      COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/library_page_test.py ${way} ${CMAKE_COMMAND}
-              ${PROJECT_BINARY_DIR} $<TARGET_FILE:signet>)
-    set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+    signet_add_script(${name} library_page_test.py ${way} ${CMAKE_COMMAND}
+              ${PROJECT_BINARY_DIR} $<TARGET_FILE:signet> SLOW NEEDS signet_library)
   endforeach()
 endif()
 
@@ -18,13 +16,9 @@ if(NOT CMAKE_CROSSCOMPILING)
   target_link_libraries(predict_file PRIVATE signet::input)
   set_target_properties(predict_file PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   set(name "input: all commands, the library and ONNX get the same samples")
-  add_test(NAME ${name}
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/same_samples_test.py $<TARGET_FILE:signet>
-            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
-  set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+  signet_add_script(${name} same_samples_test.py $<TARGET_FILE:signet>
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW)
   set(name "input: all commands, the library and ONNX agree on sounds and photos")
-  add_test(NAME ${name}
-    COMMAND ${SIGNET_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/same_media_test.py $<TARGET_FILE:signet>
-            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file>)
-  set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 4)
+  signet_add_script(${name} same_media_test.py $<TARGET_FILE:signet>
+            $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW)
 endif()

@@ -30,7 +30,7 @@ Figure1 small_figure() {
 TEST_CASE(
     "figure 1: fixed rates end alike, equation (1) lower, and it follows the curve without "
     "noise at first",
-    "[paper][paper:fig1]") {
+    "[paper][paper:fig1][slow]") {
   std::map<std::string, Curve> curves;
   for (Curve& curve : draw_figure_1(small_figure(), 2, kSilent))
     curves[curve.method] = std::move(curve);
@@ -62,7 +62,8 @@ TEST_CASE(
   CHECK(std::abs(fixed.mean[i] - ideal.mean[i]) > 0.2 * start);
 }
 
-TEST_CASE("figure 1: neither threads nor the other curves change a curve", "[paper][paper:fig1]") {
+TEST_CASE("figure 1: neither threads nor the other curves change a curve",
+          "[paper][paper:fig1][slow]") {
   Figure1 figure = small_figure();
   figure.iterations = 200;
   const auto one = draw_figure_1(figure, 1, kSilent), three = draw_figure_1(figure, 3, kSilent);

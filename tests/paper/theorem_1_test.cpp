@@ -111,7 +111,7 @@ Interval exponent_of_iterations(bool convex, RateSpec (*rate)(double)) {
 }  // namespace
 
 TEST_CASE("Theorem 1: the smallest squared gradient falls like 1 / sqrt(K), convex or not",
-          "[paper][paper:thm1]") {
+          "[paper][paper:thm1][slow]") {
   for (const bool convex : {true, false}) {
     const Interval exponent = exponent_of_iterations(convex, rate_of_theorem);
     INFO((convex ? "convex: " : "not convex: ") << exponent.low << " to " << exponent.high);
@@ -120,7 +120,7 @@ TEST_CASE("Theorem 1: the smallest squared gradient falls like 1 / sqrt(K), conv
 }
 
 TEST_CASE("Theorem 1: the floor of the smallest squared gradient falls like 1 / sqrt(M)",
-          "[paper][paper:thm1]") {
+          "[paper][paper:thm1][slow]") {
   const auto floor_of = [](double voters, std::uint64_t seed) {
     return smallest_gradient({true, 1024, static_cast<std::size_t>(voters), rate_of_theorem(1024)},
                              seed);
@@ -131,7 +131,7 @@ TEST_CASE("Theorem 1: the floor of the smallest squared gradient falls like 1 / 
 }
 
 TEST_CASE("Theorem 1: a rate that falls too slowly, and a vote of one, are told from the theorem",
-          "[paper][paper:thm1]") {
+          "[paper][paper:thm1][slow]") {
   // What the checks above would say of a wrong rate and of a coordinator that hears one voter.
   const Interval of_wrong = exponent_of_iterations(true, wrong_rate);
   INFO("rate K^(-1/4): " << of_wrong.low << " to " << of_wrong.high);

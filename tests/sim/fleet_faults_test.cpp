@@ -26,7 +26,7 @@ TEST_CASE("an agent that is always late does not hold the others up", "[sim]") {
   CHECK(closed_without_somebody);
 }
 
-TEST_CASE("a coordinator that lost rounds to a power cut is followed back by all", "[sim]") {
+TEST_CASE("a coordinator that lost rounds to a power cut is followed back by all", "[sim][slow]") {
   Job job = test::small_job();
   job.state.durability = Durability::Snapshot;
   FleetFaults faults;

@@ -15,8 +15,8 @@ using test::FaultyFleet;
 using test::run_faulty_fleet;
 
 // In parts, which run side by side and have a time limit each.
-TEMPLATE_TEST_CASE_SIG("no mix of faults breaks an invariant or keeps a run from its end", "[sim]",
-                       ((std::uint64_t kFirst), kFirst), 1, 501, 1001, 1501) {
+TEMPLATE_TEST_CASE_SIG("no mix of faults breaks an invariant or keeps a run from its end",
+                       "[sim][slow]", ((std::uint64_t kFirst), kFirst), 1, 501, 1001, 1501) {
   constexpr std::uint64_t kFleets = 500;
   std::array<std::uint64_t, kFaultKinds> struck{};
   std::uint64_t settled_ends = 0, rounds_lost = 0;
@@ -57,7 +57,7 @@ TEST_CASE("a fleet is its seed: the same events, faults and lines, run after run
   }
 }
 
-TEST_CASE("only the faults that are allowed strike", "[sim]") {
+TEST_CASE("only the faults that are allowed strike", "[sim][slow]") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     INFO("seed " << seed);
     FaultyFleet drawn = draw_faulty_fleet(seed);

@@ -9,6 +9,8 @@ trap 'rm -rf "$root"' EXIT
 source "$tree/tools/dev/common.sh"
 # shellcheck source=tools/dev/build.sh
 source "$tree/tools/dev/build.sh"
+# shellcheck source=tools/dev/test.sh
+source "$tree/tools/dev/test.sh"
 
 mkdir "$root/tests"
 cp "$tree/tests/expected_skips.txt" "$root/tests"

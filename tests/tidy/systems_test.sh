@@ -15,6 +15,8 @@ source "$tree/tools/dev/packages.sh"
 source "$tree/tools/dev/bookworm.sh"
 # shellcheck source=tools/dev/build.sh
 source "$tree/tools/dev/build.sh"
+# shellcheck source=tools/dev/test.sh
+source "$tree/tools/dev/test.sh"
 # shellcheck source=tools/dev/cross.sh
 source "$tree/tools/dev/cross.sh"
 

@@ -87,7 +87,7 @@ TEST_CASE("architecture.md names the folders that may include core/platform", "[
         users_of_platform());
 }
 
-TEST_CASE("the tree keeps the rules of the house", "[tidy]") {
+TEST_CASE("the tree keeps the rules of the house", "[tidy][slow]") {
   const auto tree = read_tree(test::kSourceFolder);
   INFO("files read: " << tree.size());
   // A tree that was not found would keep every rule.

@@ -27,7 +27,7 @@ in_trixie() { # COMMAND...
 }
 
 run_trixie() { # [COMMAND [ARGUMENT...]]
-  (($# > 0)) || set -- test
+  (($# > 0)) || set -- test dev
   ((EUID == 0)) || fail "./dev trixie enters a system of its own, which needs root: sudo ./dev trixie"
   need_packages trixie
   local packages

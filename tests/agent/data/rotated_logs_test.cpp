@@ -54,7 +54,7 @@ TEST_CASE("only counts and dates mark a rotated version", "[agent][rotated]") {
     CHECK(with_rotation_last(name) == name);
 }
 
-TEST_CASE("each row of a rotated log is read once and in order", "[agent][rotated]") {
+TEST_CASE("each row of a rotated log is read once and in order", "[agent][rotated][slow]") {
   for (std::uint64_t seed = 0; seed < 120; ++seed) {
     INFO("seed " << seed);
     Rng rng(seed);

@@ -170,7 +170,7 @@ class Healing {
 }  // namespace
 
 TEST_CASE("with random events, the replica stays valid while it is in use, and the agent recovers",
-          "[agent][session]") {
+          "[agent][session][slow]") {
   std::size_t voters = 0;
   for (std::uint64_t seed = 1; seed <= 2000; ++seed) {
     INFO("seed " << seed);

@@ -38,7 +38,7 @@ TEST_CASE("the answers of an idle coordinator have each agent once", "[coordinat
 }
 
 TEST_CASE("each of 10,000 boards has a new MQTT state before the last one expires",
-          "[coordinator][fleet]") {
+          "[coordinator][fleet][slow]") {
   PageSnapshot snapshot;
   snapshot.agents = many_agents();
   HomeAssistant home({"5ca1ab1e"});

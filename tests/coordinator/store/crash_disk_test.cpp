@@ -121,7 +121,7 @@ void check_kept(const Saved& saved, Durability durability, bool power_cut) {
 }
 
 TEST_CASE("the store keeps its promise, whichever change the process or the power dies on",
-          "[coordinator][store]") {
+          "[coordinator][store][slow]") {
   for (const auto durability : {Durability::Round, Durability::Snapshot})
     for (const bool power_cut : {false, true}) {
       std::uint64_t changes = 0;

@@ -79,7 +79,7 @@ std::uint64_t rounds_said_before_kill(const std::string& path, Durability durabi
   return said;
 }
 
-TEST_CASE("every saved round exists after kill -9 at any instant", "[coordinator][store]") {
+TEST_CASE("every saved round exists after kill -9 at any instant", "[coordinator][store][slow]") {
   for (const auto durability : {Durability::Round, Durability::Snapshot}) {
     const TemporaryFolder folder;
     const std::string path = folder / "state";

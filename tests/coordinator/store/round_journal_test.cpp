@@ -120,7 +120,7 @@ TEST_CASE("RoundJournal writes no zeros ahead of large rounds", "[coordinator][s
 }
 
 TEST_CASE("RoundJournal cut off at any byte holds the rounds that are whole",
-          "[coordinator][store]") {
+          "[coordinator][store][slow]") {
   const TemporaryFolder folder;
   const std::string path = RoundJournal::paths(folder / "state")[0];
   std::vector<std::uintmax_t> ends{0};

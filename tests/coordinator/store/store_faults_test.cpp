@@ -125,7 +125,7 @@ TEST_CASE("a file or folder that this user may not write is Denied", "[coordinat
 }
 
 TEST_CASE("another process cannot open a store that is open, and can when it is closed",
-          "[coordinator][store]") {
+          "[coordinator][store][slow]") {
   const TemporaryFolder folder;
   for (const auto durability : {Durability::Round, Durability::Snapshot}) {
     const auto store = Store::open(folder / "state", durability);

@@ -46,7 +46,8 @@ void snapshot_at(Store& store, std::uint64_t round) {
   REQUIRE(store.save_snapshot({RoundId{round}, digest(std::span<const float>(x)), x}));
 }
 
-TEST_CASE("a long run opens whole, and is thinned evenly when it goes on", "[coordinator][store]") {
+TEST_CASE("a long run opens whole, and is thinned evenly when it goes on",
+          "[coordinator][store][slow]") {
   const TemporaryFolder folder;
   write_whole_run(folder / "run.signet");
   const auto opened = Store::open(folder / "run.signet", Durability::Snapshot);

@@ -62,13 +62,13 @@ TEST_CASE("convolutions of a backbone follow their definition", "[core][backbone
   check_features(net, mixed(net, x, channels[1]));
 }
 
-TEST_CASE("a convolution with more weights than a cache holds is right", "[core][backbone]") {
+TEST_CASE("a convolution with more weights than a cache holds is right", "[core][backbone][slow]") {
   MadeNetwork net;
   const std::string x = net.conv(net.conv("picture", {130, 3, 1, 1}), {70, 130, 3, 3});
   check_features(net, x, net.file(), 9, 8);
 }
 
-TEST_CASE("activations are right alone and as part of a convolution", "[core][backbone]") {
+TEST_CASE("activations are right alone and as part of a convolution", "[core][backbone][slow]") {
   const std::string op = GENERATE("Relu", "Sigmoid", "HardSigmoid", "HardSwish");
   const std::int64_t groups = GENERATE(0, 1, 19);
   const bool gates = GENERATE(false, true);

@@ -158,7 +158,7 @@ bool tells(const Result<Dataset>& data, const std::string& words) {
          });
 }
 
-TEST_CASE("an odd line leaves all other samples as they are", "[input][privacy]") {
+TEST_CASE("an odd line leaves all other samples as they are", "[input][privacy][slow]") {
   Rng rng(1);
   for (const Table& table : tables()) {
     CAPTURE(table.row);
@@ -209,7 +209,8 @@ TEST_CASE("a line past the limits of a table is skipped", "[input][privacy]") {
     }
 }
 
-TEST_CASE("any number of unlisted labels is skipped, also those of files", "[input][privacy]") {
+TEST_CASE("any number of unlisted labels is skipped, also those of files",
+          "[input][privacy][slow]") {
   const Table table = tables()[0];
   std::string party, different;
   for (int i = 0; i < 1000; ++i) party += "1,1,party\n";

@@ -168,7 +168,8 @@ std::uint64_t seeds_for(const Format& format) {
   return seeds;
 }
 
-TEST_CASE("every format gives training and predictions the samples that were written", "[input]") {
+TEST_CASE("every format gives training and predictions the samples that were written",
+          "[input][slow]") {
   const std::map<std::string_view, Disk (*)(const Truth&, Rng&)> writers{{"csv", write_csv},
                                                                          {"npy", write_npy},
                                                                          {"idx", write_idx},
@@ -271,7 +272,8 @@ void check_forecast(const Log& log, const TextDisk& disk, Rng& rng) {
   CHECK(std::ranges::equal(data->targets(), targets));
 }
 
-TEST_CASE("a log gives the same forecast in every style and in any number of files", "[input]") {
+TEST_CASE("a log gives the same forecast in every style and in any number of files",
+          "[input][slow]") {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     INFO("seed " << seed);
     Rng rng(seed);

@@ -74,7 +74,8 @@ DataSpec sensors() {
   return spec;
 }
 
-TEST_CASE("a table that is read in pieces and kept in a file gives the same samples", "[data]") {
+TEST_CASE("a table that is read in pieces and kept in a file gives the same samples",
+          "[data][slow]") {
   const Bytes table = text_bytes(long_table());
   const auto whole = parse_csv(sensors(), table, "d/train.csv");
   REQUIRE(whole);

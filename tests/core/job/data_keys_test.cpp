@@ -152,7 +152,7 @@ Metadata metadata_of(const Job& job) {
 }
 
 TEST_CASE("random data settings survive the canonical text and the model file",
-          "[core][job][keys]") {
+          "[core][job][keys][slow]") {
   Rng rng(44);
   std::set<std::string_view> tried;
   for (int i = 0; i < 400; ++i) {

@@ -171,7 +171,7 @@ TEST_CASE("pack_signs of every table distinguishes positive, negative and neithe
 }
 
 TEST_CASE("pack_momentum of every table is two products, one sum and the sign of it",
-          "[core][kernels]") {
+          "[core][kernels][slow]") {
   Guarded momentum_memory(kFloatsMax * 4), gradient_memory(kFloatsMax * 4);
   Planes planes;
   std::size_t fused_would_differ = 0;
@@ -195,7 +195,7 @@ TEST_CASE("pack_momentum of every table is two products, one sum and the sign of
 }
 
 TEST_CASE("pack_error_feedback of every table keeps the remainder of the signs",
-          "[core][kernels]") {
+          "[core][kernels][slow]") {
   Guarded error_memory(kFloatsMax * 4), gradient_memory(kFloatsMax * 4);
   Planes planes;
   for_each_table_and_count([&](const Kernels& table, std::size_t count, Place where) {

@@ -172,7 +172,8 @@ TEST_CASE("counting as votes arrive stays within rows, counters and outcome", "[
 }
 
 // Above 24 MiB of votes the tables fetch ahead, and take many voters by blocks.
-TEST_CASE("votes from memory give the same outcome as votes from a cache", "[core][kernels]") {
+TEST_CASE("votes from memory give the same outcome as votes from a cache",
+          "[core][kernels][slow]") {
   for (const std::size_t step : {0U, 5U})
     for (const std::size_t voters : {15U, 16U, 33U, 51U, 64U, 600U}) check_far(voters, step);
 }

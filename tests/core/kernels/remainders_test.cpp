@@ -244,7 +244,7 @@ TEST_CASE("remember() adds votes to remainders at every length up to 600", "[cor
   }
 }
 
-TEST_CASE("remember() adds the votes of any fleet to remainders", "[core][kernels]") {
+TEST_CASE("remember() adds the votes of any fleet to remainders", "[core][kernels][slow]") {
   for (const std::size_t voters : {1U, 2U, 3U, 31U, 32U, 63U, 64U, 100U, 255U, 256U, 1000U, 2047U})
     for (const unsigned down : {0U, 1U, 5U}) {
       const Ballots ballots(voters, 4096 * 8 + 99, test::Pattern::EveryCount, {voters % 64, 1});

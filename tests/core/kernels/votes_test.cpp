@@ -79,7 +79,7 @@ TEST_CASE("majority takes the short first column of rows at every common address
   }
 }
 
-TEST_CASE("majority holds around the sizes of blocks", "[core][kernels]") {
+TEST_CASE("majority holds around the sizes of blocks", "[core][kernels][slow]") {
   for (const std::size_t bytes : {512U, 4096U, 8192U, 16384U})
     for (const std::size_t bits :
          {8 * bytes - 65, 8 * bytes - 1, 8 * bytes, 8 * bytes + 1, 8 * bytes + 7, 8 * bytes + 519})
@@ -89,7 +89,8 @@ TEST_CASE("majority holds around the sizes of blocks", "[core][kernels]") {
       }
 }
 
-TEST_CASE("majority of more voters than planes in registers goes by blocks", "[core][kernels]") {
+TEST_CASE("majority of more voters than planes in registers goes by blocks",
+          "[core][kernels][slow]") {
   for (const std::size_t voters : {1024U, 1031U, 1041U, 2048U}) {
     check_majority(voters, 600, Pattern::EveryCount);
     check_majority(voters, 8 * 8192 + 1000, Pattern::Random, {5, 0});

@@ -4,5 +4,5 @@ signet_add_tests(predict
   LINK signet::predict signet_made_pictures signet::json)
 
 # Sounds and photos from the job to the exported model.
-signet_add_tests(media SOURCES photos_test.cpp sounds_test.cpp
+signet_add_tests(media PROGRAM predict SOURCES photos_test.cpp sounds_test.cpp
   LINK signet::onnx signet::platform signet::predict signet_made_networks signet_made_pictures)

@@ -278,7 +278,8 @@ TEST_CASE("VoterTrust does not count coordinates from which one of a pair abstai
   CHECK(std::abs(trust.reliability("v3")) < 0.06);
 }
 
-TEST_CASE("VoterTrust compares a window that moves over all coordinates", "[core][vote][trust]") {
+TEST_CASE("VoterTrust compares a window that moves over all coordinates",
+          "[core][vote][trust][slow]") {
   // 300 voters: a pair is compared on 4096 coordinates a round, and voter 0 is wrong only at the
   // far end, which is reached in round 88.
   constexpr std::size_t dimension = 400'000;

@@ -1,1 +1,0 @@
-signet_add_tests(coordinator_daemon SOURCES last_messages_test.cpp LINK signet::coordinator_daemon)

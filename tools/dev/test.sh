@@ -1,0 +1,184 @@
+# shellcheck shell=bash
+# ./dev test and ./dev onnx. Sourced by ./dev, which sets root.
+: "${root:?}"
+
+readonly suites=$root/build/dev/tests/suites.list # written by tests/suites.cmake
+
+update_suites() {
+  configure_preset dev
+  quietly "listing the tests" "$root/build/dev.configure.log" ninja -C "$root/build/dev" build.ninja
+}
+
+suites_below() { # FOLDER
+  awk -v folder="$1/" 'index($1 "/", folder) == 1' "$suites"
+}
+
+# Builds the targets of the lines of $suites on the standard input.
+build_suites() {
+  local targets
+  mapfile -t targets < <(awk '{ for (i = 3; i <= NF; ++i) print $i }' | sort -u)
+  if ((${#targets[@]} > 0)); then build_preset dev "${targets[@]}"; fi
+}
+
+test_quickly() {
+  local left_out
+  update_suites
+  build_suites < <(awk '$2 == "quick"' "$suites")
+  left_out=$(
+    say "left out: the slow tests of these folders, which './dev test FOLDER' and './dev test --complete' run"
+    awk '$2 == "slow" { sub("^tests/", "", $1); print $1 }' "$suites" | sort -u | xargs -s 110 echo ' '
+  )
+  run_ctest dev -L '^quick$'
+}
+
+# The folder below tests/ for one of the sources or of the tests, given from the root or from the caller's folder.
+folder_of_tests() { # FOLDER
+  local path
+  for path in "$(absolute_path "$1")" "$root/$1" "$root/tests/$1"; do
+    [[ -d $path ]] || continue
+    path=$(realpath --relative-base="$root" "$path")
+    [[ $path != /* ]] || continue
+    case $path in
+      . | tests) say tests ;;
+      *) say "tests/${path#tests/}" ;;
+    esac
+    return
+  done
+  fail_usage "'$1' is no folder of Signet (example: core/vote), and none of the presets: ${presets:?}"
+}
+
+# A folder without tests of its own is tested with the one that contains it.
+test_folder() { # FOLDER [CTEST ARGUMENT...]
+  local folder=$1
+  update_suites
+  while [[ -z $(suites_below "$folder") ]]; do
+    folder=${folder%/*}
+    [[ $folder != tests ]] || fail_usage "${1#tests/} has no tests that ./dev test runs; ./dev help lists the other checks"
+  done
+  [[ $folder == "$1" ]] || say "${1#tests/} is tested with $folder"
+  build_suites < <(suites_below "$folder")
+  run_ctest dev -L "^$folder(/|\$)" "${@:2}"
+}
+
+run_tests() { # [PRESET | FOLDER] [--complete] [-- CTEST ARGUMENT...]
+  local given=$# preset=dev name='' folder='' complete=''
+  while (($# > 0)) && [[ $1 != -- ]]; do
+    if [[ $1 == --complete ]]; then
+      complete=yes
+    elif [[ -z $name && $1 != -* ]]; then
+      name=$1
+    else
+      fail_usage "./dev test takes one folder or preset; arguments for ctest stand after --: ./dev test ${name:-dev} -- $*"
+    fi
+    shift
+  done
+  if (($# > 0)); then shift; fi
+  case $name in
+    '') ;;
+    release | bench) fail_usage "the preset $name has no tests; ./dev test uses dev" ;;
+    amd64 | arm64 | armhf | armv6)
+      [[ -z $complete ]] || fail_usage "--complete is not for the preset $name"
+      run_cross "$name" "$@"
+      return
+      ;;
+    dev | unity | asan | parsers | tsan) preset=$name ;;
+    *) folder=$(folder_of_tests "$name") ;;
+  esac
+  need_packages_of_preset "$preset"
+  if [[ -n $complete ]]; then need_packages demo lint pip readers torch; fi
+  if ((given == 0)); then
+    test_quickly
+  elif [[ -n $folder ]]; then
+    test_folder "$folder" "$@"
+  else
+    build_preset "$preset"
+    run_ctest "$preset" "$@"
+  fi
+}
+
+# The same test is among those of ./dev test --complete.
+run_onnx() {
+  (($# == 0)) || fail_usage "./dev onnx takes nothing"
+  need_packages build test readers
+  build_preset dev test_onnx
+  /usr/bin/python3 "$root/tests/core/onnx/readers_test.py" "$root/build/dev/tests/core/onnx/test_onnx"
+}
+
+# Prints the skipped tests whose output has no reason after "skipped: ", or one that is not expected. Catch2 wraps lines.
+unexpected_skips() { # EXPECTED_REASONS LOG OUTPUT_OF_TESTS
+  awk '
+    function judge(   count, parts, i, reason, known) {
+      if (!(name in skipped)) return
+      gsub(/[ \t]+/, " ", output)
+      count = split(output, parts, "skipped: ")
+      for (i = 2; i <= count; ++i) {
+        known = 0
+        for (reason in expected) if (index(parts[i], reason) == 1) known = 1
+        if (!known) { skipped[name] = " (" substr(parts[i], 1, 70) ")"; return }
+      }
+      if (count > 1) delete skipped[name]
+    }
+    FILENAME == ARGV[1] { if (/^[^#]/) expected[$0] = 1; next }
+    FILENAME == ARGV[2] {
+      if (sub(/^[ \t]*[0-9]+ - /, "") && sub(/ \(Skipped\)$/, "")) skipped[$0] = ""
+      next }
+    sub(/^[0-9]+\/[0-9]+ Test: /, "") { name = $0; next }
+    /^Output:$/ { output = ""; next }
+    /^<end of output>$/ { judge(); next }
+    name in skipped { output = output " " $0 }
+    END { for (name in skipped) print "unexpected skip: " name skipped[name] }' "$@"
+}
+
+# Runs the tests of a built preset; the last line printed counts them. If the caller has set `complete`, an unexpected
+# skip is a failure. `left_out` is printed before the count.
+run_ctest() { # PRESET [CTEST ARGUMENT...]
+  local preset=$1 started skips code=0 log=$root/build/$1.ctest.log
+  shift
+  started=$(now_ms)
+  say "testing $preset"
+  (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary -j 2 "$@") 2>&1 |
+    tee "$log" | show_only_failures || code=${PIPESTATUS[0]}
+  say "tested in $(seconds_since "$started"); every test is in ${log#"$root"/}"
+  if [[ -n ${left_out:-} ]]; then say "$left_out"; fi
+  if [[ -n ${complete:-} ]]; then
+    skips=$(unexpected_skips "$root/tests/expected_skips.txt" "$log" "$root/build/$preset/Testing/Temporary/LastTest.log")
+    if [[ -n $skips ]]; then
+      say "$skips"
+      say "add a missing package to tools/dev/packages.sh, or a limit of this machine to tests/expected_skips.txt"
+      code=1
+    fi
+  fi
+  count_tests "$log" "$code"
+}
+
+# A passing test is a line in the log and a dot here.
+show_only_failures() {
+  awk '
+    /^ *[0-9]+\/[0-9]+ Test +#[0-9]+: .* Passed +[0-9.]+ sec$/ {
+      printf "."; fflush(); if (++dots % 100 == 0) print ""; next }
+    /^ *Start +[0-9]+: / || /^Test project / || /^Preset / { next }
+    dots % 100 { print ""; dots = 0 }
+    { print; fflush() }'
+}
+
+# ctest ends with "99% tests passed, 1 tests failed out of 200" and, below it, the names of tests
+# that did not run, those skipped with "(Skipped)"; the line above counts these among the 200, not
+# among the failed. A test may print such lines as well: the last ones count.
+summary_of() { # LOG -> TOTAL FAILED SKIPPED
+  awk '
+    /^[0-9]+% tests passed, [0-9]+ tests? failed out of [0-9]+$/ {
+      failed = $4; total = $NF; skipped = 0 }
+    /^[ \t]*[0-9]+ - .* \(Skipped\)$/ { ++skipped }
+    END { print total + 0, failed + 0, skipped + 0 }' "$1"
+}
+
+count_tests() { # LOG CODE
+  local total failed skipped line
+  read -r total failed skipped < <(summary_of "$1")
+  line="$((total - failed - skipped)) passed, $failed failed"
+  if ((skipped > 0)); then line+=", $skipped skipped"; fi
+  if ((total == skipped)); then warn "no test ran"; fi
+  say "$line"
+  # ctest may fail for another reason as well: then its exit code counts.
+  ((total > skipped && failed == 0 && $2 == 0))
+}
