@@ -186,7 +186,7 @@ void reload(const AgentOptions& options, const AgentConfig& running, AgentDaemon
   log_info("the configuration was reloaded: log level {}", config->log_level);
 }
 
-/// Takes part in a run. The configuration and the data were checked before. The process may end in
+/// Takes part in runs. The configuration and the data were checked before. The process may end in
 /// this function, after calling `leave`.
 ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Waker& waker,
                     const StopSignals& signals, const std::function<void(ExitCode)>& leave) {
@@ -214,6 +214,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                        data->use_path(config.data_path_of(job.name));
                        return data->measure(job.data);
                      }});
+  if (options.serve) daemon.stay([data] { data->release(); });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });

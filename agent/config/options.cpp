@@ -27,11 +27,7 @@ Status apply(const AgentOptions& options, AgentConfig& into) {
                           into);
 }
 
-CommandOptions add_run(CommandParser& parser, AgentOptions& options) {
-  auto run = parser.add("run", "Connect to the coordinator and train on this board's data.");
-  run.examples(
-      {"signet-agent run --config agent.toml",
-       "signet-agent run --name cellar --coordinator tcp://127.0.0.1:7300 --data cellar.csv"});
+void add_training_options(CommandOptions& run, AgentOptions& options) {
   run.option("--config", options.config_file, "FILE", "Configuration file (see sample-config)");
   run.option("--name", options.name, "NAME",
              "Name of this board; default: the name it was enrolled with, or the host name");
@@ -54,7 +50,21 @@ CommandOptions add_run(CommandParser& parser, AgentOptions& options) {
            "Check the configuration, the key and the data path, then exit; to check the data "
            "itself, run `signet-agent doctor`");
   run.version_flag();
-  return run;
+}
+
+void add_run(CommandParser& parser, AgentOptions& options) {
+  auto run = parser.add("run", "Train on this board's data in one run, then exit.");
+  run.examples(
+      {"signet-agent run --config agent.toml",
+       "signet-agent run --name cellar --coordinator tcp://127.0.0.1:7300 --data cellar.csv"});
+  add_training_options(run, options);
+}
+
+CommandOptions add_serve(CommandParser& parser, AgentOptions& options) {
+  auto serve = parser.add("serve", "Stay connected, and train on this board's data in every run.");
+  serve.examples({"signet-agent serve --config agent.toml"});
+  add_training_options(serve, options);
+  return serve;
 }
 
 CommandOptions add_join(CommandParser& parser, JoinOptions& options, bool& do_not_start) {
@@ -207,6 +217,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   bool do_not_start = false;
   CommandParser parser("signet-agent", "The Signet agent: trains on the data of one board.");
   agent_options_detail::add_run(parser, options);
+  const auto serve = agent_options_detail::add_serve(parser, options);
   const auto join = agent_options_detail::add_join(parser, join_options, do_not_start);
   const auto doctor = agent_options_detail::add_doctor(parser, doctor_options);
   AllowOptions allow_options;
@@ -237,6 +248,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
     if (!wrong.empty()) return usage_error("signet-agent", wrong);
     return join_options;
   }
+  options.serve = serve.is_given();
   AgentConfig scratch;
   if (const auto valid = agent_options_detail::apply(options, scratch); !valid)
     return usage_error("signet-agent", valid.error().message);

@@ -13,7 +13,7 @@
 
 namespace signet {
 
-/// Command line of `signet-agent run`.
+/// Command line of `signet-agent run` and `serve`.
 struct AgentOptions {
   std::optional<std::string> config_file;
   std::optional<std::string> name, coordinator, data_path, shard, log_level;  ///< override the file
@@ -21,6 +21,7 @@ struct AgentOptions {
   std::optional<std::string> encryption;  ///< overrides the file
   std::string board_root = {};            ///< see AgentConfig
   std::string trainer_command = {};       ///< program to start, which computes the gradients
+  bool serve = false;                     ///< stay after a run, and take part in the next one
 
   bool operator==(const AgentOptions&) const = default;
 };

@@ -92,7 +92,10 @@ BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::u
 }
 
 void BoardData::use_path(const std::string& path) {
-  if (std::exchange(path_, path) == path) return;
+  if (std::exchange(path_, path) != path) release();
+}
+
+void BoardData::release() {
   data_.reset();
   may_delete_ = false;
 }

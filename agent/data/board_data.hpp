@@ -37,6 +37,9 @@ class BoardData {
   /// Sets the path for the following calls, and forgets the data of another one.
   void use_path(const std::string& path);
 
+  /// Frees the data; the next load() reads them again.
+  void release();
+
   /// Keeps at most one copy: callers must release the previous one before. Fails like
   /// load_dataset().
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);

@@ -14,7 +14,6 @@ namespace signet {
 namespace {
 
 constexpr Duration kFirstModel = std::chrono::minutes(1);
-constexpr Duration kWaitStep = std::chrono::milliseconds(100);
 
 /// Runs on the worker.
 void complete_adaptation(const BoardModels& files, const ModelLabels& file,
@@ -155,11 +154,20 @@ void ModelKeeper::enqueue(const Current& current, bool is_last, bool is_final, W
   });
 }
 
-void ModelKeeper::finish(const std::function<bool()>& waits) {
-  while (resumed_.valid() && waits() && resumed_.wait_for(kWaitStep) != std::future_status::ready)
-    continue;
-  while (waits() && !queue_->wait_until_empty(kWaitStep)) continue;
+bool ModelKeeper::finish(bool waits) {
+  const bool resumes =
+      resumed_.valid() && resumed_.wait_for(Duration::zero()) != std::future_status::ready;
+  if (waits && (resumes || !queue_->wait_until_empty(Duration::zero()))) return false;
   queue_->write_rest();
+  return true;
+}
+
+void ModelKeeper::end_run() {
+  card_.reset();
+  job_ = {};
+  resumed_ = {};
+  due_ = kNever;
+  queue_->reopen();
 }
 
 }  // namespace signet

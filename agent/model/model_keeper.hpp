@@ -57,9 +57,11 @@ class ModelKeeper {
   /// Has the last model of a run or process written after the worker's other tasks, if it has
   /// changed since the last file. `is_final`: the run is over, and no offer will follow.
   void store(const Current& current, Worker& worker, bool is_final = false);
-  /// Before the process ends: waits for the worker to write all models, as long as `waits` says so,
-  /// which is called several times a second. Then writes them without the trainer.
-  void finish(const std::function<bool()>& waits);
+  /// At the end of a run: true if all models are written. Unless the caller `waits` for the worker,
+  /// writes the remaining ones without the trainer.
+  bool finish(bool waits);
+  /// Forgets the run after finish(). The worker must be idle.
+  void end_run();
   /// True if the files are only complete with the worker's help: by local layers, adaptation or a
   /// baseline.
   bool needs_worker() const;

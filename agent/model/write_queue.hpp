@@ -49,6 +49,8 @@ class WriteQueue {
   /// Interrupts an adaptation, waits for the file that is being written, and writes all others
   /// without their trainers.
   void write_rest();
+  /// Allows adaptations again after write_rest().
+  void reopen() { ending_ = false; }
   /// No model is written while the result exists.
   std::unique_lock<std::mutex> hold() { return std::unique_lock(writing_); }
 

@@ -236,6 +236,12 @@ bool ModelTaker::waits(Instant now) const {
          now - heard_ < (client_.fetches(now) ? kFetchSilenceMax : kSilenceMax);
 }
 
+void ModelTaker::stay(Instant now) {
+  left_run_.reset();
+  reported_ = 0;  // The coordinator waits for the new stage, even if the models are the same.
+  if (coordinator_offers_) report(now, AgentStage::Staying);
+}
+
 void ModelTaker::close(Instant now) {
   cancel();
   if (left_run_ && coordinator_offers_ && transport_.connected()) report(now, AgentStage::Gone);

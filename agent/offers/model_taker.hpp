@@ -43,6 +43,8 @@ class ModelTaker {
   /// The agent's part in `run` is over. It should stay as long as waits() is true.
   void leave(Instant now, RunId run);
   bool waits(Instant now) const;
+  /// Ends leave() for an agent that waits for the next run.
+  void stay(Instant now);
   /// Sends the last report, and interrupts an adaptation.
   void close(Instant now);
   /// False while a model is being considered.

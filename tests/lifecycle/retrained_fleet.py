@@ -1,4 +1,4 @@
-"""A coordinator that serves, and boards whose agents are started again after each run, as by systemd."""
+"""A coordinator that serves, and boards whose agents are started again whenever they end, as by systemd."""
 
 import json
 import os
@@ -70,8 +70,9 @@ class Service:
 class RetrainedFleet:
     """Each board has a folder with its state, and reads data/log.csv there."""
 
-    def __init__(self, programs: str, folder: str, configuration: str = "", keys: bool = False) -> None:
-        self.programs, self.folder, self.keys = programs, folder, keys
+    def __init__(self, programs: str, folder: str, configuration: str = "", keys: bool = False,
+                 command: tuple[str, ...] = ("run",)) -> None:
+        self.programs, self.folder, self.keys, self.command = programs, folder, keys, command
         self.address = f"tcp://127.0.0.1:{free_ports()}"
         self.agents: dict[str, Service] = {}
         os.makedirs(self.path("logs"))
@@ -130,7 +131,7 @@ class RetrainedFleet:
                            cwd=self.path(board), env=environment(self.folder), check=True, capture_output=True)
         elif not os.path.exists(path):
             write(path, f'name = "{board}"\ncoordinator = "{self.address}"\ndata.path = "{data}"\n{configuration}\n')
-        return [self.program("signet-agent"), "run", "--config", path]
+        return [self.program("signet-agent"), *self.command, "--config", path]
 
     def switch_on(self, board: str, configuration: str = "") -> None:
         """`configuration` is for the first start of a board without a key."""

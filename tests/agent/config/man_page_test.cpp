@@ -8,7 +8,8 @@ using namespace test;
 
 TEST_CASE("signet-agent(1) names every option of --help of every command", "[agent][docs]") {
   const std::string text = page("agent/deploy/signet-agent.1");
-  for (const char* command : {"run", "join", "doctor", "allow", "bench", "predict", "record"}) {
+  for (const char* command :
+       {"run", "serve", "join", "doctor", "allow", "bench", "predict", "record"}) {
     const Words named = named_by(parse_agent_options({command, "--help"}));
     CHECK(named.count("--help") == 1);
     CHECK(missing(named, text) == Words{});

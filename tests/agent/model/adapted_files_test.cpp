@@ -1,4 +1,5 @@
 #include <future>
+#include <thread>
 
 #include "agent/model/local_layers.hpp"
 #include "agent/model/model_keeper.hpp"
@@ -69,7 +70,7 @@ class AdaptingBoard : public TemporaryFolder {
       });
     const Replica replica(shared, RoundId{7});
     keeper.store({&replica, {}, trainer()}, worker);
-    keeper.finish([interrupted] { return !interrupted; });
+    while (!keeper.finish(!interrupted)) std::this_thread::yield();
     gradient.set_value();
   }
   void save_during_run() {
@@ -78,7 +79,7 @@ class AdaptingBoard : public TemporaryFolder {
     const Replica replica(shared, RoundId{7});
     for (const int minute : {1, 2})
       keeper.look(Instant(std::chrono::minutes(minute)), {&replica, {}, trainer()}, worker);
-    keeper.finish([] { return true; });
+    while (!keeper.finish(true)) std::this_thread::yield();
   }
   /// Returns how often the data were loaded.
   int restart() {
@@ -94,7 +95,7 @@ class AdaptingBoard : public TemporaryFolder {
           return std::unique_ptr<Trainer>(std::make_unique<Learner>(*std::move(learner)));
         },
         worker);
-    keeper.finish([] { return true; });
+    while (!keeper.finish(true)) std::this_thread::yield();
     return loads;
   }
 

@@ -49,7 +49,7 @@ void store(ModelKeeper& keeper, const ModelKeeper::Current& current) {
   Waker waker;
   Worker worker(waker);
   keeper.store(current, worker);
-  keeper.finish([] { return true; });
+  while (!keeper.finish(true)) std::this_thread::yield();
 }
 
 /// A keeper whose clock the test moves.
@@ -230,7 +230,7 @@ TEST_CASE("the last model is written without the trainer while a gradient uses i
   });
   const Replica replica({1, 0, 0, 1, 0, 0}, RoundId{4});
   scene.keeper().store({&replica, {}, std::make_shared<DataOnly>()}, worker);
-  scene.keeper().finish([] { return false; });
+  CHECK(scene.keeper().finish(false));
   gradient.set_value();
   const ModelCard card = scene.kept().value_or(ModelCard());
   CHECK(card.round == 4);
