@@ -194,7 +194,7 @@ Finding look_at_service(const AgentConfig& config, const Result<std::string>& sh
   if (!shown) return {"service", Level::Warning, shown.error().message};
   if (shown->empty())
     return {"service", Level::Ok,
-            "this system has no systemd; start the agent with `signet-agent run`"};
+            "this system has no systemd; start the agent with `signet-agent serve`"};
   for (const auto& [job, path] : config.job_paths)
     if (Finding hidden = judge_service(*shown, path); hidden.level == Level::Problem) return hidden;
   return judge_service(*shown, config.data_path);

@@ -172,7 +172,7 @@ Finding judge_service(std::string_view shown, const std::string& data_path) {
   const std::string state = value_of(shown, "ActiveState"),
                     at_boot = value_of(shown, "UnitFileState");
   if (value_of(shown, "LoadState") != "loaded")
-    return {"service", Level::Ok, "is not installed; start the agent with `signet-agent run`"};
+    return {"service", Level::Ok, "is not installed; start the agent with `signet-agent serve`"};
   if (value_of(shown, "ProtectHome") == "yes" && is_below_home(data_path))
     return {"service", Level::Problem, "cannot see " + data_path, allow_command(data_path),
             ExitCode::Data};

@@ -87,7 +87,7 @@ Status start_service() {
 
 /// Errors of the service do not affect the enrolment.
 ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) {
-  const std::string by_hand = "signet-agent run --config " + options.config_file;
+  const std::string by_hand = "signet-agent serve --config " + options.config_file;
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
         "no training data are configured; set data.path in {}, then start the agent with "

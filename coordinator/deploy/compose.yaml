@@ -45,7 +45,7 @@ services:
         trap exit TERM
         until test -s /join/token; do sleep 1; done
         until test -s agent.toml || signet-agent join - --data data </join/token; do sleep 1; done
-        exec signet-agent run --config agent.toml
+        exec signet-agent serve --config agent.toml
     volumes:
       - agent:/var/lib/signet-agent
       - .:/var/lib/signet-agent/data:ro

@@ -68,9 +68,10 @@ join_second_board() {
     token=\$(signet token --address tcp://laptop.local:7300 --name board-2)
     $(readme_line board 1 "$agent_data")"
 }
+# With `run`, because the installed agent may be an earlier one.
 start_second_board() {
   inside systemd-run -q --unit=board-2 --uid=signet-agent -p WorkingDirectory=$second_board \
-    sh -c "exec $(readme_line board 2) --shard 1/2"
+    sh -c "exec $(readme_line board 2 | sed 's/ serve / run /') --shard 1/2"
 }
 
 # Pictures in the format of the README's job: noise.

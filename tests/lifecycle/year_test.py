@@ -36,7 +36,8 @@ class Year:
     def __init__(self, programs, seed, weeks, compares):
         self.dice = random.Random(seed)
         self.world = World(KINDS[seed % len(KINDS)], seed)
-        self.fleet = RetrainedFleet(programs, tempfile.mkdtemp(prefix=f"seed-{seed}-", dir=programs), "keep_runs = 3")
+        self.fleet = RetrainedFleet(programs, tempfile.mkdtemp(prefix=f"seed-{seed}-", dir=programs), "keep_runs = 3",
+                                    command=("serve",))
         self.weeks, self.compares = weeks, compares
         self.history = {}  # the rows of each board, by week
         self.in_use = {}  # the content of each board's model after the last week

@@ -136,7 +136,7 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     await fleet.startCoordinator(["serve"]);
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.phone;
-    await shows(pages, "idle", "#join", new RegExp(`signet-agent run .*127.0.0.1:${fleet.port}`));
+    await shows(pages, "idle", "#join", new RegExp(`signet-agent serve .*127.0.0.1:${fleet.port}`));
     assert.match(await text(page, "#next"), /^signet start/m);
     const logs = { attic: { seed: 1 }, cellar: { seed: 2, colder: 5 }, kitchen: { seed: 3 }, shed: { seed: 4, co2: "<b>ppm</b>" } };
     for (const [name, log] of Object.entries(logs)) fleet.write(`${name}.csv`, roomLog(log));

@@ -179,7 +179,7 @@ class Guide(BrokerScene):
 
         self.start_coordinator()
         self.run_commands(self.commands("recording.md", "train"))
-        self.assertEqual(self.start_unit("signet-agent").process.wait(200), 0, self.story())
+        self.wait_for_words(self.start_unit("signet-agent"), "the model of run 1 is in use")
         self.run_commands(self.commands("predictions.md", "predict"))
         self.wait_for_words(self.programs[-1], "waiting for new samples")
 

@@ -101,7 +101,7 @@ function showJoining(shown) {
     byId("join-with-token").hidden = !keys;
     byId("join-without-keys").hidden = keys;
     byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
-    setText(byId("join-command"), `signet-agent run --name NAME --coordinator ${address} --data PATH`);
+    setText(byId("join-command"), `signet-agent serve --name NAME --coordinator ${address} --data PATH`);
     const needsBoards = ["idle", "waiting"].includes(status.state);
     if (needsBoards !== neededBoards)
         byId("join").open = needsBoards;

@@ -110,7 +110,7 @@ function showJoining(shown: Run): void {
   byId("join-with-token").hidden = !keys;
   byId("join-without-keys").hidden = keys;
   byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
-  setText(byId("join-command"), `signet-agent run --name NAME --coordinator ${address} --data PATH`);
+  setText(byId("join-command"), `signet-agent serve --name NAME --coordinator ${address} --data PATH`);
   // Only when the state changes, because the reader may open and close it, too.
   const needsBoards = ["idle", "waiting"].includes(status.state);
   if (needsBoards !== neededBoards) (byId("join") as HTMLDetailsElement).open = needsBoards;

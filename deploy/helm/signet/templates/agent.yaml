@@ -43,7 +43,7 @@ spec:
       containers:
         - name: agent
           {{- include "signet.container" $component | nindent 10 }}
-          command: [sh, -c, {{ .Files.Get "files/run.sh" | toJson }}]
+          command: [signet-agent, serve, --config, agent.toml]
           env:
             # The kubelet delays restarts after failures, so the program need not.
             - {name: RUNTIME_DIRECTORY, value: ""}
