@@ -126,6 +126,27 @@ TEST_CASE("an agent that is late by less than a deadline is awaited, a later one
   }
 }
 
+TEST_CASE("an agent within the deadline is awaited again, however fast the others are",
+          "[coordinator][round]") {
+  Job job = test::round_job();
+  job.stop.rounds = 1000;
+  RoundFixture fixture = quick_fixture(job);
+  for (const char* name : {"ada", "bob"}) fixture.vote(name);
+  fixture.pass(job.round.deadline_min);
+  REQUIRE_FALSE(fixture.member("cid").awaited);
+  const SignVector signs = test::random_signs(test::kRoundDimension, 5);
+  const Vote late = fixture.vote_of(signs);
+  for (int round = 0; round < 300; ++round) {
+    fixture.pass(job.round.deadline_min / 400);
+    for (const char* name : {"ada", "bob"}) fixture.vote(name);
+  }
+  fixture.tell(RoundFixture::peer_of("cid"), late);
+  for (const char* name : {"ada", "bob"}) fixture.vote(name);
+  CHECK(fixture.open() == RoundId{302});
+  fixture.vote("cid");
+  CHECK(fixture.open() == RoundId{303});
+}
+
 TEST_CASE("a late vote for a forgotten round is refused, too", "[coordinator][round]") {
   RoundFixture fixture(test::round_job(1), test::restarted_state(500, {"ada"}));
   fixture.join("ada");
