@@ -4,7 +4,7 @@
 
 readonly package_names='signet-agent signet-coordinator signet'
 # Limit of the size of the stripped agent. On x86-64 it has the vote kernels of three instruction sets.
-readonly agent_bytes_max_board=6000000 agent_bytes_max_amd64=7500000
+readonly agent_bytes_max_board=5700000 agent_bytes_max_amd64=7000000
 # Limit of the rating by systemd-analyze security, times ten: 0 is best, 100 worst.
 readonly exposure_max=15
 
