@@ -42,15 +42,25 @@ Result<std::string> socket_of(const Asked& asked) {
   return only_socket({});
 }
 
-/// The state file that `serve` has written last; "" if there is none.
+/// The time of a run's last training. That of its file changes when the folder is copied.
+std::int64_t trained_at(const std::string& state_file) {
+  const auto run = read_saved_run(state_file);
+  return run ? run->result.time : last_change(state_file);
+}
+
+/// The state file of the run that `serve` has trained last; "" if there is none.
 std::string last_served(const std::string& folder) {
   const RunFolders folders(folder);
   const auto numbers = folders.numbers();
   std::string last;
-  for (const std::uint64_t number : numbers ? *numbers : std::vector<std::uint64_t>())
-    if (std::string state = folders.state_file(number);
-        !state.empty() && last_change(state) >= last_change(last))
+  std::int64_t last_time = 0;
+  for (const std::uint64_t number : numbers ? *numbers : std::vector<std::uint64_t>()) {
+    std::string state = folders.state_file(number);
+    if (const std::int64_t time = state.empty() ? -1 : trained_at(state); time >= last_time) {
       last = std::move(state);
+      last_time = time;
+    }
+  }
   return last;
 }
 
@@ -85,7 +95,7 @@ Result<std::string> state_file_of(const Asked& asked) {
     std::erase_if(*found, [](const std::string& path) { return is_dated_name(path); });
     const std::string served = last_served(folder);
     const auto is_older = [&](const std::string& path) {
-      return last_change(path) <= last_change(served);
+      return trained_at(path) <= trained_at(served);
     };
     if (!served.empty() && std::ranges::all_of(*found, is_older)) return served;
     if (found->size() == 1) return found->front();

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import sys
 import unittest
@@ -44,6 +45,7 @@ def offer_run_1_to_attic(scene: Scene, *options: str) -> Any:
 class Coordinator(GoldenTest):
     def test_the_folder_gives_the_same_answers_without_a_coordinator(self) -> None:
         with fleet() as scene:
+            os.utime(scene.folder / "runs/4/power.signet", (1, 1))  # as if the last run had been copied first
             self.assert_contains(saved_runs(scene), BEFORE["runs"])
 
     def test_serve_knows_the_boards_with_their_models_and_budgets(self) -> None:
