@@ -70,10 +70,20 @@ void AgentSession::on(Instant now, const Trained& event) {
   }
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
   vote_.round = c.round;
-  // Updates may have arrived during training. If they include this round, the vote is late and not
-  // sent.
   vote_.sent = Instant{};
+  if (c.round < open_round_) offer_late_vote(now);
   advance(now);
+}
+
+/// A vote whose round has closed during the training does not count. But the coordinator waits for
+/// this board again only after a vote that would have met the deadline, so one is sent now and
+/// then.
+void AgentSession::offer_late_vote(Instant now) {
+  if (!begun_ || end_.run_is_over() || now < next_late_vote_ ||
+      now - training_since_ >= round_deadline_)
+    return;
+  next_late_vote_ = now + 2 * round_deadline_;
+  out_.add(Send{vote_.frames});
 }
 
 void AgentSession::note_private_vote(Instant now, const Contribution& c, bool retries) {
@@ -158,6 +168,7 @@ void AgentSession::on_message(Instant now, const Update& update) {
   } else {
     broadcast_arrived(now, update);
   }
+  round_deadline_ = std::chrono::milliseconds(update.deadline_ms);
   open_round_ = std::max(open_round_, update.round.next());
   if (update.round < replica_->next_round() && !replica_bad_) return;
   if (auto kept = pending_.keep(update, replica_->signs_count()); !kept)

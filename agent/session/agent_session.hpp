@@ -122,6 +122,7 @@ class AgentSession {
   void fill_vote(const Contribution& c, Vote& vote);
   void note_private_vote(Instant now, const Contribution& c, bool retries);
   void send_vote(Instant now);
+  void offer_late_vote(Instant now);
   bool rests(Instant now) const;
   std::string why_at_rest() const;
   void rest_after_gradient(Instant now);
@@ -207,6 +208,8 @@ class AgentSession {
   std::optional<TrainerProblem> trainer_problem_;  // if that is why the board pauses
   BoardHealth board_;
   Instant training_since_{};
+  Duration round_deadline_{};  // from the last update
+  Instant next_late_vote_ = Instant::min();
   Instant rest_until_ = kNever;  // at Pace::Slow, after a gradient; kNever: no rest
 
   TensorExchange exchange_;

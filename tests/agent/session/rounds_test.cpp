@@ -65,13 +65,26 @@ TEST_CASE("gradients that are never finite are logged rarely", "[agent][session]
   CHECK(fixture.warnings.size() == 10);
 }
 
-TEST_CASE("a round that closes while its gradient is computed gets no late vote",
+TEST_CASE("a board that meets the deadline but is not awaited shows that with one late vote",
           "[agent][session]") {
+  SessionFixture fixture;
+  fixture.join();
+  for (std::uint64_t round = 0; round < 5; ++round) {
+    fixture.update(round);
+    fixture.pass(std::chrono::milliseconds(100));
+    fixture.trained();
+  }
+  REQUIRE(fixture.votes.size() == 1);
+  CHECK(fixture.votes[0].round == RoundId{0});
+}
+
+TEST_CASE("a gradient that takes longer than the deadline gives no late vote", "[agent][session]") {
   SessionFixture fixture;
   fixture.join();
   fixture.update(0);
   fixture.update(1);
   CHECK(fixture.round() == 0);
+  fixture.pass(std::chrono::seconds(2));
   fixture.trained();
   CHECK(fixture.votes.empty());
   CHECK(fixture.round() == 2);
