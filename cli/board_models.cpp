@@ -31,6 +31,7 @@ std::string state_text(const ModelAnswer& model) {
   if (model.state == "declined") return "declined run " + model.offered;
   if (model.state == "failed") return "failed to take run " + model.offered;
   if (model.state == "older_agent") return "older agent";
+  if (model.state == "other_data") return "has other data";
   if (model.state == "no_files") return "saves no models";
   return model.state;
 }
@@ -77,7 +78,7 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
     for (const ModelAnswer& model : board.models) {
       rows.push_back(row_of(board, model));
       has_live_errors = has_live_errors || model.live_error;
-      if (model.state != "current" && !model.reason.empty())
+      if (model.state != "current" && model.state != "other_data" && !model.reason.empty())
         reasons += fmt::format("{}{}: {}\n", board.name,
                                model.offered.empty() ? "" : ", run " + model.offered, model.reason);
     }

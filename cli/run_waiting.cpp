@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "cli/board_models.hpp"
+#include "cli/watch_tables.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "core/platform/clock.hpp"
@@ -72,6 +73,9 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
   auto runs = coordinator.ask(runs_question(id), read_runs);
   if (!runs) return runs.error();
   if (runs->empty()) return Error{ErrorKind::Missing, "run " + id + " was deleted"};
+  // It has given way to another job, or has been reopened since the first question.
+  if (runs->front().state == "starting" || is_open_state(runs->front().state))
+    return std::optional<EndedRun>();
   return std::optional(EndedRun{std::move(runs->front()), is_shown ? status->problem : ""});
 }
 
@@ -116,6 +120,18 @@ std::string await_boards(const Asked& asked, const std::string& id) {
   return "";
 }
 
+/// The slow boards of the run, and the health of its job if the coordinator still answers.
+std::string closing_lines(const Asked& asked, const RunResult& run) {
+  std::string text;
+  for (const std::string& line : run.slow_boards) text += line + "\n";
+  const auto coordinator = connect_to(asked);
+  const auto status =
+      coordinator ? coordinator->ask(status_question(), read_status) : coordinator.error();
+  if (!status) return text;
+  const auto job = std::ranges::find(status->jobs, run.job, &JobHealth::name);
+  return job == status->jobs.end() ? text : text + health_line(*job) + "\n";
+}
+
 ExitCode code_of(const EndedRun& run) {
   if (!run.problem.empty()) return ExitCode::State;
   if (run.result.state == "failed") return ExitCode::TrainingFailed;
@@ -151,7 +167,8 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const ExitCode shown =
       show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
                                            id, ended->result.state, code == ExitCode::Done)
-                             : fmt::format("run {} {}\n{}", id, ending_text(*ended), boards));
+                             : fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
+                                           closing_lines(briefly, ended->result)));
   return code == ExitCode::Done ? shown : code;
 }
 

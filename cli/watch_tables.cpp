@@ -137,6 +137,14 @@ std::string privacy_row(const StatusAnswer& s) {
                                *s.privacy_epsilon, s.privacy_delta.value_or(0)));
 }
 
+std::string fleet_rows(const StatusAnswer& s) {
+  std::string text;
+  for (const JobHealth& job : s.jobs) text += table_row("health", health_line(job));
+  for (const std::string& board : s.unknown_boards)
+    text += table_row("unknown board", board + " is refused; if it is yours, it needs a new token");
+  return text.empty() ? text : text + "\n";
+}
+
 std::string idle_table(const StatusAnswer& s) {
   return table_row("state", s.state == "idle" ? "idle: begin a run with `signet start JOB`"
                                               : "opening run " + s.id) +
@@ -189,9 +197,13 @@ std::string laid_out(const std::vector<Row>& rows) {
   return text;
 }
 
+std::string health_line(const JobHealth& job) {
+  return job.name + (job.healthy ? ": " : " needs attention: ") + job.text;
+}
+
 std::string status_table(const StatusAnswer& s) {
-  if (s.state == "idle" || s.state == "starting") return idle_table(s);
-  std::string text = table_row("job", s.job) + table_row("run", shown_run(s)) +
+  if (s.state == "idle" || s.state == "starting") return fleet_rows(s) + idle_table(s);
+  std::string text = fleet_rows(s) + table_row("job", s.job) + table_row("run", shown_run(s)) +
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
   if (!s.waiting.empty()) text += table_row("reason", s.waiting);
@@ -203,6 +215,7 @@ std::string status_table(const StatusAnswer& s) {
                     : s.serving
                         ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
                         : fmt::format("{} known", s.agents_known));
+  for (const std::string& line : s.slow_boards) text += table_row("slow board", line);
   if (s.state == "collecting") text += table_row("open round", shown_votes(s));
   return text + optional_row("voting rule", s.rule) + privacy_row(s) +
          table_row("rate", shown("{:.2e}", s.rate)) +

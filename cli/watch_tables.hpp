@@ -19,4 +19,7 @@ std::string agents_table(std::span<const AgentAnswer> agents);
 /// The same for agents of a state file, which contains their results, but not their votes.
 std::string saved_agents_table(std::span<const AgentAnswer> agents);
 
+/// Such as "room needs attention: last good run 5 h ago (run 7); missing: 'shed'".
+std::string health_line(const JobHealth& job);
+
 }  // namespace signet

@@ -39,7 +39,7 @@ struct Upload {
 };
 
 /// Checks the job, and finds the files that it names.
-Result<RunRequest> request_of(const StartCommand& command) {
+Result<RunRequest> request_of(const StartCommand& command, std::string& job_name) {
   RunRequest request{{}, command.data, command.overrides};
   const ReadFile noting = [&request](const std::string& path) {
     auto content = read_file(path);
@@ -48,6 +48,7 @@ Result<RunRequest> request_of(const StartCommand& command) {
   };
   const auto job = load_job(command.job_file, command.overrides, noting);
   if (!job) return job.error();
+  job_name = job->name;
   if (!job->start.empty())
     if (const auto start = noting(start_path(*job, command.job_file)); !start)
       return with_prefix(command.job_file + ": model.start: ", start.error());
@@ -85,8 +86,9 @@ class Starter {
   explicit Starter(CoordinatorLink coordinator) : coordinator_(std::move(coordinator)) {}
 
   /// Returns the number of the run.
-  Result<std::uint64_t> start(const RunRequest& request, std::span<const Upload> uploads) {
-    const auto upload = order(BeginUpload{}, read_number);
+  Result<std::uint64_t> start(const BeginUpload& begin, const RunRequest& request,
+                              std::span<const Upload> uploads) {
+    const auto upload = order(begin, read_number);
     if (!upload) return upload.error();
     for (const Upload& file : uploads)
       if (auto sent = send_file(*upload, file); !sent) return sent.error();
@@ -132,7 +134,7 @@ bool is_too_old(const CoordinatorLink& coordinator) {
 
 /// Repeats the start while the coordinator is busy, also if it is restarted meanwhile. The waits
 /// are random and grow, so that two commands do not interrupt each other's uploads for ever.
-ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
+ExitCode start_and_wait(const Asked& asked, const std::string& job, const RunRequest& request,
                         std::span<const Upload> uploads) {
   Rng random(static_cast<std::uint64_t>(steady_now().time_since_epoch().count()));
   std::optional<Instant> busy_at;
@@ -147,7 +149,7 @@ ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
                            {ErrorKind::Denied,
                             "the coordinator is too old for --wait; upgrade signet-coordinator"});
       Starter starter(*coordinator);
-      const auto number = starter.start(request, uploads);
+      const auto number = starter.start({job}, request, uploads);
       if (number) {
         log_info("run {} has started; waiting for it to end", *number);
         return wait_for_run(asked, *number);
@@ -160,7 +162,8 @@ ExitCode start_and_wait(const Asked& asked, const RunRequest& request,
 }
 
 ExitCode run_start(const StartCommand& command) {
-  const auto request = request_of(command);
+  std::string job;
+  const auto request = request_of(command, job);
   if (!request) return failed_with(ExitCode::Configuration, request.error());
   std::vector<Upload> uploads;
   for (std::size_t i = 0; i < request->files.size(); ++i)
@@ -171,10 +174,10 @@ ExitCode run_start(const StartCommand& command) {
     if (uploads.size() == request->files.size())
       return failed_with(ExitCode::Data, {ErrorKind::Missing, "--data: " + data + " has no files"});
   }
-  if (command.wait) return start_and_wait(command.asked, *request, uploads);
+  if (command.wait) return start_and_wait(command.asked, job, *request, uploads);
   const auto coordinator = connect_to(command.asked);
   if (!coordinator) return asking_failed(coordinator.error());
-  const auto number = Starter(*coordinator).start(*request, uploads);
+  const auto number = Starter(*coordinator).start({}, *request, uploads);
   return number ? show_run_number(*number, "started", command.asked.json)
                 : not_done(number.error());
 }

@@ -1,8 +1,11 @@
 #include "cli/init/job_draft.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "core/base/name.hpp"
+#include "core/base/random.hpp"
 #include "core/config/text.hpp"
 #include "core/job/job.hpp"
 
@@ -25,6 +28,19 @@ std::string job_name(const std::string& text) {
   name = name.substr(0, kNameMax);
   if (name.ends_with('-')) name.pop_back();
   return name.empty() ? "model" : name;
+}
+
+/// Jobs with the same name replace each other's models, so each horizon has a name of its own.
+std::string name_of(const JobDraft& draft) {
+  constexpr std::size_t kHorizonMax = 14;  // 64 characters in all
+  if (draft.horizon.empty()) return job_name(draft.name);
+  std::string horizon = draft.horizon;
+  std::erase(horizon, ' ');
+  std::ranges::replace(horizon, ',', '_');
+  horizon = job_name(horizon);
+  if (horizon.size() > kHorizonMax)
+    horizon = fmt::format("{:08x}", hash_text(draft.horizon) >> 32U);
+  return job_name(draft.name) + "-forecast-" + horizon;
 }
 
 std::string table_text(const char* name, const std::vector<DraftKey>& keys) {
@@ -56,11 +72,11 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
   using namespace job_draft_detail;
   return fmt::format(
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
-             "{}  # number of boards that a run waits for\nstop.rounds = {}\nevaluate.holdout = {} "
+             "{}  # number of boards that the first run waits for\nround.retrain_share = 0.5  # "
+             "later runs accept half of the job's boards\nstop.rounds = {}\nevaluate.holdout = {} "
              " # fraction of each board's samples held out for evaluation\n",
-             draft.given_name.value_or(job_name(draft.name)),
-             agents > 0 ? agents : RoundSpec().agents, draft.rounds,
-             draft.samples < kFewSamples ? "0.2" : "0.1") +
+             draft.given_name.value_or(name_of(draft)), agents > 0 ? agents : RoundSpec().agents,
+             draft.rounds, draft.samples < kFewSamples ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +
          table_text("training", draft.training);
 }

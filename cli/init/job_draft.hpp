@@ -31,6 +31,7 @@ struct JobDraft {
   /// Labels that data.missing has, too, so that only a list of the classes keeps them.
   std::vector<std::string> kept_classes = {};
   std::optional<std::string> given_name = {};  ///< a valid name that replaces `name`
+  std::string horizon = {};                    ///< the steps of a forecast, which end its name
 };
 
 /// The report of `signet init`, as printable lines.

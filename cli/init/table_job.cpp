@@ -108,7 +108,7 @@ class TableDrafter {
       draft_.name = "anomalies";
       draft_.loss = LossKind::Reconstruction;
     } else {
-      draft_.name = names(ColumnUse::Target).front() + (command_.forecasts() ? "-forecast" : "");
+      draft_.name = names(ColumnUse::Target).front();
       draft_.loss = command_.forecasts() ? LossKind::MeanAbsoluteError : LossKind::MeanSquaredError;
       draft_.rounds =
           command_.forecasts() && !command_.forecast.is_curve() ? kForecastRounds : kTargetRounds;
@@ -120,6 +120,7 @@ class TableDrafter {
   void add_forecast(const SeriesSpec& forecast) {
     const bool in_rows = forecast.ahead_rows > 0;
     const std::string steps = steps_text(forecast);
+    draft_.horizon = steps;
     add("ahead", in_rows && !forecast.is_curve() ? steps : config::toml_text(steps),
         forecast.is_curve() ? counted(forecast.steps_count(), "step") + (in_rows ? ", in rows" : "")
         : in_rows           ? "rows"

@@ -4,7 +4,7 @@
 
 #include "coordinator/app/run.hpp"
 #include "coordinator/console/report.hpp"
-#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/daemon/training.hpp"
 #include "core/base/digest.hpp"
 #include "core/export/kept_file.hpp"
 #include "core/model/spec.hpp"
@@ -17,19 +17,19 @@ namespace signet {
 
 namespace {
 
-FinalReport figures_of(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic) {
+FinalReport figures_of(const Run& run, const Training& training, const Traffic& traffic) {
   FinalReport report;
-  report.summary = *daemon.summary();
+  report.summary = *training.summary();
   report.run = to_hex(run.machine->status(Instant{}).run.value);
   report.seed = run.job.seed;
   report.dimension = run.network->dimension();
   report.rounds = report.summary.next_round.value;
-  report.rounds_since_start = daemon.rounds_since_start();
-  report.seconds_since_start = daemon.seconds_since_start();
-  report.closing_seconds = daemon.closing_seconds();
+  report.rounds_since_start = training.rounds_since_start();
+  report.seconds_since_start = training.seconds_since_start();
+  report.closing_seconds = training.closing_seconds();
   report.boards_evaluate = run.job.evaluate.holdout.has_value();
   report.has_accuracy = has_accuracy(run.job.model.loss);
-  if (const auto agents = daemon.mean_agents()) {
+  if (const auto agents = training.mean_agents()) {
     report.bytes_up_per_agent = static_cast<double>(traffic.received) / *agents;
     report.bytes_down_per_agent = static_cast<double>(traffic.sent) / *agents;
   }
@@ -52,13 +52,13 @@ Status write_report(const std::string& given, const FinalReport& report, bool ha
 
 }  // namespace
 
-ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic,
-                    ExitCode code) {
-  const RunResults& results = daemon.results();
-  FinalReport report = figures_of(run, daemon, traffic);
+ExitCode report_end(const Run& run, const Training& training, const Traffic& traffic) {
+  const RunResults& results = training.results();
+  FinalReport report = figures_of(run, training, traffic);
   if (results.ending().how != StoredEnding::How::Open) report.summary.why = results.ending().why;
   report.quality = results.current_quality();
   report.adapted = run.machine->adapted();
+  report.slow_boards = slow_boards(run.machine->roster(), run.machine->status(Instant{}));
   report.best = results.better_model();
   if (results.write_error())
     log_error("the model was not written: {}", results.write_error()->message);
@@ -72,7 +72,7 @@ ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traff
                                     results.has_evaluated() || !results.repeats_end());
         !written)
       return fail({ExitCode::Other, written.error()});
-  return report.summary.different > 0 ? ExitCode::Other : code;
+  return report.summary.different > 0 ? ExitCode::Other : training.exit_code();
 }
 
 }  // namespace signet

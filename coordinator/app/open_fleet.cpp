@@ -38,9 +38,14 @@ Result<OpenedFleet> open_fleet(const std::string& path, const std::string& liste
            counted(members.names().size(), "agent"));
   const Gate gate = [&members](const std::string& key) { return members.name_of(key) != nullptr; };
   const Gate may_enrol = [&members](const std::string& key) { return members.may_enrol(key); };
+  const RefusalWatch on_refusal = [&noting = **registrar](const std::string& key,
+                                                          const std::string& address) {
+    if (const std::string news = noting.note_refusal(steady_now(), key, address); !news.empty())
+      log_warning("{}", news);
+  };
   return OpenedFleet{std::move(*store),
                      std::move(*registrar),
-                     {std::move(*keys), gate, listen_enrolment, may_enrol}};
+                     {std::move(*keys), gate, listen_enrolment, may_enrol, on_refusal}};
 }
 
 }  // namespace signet

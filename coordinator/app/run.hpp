@@ -19,7 +19,7 @@
 
 namespace signet {
 
-class CoordinatorDaemon;
+class Training;
 
 /// All parts of a run, in the order of their creation.
 struct Run {
@@ -61,8 +61,7 @@ std::optional<Failure> check_saved_run(const Run& run);
 /// Opens the state file, and creates the round machine of a new or saved run. Needs the network.
 std::optional<Failure> open_run(Run& run, std::uint16_t update_port);
 
-/// Reports the end of the run. `code` is the result of the daemon.
-ExitCode report_end(const Run& run, const CoordinatorDaemon& daemon, const Traffic& traffic,
-                    ExitCode code);
+/// Reports the end of the run. Returns its exit code.
+ExitCode report_end(const Run& run, const Training& training, const Traffic& traffic);
 
 }  // namespace signet

@@ -1,117 +1,109 @@
-// The command `run`.
+// The command `run`: the event loop with one run, whose files are in the working folder.
 #include <utility>
 
-#include "coordinator/app/service.hpp"
-#include "coordinator/daemon/idle_daemon.hpp"
+#include "coordinator/app/event_loop.hpp"
 #include "coordinator/runs/run_offer.hpp"
-#include "core/base/error.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
-#include "core/wire/codec.hpp"
 
 namespace signet {
 
 namespace {
 
-std::optional<std::string> obey_in_run(Service& service, const RunOrder& order) {
-  if (!std::holds_alternative<StopRun>(order))
-    return order_failed({ErrorKind::Denied,
-                         "this coordinator was started with `run`, so it trains only one job; to "
-                         "start more jobs or deploy models, use `signet-coordinator serve`"});
-  log_info(
-      "stopping the run on request; to continue the run, start the coordinator with the same "
-      "command as before");
-  service.order_stop(true);
-  return std::nullopt;
-}
+class SingleRun final : public RunSource {
+ public:
+  SingleRun(Service& service, Run& run, const StopSignals& signals)
+      : service_(service), run_(run), loop_(service, *this, signals) {}
 
-/// If the control socket cannot be opened, the run continues without answering questions.
-void open_for_operators(Service& service, const Run& run) {
-  if (auto opened = service.open_control(); !opened)
-    log_warning("the control socket is not available: {}", opened.error().message);
-  service.open_page();
-  service.set_runs({entry_of(run)});
-}
+  ExitCode run(std::unique_ptr<LongStart> start) {
+    loop_.life().start(0);
+    const Status ports = loop_.run(std::move(start));
+    service_.close(over_);
+    return ports ? loop_.exit_code() : fail({ExitCode::Network, ports.error()});
+  }
 
-void list_earlier_runs(Service& service, const Run& run) {
-  RunResult own = entry_of(run);
-  auto runs = list_runs(service.folder(), WhichRuns::SetAside, own.id);
-  if (!runs) return log_warning("cannot list earlier runs: {}", runs.error().message);
-  runs->push_back(std::move(own));
-  service.set_runs(std::move(*runs));
-}
+ private:
+  void open(const OpenRun& /*action*/) override {
+    service_.set_runs({entry_of(run_)});
+    if (!run_.machine) log_info("agents may join at {}", service_.transport().agent_endpoint());
+    loop_.opened(0, run_);
+  }
 
-/// Completes the job from the boards' data, and opens the run. Returns an exit code if it does not.
-std::optional<ExitCode> open_with_sizes(Service& service, Run& run) {
-  IdleDaemon idle(service.loop_parts());
-  log_info("agents may join at {}", service.transport().agent_endpoint());
-  ServiceManager().ready();
-  auto job = idle.gather_sizes(run.job, run.test_sizes, entry_of(run).id);
-  if (idle.failure()) return fail({ExitCode::Network, *idle.failure()});
-  if (!job) return ExitCode::Done;
-  if (!*job)
-    return fail({ExitCode::Configuration, with_prefix(run.options.job_file + ": ", job->error())});
-  run.job = std::move(**job);
-  std::optional<Failure> failed;
-  idle.work_off([&, port = service.transport().update_port()] {
-    failed = prepare_run(run);
-    if (!failed) failed = open_run(run, port);
-  });
-  if (failed) return fail(*failed);
-  idle.hand_over(*run.machine);
-  if (auto opened = service.transport().reconnect_agents(frame_max(run.network->dimension()));
-      !opened)
-    return fail({ExitCode::Network, opened.error()});
-  return std::nullopt;
-}
+  /// Opening the run may have set an earlier one aside.
+  void training_begins() override {
+    RunResult own = entry_of(run_);
+    auto runs = list_runs(service_.folder(), WhichRuns::SetAside, own.id);
+    if (!runs) return log_warning("cannot list earlier runs: {}", runs.error().message);
+    runs->push_back(std::move(own));
+    service_.set_runs(std::move(*runs));
+  }
 
-/// Offers the model of a good run, and waits until its agents have fetched it.
-void offer_model(Service& service, const Run& run) {
-  auto saved = read_saved_run(state_path(run.config, run.job));
-  if (saved && !is_good_run(saved->status)) return;
-  auto offer = saved ? offer_of(*saved) : saved.error();
-  const Status offered = offer ? service.models().offer(*std::move(offer)) : offer.error();
-  if (!offered)
-    return log_warning("cannot offer the model to the boards: {}", offered.error().message);
-  service.models().close_run();
-  LoopParts parts = service.loop_parts();
-  parts.page = nullptr;  // It keeps the last state of the run.
-  IdleDaemon idle(parts);
-  idle.set_last_run(*std::move(saved));
-  while (service.models().boards_fetch(steady_now()) && !parts.must_stop() && !idle.failure())
-    idle.turn();
-}
+  /// Only errors about the sizes do not name their file.
+  void save_failure(std::uint64_t /*number*/, const Error& error) override {
+    log_error_lines((has_open_sizes(run_.job) ? run_.options.job_file + ": " : "") + error.message);
+  }
+
+  /// After `signet stop`, the next command may open the state file at once.
+  void release() override { run_.store.reset(); }
+
+  Status offer(std::uint64_t /*number*/) override {
+    over_ = true;
+    if (!service_.models().boards_fetch(steady_now())) return {};
+    auto saved = read_saved_run(state_path(run_.config, run_.job));
+    if (saved && !is_good_run(saved->status)) return {};
+    auto offer = saved ? offer_of(*saved) : saved.error();
+    const Status offered = offer ? service_.models().offer(*std::move(offer)) : offer.error();
+    if (!offered) log_warning("cannot offer the model to the boards: {}", offered.error().message);
+    if (offered) loop_.view().set_last_run(*std::move(saved));
+    return {};
+  }
+
+  /// The same command continues the run, so nothing is saved.
+  void save_unfinished(const std::vector<std::uint64_t>& /*numbers*/) override {}
+  void closed(const RunClosed& /*action*/) override { loop_.life().shut_down(); }
+
+  std::optional<std::string> obey(const RunOrder& order) override {
+    if (!std::holds_alternative<StopRun>(order))
+      return order_failed({ErrorKind::Denied,
+                           "this coordinator was started with `run`, so it trains only one job; to "
+                           "start more jobs or deploy models, use `signet-coordinator serve`"});
+    log_info(
+        "stopping the run on request; to continue the run, start the coordinator with the same "
+        "command as before");
+    stopped_ = true;
+    if (!loop_.life().task()) return order_done();
+    loop_.life().stop();
+    return std::nullopt;
+  }
+
+  /// The coordinator stays until its agents have fetched an offered model.
+  bool idle() override {
+    return !stopped_ && loop_.view().last_run() && service_.models().boards_fetch(steady_now());
+  }
+
+  Service& service_;
+  Run& run_;
+  bool over_ = false, stopped_ = false;
+  EventLoop loop_;
+};
 
 }  // namespace
 
 ExitCode run_once(Run& run, Waker& waker, const StopSignals& signals) {
-  std::optional<LongStart> start(std::in_place);
+  auto start = std::make_unique<LongStart>();
   if (const auto failed = prepare_run(run)) return fail(*failed);
-  Service service(run.options, run.config, state_path(run.config, run.job), waker, signals);
+  Service service(run.options, run.config, state_path(run.config, run.job), waker);
   // The ports first: if they are in use, --fresh must not rename the existing run.
-  if (const auto failed =
-          service.open_ports(run.network ? run.network->dimension() : 0,
-                             [&](const RunOrder& order) { return obey_in_run(service, order); }))
+  if (const auto failed = service.open_ports(run.network ? run.network->dimension() : 0))
     return fail(*failed);
-  std::optional<ExitCode> ended;
-  if (run.network) {
+  if (run.network)
     if (const auto failed = open_run(run, service.transport().update_port())) return fail(*failed);
-    open_for_operators(service, run);
-  } else {
-    open_for_operators(service, run);
-    start.reset();
-    ended = open_with_sizes(service, run);
-  }
-  if (!ended) list_earlier_runs(service, run);
-  const Service::Outcome outcome =
-      ended ? Service::Outcome{*ended} : service.train(run, [&start] { start.reset(); });
-  // After `signet stop`, the next command may open the state file at once.
-  run.store.reset();
-  if (outcome.over && service.models().boards_fetch(steady_now())) offer_model(service, run);
-  service.models().close_run();
-  service.operators().answer_waiting(order_done());
-  service.close(outcome.over);
-  return outcome.code;
+  // The run continues without answering questions.
+  if (auto opened = service.open_control(); !opened)
+    log_warning("the control socket is not available: {}", opened.error().message);
+  service.open_page();
+  return SingleRun(service, run, signals).run(std::move(start));
 }
 
 }  // namespace signet

@@ -3,21 +3,16 @@
 #include <utility>
 
 #include "coordinator/app/served_models.hpp"
-#include "coordinator/app/service.hpp"
-#include "coordinator/daemon/idle_daemon.hpp"
+#include "coordinator/app/served_runs.hpp"
 #include "coordinator/runs/run_folders.hpp"
 #include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process/process.hpp"
-#include "core/wire/codec.hpp"
 
 namespace signet {
 
 namespace {
 
-constexpr Duration kRetryAfter = std::chrono::minutes(1);
-constexpr Duration kReturnWaitMax = std::chrono::minutes(10);
 constexpr Duration kLookForDeletedEvery = std::chrono::seconds(2);
 
 std::string refusal(const std::string& why) {
@@ -34,387 +29,235 @@ Error with_original_path(Error error, const Run& run, const RunRequest& request)
   return with_path_replaced(std::move(error), run.config.data_path, *request.data);
 }
 
-/// Opens and trains one run at a time, and keeps the list of runs.
-class Server {
+/// Takes runs from operators, and keeps each in a numbered folder.
+class Server final : public RunSource {
  public:
-  Server(Service& service, const StopSignals& signals)
-      : service_(service), signals_(signals), folders_(service.folder()) {}
+  Server(Service& service, const RunFolders& folders, std::vector<RunResult> runs,
+         const StopSignals& signals)
+      : service_(service),
+        folders_(folders),
+        loop_(service, *this, signals),
+        runs_(service, loop_, folders, std::move(runs)) {}
 
-  ExitCode run();
+  ExitCode run(std::unique_ptr<LongStart> start);
 
  private:
-  /// A run that is to be opened, or is open.
-  struct Task {
-    std::uint64_t number = 0;  ///< 0: the upload, until it is accepted
-    RunRequest request;
-    bool ordered = true;  ///< an operator waits for the answer
-  };
+  void restore_unfinished();
+  void show_unreadable(const Error& error);
+  void point_to(const std::string& folder);
+  std::optional<Failure> open_files(const OpenRun& action, std::uint16_t port,
+                                    std::uint64_t& number);
+  void opened(const OpenRun& action, std::uint64_t number);
+  void not_opened(const OpenRun& action, std::uint64_t number, const Error& error);
 
-  std::optional<Failure> begin();
-  void continue_active_run();
-  void conduct();
-  void wait_for_busy_boards(const Run& run);
-  std::optional<Failure> open(Run& run);
-  std::optional<Failure> complete(Run& run);
-  void point_to(Run& run, const std::string& folder) const;
-  void refuse(const Failure& failure);
-  void finish(bool may_continue, const std::string& problem);
+  void open(const OpenRun& action) override;
+  void training_begins() override { runs_.list(entry_of(*run_)); }
+  void save_failure(std::uint64_t number, const Error& error) override;
+  void release() override { run_.reset(); }
+  Status offer(std::uint64_t number) override {
+    return offer_if_good(folders_, number, service_.models());
+  }
+  void save_unfinished(const std::vector<std::uint64_t>& numbers) override;
+  void closed(const RunClosed& action) override;
+  std::optional<std::string> obey(const RunOrder& order) override;
+  bool idle() override;
 
-  /// Keeps the page from reading the run's state file, and thus from locking it.
-  std::optional<RunArchive::Reservation> reserve(std::uint64_t number) const;
-  void list(RunResult run);
-  void show_saved(std::uint64_t number, bool has_problem = false);
-  void show_last_run();
-  void forget_deleted_runs();
-  void delete_old_runs();
-
-  std::optional<std::string> obey(const RunOrder& order);
+  std::string busy();
   std::optional<std::string> carry_out(const BeginUpload& order);
   std::optional<std::string> carry_out(const UploadPart& order);
   std::optional<std::string> carry_out(const StartRun& order);
   std::optional<std::string> carry_out(const StopRun& order);
   std::optional<std::string> carry_out(const ResumeRun& order);
   std::optional<std::string> carry_out(const DeployRun& order);
+  std::optional<std::string> carry_out(const ForgetBoard& order);
 
   Service& service_;
-  const StopSignals& signals_;
-  RunFolders folders_;
-  std::optional<IdleDaemon> idle_;
-  std::vector<RunResult> runs_;
-  std::vector<std::string> last_boards_;  // those of the last run
-  std::optional<Task> task_;
+  const RunFolders& folders_;
+  std::optional<Run> run_;
+  RunRequest request_, ordered_request_;  // of run_, and of the last order
+  std::unique_ptr<RunArchive::Reservation> reserved_;
   std::uint64_t uploads_ = 0, upload_ = 0;  // their count, and the current one or 0
-  Instant retry_at_ = Instant::min();       // of the active run
+  std::string waiting_job_;                 // of the current upload
   Instant next_look_{};
-  std::optional<Failure> failure_;  // ends the process
+  EventLoop loop_;  // after run_, which its threads use
+  ServedRuns runs_;
 };
 
-ExitCode Server::run() {
-  failure_ = begin();
-  while (!failure_ && signals_.received() == 0) {
-    if (!task_ && steady_now() >= retry_at_) continue_active_run();
-    task_ ? conduct() : idle_->turn();
-    if (!task_ && steady_now() >= next_look_) forget_deleted_runs();
-    if (idle_->failure()) failure_ = Failure{ExitCode::Network, *idle_->failure()};
-  }
-  service_.close(false);
-  return failure_ ? fail(*failure_) : ExitCode::Done;
-}
-
-std::optional<Failure> Server::begin() {
-  const LongStart start;
-  if (auto writable = check_writable(service_.config().state); !writable)
-    return Failure{ExitCode::State, writable.error()};
-  if (auto failed = service_.open_ports(0, [this](const RunOrder& order) { return obey(order); }))
-    return failed;
-  // This also keeps a second coordinator away from the runs.
-  if (auto opened = service_.open_control(); !opened)
-    return Failure{ExitCode::Network, opened.error()};
-  if (auto cleared = folders_.clear_incoming(); !cleared)
-    return Failure{ExitCode::State, cleared.error()};
-  // For runs of a release that did not record them. The coordinator also starts on a full disk.
-  if (auto reserved = folders_.reserve_numbers(); !reserved)
-    log_warning("{}", reserved.error().message);
-  if (auto loaded = service_.models().keep_in(service_.folder()); !loaded)
-    return Failure{ExitCode::State, loaded.error()};
-  auto runs = list_runs(service_.folder(), WhichRuns::All);
-  if (!runs) return Failure{ExitCode::State, runs.error()};
-  runs_ = std::move(*runs);
-  service_.open_page();
-  service_.set_runs(runs_);
-  idle_.emplace(service_.loop_parts());
+ExitCode Server::run(std::unique_ptr<LongStart> start) {
   // A timer may start a run before the boards have connected again.
-  idle_->expect_back(service_.models().deployments().boards_heard_last());
-  show_last_run();
-  const auto& last = idle_->last_run();
+  for (const std::string& board : service_.models().deployments().boards_heard_last())
+    service_.connections().expect(steady_now(), board);
+  restore_unfinished();
+  runs_.show_last_run();
+  const auto& last = loop_.view().last_run();
   service_.open_mqtt({!last || last->result.score.accuracy || !last->result.score.loss,
                       last && last->result.score.loss.has_value()});
   log_info("ready to begin a run with `signet start JOB`; agents may join at {}",
            service_.transport().agent_endpoint());
-  ServiceManager().ready();
-  return std::nullopt;
+  const Status ports = loop_.run(std::move(start));
+  service_.close(false);
+  return ports ? ExitCode::Done : fail({ExitCode::Network, ports.error()});
 }
 
-void Server::continue_active_run() {
-  retry_at_ = kNever;
-  const auto number = folders_.active();
-  if (number && *number == 0) return;
-  auto request = number ? folders_.request(*number) : number.error();
-  if (!request) {
-    log_error("cannot resume the last run: {}", request.error().message);
-    return idle_->set_problem(request.error().message);
+void Server::restore_unfinished() {
+  const auto numbers = folders_.unfinished();
+  if (!numbers) return show_unreadable(numbers.error());
+  for (const std::uint64_t number : *numbers) {
+    const RunResult* listed = runs_.find(number);
+    loop_.life().restore({number, listed != nullptr ? listed->job : ""});
+    if (listed != nullptr && number != numbers->front()) runs_.show_saved(number);
   }
-  task_ = Task{*number, std::move(*request), false};
 }
 
-void Server::point_to(Run& run, const std::string& folder) const {
-  const RunRequest& request = task_->request;
-  run.read_file = read_copies(folder, request);
-  run.move_to(folder);
-  if (request.data)
-    run.config.data_path = request.data->empty() ? "" : folder + "/" + request.copy_of_data();
+void Server::show_unreadable(const Error& error) {
+  log_error("cannot resume the last run: {}", error.message);
+  loop_.view().set_problem(error.message);
 }
 
-/// Checks the job and its files, and opens the run unless it has open sizes. Until then, a new job
-/// changes nothing that operators see.
-std::optional<Failure> Server::open(Run& run) {
-  const bool is_new = task_->number == 0;
-  run.options.job_file = task_->request.files.front();
-  run.options.overrides = task_->request.overrides;
+bool Server::idle() {
+  reserved_.reset();
+  if (steady_now() < next_look_) return true;
+  next_look_ = steady_now() + kLookForDeletedEvery;
+  runs_.forget_deleted_runs();
+  return true;
+}
+
+// --- actions --------------------------------------------------------------------------------
+
+/// Until it is opened, a new job changes nothing that operators see.
+void Server::open(const OpenRun& action) {
+  auto request =
+      action.ordered ? Result<RunRequest>(ordered_request_) : folders_.request(action.number);
+  if (!request) {
+    show_unreadable(request.error());
+    return loop_.life().refused();
+  }
+  request_ = *std::move(request);
+  reserved_.reset();
+  reserved_ = runs_.reserve(action.number);
+  if (action.number != 0) {
+    StatusAnswer starting;
+    starting.id = std::to_string(action.number);
+    if (const RunResult* listed = runs_.find(action.number)) starting.job = listed->job;
+    loop_.view().set_starting(std::move(starting));
+  }
+  Run& run = run_.emplace();
+  run.options.job_file = request_.files.front();
+  run.options.overrides = request_.overrides;
   run.config = service_.config();
   run.config.changed_job = ChangedJob::Refuse;
-  point_to(run, is_new ? folders_.incoming() : folders_.folder(task_->number));
-  std::optional<Failure> failed;
-  std::uint64_t number = task_->number;
-  idle_->work_off([&, port = service_.transport().update_port()] {
-    failed = read_run(run);
-    if (!failed) failed = prepare_run(run);
-    if (failed) return;
-    if (is_new) {
-      const auto accepted = folders_.accept(task_->request);
-      if (!accepted) {
-        failed = Failure{ExitCode::State, accepted.error()};
-        return;
-      }
-      number = *accepted;
-      point_to(run, folders_.folder(number));
-    }
-    if (run.network) failed = open_run(run, port);
-    if (failed || !task_->ordered) return;
-    Status saved = folders_.save_request(number, task_->request);
-    if (saved) saved = folders_.save_failure(number, "");
-    if (saved && is_new) saved = folders_.reserve_numbers();
-    if (saved) saved = folders_.set_active(number);
-    if (!saved) failed = Failure{ExitCode::State, saved.error()};
+  loop_.work_off([this, action, port = service_.transport().update_port()]() -> Worker::Completion {
+    std::uint64_t number = action.number;
+    const auto failed = open_files(action, port, number);
+    return [this, action, number, failed] {
+      failed ? not_opened(action, number, with_original_path(failed->error, *run_, request_))
+             : opened(action, number);
+    };
   });
-  if (!failed) {
-    task_->number = number;
-    return std::nullopt;
+}
+
+void Server::point_to(const std::string& folder) {
+  run_->read_file = read_copies(folder, request_);
+  run_->move_to(folder);
+  if (request_.data)
+    run_->config.data_path = request_.data->empty() ? "" : folder + "/" + request_.copy_of_data();
+}
+
+/// Runs on the worker's thread. Sets the `number` of a new run.
+std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t port,
+                                          std::uint64_t& number) {
+  const bool is_new = number == 0;
+  point_to(is_new ? folders_.incoming() : folders_.folder(number));
+  if (auto failed = read_run(*run_)) return failed;
+  if (auto failed = prepare_run(*run_)) return failed;
+  if (is_new) {
+    const auto accepted = folders_.accept(request_);
+    if (!accepted) return Failure{ExitCode::State, accepted.error()};
+    number = *accepted;
+    point_to(folders_.folder(number));
   }
-  run.store.reset();
-  if (is_new)
+  if (auto failed = run_->network ? open_run(*run_, port) : std::nullopt; failed || !action.ordered)
+    return failed;
+  std::vector<std::uint64_t> unfinished = action.others;
+  unfinished.insert(unfinished.begin(), number);
+  Status saved = folders_.save_request(number, request_);
+  if (saved) saved = folders_.save_failure(number, "");
+  if (saved && is_new) saved = folders_.reserve_numbers();
+  if (saved) saved = folders_.set_unfinished(unfinished);
+  if (saved) return std::nullopt;
+  return Failure{ExitCode::State, saved.error()};
+}
+
+void Server::opened(const OpenRun& action, std::uint64_t number) {
+  log_info("{}: job '{}', in {}", run_name(number), run_->job.name, run_->folder);
+  loop_.view().set_problem("");
+  runs_.list(entry_of(*run_));
+  if (action.ordered) service_.operators().answer_waiting(number_answer(number));
+  loop_.opened(number, *run_);
+}
+
+void Server::not_opened(const OpenRun& action, std::uint64_t number, const Error& error) {
+  run_->store.reset();
+  if (!action.ordered) {
+    log_error_lines(error.message);
+    return loop_.life().ended(false, error.message);
+  }
+  if (action.number == 0)
     if (auto gone = number == 0 ? folders_.clear_incoming() : folders_.remove(number); !gone)
       log_warning("{}", gone.error().message);
-  failed->error = with_original_path(failed->error, run, task_->request);
-  return failed;
+  log_info("{} was refused: {}", action.number == 0 ? "a job" : run_name(number), error.message);
+  service_.operators().answer_waiting(order_failed(error));
+  loop_.life().refused();
 }
 
-/// Takes the open sizes from the boards. Leaves the run without a machine if it was stopped.
-std::optional<Failure> Server::complete(Run& run) {
-  if (service_.page() != nullptr) service_.page()->feed->begin_run(0, steady_now());
-  auto job = idle_->gather_sizes(run.job, run.test_sizes, std::to_string(task_->number));
-  if (!job) return std::nullopt;
-  if (!*job) return Failure{ExitCode::Configuration, job->error()};
-  run.job = std::move(**job);
-  std::optional<Failure> failed;
-  idle_->work_off([&, port = service_.transport().update_port()] {
-    failed = prepare_run(run);
-    if (!failed) failed = open_run(run, port);
-  });
-  if (failed) failed->error = with_original_path(failed->error, run, task_->request);
-  return failed;
+void Server::save_failure(std::uint64_t number, const Error& error) {
+  const std::string why = with_original_path(error, *run_, request_).message;
+  log_error_lines(run_name(number) + " has failed: " + why);
+  if (auto saved = folders_.save_failure(number, why); !saved)
+    log_warning("{}", saved.error().message);
 }
 
-/// The agents of the last run take its model, end, and are started again. A run that follows at
-/// once would begin without them.
-void Server::wait_for_busy_boards(const Run& run) {
-  if (!service_.models().boards_are_busy(steady_now())) return;
-  StatusAnswer starting;
-  starting.id = std::to_string(task_->number);
-  starting.job = run.job.name;
-  idle_->set_starting(std::move(starting));
-  const Instant until = steady_now() + kReturnWaitMax;
-  const LoopParts parts = service_.loop_parts();
-  while (service_.models().boards_are_busy(steady_now()) && steady_now() < until &&
-         !parts.must_stop() && !idle_->failure())
-    idle_->turn();
-  idle_->expect_back(last_boards_);
+void Server::save_unfinished(const std::vector<std::uint64_t>& numbers) {
+  if (auto saved = folders_.set_unfinished(numbers); !saved) log_error("{}", saved.error().message);
 }
 
-void Server::conduct() {
-  const auto reserved = reserve(task_->number);
-  std::optional<Run> run(std::in_place);
-  if (task_->number != 0) {
-    StatusAnswer starting;
-    starting.id = std::to_string(task_->number);
-    if (const auto listed = std::ranges::find(runs_, starting.id, &RunResult::id);
-        listed != runs_.end())
-      starting.job = listed->job;
-    idle_->set_starting(std::move(starting));
-  }
-  if (const auto failed = open(*run)) return refuse(*failed);
-  const std::uint64_t number = task_->number;
-  log_info("{}: job '{}', in {}", run_name(number), run->job.name, run->folder);
-  idle_->set_problem("");
-  list(entry_of(*run));
-  if (std::exchange(task_->ordered, false))
-    service_.operators().answer_waiting(number_answer(number));
-  wait_for_busy_boards(*run);
-  if (const auto failed = run->machine ? std::nullopt : complete(*run)) {
-    log_error_lines(failed->error.message);
-    run.reset();
-    if (auto saved = folders_.save_failure(number, failed->error.message); !saved)
-      log_warning("{}", saved.error().message);
-    return finish(false, "");
-  }
-  Service::Outcome outcome;
-  last_boards_.clear();
-  if (run->machine) {
-    list(entry_of(*run));
-    idle_->hand_over(*run->machine);
-    // On a new connection, agents send their hello at once.
-    const Status opened =
-        service_.transport().reconnect_agents(frame_max(run->network->dimension()));
-    if (!opened) {
-      failure_ = Failure{ExitCode::Network, opened.error()};
-      return;
-    }
-    outcome = service_.train(*run, [] {});
-    last_boards_ = run->machine->last_boards(steady_now());
-  }
-  if (outcome.code == ExitCode::Network)
-    failure_ = Failure{outcome.code,
-                       {ErrorKind::Unavailable, "the coordinator could not reopen its ports"}};
-  run.reset();
-  return_freed_memory();
-  keep_freed_memory();
-  // Before the run stops being the active one, so that a crash does not lose the offer.
-  if (const Status offered =
-          outcome.over ? offer_if_good(folders_, number, service_.models()) : Status();
-      !offered) {
-    outcome = {ExitCode::State, false, "its model was not offered: " + offered.error().message};
-    log_error("{}: {}", run_name(number), outcome.problem);
-  }
-  service_.models().close_run();
-  finish(!outcome.over && !service_.stop_ordered(), outcome.problem);
-  idle_->expect_back(last_boards_);
+void Server::closed(const RunClosed& action) {
+  if (action.retries) log_warning("retrying {} in a minute", run_name(action.number));
+  loop_.view().set_problem(action.retries ? action.problem : "");
+  runs_.show_saved(action.number, !action.problem.empty());
+  reserved_.reset();
+  runs_.delete_old_runs();
 }
 
-void Server::refuse(const Failure& failure) {
-  const Task task = *std::exchange(task_, std::nullopt);
-  idle_->set_starting(std::nullopt);
-  if (task.ordered) {
-    log_info("{} was refused: {}", task.number == 0 ? "a job" : run_name(task.number),
-             failure.error.message);
-    return service_.operators().answer_waiting(order_failed(failure.error));
-  }
-  log_error_lines(failure.error.message);
-  task_ = task;
-  finish(!service_.stop_ordered(), failure.error.message);
-}
-
-/// Ends the task. `may_continue`: its run stays the active one.
-void Server::finish(bool may_continue, const std::string& problem) {
-  const std::uint64_t number = task_->number;
-  task_.reset();
-  if (!may_continue)
-    if (auto saved = folders_.set_active(0); !saved) log_error("{}", saved.error().message);
-  const bool retries = may_continue && !problem.empty();
-  retry_at_ = retries ? steady_now() + kRetryAfter : kNever;
-  if (retries) log_warning("retrying {} in a minute", run_name(number));
-  service_.order_stop(false);
-  idle_->set_starting(std::nullopt);
-  idle_->set_problem(retries ? problem : "");
-  show_saved(number, !problem.empty());
-  delete_old_runs();
-  idle_->resume();
-  service_.operators().answer_waiting(order_done());
-}
-
-std::optional<RunArchive::Reservation> Server::reserve(std::uint64_t number) const {
-  const OpenedPage* page = service_.page();
-  if (page == nullptr || page->server == nullptr) return std::nullopt;
-  return std::optional<RunArchive::Reservation>(std::in_place, page->server->archive(),
-                                                std::to_string(number));
-}
-
-void Server::list(RunResult run) {
-  const auto listed = std::ranges::find(runs_, run.id, &RunResult::id);
-  (listed == runs_.end() ? runs_.emplace_back() : *listed) = std::move(run);
-  service_.set_runs(runs_);
-}
-
-void Server::show_saved(std::uint64_t number, bool has_problem) {
-  auto saved = folders_.read(number);
-  if (!saved) {
-    log_warning("{} cannot be read: {}", run_name(number), saved.error().message);
-    saved = SavedRun{};
-    saved->status.id = std::to_string(number);
-    saved->status.state = "failed";
-    saved->status.ended = "its files cannot be read";
-    saved->result = with_figures({saved->status.id}, saved->status, {});
-    saved->result.state = "unreadable";
-  }
-  // The state file could not record that this coordinator has closed the run.
-  if (has_problem && saved->status.state == "killed") {
-    saved->status.state = saved->result.state = "stopped";
-    saved->status.ended = saved->result.ended = "the run cannot continue";
-  }
-  list(saved->result);
-  idle_->set_last_run(std::move(*saved));
-}
-
-/// Shows the numbered run that was trained last, with its rounds.
-void Server::show_last_run() {
-  std::uint64_t last = 0;
-  std::int64_t time = 0;
-  for (const RunResult& run : runs_)
-    if (const std::uint64_t number = folders_.number_of(run); number != 0 && run.time >= time) {
-      last = number;
-      time = run.time;
-    }
-  const auto reserved = reserve(last);
-  last == 0 ? idle_->set_last_run(std::nullopt) : show_saved(last);
-  if (service_.page() == nullptr) return;
-  service_.page()->feed->begin_run(0, steady_now());
-  if (const std::string state = folders_.state_file(last); last != 0 && !state.empty())
-    if (const auto store = open_saved_run(state)) service_.page()->show_rounds(**store);
-}
-
-void Server::forget_deleted_runs() {
-  next_look_ = steady_now() + kLookForDeletedEvery;
-  service_.models().drop_missing_files();
-  const auto is_gone = [this](const RunResult& run) {
-    return run.state_file.empty() ? folders_.number_of(run) == 0 && run.state != "unreadable"
-                                  : !exists(run.state_file);
-  };
-  if (std::erase_if(runs_, is_gone) == 0) return;
-  service_.set_runs(runs_);
-  if (idle_->last_run() && is_gone(idle_->last_run()->result)) show_last_run();
-}
-
-void Server::delete_old_runs() {
-  const auto old =
-      runs_to_delete(runs_, folders_, service_.config().keep_runs, service_.models().deployments());
-  for (const std::uint64_t number : old) {
-    log_info("deleting {}, because of keep_runs", run_name(number));
-    if (auto gone = folders_.remove(number); !gone) log_warning("{}", gone.error().message);
-  }
-  if (!old.empty()) forget_deleted_runs();
-}
+// --- orders ---------------------------------------------------------------------------------
 
 std::optional<std::string> Server::obey(const RunOrder& order) {
-  if (const auto* deploy = std::get_if<DeployRun>(&order)) return carry_out(*deploy);
-  if (task_ && task_->ordered)
-    return busy_answer("another run is still starting; check its progress with `signet status`");
-  if (task_ && !std::holds_alternative<StopRun>(order))
-    return busy_answer(
-        run_name(task_->number) +
-        " is in progress, and only one run is possible at a time; wait for it to end, "
-        "or stop it with `signet stop`");
   return std::visit([this](const auto& one) { return carry_out(one); }, order);
 }
 
-std::optional<std::string> Server::carry_out(const BeginUpload& /*order*/) {
+std::string Server::busy() {
+  const Lifecycle& life = loop_.life();
+  if (!life.task()) return busy_answer("the coordinator is stopping");
+  if (life.has_order())
+    return busy_answer("another run is still starting; check its progress with `signet status`");
+  return busy_answer(run_name(life.task()->number) +
+                     " is in progress, and only one run is possible at a time; wait for it to end, "
+                     "or stop it with `signet stop`");
+}
+
+std::optional<std::string> Server::carry_out(const BeginUpload& order) {
+  if (!loop_.life().accepts(order.waiting_job)) return busy();
   upload_ = 0;
   if (auto cleared = folders_.clear_incoming(); !cleared) return order_failed(cleared.error());
   upload_ = ++uploads_;
+  waiting_job_ = order.waiting_job;
   return number_answer(upload_);
 }
 
 constexpr const char* kOtherUpload = "another `signet start` is in progress; try again";
 
 std::optional<std::string> Server::carry_out(const UploadPart& order) {
+  if (!loop_.life().accepts(waiting_job_)) return busy();
   if (upload_ == 0 || order.upload != upload_) return busy_answer(kOtherUpload);
   const Status received = folders_.receive(order);
   if (received) return order_done();
@@ -426,36 +269,35 @@ std::optional<std::string> Server::carry_out(const UploadPart& order) {
 }
 
 std::optional<std::string> Server::carry_out(const StartRun& order) {
+  if (!loop_.life().accepts(waiting_job_)) return busy();
   if (upload_ == 0 || order.upload != upload_) return busy_answer(kOtherUpload);
   upload_ = 0;
-  task_ = Task{0, order.request};
+  ordered_request_ = order.request;
+  loop_.life().start(0);
   return std::nullopt;
 }
 
 std::optional<std::string> Server::carry_out(const StopRun& /*order*/) {
-  if (!task_ && retry_at_ == kNever)
+  Lifecycle& life = loop_.life();
+  if (life.has_order()) return busy();
+  const auto task = life.task();
+  if (!task && !life.retries())
     return refusal("no run is in progress; `signet runs` lists the earlier ones");
-  // First, so that the run is not continued if the coordinator is killed meanwhile.
-  if (auto saved = folders_.set_active(0); !saved) return order_failed(saved.error());
-  if (task_) {
-    log_info("stopping {} on request", run_name(task_->number));
-    service_.order_stop(true);
-    return std::nullopt;
-  }
-  retry_at_ = kNever;
-  idle_->set_problem("");
-  return order_done();
+  if (task) log_info("stopping {} on request", run_name(task->number));
+  life.stop();
+  loop_.view().set_problem("");
+  return task ? std::nullopt : std::optional(order_done());
 }
 
 std::optional<std::string> Server::carry_out(const ResumeRun& order) {
-  const auto& last = idle_->last_run();
+  if (!loop_.life().accepts("")) return busy();
+  const auto& last = loop_.view().last_run();
   const std::uint64_t number =
       order.number != 0 || !last ? order.number : folders_.number_of(last->result);
   if (number == 0) return refusal("there is no run to resume; begin one with `signet start JOB`");
   auto request = folders_.request(number);
   if (!request) return order_failed(request.error());
-  const auto listed = std::ranges::find(runs_, std::to_string(number), &RunResult::id);
-  if (listed != runs_.end()) {
+  if (const RunResult* listed = runs_.find(number)) {
     const std::string done = std::to_string(listed->round);
     if (order.rounds && std::cmp_less_equal(*order.rounds, listed->round))
       return refusal("--rounds: " + run_name(number) + " has done " + done +
@@ -465,25 +307,60 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
                      "); to train it further, set --rounds to more than " + done);
   }
   if (order.rounds) request->overrides.rounds = order.rounds;
-  task_ = Task{number, std::move(*request)};
+  ordered_request_ = *std::move(request);
+  loop_.life().start(number);
   return std::nullopt;
 }
 
 std::optional<std::string> Server::carry_out(const DeployRun& order) {
-  if (task_ && task_->number == order.number && order.number != 0)
+  if (const auto& task = loop_.life().task();
+      task && task->number == order.number && order.number != 0)
     return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
-  const auto reserved = reserve(order.number);
+  const auto reserved = runs_.reserve(order.number);
   const Status offered = deploy(folders_, order, service_.models());
   return offered ? order_done() : order_failed(offered.error());
+}
+
+std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
+  if (auto released = service_.models().release(order.name, order.job); !released)
+    return order_failed(released.error());
+  log_info("board {} is no longer awaited by {}", order.name,
+           order.job.empty() ? "any job" : order.job);
+  if (const auto& task = loop_.life().task(); task && (order.job.empty() || order.job == task->job))
+    loop_.dispatch(BoardReleased{order.name});
+  return order_done();
+}
+
+std::optional<Failure> open_service(Service& service, const RunFolders& folders) {
+  if (auto writable = check_writable(service.config().state); !writable)
+    return Failure{ExitCode::State, writable.error()};
+  if (auto failed = service.open_ports(0)) return failed;
+  // This also keeps a second coordinator away from the runs.
+  if (auto opened = service.open_control(); !opened)
+    return Failure{ExitCode::Network, opened.error()};
+  if (auto cleared = folders.clear_incoming(); !cleared)
+    return Failure{ExitCode::State, cleared.error()};
+  // For runs of a release that did not record them. The coordinator also starts on a full disk.
+  if (auto reserved = folders.reserve_numbers(); !reserved)
+    log_warning("{}", reserved.error().message);
+  if (auto loaded = service.models().keep_in(service.folder()); !loaded)
+    return Failure{ExitCode::State, loaded.error()};
+  return std::nullopt;
 }
 
 }  // namespace
 
 ExitCode serve(const CoordinatorOptions& options, const CoordinatorConfig& config, Waker& waker,
                const StopSignals& signals) {
+  auto start = std::make_unique<LongStart>();
   const std::string folder = config.state.empty() ? "" : folder_of(config.state) + "/";
-  Service service(options, config, folder + "serve.signet", waker, signals);
-  return Server(service, signals).run();
+  Service service(options, config, folder + "serve.signet", waker);
+  const RunFolders folders(service.folder());
+  if (const auto failed = open_service(service, folders)) return fail(*failed);
+  auto runs = list_runs(service.folder(), WhichRuns::All);
+  if (!runs) return fail({ExitCode::State, runs.error()});
+  service.open_page();
+  return Server(service, folders, *std::move(runs), signals).run(std::move(start));
 }
 
 }  // namespace signet

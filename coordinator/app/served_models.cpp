@@ -1,5 +1,7 @@
 #include "coordinator/app/served_models.hpp"
 
+#include <algorithm>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <utility>
@@ -7,9 +9,26 @@
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/export/model_files.hpp"
+#include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
+
+namespace {
+
+/// Leaves out boards that were revoked or renamed since.
+RunAttendance attendance_of(const SavedRun& run, std::uint64_t number, const ModelServer& models) {
+  RunAttendance attendance{run.status.job, number, run.result.time};
+  for (const AgentAnswer& agent : run.agents)
+    if (run.participants.contains(agent.name) && models.knows(agent.name))
+      attendance.boards[agent.name] = agent.odd ? Attendance::Odd : Attendance::Present;
+  return attendance;
+}
+
+}  // namespace
 
 Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
   const auto run = folders.read(number);
@@ -19,13 +38,14 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
         "the model of run {} is not offered to the boards, because the run did not finish with a "
         "useful model; the boards keep their current models",
         number);
+    if (run->status.round > 0) models.add_run(attendance_of(*run, number, models), false);
     return {};
   }
   auto offer = offer_of(*run, folders.offered_file(number));
   if (!offer) return offer.error();
   offer->automatic = true;
   log_info("offering the model of run {} to all boards", number);
-  return models.offer(*std::move(offer));
+  return models.offer(*std::move(offer), attendance_of(*run, number, models));
 }
 
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models) {
@@ -42,22 +62,58 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
   log_info("offering the model of run {} to {}{}", order.number,
            order.boards.empty() ? "all boards" : names_text(order.boards),
            order.force ? ", without a comparison with the model in use" : "");
-  return models.offer(*std::move(offer));
+  // Going back to an earlier model does not bring back boards that the job has let go.
+  if (const JobRecord* job = models.deployments().job(run->status.job);
+      job != nullptr && job->good_run >= order.number)
+    return models.offer(*std::move(offer));
+  return models.offer(*std::move(offer), attendance_of(*run, order.number, models));
+}
+
+void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models) {
+  const Deployments& deployments = models.deployments();
+  for (std::size_t i = runs.size(); i-- > 0;) {
+    const RunResult& run = runs[i];
+    const auto is_of_run = [&run](const SavedOffer& one) {
+      return one.offer.run == parse_run_id(run.run);
+    };
+    if (deployments.job(run.job) != nullptr ||
+        (!run.good && std::ranges::none_of(deployments.record().offers, is_of_run)))
+      continue;
+    const std::uint64_t number = folders.number_of(run);
+    if (number == 0) continue;
+    if (const auto saved = folders.read(number))
+      models.add_run(attendance_of(*saved, number, models), true);
+  }
+}
+
+void delete_exported(const std::string& path, const std::string& run) {
+  const std::filesystem::path target = link_target(path);
+  const auto names = names_in(folder_of(target), target.extension().string());
+  if (!names || run.empty()) return;
+  for (const std::string& name : *names) {
+    if (!name.starts_with(target.stem().string() + ".") || !is_dated_name(name)) continue;
+    const std::filesystem::path file = target.parent_path() / name;
+    if (const auto labels = read_labels(file); !labels || labels->run() != run) continue;
+    Status removed = remove_file(std::filesystem::path(file).replace_extension(".onnx"));
+    if (removed) removed = remove_file(file);
+    if (!removed) log_warning("{}", removed.error().message);
+  }
 }
 
 std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
                                           const RunFolders& folders, std::size_t keep,
                                           const Deployments& deployments) {
   std::vector<std::uint64_t> old;
-  const auto active = folders.active();
-  if (keep == 0 || !active) return old;
+  const auto unfinished = folders.unfinished();
+  if (keep == 0 || !unfinished) return old;
   std::map<std::string, std::size_t> newer;
   for (std::size_t i = runs.size(); i-- > 0;) {
     const RunResult& run = runs[i];
     const std::uint64_t number = folders.number_of(run);
     // The job of an unreadable run is not known, nor whether its model is in use.
     if (number == 0 || run.state == "unreadable" || ++newer[run.job] <= keep) continue;
-    if (number != *active && !deployments.needs(parse_run_id(run.run))) old.push_back(number);
+    if (std::ranges::count(*unfinished, number) == 0 && !deployments.needs(parse_run_id(run.run)))
+      old.push_back(number);
   }
   return old;
 }

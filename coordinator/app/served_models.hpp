@@ -16,6 +16,12 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
 /// Fails with Missing if there is no such run, model or board.
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models);
 
+/// Gives jobs without a record the boards of their last good run. Earlier releases kept no record.
+void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models);
+
+/// Deletes the models of `run` that were kept with a date beside the `export` path.
+void delete_exported(const std::string& path, const std::string& run);
+
 /// The numbered runs that are not among the newest `keep` of their job, and whose models no board
 /// needs. None if `keep` is 0.
 std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,

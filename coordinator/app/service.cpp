@@ -5,7 +5,7 @@
 
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/daemon/calendar.hpp"
-#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/daemon/training.hpp"
 #include "coordinator/results/result_store.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "core/model/spec.hpp"
@@ -45,12 +45,11 @@ RunResult entry_of(const Run& run) {
 }
 
 Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, std::string state,
-                 Waker& waker, const StopSignals& signals)
+                 Waker& waker)
     : options_(std::move(options)),
       configured_(config),
       config_(with_state(config, std::move(state))),
       waker_(waker),
-      signals_(signals),
       started_(steady_now()),
       budget_(write_limit(config_, lies_on_card(config_.state)), started_) {
   if (!DiskWrites::are_counted())
@@ -60,7 +59,7 @@ Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, st
         "card");
 }
 
-std::optional<Failure> Service::open_ports(std::size_t dimension, Operators::RunOrders run_orders) {
+std::optional<Failure> Service::open_ports(std::size_t dimension) {
   std::optional<CoordinatorTransport::Encryption> encryption;
   if (encrypts(config_)) {
     no_core_dumps_.emplace();
@@ -74,8 +73,8 @@ std::optional<Failure> Service::open_ports(std::size_t dimension, Operators::Run
   if (!transport) return Failure{ExitCode::Network, transport.error()};
   transport_ = std::move(*transport);
   Registrar* registrar = fleet_ ? fleet_->registrar.get() : nullptr;
-  models_.emplace(*transport_, registrar != nullptr ? &registrar->fleet() : nullptr);
-  operators_.emplace(*transport_, registrar, *models_, std::move(run_orders));
+  models_.emplace(*transport_, registrar != nullptr ? &registrar->fleet() : nullptr, connections_);
+  operators_.emplace(*transport_, registrar, *models_);
   if (!fleet_) warn_of_plain_network(config_);
   return std::nullopt;
 }
@@ -104,19 +103,6 @@ void Service::open_mqtt(MqttResults results) {
   mqtt_ = signet::open_mqtt(options_, config_, results, *page_->feed, no_core_dumps_);
 }
 
-LoopParts Service::loop_parts() {
-  return {*transport_,
-          *operators_,
-          *models_,
-          waker_,
-          signals_,
-          page_ ? page_->feed.get() : nullptr,
-          [this] { reload(); },
-          [this] { return stop_ordered_; },
-          started_,
-          options_.serve};
-}
-
 void Service::set_runs(std::vector<RunResult> runs) {
   runs_ = std::make_shared<const std::vector<RunResult>>(std::move(runs));
   operators_->set_runs(runs_);
@@ -137,32 +123,35 @@ void Service::reload() const {
   log_info("the configuration was reloaded: log level {}", config->log_level);
 }
 
-Service::Outcome Service::train(Run& run, const std::function<void()>& on_ready) {
+Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
   log_info("job '{}': {} parameters, {} rounds, using {} CPU instructions; agents may join at {}",
            run.job.name, run.network->dimension(), run.job.stop.rounds, best_kernels().name,
            transport_->agent_endpoint());
   if (page_) page_->show_rounds(*run.store);
   open_mqtt({has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
-  ProgressDisplay progress(options_.progress);
   auto saved = recover_results(*run.store);
-  if (!saved) return {fail({ExitCode::State, saved.error()}), false, saved.error().message};
+  if (!saved) return saved.error();
   if (saved->ending && !exists(saved->ending->model)) saved->ending->model.clear();
   saved->earlier = earlier_samples(*runs_, entry_of(run).id, run.job.name);
-  const ModelFile model_file(std::filesystem::absolute(export_path(run.config, run.job)), run.job,
-                             run.machine->status(steady_now()).run, exports_onnx(run.config));
-  CoordinatorDaemon daemon(
-      run.job,
-      {loop_parts(), *run.machine, *run.store, progress, model_file, budget_, disk_writes_,
-       std::move(run.evaluator), id_of_run(state_path(run.config, run.job))},
-      *std::move(saved));
-  models_->open_run(run.machine->status(steady_now()).run);
-  on_ready();
-  const ExitCode code = daemon.run();
-  if (!daemon.summary()) return {code, false, daemon.problem()};
-  const StoredEnding::How how = daemon.results().ending().how;
-  const bool over = code != ExitCode::State &&
-                    (how == StoredEnding::How::Done || how == StoredEnding::How::Failed);
-  return {report_end(run, daemon, transport_->traffic(), code), over, daemon.problem()};
+  const RunId id = run.machine->status(steady_now()).run;
+  models_->open_run(id);
+  Training::Parts parts{*transport_,
+                        connections_,
+                        operators_->fleet(),
+                        waker_,
+                        feed(),
+                        started_,
+                        options_.serve,
+                        *run.machine,
+                        *run.store,
+                        ProgressDisplay(options_.progress),
+                        ModelFile(std::filesystem::absolute(export_path(run.config, run.job)),
+                                  run.job, id, exports_onnx(run.config)),
+                        budget_,
+                        disk_writes_,
+                        std::move(run.evaluator),
+                        id_of_run(state_path(run.config, run.job))};
+  return std::make_unique<Training>(run.job, std::move(parts), *std::move(saved));
 }
 
 void Service::close(bool over) {

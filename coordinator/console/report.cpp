@@ -47,9 +47,12 @@ std::string model_text(const FinalReport& r) {
 
 std::string report_table(const FinalReport& r) {
   const RunSummary& s = r.summary;
+  std::string slow;
+  for (const std::string& line : r.slow_boards) slow += table_row("slow board", line);
   return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +
+         slow +
          table_row("each agent sent",
                    against_float32(r.bytes_up_per_agent, r.float32_bytes_per_agent())) +
          table_row("each agent received",

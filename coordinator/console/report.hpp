@@ -24,10 +24,11 @@ struct FinalReport {
   bool has_accuracy = true;              ///< otherwise only the loss evaluates the model
   Quality quality;                       ///< of the final model
   AdaptedResults adapted;
-  std::string model_path;               ///< empty if no model was written
-  std::optional<KeptModel> best;        ///< see RunResults::better_model()
-  bool boards_evaluate = false;         ///< the job has evaluate.holdout
-  std::uint64_t memory_peak_bytes = 0;  ///< physical memory of this process
+  std::vector<std::string> slow_boards;  ///< see StatusAnswer
+  std::string model_path;                ///< empty if no model was written
+  std::optional<KeptModel> best;         ///< see RunResults::better_model()
+  bool boards_evaluate = false;          ///< the job has evaluate.holdout
+  std::uint64_t memory_peak_bytes = 0;   ///< physical memory of this process
   /// Mean time from the arrival of the last vote to the publication of the update: the
   /// coordinator's part of the duration of a round.
   std::optional<double> closing_seconds;

@@ -37,6 +37,9 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
 /// Adds the boards that a run waits for before it begins to `awaited` and `waiting`.
 void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer);
 
+/// See StatusAnswer::slow_boards; at most five. Counts the rounds since this process started.
+std::vector<std::string> slow_boards(const Roster& roster, const RoundStatus& status);
+
 /// The agents after the name `after`, at most kAgentsPerAnswer. With a `fleet`, includes enrolled
 /// agents that have not connected, and revoked ones; null without keys. `for_saving`: remarks
 /// name rounds in place of times, so that they stay true.

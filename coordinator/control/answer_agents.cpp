@@ -3,7 +3,7 @@
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/next_names.hpp"
 #include "coordinator/control/remarks.hpp"
-#include "coordinator/round/lobby/lobby.hpp"
+#include "coordinator/lifecycle/connections.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -11,7 +11,8 @@ namespace signet {
 namespace {
 
 AgentState state_of(const Member& m, const RoundStatus& status, Instant now) {
-  if (!m.live && m.declined && now - m.last_heard < Lobby::kSilence) return AgentState::Declined;
+  if (!m.live && m.declined && now - m.last_heard < Connection::kSilence)
+    return AgentState::Declined;
   if (!m.live) return m.lost || m.peer.empty() ? AgentState::Lost : AgentState::Left;
   if (!m.ready) return AgentState::Loading;
   if (status.phase != RunPhase::Voting) return AgentState::Ready;
@@ -77,7 +78,8 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   answer.abstentions = m.abstentions;
   answer.last_abstention = cleaned(m.last_abstention);
   answer.paused = m.live && m.abstaining && m.vote.abstention == Abstention::Paused;
-  answer.failed = !m.last_failure.empty() || !m.misfit.empty();
+  answer.failed = (!m.last_failure.empty() || !m.misfit.empty()) &&
+                  (!m.declined || machine.awaited_boards().may_blame(m.name));
   if (m.vote.epsilon) answer.epsilon_spent = double{*m.vote.epsilon};
   answer.late = m.late;
   answer.refused = refused_by_reason(m);
@@ -97,6 +99,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = to_string(conduct.state);
+  answer.odd = is_odd(conduct);
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
     answer.remark += (answer.remark.empty() ? "" : "; ") + counted(lines, "line") +

@@ -152,13 +152,18 @@ void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer)
   answer.awaited_count = boards.names().size();
   for (const std::string& name : boards.names())
     if (answer.awaited.size() < kAwaitedNamesMax) answer.awaited.push_back(name);
-  if (answer.awaited_count > 0)
-    add("waiting for the data of " + some_names(answer.awaited, answer.awaited_count) +
+  std::vector<std::string> absent, reading;
+  for (const std::string& name : boards.names())
+    (boards.absent().contains(name) ? absent : reading).push_back(name);
+  if (!absent.empty()) add("waiting for " + some_names(absent, absent.size()) + " to connect");
+  if (!reading.empty())
+    add("waiting for the data of " + some_names(reading, reading.size()) +
         (boards.until() == kNever
              ? ""
              : ", for " + time_text(seconds(boards.until() - now)) + " at most"));
   std::vector<std::string> failed;
-  for (const auto& [name, why] : boards.failures()) failed.push_back(name);
+  for (const auto& [name, why] : boards.failures())
+    if (boards.may_blame(name)) failed.push_back(name);
   if (!failed.empty())
     add(some_names(failed, failed.size()) + " cannot take part: see `signet agents` or the log");
 }
@@ -203,6 +208,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.training_s = status.elapsed_s;
   answer.uptime_s = seconds(figures.uptime);
   answer.ended = status.why_ended;
+  if (machine.rounds_over()) answer.slow_boards = slow_boards(roster, status);
   answer.waiting = waiting_of(answer, status, now);
   if (status.phase == RunPhase::Gathering) add_awaited(machine.awaited_boards(), now, answer);
   return answer;

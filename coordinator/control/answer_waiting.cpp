@@ -32,7 +32,7 @@ AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> heard,
     agent.state = here != nullptr ? here->state : to_string(AgentState::Absent);
     if (here != nullptr) agent.heard_s = here->heard_s;
     if (!agent.remark.empty()) agent.remark.insert(0, "in the last run: ");
-    if (here != nullptr && here->failed) agent = *here;
+    if (here != nullptr && !here->remark.empty()) agent = *here;
     if (fleet != nullptr) agent.key = fleet->names().contains(name) ? "enrolled" : "revoked";
   }
   return answer;

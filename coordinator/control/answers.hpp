@@ -30,6 +30,20 @@ struct ColumnDifference {
   double usual_deviation = 0;  ///< median of the standard deviations within the boards
 };
 
+/// The state of a job between its runs. Each list has at most kAwaitedNamesMax names.
+struct JobHealth {
+  std::string name;
+  bool healthy = true;
+  std::string text = {};      ///< all of this in one line
+  std::string good_run = {};  ///< the last run whose model was offered or deployed; "": none
+  std::optional<std::int64_t> good_time = {};  ///< its end, in seconds since 1970
+  std::uint64_t boards = 0;
+  std::vector<std::string> missing = {};  ///< not connected
+  std::vector<std::string> absent = {};   ///< connected, but not in the last run
+  std::vector<std::string> odd = {};      ///< data or votes far from those of the others
+  std::vector<std::string> stale = {};    ///< their logs no longer grow
+};
+
 /// State of the run.
 struct StatusAnswer {
   std::string job;
@@ -85,6 +99,10 @@ struct StatusAnswer {
   ModelScore best;         ///< of best_model
   /// The limits of a private job, and the largest epsilon that a board has spent in this run.
   std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
+  /// After the last round: a sentence for each board that set the pace or missed many rounds.
+  std::vector<std::string> slow_boards;
+  std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
+  std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
@@ -120,6 +138,7 @@ struct AgentAnswer {
   bool failed = false;  ///< it has left with an error, or its data were refused
   std::optional<double> epsilon_spent;  ///< in this run, if the job is private
   BoardBudget budget;                   ///< from its last report
+  bool odd = false;                     ///< its data or votes are far from those of the others
 };
 
 /// The saved result of one board.
@@ -129,6 +148,7 @@ struct BoardResult {
   ModelScore score;  ///< on the samples that it holds out
   std::string remark;
   ModelScore adapted = {};  ///< of its own copy, on the same samples
+  bool odd = false;
 };
 
 /// Agents sorted by name.

@@ -72,6 +72,23 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("best_mean_error", a.best.mean_error);
   visit.later("holdout_share", a.holdout_share);
   visit.later("outcome", a.outcome);
+  visit.later("slow_boards", a.slow_boards);
+  visit.later("jobs", a.jobs);
+  visit.later("unknown_boards", a.unknown_boards);
+}
+
+template <typename Answer, typename Visit>
+void each_health_field(Answer& a, Visit&& visit) {
+  visit("name", a.name);
+  visit("healthy", a.healthy);
+  visit("text", a.text);
+  visit("good_run", a.good_run);
+  visit("good_time", a.good_time);
+  visit("boards", a.boards);
+  visit("missing", a.missing);
+  visit("absent", a.absent);
+  visit("odd", a.odd);
+  visit("stale", a.stale);
 }
 
 template <typename Answer, typename Visit>
@@ -165,6 +182,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   each_budget_field(a.budget, visit);
   visit.later("holdout_mean_error", a.holdout.mean_error);
   each_adapted_field(a, visit);
+  visit.later("odd", a.odd);
 }
 
 template <typename Answer, typename Visit>
@@ -177,6 +195,7 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit("remark", a.remark);
   visit.later("mean_error", a.score.mean_error);
   each_adapted_field(a, visit);
+  visit.later("odd", a.odd);
 }
 
 }  // namespace signet

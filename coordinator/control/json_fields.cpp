@@ -32,6 +32,19 @@ Json to_json_value(const std::vector<BoardResult>& boards) {
   return list;
 }
 
+Json to_json_value(const std::vector<JobHealth>& jobs) {
+  Json list = Json::array();
+  for (const JobHealth& one : jobs)
+    each_health_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
+bool from_json_value(const Json& json, JobHealth& value) {
+  FieldReader reader{json, ""};
+  each_health_field(value, reader);
+  return reader.wrong.empty();
+}
+
 Json to_json_value(const Quality& quality) {
   Json object = Json::object();
   each_quality_field(quality, FieldWriter{object});

@@ -23,6 +23,8 @@ Json to_json_value(const std::vector<ColumnDifference>& differences);
 bool from_json_value(const Json& json, ColumnDifference& value);
 Json to_json_value(const std::vector<BoardResult>& boards);
 bool from_json_value(const Json& json, BoardResult& value);
+Json to_json_value(const std::vector<JobHealth>& jobs);
+bool from_json_value(const Json& json, JobHealth& value);
 Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
 

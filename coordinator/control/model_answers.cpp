@@ -113,6 +113,9 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     const auto model = std::ranges::find(known.models, job, &BoardModel::job);
     const bool answered = model != known.models.end() && model->offer == newest->offer.id;
     answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
+    const JobRecord* of_job = deployments.job(job);
+    if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
+      one.state = "other_data";
   }
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)

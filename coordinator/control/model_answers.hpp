@@ -22,6 +22,7 @@ struct ModelAnswer {
   /// - "unchecked": it uses the job's first model, which it wrote during a run without an offer.
   /// - "pending": it has not answered the newest offer yet.
   /// - "declined": it keeps its model, or has none, for `reason`.
+  /// - "other_data": it is not one of the job's boards, and its data lack the model's inputs.
   /// - "failed": it could not take the offer, for `reason`, and will try again.
   /// - "private": it has received the offer, and does not say which model it uses.
   /// - "older_agent", "no_files": the agent takes no offers; `reason` says why.

@@ -64,7 +64,7 @@ std::string answer_question(std::string_view question, const std::function<Statu
   if (ask == "agents") return answer_for_agents(json, agents);
   return error_answer("unknown question " + quoted_text(ask) +
                       "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
-                      "rename, runs, upload, file, start, stop, resume, models, deploy");
+                      "rename, runs, upload, file, start, stop, resume, models, deploy, forget");
 }
 
 std::string status_json(const StatusAnswer& status, AnswerOf source) {

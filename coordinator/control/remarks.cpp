@@ -106,6 +106,12 @@ const char* to_string(AgentState state) {
   return "?";
 }
 
+bool is_odd(const Conduct& conduct) {
+  const FirstVotes::Opinion& opinion = conduct.opinion;
+  return !conduct.outlying.empty() ||
+         (opinion.known && (tosses_coins(opinion) || opinion.standing <= kAgainstStanding));
+}
+
 std::string remark_on(const Conduct& conduct) {
   std::string all;
   for (const auto look :

@@ -40,6 +40,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("outcome", r.outcome);
   visit.later("warnings", r.warnings);
   visit.later("good", r.good);
+  visit.later("slow_boards", r.slow_boards);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -96,7 +97,7 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
     if (a.samples == 0 && a.remark.empty()) continue;
-    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted});
+    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd});
   }
   return boards;
 }
@@ -104,6 +105,8 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
 void add_saved(const SavedResults& saved, StatusAnswer& status) {
   const StatusAnswer& earlier = saved.status;
   if (status.rule.empty()) status.rule = earlier.rule;
+  if (status.slow_boards.empty() && status.round == earlier.round)
+    status.slow_boards = earlier.slow_boards;
   if (status.differences.empty()) status.differences = earlier.differences;
   if (earlier.quality.round != status.quality.round) {
     if (status.holdout_boards == 0) run_list_detail::add_holdout(status.quality, status);
@@ -124,6 +127,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
     agent.holdout_samples = board->holdout_samples;
     agent.holdout = board->score;
     agent.adapted = board->adapted;
+    agent.odd = agent.odd || board->odd;
   }
 }
 
@@ -148,6 +152,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.targets = status.quality.targets;
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
+  run.slow_boards = status.slow_boards;
   run.good = is_good_run(status);
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;

@@ -51,7 +51,8 @@ struct RunResult {
   std::string worst_board = {};
   ModelScore worst = {};
   std::string model = {}, state_file = {};
-  std::vector<std::string> warnings = {};  ///< see Quality
+  std::vector<std::string> warnings = {};     ///< see Quality
+  std::vector<std::string> slow_boards = {};  ///< see StatusAnswer
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

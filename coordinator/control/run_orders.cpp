@@ -22,8 +22,16 @@ Json head(const char* ask) {
   return Json{{"version", kControlProtocol}, {"ask", ask}};
 }
 
-std::string text_of(const BeginUpload& /*order*/) {
-  return print_json(head("upload"));
+std::string text_of(const BeginUpload& order) {
+  Json json = head("upload");
+  if (!order.waiting_job.empty()) json["waiting_job"] = order.waiting_job;
+  return print_json(json);
+}
+std::string text_of(const ForgetBoard& order) {
+  Json json = head("forget");
+  json["name"] = order.name;
+  json["job"] = order.job;
+  return print_json(json);
 }
 std::string text_of(const UploadPart& order) {
   Json json = head("file");
@@ -106,6 +114,21 @@ Result<RunOrder> read_deploy(const Json& json) {
   return checked(reader, std::move(deploy));
 }
 
+Result<RunOrder> read_upload(const Json& json) {
+  BeginUpload upload;
+  FieldReader reader{json, ""};
+  reader.later("waiting_job", upload.waiting_job);
+  return checked(reader, upload);
+}
+
+Result<RunOrder> read_forget(const Json& json) {
+  ForgetBoard forget;
+  FieldReader reader{json, ""};
+  reader("name", forget.name);
+  reader.later("job", forget.job);
+  return checked(reader, forget);
+}
+
 std::string file_name(const std::string& path) {
   return path.substr(path.rfind('/') + 1);  // all of it without a folder
 }
@@ -145,13 +168,14 @@ std::optional<Result<RunOrder>> read_run_order(std::string_view question) {
   const auto opened = open_question(question.substr(0, end));
   if (!opened) return std::nullopt;
   const auto& [ask, json] = *opened;
-  if (ask == "upload") return Result<RunOrder>(RunOrder{BeginUpload{}});
+  if (ask == "upload") return run_orders_detail::read_upload(json);
   if (ask == "file")
     return run_orders_detail::read_part(json, question.substr(std::min(end + 1, question.size())));
   if (ask == "start") return run_orders_detail::read_start(json);
   if (ask == "stop") return Result<RunOrder>(RunOrder{StopRun{}});
   if (ask == "resume") return run_orders_detail::read_resume(json);
   if (ask == "deploy") return run_orders_detail::read_deploy(json);
+  if (ask == "forget") return run_orders_detail::read_forget(json);
   return std::nullopt;
 }
 

@@ -14,13 +14,14 @@ namespace signet {
 
 // Requests that start and stop runs. The coordinator may have no access to the operator's files, so
 // a client sends them first:
-//   {"version": 1, "ask": "upload"}                     answered with {"number": UPLOAD}
+//   {"version": 1, "ask": "upload", "waiting_job": ""}  answered with {"number": UPLOAD}
 //   {"version": 1, "ask": "file", "upload": 1, "name": "job.toml", "offset": 0}, a zero byte, bytes
 //   {"version": 1, "ask": "start", "upload": 1, "files": ["/home/me/job.toml"], "data": null,
 //    "agents": null, "seed": null, "rounds": null}      answered with {"number": RUN}
 //   {"version": 1, "ask": "stop"}                       answered with {} when the run has stopped
 //   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
 //   {"version": 1, "ask": "deploy", "number": 3, "boards": [], "force": false}   answered with {}
+//   {"version": 1, "ask": "forget", "name": "attic", "job": ""}      answered with {}
 
 /// The arguments of `signet start`, which are kept with the run. Paths are those of the operator.
 struct RunRequest {
@@ -44,7 +45,9 @@ Result<RunRequest> read_request(std::string_view text);
 inline constexpr std::size_t kUploadPartMax = std::size_t{256} << 10U;
 
 /// Discards an earlier upload.
-struct BeginUpload {};
+struct BeginUpload {
+  std::string waiting_job = {};  ///< of `signet start --wait`, to which a run may give way
+};
 struct UploadPart {
   std::uint64_t upload = 0;
   std::string name;  ///< a path within the run's folder
@@ -66,7 +69,13 @@ struct DeployRun {
   std::vector<std::string> boards = {};  ///< empty: all
   bool force = false;                    ///< the boards do not compare it
 };
-using RunOrder = std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun>;
+/// Removes a board from the boards of a job.
+struct ForgetBoard {
+  std::string name;
+  std::string job = {};  ///< "": of all jobs
+};
+using RunOrder =
+    std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun, ForgetBoard>;
 
 std::string run_order_text(const RunOrder& order);
 /// Returns nothing if the text is no such order. Fails with Malformed if the order is invalid.

@@ -43,6 +43,32 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit("live_error", m.live_error);
   visit("live_trivial_error", m.live_trivial_error);
   visit("live_forecasts", m.live_forecasts);
+  visit.later("unfit", m.unfit);
+  visit.later("data_age_days", m.data_age_days);
+}
+
+Json json_of(const std::string& name, const JobRecord& job) {
+  std::map<std::string, unsigned> boards;
+  for (const auto& [board, attendance] : job.boards)
+    boards[board] = static_cast<unsigned>(attendance);
+  return {
+      {"name", name}, {"good_run", job.good_run}, {"good_time", job.good_time}, {"boards", boards}};
+}
+
+bool read_job(const Json& json, DeploymentRecord& record) {
+  std::string name;
+  std::map<std::string, unsigned> boards;
+  FieldReader reader{json, ""};
+  reader("name", name);
+  JobRecord& job = record.jobs[name];
+  reader("good_run", job.good_run);
+  reader("good_time", job.good_time);
+  reader("boards", boards);
+  for (const auto& [board, attendance] : boards) {
+    if (attendance > static_cast<unsigned>(Attendance::Absent)) return false;
+    job.boards[board] = static_cast<Attendance>(attendance);
+  }
+  return reader.wrong.empty();
 }
 
 Json json_of(const std::string& name, const BoardRecord& board) {
@@ -105,14 +131,16 @@ bool read_offer(const Json& json, SavedOffer& saved) {
 
 std::string deployments_text(const DeploymentRecord& record) {
   using namespace saved_deployments_detail;
-  Json offers = Json::array(), boards = Json::array();
+  Json offers = Json::array(), boards = Json::array(), jobs = Json::array();
+  for (const auto& [name, job] : record.jobs) jobs.push_back(json_of(name, job));
   for (const SavedOffer& offer : record.offers)
     each_offer_field(offer, FieldWriter{offers.emplace_back(Json::object())});
   for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
   return print_json(Json{{"version", saved_deployments_detail::kVersion},
                          {"last_id", record.last_id},
                          {"offers", std::move(offers)},
-                         {"boards", std::move(boards)}}) +
+                         {"boards", std::move(boards)},
+                         {"jobs", std::move(jobs)}}) +
          "\n";
 }
 
@@ -130,7 +158,9 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
       reader.wrong.empty() &&
       read_each(json, "offers",
                 [&](const Json& one) { return read_offer(one, record.offers.emplace_back()); }) &&
-      read_each(json, "boards", [&](const Json& one) { return read_board(one, record); });
+      read_each(json, "boards", [&](const Json& one) { return read_board(one, record); }) &&
+      (!json.contains("jobs") ||
+       read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); }));
   if (whole) return record;
   return Error{ErrorKind::Corrupt, "is damaged"};
 }

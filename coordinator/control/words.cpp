@@ -14,11 +14,12 @@ std::string rounded(double value) {
 }  // namespace
 
 std::string time_text(double seconds) {
-  constexpr double kMinute = 60, kHour = 3600;
+  constexpr double kMinute = 60, kHour = 3600, kDay = 86400;
   const double s = std::max(0.0, seconds);
   if (s < 2 * kMinute) return rounded(s) + " s";
   if (s < 2 * kHour) return rounded(s / kMinute) + " min";
-  return rounded(s / kHour) + " h";
+  if (s < 2 * kDay) return rounded(s / kHour) + " h";
+  return rounded(s / kDay) + " days";
 }
 
 std::string percent_text(double share) {

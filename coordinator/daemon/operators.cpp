@@ -1,5 +1,6 @@
 #include "coordinator/daemon/operators.hpp"
 
+#include "coordinator/control/job_health.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "core/base/endpoint.hpp"
@@ -58,6 +59,13 @@ ModelsAnswer Operators::models(std::string_view after, std::size_t count_max, In
   return answer;
 }
 
+void Operators::add_fleet(StatusAnswer& status, Instant now) const {
+  if (registrar_ != nullptr) status.unknown_boards = registrar_->unknown_boards().list(now);
+  if (status.serving)
+    status.jobs = job_health(
+        {models_.deployments(), models_.connections(), *runs_, status, now, unix_time()});
+}
+
 void Operators::answer_question(RunView& view) {
   Received question;
   if (!transport_.receive_control(question)) return;
@@ -76,7 +84,7 @@ void Operators::send(const Received& question, const std::string& answer) {
 
 std::optional<std::string> Operators::answer_to(std::string_view question, RunView& view) {
   if (const auto order = read_run_order(question))
-    return *order ? run_orders_(**order) : order_failed(order->error());
+    return *order ? handlers_.obey(**order) : order_failed(order->error());
   if (const auto order = read_order(question)) {
     if (!*order) return order_failed(order->error());
     if (registrar_ == nullptr) return order_failed(no_keys());
@@ -101,8 +109,12 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
   if (const auto id = read_runs_question(question))
     return runs_answer(select_runs(*runs_, *id, view.status(now), all_agents(agents)),
                        !id->empty());
-  return signet::answer_question(
-      question, [&] { return view.status(now); }, agents);
+  const auto status = [&] {
+    StatusAnswer answer = view.status(now);
+    handlers_.complete(answer);
+    return answer;
+  };
+  return signet::answer_question(question, status, agents);
 }
 
 std::string Operators::carry_out(const MakeToken& order, RunView& /*view*/) {
@@ -139,13 +151,12 @@ std::string Operators::carry_out(const WithdrawToken& order, RunView& /*view*/) 
   return order_done();
 }
 
-std::string Operators::carry_out(const RevokeAgent& order, RunView& view) {
+std::string Operators::carry_out(const RevokeAgent& order, RunView& /*view*/) {
   const auto key = registrar_->revoke(order.name);
   if (!key) return order_failed(key.error());
   transport_.cut_off(*key);
   log_info("agent {} was revoked", order.name);
-  models_.forget(order.name);
-  view.fleet_changed(AgentRevoked{order.name});
+  handlers_.fleet_changed(AgentRevoked{order.name});
   return order_done();
 }
 
@@ -156,8 +167,7 @@ std::string Operators::carry_out(const RenameAgent& order, RunView& view) {
                                                 "name"});
   if (auto renamed = registrar_->rename(order.name, order.to); !renamed)
     return order_failed(renamed.error());
-  models_.rename(order.name, order.to);
-  view.fleet_changed(AgentRenamed{order.name, order.to});
+  handlers_.fleet_changed(AgentRenamed{order.name, order.to});
   return order_done();
 }
 

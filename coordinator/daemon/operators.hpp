@@ -17,7 +17,7 @@
 
 namespace signet {
 
-/// The interface of an event loop for operators, with or without an open run.
+/// What operators see of the current run, or else of the last one.
 class RunView {
  public:
   virtual ~RunView() = default;
@@ -28,29 +28,34 @@ class RunView {
   virtual Result<RoundRows> rounds(RoundId first) = 0;
   /// True if no other agent may be renamed to this name.
   virtual bool has_taken_part(const std::string& name) const = 0;
-  /// AgentRevoked or AgentRenamed.
-  virtual void fleet_changed(const CoordinatorEvent& event) = 0;
 };
 
 /// Answers operators, and boards that want to join the fleet. It outlasts the runs.
 class Operators {
  public:
-  /// Returns the answer, or nothing to answer later with answer_waiting().
-  using RunOrders = std::function<std::optional<std::string>(const RunOrder&)>;
+  /// The parts of the event loop that requests need.
+  struct Handlers {
+    /// Returns the answer, or nothing to answer later with answer_waiting().
+    std::function<std::optional<std::string>(const RunOrder&)> obey;
+    /// Takes AgentRevoked or AgentRenamed.
+    std::function<void(const CoordinatorEvent&)> fleet_changed;
+    /// Adds what outlasts a run to a status.
+    std::function<void(StatusAnswer&)> complete;
+  };
 
   /// `registrar` is null without keys: anybody may take part.
-  Operators(CoordinatorTransport& transport, Registrar* registrar, ModelServer& models,
-            RunOrders run_orders)
-      : transport_(transport),
-        registrar_(registrar),
-        models_(models),
-        run_orders_(std::move(run_orders)) {}
+  Operators(CoordinatorTransport& transport, Registrar* registrar, ModelServer& models)
+      : transport_(transport), registrar_(registrar), models_(models) {}
+
+  void set_handlers(Handlers handlers) { handlers_ = std::move(handlers); }
 
   const Enrolment* fleet() const { return registrar_ != nullptr ? &registrar_->fleet() : nullptr; }
   /// Addresses at which boards can probably reach this coordinator.
   std::vector<std::string> addresses_for_boards() const;
   void set_page_links(std::vector<std::string> links) { page_links_ = std::move(links); }
   void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
+  /// Adds the unknown boards, and under `serve` the health of the jobs.
+  void add_fleet(StatusAnswer& status, Instant now) const;
   /// See ModelServer::answer().
   ModelsAnswer models(std::string_view after, std::size_t count_max, Instant now) const;
 
@@ -72,7 +77,7 @@ class Operators {
   CoordinatorTransport& transport_;
   Registrar* registrar_;
   ModelServer& models_;
-  RunOrders run_orders_;
+  Handlers handlers_;
   std::vector<std::string> page_links_;
   SharedRuns runs_ = std::make_shared<const std::vector<RunResult>>();
   std::vector<Received> waiting_;

@@ -7,6 +7,9 @@
 namespace signet {
 namespace deployments_detail {
 
+// Keeps a board from making the ids overflow.
+constexpr std::uint64_t kReportedIdMax = std::uint64_t{1} << 52U;
+
 std::vector<BoardModel> without_live_errors(std::vector<BoardModel> models) {
   for (BoardModel& model : models) {
     model.live_error = model.live_trivial_error = std::nullopt;
@@ -79,6 +82,39 @@ bool Deployments::withdraw(const std::string& run_name) {
                        [&](const SavedOffer& one) { return one.offer.run_name == run_name; }) > 0;
 }
 
+void Deployments::add_run(const RunAttendance& run, bool good) {
+  if (!good && job(run.job) == nullptr) return;
+  JobRecord& known = record_.jobs[run.job];
+  for (auto& [name, attendance] : known.boards) attendance = Attendance::Absent;
+  for (const auto& [name, attendance] : run.boards)
+    if (good || known.boards.contains(name)) known.boards[name] = attendance;
+  if (!good) return;
+  known.good_run = run.number;
+  known.good_time = run.time;
+}
+
+bool Deployments::release(const std::string& board, const std::string& job) {
+  std::size_t removed = 0;
+  for (auto& [name, known] : record_.jobs)
+    if (job.empty() || job == name) removed += known.boards.erase(board);
+  return removed > 0;
+}
+
+const JobRecord* Deployments::job(const std::string& name) const {
+  const auto found = record_.jobs.find(name);
+  return found == record_.jobs.end() ? nullptr : &found->second;
+}
+
+bool Deployments::applies(const SavedOffer& offer, const std::string& board) const {
+  const auto is_ahead = [&offer](const BoardModel& model) {
+    return model.job == offer.offer.job && model.offer > offer.offer.id &&
+           (model.run != RunId{} || model.outcome == OfferOutcome::Private);
+  };
+  const auto known = record_.boards.find(board);
+  return offer.is_for(board) &&
+         (known == record_.boards.end() || std::ranges::none_of(known->second.models, is_ahead));
+}
+
 const SavedOffer* Deployments::find(std::uint64_t id) const {
   const auto found =
       std::ranges::find(record_.offers, id, [](const SavedOffer& one) { return one.offer.id; });
@@ -88,7 +124,7 @@ const SavedOffer* Deployments::find(std::uint64_t id) const {
 std::map<std::string, const SavedOffer*> Deployments::newest_for(const std::string& board) const {
   std::map<std::string, const SavedOffer*> newest;
   for (const SavedOffer& one : record_.offers)
-    if (one.is_for(board)) newest[one.offer.job] = &one;
+    if (applies(one, board)) newest[one.offer.job] = &one;
   return newest;
 }
 
@@ -97,7 +133,7 @@ std::vector<ModelOffer> Deployments::offers_for(const std::string& board) const 
   for (const auto& [job, newest] : newest_for(board)) {
     const SavedOffer* usual = newest;
     for (const SavedOffer& one : record_.offers)
-      if (one.offer.job == job && one.is_for(board) &&
+      if (one.offer.job == job && applies(one, board) &&
           users(one.offer.run) > users(usual->offer.run))
         usual = &one;
     if (usual != newest && !newest->offer.forced) offers.push_back(usual->offer);
@@ -141,9 +177,9 @@ bool Deployments::hello(const std::string& board, const BoardRecord& news, bool 
   auto& boards = record_.boards;
   const bool is_new = !boards.contains(board);
   if (is_new && !has_key && boards.size() >= kKeylessBoardsMax)
-    forget(std::string(std::ranges::min_element(boards, {}, [](const auto& entry) {
-                         return entry.second.heard;
-                       })->first));
+    drop_board(std::string(std::ranges::min_element(boards, {}, [](const auto& entry) {
+                             return entry.second.heard;
+                           })->first));
   if (news.support != ModelSupport::Offers) report(board, {});
   BoardRecord& known = boards[board];
   const bool changed = is_new || known.software != news.software || known.support != news.support;
@@ -162,6 +198,10 @@ bool Deployments::report(const std::string& board, std::vector<BoardModel> model
   const bool changed =
       without_live_errors(models) != without_live_errors(known.models) || budget != known.budget;
   known.budget = budget;
+  // The next offer must count as later, even if the clock is behind.
+  for (const BoardModel& model : models)
+    if (model.offer < deployments_detail::kReportedIdMax)
+      record_.last_id = std::max(record_.last_id, model.offer);
   count(known, false);
   known.models = std::move(models);
   count(known, true);
@@ -177,9 +217,16 @@ void Deployments::rename(const std::string& from, const std::string& to) {
   forget(to);
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers) std::ranges::replace(one.boards, from, to);
+  for (auto& [name, known] : record_.jobs)
+    if (auto entry = known.boards.extract(from)) known.boards[to] = entry.mapped();
 }
 
 void Deployments::forget(const std::string& board) {
+  release(board, "");
+  drop_board(board);
+}
+
+void Deployments::drop_board(const std::string& board) {
   report(board, {});
   record_.boards.erase(board);
   // An empty list would mean all boards.

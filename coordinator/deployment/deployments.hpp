@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,17 +39,42 @@ struct BoardRecord {
   bool operator==(const BoardRecord&) const = default;
 };
 
+/// How a board did in the last finished run of a job. These numbers are saved.
+enum class Attendance : std::uint8_t {
+  Present = 0,
+  Odd = 1,  ///< its data or votes were far from those of the others
+  Absent = 2,
+};
+
+/// A job that has had a good run: one whose model was offered or deployed.
+struct JobRecord {
+  std::uint64_t good_run = 0;                     ///< the number of the last one
+  std::int64_t good_time = 0;                     ///< its end, in seconds since 1970
+  std::map<std::string, Attendance> boards = {};  ///< those that have taken part in a good run
+
+  bool operator==(const JobRecord&) const = default;
+};
+
+/// A finished run with the boards that have taken part.
+struct RunAttendance {
+  std::string job;
+  std::uint64_t number = 0;
+  std::int64_t time = 0;
+  std::map<std::string, Attendance> boards = {};
+};
+
 /// All that has to be saved.
 struct DeploymentRecord {
   std::vector<SavedOffer> offers = {};  ///< the oldest first
   std::map<std::string, BoardRecord> boards = {};
   std::uint64_t last_id = 0;
+  std::map<std::string, JobRecord> jobs = {};
 
   bool operator==(const DeploymentRecord&) const = default;
 };
 
-/// Knows which models are offered to which boards, and which ones the boards use. No I/O or clock:
-/// times are seconds since 1970.
+/// Knows the boards of each job, which models they are offered, and which ones they use. No I/O or
+/// clock: times are seconds since 1970.
 class Deployments {
  public:
   /// Without keys, anybody can invent names. Beyond this number of boards, the one that has been
@@ -65,6 +91,16 @@ class Deployments {
   /// Returns false if the run has no offer.
   bool withdraw(const std::string& run_name);
 
+  /// The boards of a `good` run become boards of its job. No run removes any.
+  void add_run(const RunAttendance& run, bool good);
+  /// Removes the board from a job, or with "" from all jobs. Returns false if it is in none.
+  bool release(const std::string& board, const std::string& job);
+  /// Null before the job's first good run.
+  const JobRecord* job(const std::string& name) const;
+
+  /// False if the offer is for other boards, or older than one that this board has considered. The
+  /// later one may have been deleted, or be missing from a restored backup.
+  bool applies(const SavedOffer& offer, const std::string& board) const;
   /// Null if there is none.
   const SavedOffer* find(std::uint64_t id) const;
   /// The newest offer of each job for this board, by the names of the jobs.
@@ -90,6 +126,7 @@ class Deployments {
   std::size_t users(RunId run) const;
   void count(const BoardRecord& board, bool added);
   void drop_superseded();
+  void drop_board(const std::string& board);
 
   DeploymentRecord record_;
   std::map<std::uint64_t, std::size_t> users_;  // boards that use the model of a run

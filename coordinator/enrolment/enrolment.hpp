@@ -38,6 +38,8 @@ class Enrolment {
 
   /// The name of the key's owner; null if the key is unknown or revoked.
   const std::string* name_of(const std::string& key) const;
+  /// Also true for a revoked key.
+  bool knows(const std::string& key) const { return keys_.contains(key); }
   /// True if `key` is the JoinKey of a token that is open or was used recently. Its owner may only
   /// request enrolment.
   bool may_enrol(const std::string& key) const { return join_keys_.contains(key); }

@@ -42,6 +42,10 @@ Status Registrar::change(const FleetChange& change) {
 EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRequest& request,
                               std::string& note) {
   auto decision = fleet_.decide(key, request, parts_.unix_time());
+  if (request.secret.empty()) {
+    if (!fleet_.knows(key)) note = unknown_.add(now, key, "", request.name);
+    return decision.answer;
+  }
   if (decision.answer.verdict != EnrolVerdict::Enrolled) {
     if (logged_refusals_.admits(now)) note = "a board was not enrolled: " + decision.answer.text;
     return decision.answer;
@@ -52,6 +56,7 @@ EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRe
     return {kEnrolmentProtocol, EnrolVerdict::TryLater, "",
             "the coordinator could not save the enrolment; its log says why"};
   }
+  unknown_.remove(key, decision.answer.name);
   note = enrolled_note(decision.answer.name, *fleet_.token_of(hash_secret(request.secret)));
   return decision.answer;
 }

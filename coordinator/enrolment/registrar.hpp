@@ -10,6 +10,7 @@
 #include "coordinator/enrolment/enrolment.hpp"
 #include "coordinator/enrolment/fleet_store.hpp"
 #include "coordinator/enrolment/throttle.hpp"
+#include "coordinator/enrolment/unknown_boards.hpp"
 #include "core/base/time.hpp"
 #include "core/identity/token.hpp"
 
@@ -28,6 +29,11 @@ class Registrar {
   static Result<std::unique_ptr<Registrar>> open(Parts parts, Instant now);
 
   const Enrolment& fleet() const { return fleet_; }
+  const UnknownBoards& unknown_boards() const { return unknown_; }
+  /// A connection with this key was refused. Returns a line for the log, or "".
+  std::string note_refusal(Instant now, const std::string& key, const std::string& address) {
+    return fleet_.knows(key) ? "" : unknown_.add(now, key, address, "");
+  }
 
   /// The answer to any request of a board; none if requests are too frequent. `key` is that of its
   /// connection: the board's own, or that of its token.
@@ -59,6 +65,7 @@ class Registrar {
 
   Parts parts_;
   Enrolment fleet_;
+  UnknownBoards unknown_;
   Throttle with_token_, without_token_, logged_refusals_;
 };
 

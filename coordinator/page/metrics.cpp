@@ -211,8 +211,15 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
             "trivial baseline.");
   for (const auto& [job, run] : last) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
   out.begin("job_last_good_run_timestamp_seconds", "gauge", "End of the job's last good run.");
-  for (const auto& [job, run] : last_good)
-    out.value(static_cast<double>(run->time), {{"training", job}});
+  std::map<std::string_view, std::int64_t> times;
+  for (const auto& [job, run] : last_good) times[job] = run->time;
+  for (const JobHealth& job : snapshot.status.jobs)
+    if (job.good_time) times[job.name] = *job.good_time;
+  for (const auto& [job, time] : times) out.value(static_cast<double>(time), {{"training", job}});
+  out.begin("job_healthy", "gauge",
+            "0 if the job's line in signet status asks for attention, otherwise 1.");
+  for (const JobHealth& job : snapshot.status.jobs)
+    out.value(job.healthy ? 1.0 : 0.0, {{"training", job.name}});
 }
 
 }  // namespace

@@ -71,6 +71,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   auto made = std::make_shared<PageSnapshot>();
   made->number = ++made_;
   made->status = std::move(status);
+  if (complete_) complete_(made->status);
   made->agents = std::move(agents);
   made->runs = runs_;
   if (models_) made->models = models_();

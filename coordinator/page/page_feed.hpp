@@ -36,6 +36,10 @@ class PageFeed {
   void set_models(std::function<std::vector<BoardModelsAnswer>()> models) {
     models_ = std::move(models);
   }
+  /// `complete` adds what outlasts a run to the status of each snapshot.
+  void complete_status_by(std::function<void(StatusAnswer&)> complete) {
+    complete_ = std::move(complete);
+  }
   /// See PageSnapshot.
   void set_address(std::string address) { address_ = std::move(address); }
   /// The next request gets a new snapshot, also after show_last().
@@ -85,6 +89,7 @@ class PageFeed {
   SavedResults saved_;
   SharedRuns runs_;
   std::function<std::vector<BoardModelsAnswer>()> models_;
+  std::function<void(StatusAnswer&)> complete_;
   std::string address_;
   StripSampler sampler_;
   std::uint64_t dimension_, rounds_ = 0, votes_ = 0, updates_ = 0;

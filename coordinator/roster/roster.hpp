@@ -67,6 +67,7 @@ struct Member : Voter {
 
   // Whole run:
   double response_s = 0;      ///< smoothed time from the opening of a round to the answer
+  Duration delay{};           ///< the time for which rounds have waited only for this agent
   double mismatch = 0;        ///< smoothed share of signs that differ from the majority
   Dissent dissent;            ///< detects a share of clearly more than half
   std::uint64_t repeats = 0;  ///< successive votes with the same signs, early in the run

@@ -49,10 +49,20 @@ struct AgentRenamed {
 struct RoundsHeld {
   Instant until;
 };
+/// An operator has removed a board from the job's boards.
+struct BoardReleased {
+  std::string name;
+};
+/// round.wait_s has passed, and the run goes on without its absent boards.
+struct WaitOver {};
+/// The run fails, because it lacks boards.
+struct RunAbandoned {
+  std::string why;
+};
 /// Evaluated is the result of the action Evaluate.
 using CoordinatorEvent =
     std::variant<PeerMessage, PeerGarbage, PeerGone, AgentRevoked, AgentRenamed, TimePassed,
-                 RoundsHeld, Evaluated, StopRequested>;
+                 RoundsHeld, Evaluated, StopRequested, BoardReleased, WaitOver, RunAbandoned>;
 
 /// The result of a closed round; shared, because the log, the store and messages use it.
 struct UpdateRecord {
@@ -97,7 +107,7 @@ struct RunSummary {
   std::size_t agents = 0;     ///< live at the end of the run
   std::size_t confirmed = 0;  ///< agents that reported the same digest
   std::size_t different = 0;  ///< agents that reported another digest
-  bool declined = false;      ///< no board could take part
+  bool declined = false;      ///< too few boards could take part
 };
 
 // Actions for the caller, to be performed in this order.

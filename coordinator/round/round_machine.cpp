@@ -147,12 +147,22 @@ void RoundMachine::on(Instant now, const Evaluated& event) {
 
 void RoundMachine::on(Instant now, const StopRequested& /*event*/) {
   if (phase_ == Phase::Done) return;
-  if (phase_ != Phase::Finishing) {
-    end_.interrupt(now);
-    if (begun()) save_snapshot();
-    publish(Goodbye{run_, GoodbyeReason::Stopped, "the coordinator was stopped",
-                    replica_.next_round(), replica_.digest(), 0, 0});
-  }
+  if (phase_ == Phase::Finishing) return finish();
+  end_.interrupt(now);
+  break_off("the coordinator was stopped");
+}
+
+void RoundMachine::on(Instant now, const RunAbandoned& event) {
+  if (rounds_over()) return;
+  out_.note(NoteLevel::Warning, event.why);
+  end_.give_up(now, event.why);
+  break_off("the run lacks boards");
+}
+
+void RoundMachine::break_off(const char* why) {
+  if (begun()) save_snapshot();
+  publish(
+      Goodbye{run_, GoodbyeReason::Stopped, why, replica_.next_round(), replica_.digest(), 0, 0});
   finish();
 }
 

@@ -69,12 +69,10 @@ class RoundMachine {
   RoundMachine(const RoundMachine&) = delete;  // its parts refer to it
   RoundMachine& operator=(const RoundMachine&) = delete;
 
-  /// Makes a run that has not begun wait for these boards; see AwaitedBoards. With `serving`,
+  /// Makes a run that has not begun wait for these boards; see AwaitedBoards. When serving,
   /// agents may decline the job. Call it before the first step().
-  void await_boards(const std::vector<std::string>& names, bool serving, Instant now);
+  void await_boards(BoardWait wait, Instant now);
   const AwaitedBoards& awaited_boards() const { return admission_.awaited(); }
-  /// The boards that were there at the end of the run, and will probably wait for the next one.
-  std::vector<std::string> last_boards(Instant now) const;
 
   /// Processes an event. Appends actions, which the caller must perform in this order.
   void step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions);
@@ -129,6 +127,9 @@ class RoundMachine {
   void on(Instant now, const RoundsHeld& event);
   void on(Instant now, const Evaluated& event);
   void on(Instant now, const StopRequested& event);
+  void on(Instant now, const BoardReleased& event);
+  void on(Instant now, const WaitOver& event);
+  void on(Instant now, const RunAbandoned& event);
 
   void join(Instant now, const PeerId& peer, const Hello& hello, const std::string& key_name);
   void on_message(Instant now, const PeerId& peer, const Vote& vote);
@@ -167,6 +168,7 @@ class RoundMachine {
 
   void publish(const Message& message);
   void save_snapshot();
+  void break_off(const char* why);
   void finish();
   Welcome welcome_for(const Member& member) const;
   /// True if the agent has to fetch a given initial model before its first vote, because the seed
@@ -199,8 +201,12 @@ class RoundMachine {
     std::uint32_t refused = 0;
     std::uint64_t waits = 0;         // deadlines that passed without a quorum
     std::size_t without_budget = 0;  // agents that have spent their privacy budget
+    Instant last_answer = kNever;
   };
   OpenRound round_;
+  // Since this process started:
+  std::uint64_t rounds_closed_ = 0;
+  Duration rounds_time_{};
   Duration deadline_length_ = job_.round.deadline_max;
   std::deque<Instant> earlier_opened_;   // times at which earlier rounds were opened, newest last
   Instant held_until_ = Instant::min();  // see RoundsHeld

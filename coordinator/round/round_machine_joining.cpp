@@ -7,20 +7,18 @@
 
 namespace signet {
 
-void RoundMachine::await_boards(const std::vector<std::string>& names, bool serving, Instant now) {
-  out_.set_serving(serving);
-  if (!begun()) admission_.awaited() = AwaitedBoards(names, job_.round, serving, now);
+void RoundMachine::await_boards(BoardWait wait, Instant now) {
+  out_.set_serving(wait.serving);
+  if (begun()) wait.names.clear();
+  admission_.awaited() = AwaitedBoards(std::move(wait), job_.round, now);
 }
 
-std::vector<std::string> RoundMachine::last_boards(Instant now) const {
-  std::vector<std::string> names;
-  for (const auto& [name, member] : roster_.members()) {
-    const bool failed = !member.last_failure.empty() || !member.misfit.empty();
-    const bool recent = end_.has_left(name) ||
-                        (!member.peer.empty() && now - member.last_heard < job_.round.silence);
-    if (!member.lost && recent && (member.declined || !failed)) names.push_back(name);
-  }
-  return names;
+void RoundMachine::on(Instant /*now*/, const BoardReleased& event) {
+  admission_.awaited().release(event.name);
+}
+
+void RoundMachine::on(Instant /*now*/, const WaitOver& /*event*/) {
+  admission_.awaited().end_wait(out_);
 }
 
 void RoundMachine::try_begin(Instant now) {
@@ -100,6 +98,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
 
 void RoundMachine::on(Instant now, const AgentRevoked& event) {
   admission_.expected().remove(event.name);
+  admission_.awaited().release(event.name);
   admission_.stop_waiting(event.name);
   rule_->forget(event.name);  // a later agent with this name is another one
   first_votes_.forget(event.name);

@@ -28,7 +28,9 @@ RoundStatus RoundMachine::status(Instant now) const {
   status.phase = phase_;
   status.round = replica_.next_round();
   status.rounds = job_.stop.rounds;
-  status.agents_wanted = job_.round.agents;
+  status.rounds_closed = rounds_closed_;
+  status.rounds_time = rounds_time_;
+  status.agents_wanted = awaited_boards().needed();
   status.quorum = job_.round.quorum;
   status.opened = round_.opened;
   status.deadline = phase_ == Phase::Voting ? round_.deadline : kNever;
@@ -70,7 +72,7 @@ std::string RoundMachine::status_line() const {
     return "waiting for the data of " + names_text({names.begin(), names.end()});
   if (phase_ == Phase::Gathering)
     return "waiting for agents: " + std::to_string(roster_.ready_count()) + " of " +
-           std::to_string(job_.round.agents) + " are ready";
+           std::to_string(awaited_boards().needed()) + " are ready";
   if (phase_ == Phase::Finishing)
     return "the run is over (" + end_.summary().why + "); waiting for agents to confirm the model";
   if (phase_ == Phase::Voting) {

@@ -97,7 +97,9 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   // Abstentions, and votes after a pause, do not show how long a gradient takes.
   if (!was_paused && answer != Answer::Pause) measure_response(now, member);
   roster_.answer(member, answer);
-  member.last_answer = now;
+  if (roster_.missing_count() == 0 && now > round_.last_answer)
+    member.delay += now - round_.last_answer;
+  member.last_answer = round_.last_answer = now;
   member.quiet_from = RoundId{replica_.next_round().value + 1};
   member.abstaining = answer != Answer::Vote;
   member.vote = vote;

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <filesystem>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -26,17 +27,21 @@ std::uint64_t number_in(std::string_view text) {
   return std::to_string(number) == text ? number : 0;
 }
 
-/// 0 if there is no such file.
-Result<std::uint64_t> read_number_file(const std::string& path) {
-  if (!exists(path)) return std::uint64_t{0};
+/// The numbers above 0 in the lines of a file; none if there is no such file.
+Result<std::vector<std::uint64_t>> read_number_file(const std::string& path) {
+  std::vector<std::uint64_t> numbers;
+  if (!exists(path)) return numbers;
   const auto bytes = read_file(path);
   if (!bytes) return bytes.error();
-  const std::string text = to_text(*bytes);
-  return number_in(text.substr(0, text.find('\n')));
+  std::istringstream lines(to_text(*bytes));
+  for (std::string word; lines >> word;)
+    if (number_in(word) != 0) numbers.push_back(number_in(word));
+  return numbers;
 }
 
-Status write_number_file(const std::string& path, std::uint64_t number) {
-  const std::string text = std::to_string(number) + "\n";
+Status write_number_file(const std::string& path, const std::vector<std::uint64_t>& numbers) {
+  std::string text = numbers.empty() ? "0\n" : "";
+  for (const std::uint64_t number : numbers) text += std::to_string(number) + "\n";
   return write_file_atomically(path, view_bytes(text));
 }
 
@@ -94,14 +99,14 @@ Result<std::uint64_t> RunFolders::highest_number() const {
   if (!present) return present.error();
   const auto last = run_folders_detail::read_number_file(root_ + run_folders_detail::kLast);
   if (!last) return last.error();
-  return present->empty() ? *last : std::max(*last, present->back());
+  return std::max(last->empty() ? 0 : last->front(), present->empty() ? 0 : present->back());
 }
 
 Status RunFolders::reserve_numbers() const {
   const auto highest = highest_number();
   if (!highest) return highest.error();
   if (*highest == 0) return {};
-  return run_folders_detail::write_number_file(root_ + run_folders_detail::kLast, *highest);
+  return run_folders_detail::write_number_file(root_ + run_folders_detail::kLast, {*highest});
 }
 
 Status RunFolders::clear_incoming() const {
@@ -167,15 +172,15 @@ Status RunFolders::save_failure(std::uint64_t number, const std::string& why) co
   return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
 }
 
-Result<std::uint64_t> RunFolders::active() const {
+Result<std::vector<std::uint64_t>> RunFolders::unfinished() const {
   return run_folders_detail::read_number_file(root_ + "/active");
 }
 
-Status RunFolders::set_active(std::uint64_t number) const {
+Status RunFolders::set_unfinished(const std::vector<std::uint64_t>& numbers) const {
   const std::string path = root_ + "/active";
-  const Status saved = run_folders_detail::write_number_file(path, number);
+  const Status saved = run_folders_detail::write_number_file(path, numbers);
   // A run can also be stopped on a full disk.
-  return !saved && number == 0 ? remove_file(path) : saved;
+  return !saved && numbers.empty() ? remove_file(path) : saved;
 }
 
 std::string RunFolders::state_file(std::uint64_t number) const {

@@ -15,7 +15,7 @@ namespace signet {
 ///     N/          job.toml, files/ and data/ as they were sent; request.json; state file; model;
 ///                 `offered`, the copy of the model that boards fetch
 ///     incoming/   an upload that was not accepted yet
-///     active      the number of the run to continue after a restart
+///     active      the numbers of the runs to continue after a restart, one a line
 ///     last        the highest number that a run has had
 ///
 /// Changes are on the disk when a function returns. Functions fail like write_file_atomically().
@@ -49,9 +49,9 @@ class RunFolders {
   /// For a run without a state file: why none could be made; "" if that is no longer so.
   Status save_failure(std::uint64_t number, const std::string& why) const;
 
-  /// 0: none.
-  Result<std::uint64_t> active() const;
-  Status set_active(std::uint64_t number) const;
+  /// The runs to continue after a restart, in this order.
+  Result<std::vector<std::uint64_t>> unfinished() const;
+  Status set_unfinished(const std::vector<std::uint64_t>& numbers) const;
 
   /// "" if the run has none yet, because it waits for the sizes of the boards' data.
   std::string state_file(std::uint64_t number) const;

@@ -1,6 +1,9 @@
 #include "coordinator/runs/run_offer.hpp"
 
+#include <utility>
+
 #include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/round/admission/agents_job.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "core/model/file/safetensors.hpp"
@@ -39,7 +42,10 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
     if (tensor.name == kBackboneTensor) offer.backbone_bytes = tensor.data.size();
   if (const Status copied = copy.empty() ? Status() : write_file_atomically(copy, *file); !copied)
     return copied.error();
-  return SavedOffer{offer, copy.empty() ? path : copy, run.result.settings};
+  auto job = parse_job(run.result.settings, run.result.state_file);
+  if (!job) return job.error();
+  return SavedOffer{offer, copy.empty() ? path : copy,
+                    canonical_text(without_waiting_keys(*std::move(job)))};
 }
 
 Result<DeploymentRecord> load_deployments(const std::string& folder) {

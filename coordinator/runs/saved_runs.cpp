@@ -93,7 +93,13 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   result.time = results->time > 0 ? results->time : last_change(state_file);
   result.state_file = std::filesystem::absolute(state_file).lexically_normal();
   result.settings = (*header)->job_text;
-  return SavedRun{std::move(*status), std::move(*agents), std::move(result)};
+  const auto joined = (*store)->agents();
+  if (!joined) return joined.error();
+  SavedRun run{std::move(*status), std::move(*agents), std::move(result)};
+  // Private boards send no numbers of samples.
+  for (const StoredAgent& agent : *joined)
+    if (agent.samples > 0 || run.status.privacy_epsilon) run.participants.insert(agent.name);
+  return run;
 }
 
 std::int64_t last_change(const std::string& path) {

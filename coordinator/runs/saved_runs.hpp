@@ -1,6 +1,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,7 @@ struct SavedRun {
   StatusAnswer status;
   std::vector<AgentAnswer> agents;
   RunResult result;
+  std::set<std::string> participants = {};  ///< the agents whose data were accepted
 };
 
 /// Fails with Unavailable if a coordinator uses the file, Missing if it contains no run, or like

@@ -115,6 +115,7 @@ std::array<Override, 3> listed(const JobOverrides& overrides) {
 }
 
 Status apply(Job& job, const JobOverrides& overrides) {
+  if (overrides.agents) job.round.retrain_share.reset();
   std::string message;
   for (const auto& [option, path, value] : listed(overrides)) {
     if (!value) continue;

@@ -92,6 +92,9 @@ struct RoundSpec {
   Duration heartbeat = std::chrono::seconds(1);
   Duration silence = std::chrono::seconds(10);  ///< without a message for so long, an agent is lost
   Duration rejoin = std::chrono::seconds(30);   ///< wait for known agents after a restart
+  Duration wait = std::chrono::minutes(5);      ///< for absent boards, under `serve`
+  std::optional<double> retrain_share =
+      {};  ///< of the job's boards, which suffices for a retraining
 
   bool operator==(const RoundSpec&) const = default;
 };

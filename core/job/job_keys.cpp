@@ -332,6 +332,20 @@ void add_round(Keys& keys) {
       {"round.rejoin_s",
        "How long a restarted coordinator waits for the run's agents to reconnect."},
       {0, 86400, "s"}, [](auto& job) -> auto& { return job.round.rejoin; });
+  wait(
+      {.path = "round.wait_s",
+       .description = "How long a run of `signet-coordinator serve` waits for absent boards. A "
+                      "retraining then fails if too few boards are present (docs/runs.md).",
+       .example = "600",
+       .default_text = "300",
+       .omit_default = true},
+      {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
+  wait(
+      {.path = "round.retrain_share",
+       .description = "Share of the job's boards that suffices for a retraining, if these are "
+                      "fewer than round.agents. Not used with --agents.",
+       .example = "0.5"},
+      {0, 1, "", true}, [](auto& job) -> auto& { return job.round.retrain_share; });
 }
 
 void add_stop(Keys& keys) {

@@ -14,7 +14,7 @@ inline constexpr std::uint16_t kEnrolmentProtocol = 1;
 /// A board's request to join the fleet.
 struct EnrolRequest {
   std::uint16_t version = kEnrolmentProtocol;
-  Bytes secret;      ///< of the join token
+  Bytes secret;      ///< of the join token; empty: a refused board only gives its name
   std::string name;  ///< requested; "": the one of the token, else `host`
   std::string host, software;
   std::string key;  ///< public key of the board; "": that of the connection

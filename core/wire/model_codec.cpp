@@ -51,7 +51,7 @@ Body body_of(Builder& b, const ModelReport& m) {
         b, one.job.c_str(), one.offer, static_cast<std::uint8_t>(one.outcome), one.reason.c_str(),
         one.run.value, one.run_name.c_str(), one.since, one.unchecked, stored(one.score.accuracy),
         stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
-        stored(one.live_trivial_error), one.live_forecasts));
+        stored(one.live_trivial_error), one.live_forecasts, one.unfit, one.data_age_days));
   return {fb::ModelsBody::ModelReport,
           fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
                                       stored(m.budget.limit), stored(m.budget.spent),
@@ -111,7 +111,8 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
          line_of(one->reason()), RunId{one->run()}, line_of(one->run_name()), one->since(),
          one->unchecked(),
          ModelScore{finite(one->accuracy()), finite(one->loss()), finite(one->mean_error())},
-         finite(one->live_error()), finite(one->live_trivial_error()), one->live_forecasts()});
+         finite(one->live_error()), finite(one->live_trivial_error()), one->live_forecasts(),
+         one->unfit(), one->data_age_days()});
   }
   return ModelMessage{std::move(m)};
 }

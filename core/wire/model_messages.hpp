@@ -82,6 +82,8 @@ struct BoardModel {
   /// The mean absolute errors of its recent forecasts and of the trivial answer, and their number.
   std::optional<double> live_error = {}, live_trivial_error = {};
   std::uint64_t live_forecasts = 0;
+  bool unfit = false;  ///< the offer was declined, because the board's data lack its inputs
+  std::uint32_t data_age_days = 0;  ///< since the job's tables on the board last changed
 
   bool operator==(const BoardModel&) const = default;
 };

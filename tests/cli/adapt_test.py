@@ -203,13 +203,13 @@ class Adapt(Workbench):
 
     def test_so_does_a_forecast(self) -> None:
         self.init("--forecast", "dust", "--ahead", "2")
-        self.check_derived_inputs("dust-forecast")
+        self.check_derived_inputs("dust-forecast-2")
 
     def test_so_does_a_curve(self) -> None:
         self.init("--forecast", "dust", "--ahead", "1..3")
-        self.check_derived_inputs("dust-forecast", steps=3)
-        self.assertIn("held_out_errors", self.metadata("attic.dust-forecast.safetensors"))
-        self.assertNotIn("held_out_errors", self.metadata("dust-forecast.safetensors"))
+        self.check_derived_inputs("dust-forecast-1-3", steps=3)
+        self.assertIn("held_out_errors", self.metadata("attic.dust-forecast-1-3.safetensors"))
+        self.assertNotIn("held_out_errors", self.metadata("dust-forecast-1-3.safetensors"))
 
     def test_so_do_the_statistics_of_windows(self) -> None:
         self.assertIn('derive = "statistics"', self.init("--target", "dust", "--window", "16"))

@@ -45,7 +45,7 @@ class Curves(Workbench):
         self.write_table(name, ["time", "kw"], ([stamp(hour), kw] for hour, kw in enumerate(values)))
 
     def init(self, *options, code=0):
-        return self.signet("init", "boards/a.csv", "--forecast", "kw", *options, code=code)
+        return self.signet("init", "boards/a.csv", "--forecast", "kw", "--name", "kw-forecast", *options, code=code)
 
     def train(self, *options, rounds=300):
         self.write("job.toml", self.init(*options).stdout)

@@ -24,8 +24,8 @@ TEST_CASE("signet-coordinator(1) names every option of --help", "[cli][docs]") {
 TEST_CASE("signet(1) names every option of --help of every command", "[cli][docs]") {
   const std::string text = page("cli/deploy/signet.1");
   for (const char* command :
-       {"status", "agents", "page", "rounds", "simulate", "token", "revoke", "rename", "predict",
-        "evaluate", "export", "start", "stop", "resume", "runs"}) {
+       {"status", "agents", "page", "rounds", "simulate", "token", "revoke", "rename", "forget",
+        "predict", "evaluate", "export", "start", "stop", "resume", "runs"}) {
     const Words named = named_by(parse_signet_options({command, "--help"}));
     CHECK(named.count(std::string(command) == "export" ? "--to" : "--json") == 1);
     CHECK(missing(named, text) == Words{});

@@ -15,6 +15,7 @@ signet_add_tests(mqtt PROGRAM coordinator SOURCES mqtt/home_assistant_test.cpp
   LINK signet::mqtt signet::platform signet::json)
 signet_add_tests(runs PROGRAM coordinator SOURCES runs/find_model_test.cpp runs/saved_rounds_test.cpp
   LINK signet::memory_store signet::platform signet::runs)
+signet_add_tests(life PROGRAM round SOURCES lifecycle/sizing_test.cpp LINK signet::lifecycle)
 signet_add_tests(roster PROGRAM round SOURCES roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
   SOURCES round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
@@ -22,7 +23,7 @@ signet_add_tests(round
           round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/one_port_test.cpp round/pausing_test.cpp round/restart_test.cpp round/smoothness_test.cpp
           round/feedback_test.cpp round/unequal_data_test.cpp round/votes_test.cpp
-          round/tensor_merger_test.cpp round/privacy_test.cpp round/lobby_test.cpp round/weights_test.cpp
+          round/tensor_merger_test.cpp round/privacy_test.cpp round/weights_test.cpp
   LINK signet::round)
 signet_add_tests(persistence
   SOURCES persistence_test.cpp

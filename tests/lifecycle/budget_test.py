@@ -127,6 +127,7 @@ class Privacy(unittest.TestCase):
         self.assertEqual(fleet.ask("status")["round"], 150)
 
         fleet.switch_off("few")
+        fleet.ask("forget", "few")
         assert fleet.coordinator is not None
         fleet.coordinator.stop()
         fleet.serve()

@@ -40,11 +40,12 @@ def rows(count, seed, classes=3, extra=False, wrong=0.0):
     return "\n".join(lines) + "\n"
 
 
-class Retraining(unittest.TestCase):
+class FleetCase(unittest.TestCase):
     folder = ""
+    command = ("run",)
 
     def open(self, *boards, configuration="", keys=False, agent=""):
-        self.fleet = RetrainedFleet(self.folder, tempfile.mkdtemp(dir=self.folder), configuration, keys)
+        self.fleet = RetrainedFleet(self.folder, tempfile.mkdtemp(dir=self.folder), configuration, keys, self.command)
         self.addCleanup(self.fleet.close)
         self.fleet.serve()
         for board in boards:
@@ -79,6 +80,8 @@ class Retraining(unittest.TestCase):
         wait_for(f"{board} to be {state}", lambda: self.fleet.models().get(board, {}).get("state") == state, 0.05)
         return self.fleet.models()[board]
 
+
+class Retraining(FleetCase):
     def test_a_better_model_is_taken_a_worse_one_declined_and_there_is_a_way_back(self):
         self.open("a", "b", keys=True)
         adapts = {"training.adapt": '"yes"'}
@@ -173,6 +176,7 @@ class Retraining(unittest.TestCase):
         self.open("a")
         self.train(WEAK)
         self.fleet.switch_off("a")
+        self.fleet.ask("forget", "a")
         self.add("b")
         self.train()
         offered = self.fleet.path("runs/2/offered")
@@ -244,6 +248,7 @@ class Retraining(unittest.TestCase):
         self.open("a", "b", configuration="keep_runs = 2")
         self.train(WEAK)
         self.fleet.switch_off("b")
+        self.fleet.ask("forget", "b")
         earlier = self.fleet.path("a", "model.j.2025-01-01-000000.safetensors")
         shutil.copy(self.fleet.path("runs/1/offered"), earlier)
         os.utime(earlier, (0, 0))
@@ -303,6 +308,7 @@ class Retraining(unittest.TestCase):
         self.add("b", text=rows(1500, 1, classes=4))
         self.train()
         self.fleet.switch_off("b")
+        self.fleet.ask("forget", "b")
         self.train()
         self.fleet.switch_on("b")
         self.assertEqual(self.await_state("b", "declined")["id"], "1")
@@ -401,7 +407,7 @@ class Retraining(unittest.TestCase):
 
 
 def main():
-    Retraining.folder = folder = tempfile.mkdtemp(prefix="signet-retraining-")
+    FleetCase.folder = folder = tempfile.mkdtemp(prefix="signet-retraining-")
     try:
         copy_programs(sys.argv.pop(1), folder)
         become_ordinary_user(folder)

@@ -77,7 +77,8 @@ class Serve(unittest.TestCase):
         self.served.refuses(REFUSED, other, "start", "job.toml", "--data", "other.csv")
         self.served.refuses(REFUSED, "set --rounds to more than 6", "resume")
         self.served.refuses(REFUSED, "has done 6 rounds", "resume", "--rounds", "6")
-        self.assertEqual({**self.served.ask("status"), "uptime_s": 0}, {**before, "uptime_s": 0})
+        ageing = {"uptime_s": 0, "jobs": []}
+        self.assertEqual({**self.served.ask("status"), **ageing}, {**before, **ageing})
         self.assertEqual(self.numbers(), ["1"])
 
         self.served.start(JOB)

@@ -16,7 +16,7 @@ COMMON = '''name = "j"
 data.format = "csv"
 evaluate.holdout = 0.2
 state.durability = "snapshot"
-round = { agents = 1, heartbeat_s = 0.25, silence_s = 4, rejoin_s = 4, deadline_max_s = 4 }
+round = { agents = 1, heartbeat_s = 0.25, silence_s = 4, rejoin_s = 4, wait_s = 3, deadline_max_s = 4 }
 stop.rounds = 200
 '''
 LAYERS = 'model.layers = [{{ type = "dense", units = 16 }}, {{ type = "relu" }}, {{ type = "dense", units = {} }}]\n'

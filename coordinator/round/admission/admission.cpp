@@ -241,7 +241,7 @@ void Admission::decide_columns(Instant now) {
 }
 
 bool Admission::is_complete(Instant now) {
-  const std::size_t wanted = run_.job.round.agents;
+  const std::size_t wanted = awaited_.needed();
   awaited_.update(now, run_.roster.ready_count() + deferred_.size() >= wanted, run_.out);
   if (!awaited_.names().empty()) return false;
   if (!deferred_.empty()) decide_columns(now);
@@ -249,7 +249,7 @@ bool Admission::is_complete(Instant now) {
 }
 
 void Admission::stop_waiting(const std::string& name) {
-  awaited_.remove(name);
+  if (run_.phase == RunPhase::Gathering) awaited_.lose(name);
   deferred_.erase(name);
 }
 
@@ -335,11 +335,11 @@ void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye
   // New errors are logged, because somebody may be repairing the board.
   const bool news = failed && goodbye.text != member.last_failure;
   if (std::has_single_bit(++member.goodbyes) || (news && member.goodbyes < kFailuresLogged))
-    run_.out.note_on_agent(failed ? AgentTopic::Failed : AgentTopic::Left,
-                           failed ? NoteLevel::Warning : NoteLevel::Info,
-                           "agent " + member.name +
-                               (member.declined ? " declined the job: " : " left: ") +
-                               goodbye.text);
+    run_.out.note_on_agent(
+        failed ? AgentTopic::Failed : AgentTopic::Left,
+        failed && awaited_.may_blame(member.name) ? NoteLevel::Warning : NoteLevel::Info,
+        "agent " + member.name + (member.declined ? " declined the job: " : " left: ") +
+            goodbye.text);
   if (failed) member.last_failure = goodbye.text;
 }
 

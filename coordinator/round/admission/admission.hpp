@@ -28,7 +28,8 @@ class Admission {
         job_text_(std::move(job_text)),
         unequal_job_text_(std::move(unequal_job_text)),
         update_port_(update_port),
-        expected_(std::move(expected)) {}
+        expected_(std::move(expected)),
+        awaited_({}, run.job.round, {}) {}
 
   struct Claim {
     std::string name;

@@ -10,6 +10,12 @@
 
 namespace signet {
 
+Job without_waiting_keys(Job job) {
+  job.round.wait = RoundSpec().wait;
+  job.round.retrain_share.reset();
+  return job;
+}
+
 std::string text_for_agents(Job job) {
   // The first release does not know model.start, and takes no patience without an accuracy.
   job.start.clear();
@@ -23,7 +29,7 @@ std::string text_for_agents(Job job) {
   for (const VoteRuleType* type : vote_rule_types())
     if (type->hide_from_agents != nullptr && type->used_by(job)) type->hide_from_agents(job);
   job.training.error_feedback = error_feedback;
-  return canonical_text(job);
+  return canonical_text(without_waiting_keys(std::move(job)));
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {

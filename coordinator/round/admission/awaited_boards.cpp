@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <utility>
 
 #include "core/base/text.hpp"
@@ -9,15 +10,28 @@
 
 namespace signet {
 
-AwaitedBoards::AwaitedBoards(const std::vector<std::string>& names, const RoundSpec& round,
-                             bool serving, Instant now)
-    : names_(names.begin(), names.end()),
+AwaitedBoards::AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now)
+    : round_(round),
+      names_(std::move(wait.names)),
       absent_(names_),
-      absent_until_(now + round.silence),
-      reading_time_(round.deadline_max),
-      serving_(serving),
+      own_(std::move(wait.own)),
+      foreign_(std::move(wait.foreign)),
+      absent_until_(wait.serving ? kNever : now + round.silence),
+      serving_(wait.serving),
+      patient_(wait.serving),
       // If no board was connected, as after a restart, others may be about to connect.
-      failure_delay_(names.empty() ? round.silence : Duration(std::chrono::seconds(1))) {}
+      failure_delay_(names_.empty() ? round.silence : Duration(std::chrono::seconds(1))) {}
+
+std::size_t AwaitedBoards::needed() const {
+  if (own_.empty() || !round_.retrain_share) return round_.agents;
+  // The product of 0.28 and 25 is slightly above 7.
+  const double share = std::ceil(*round_.retrain_share * static_cast<double>(own_.size()) - 1e-9);
+  return std::min(std::max(static_cast<std::size_t>(share), round_.quorum), round_.agents);
+}
+
+bool AwaitedBoards::may_blame(const std::string& name) const {
+  return own_.empty() ? !foreign_.contains(name) : own_.contains(name);
+}
 
 void AwaitedBoards::add(const std::string& name) {
   names_.insert(name);
@@ -27,6 +41,17 @@ void AwaitedBoards::add(const std::string& name) {
 void AwaitedBoards::remove(const std::string& name) {
   names_.erase(name);
   absent_.erase(name);
+}
+
+void AwaitedBoards::lose(const std::string& name) {
+  if (!patient_ || !own_.contains(name) || failures_.contains(name)) return remove(name);
+  names_.insert(name);
+  absent_.insert(name);
+}
+
+void AwaitedBoards::release(const std::string& name) {
+  own_.erase(name);
+  if (absent_.contains(name)) remove(name);
 }
 
 void AwaitedBoards::accept(const std::string& name) {
@@ -45,23 +70,32 @@ bool AwaitedBoards::fail(Instant now, const std::string& name, const std::string
 }
 
 void AwaitedBoards::rename(const std::string& from, const std::string& to) {
-  if (names_.erase(from) > 0) names_.insert(to);
-  if (absent_.erase(from) > 0) absent_.insert(to);
+  for (std::set<std::string>* names : {&names_, &absent_, &own_, &foreign_})
+    if (names->erase(from) > 0) names->insert(to);
+}
+
+void AwaitedBoards::give_up(const std::set<std::string>& names, const char* why, RunOutbox& out) {
+  if (names.empty()) return;
+  const std::vector<std::string> copy(names.begin(), names.end());
+  out.note(NoteLevel::Warning, "no longer waiting for " + names_text(copy) + ": " + why);
+  for (const std::string& name : copy) remove(name);
+}
+
+void AwaitedBoards::end_wait(RunOutbox& out) {
+  patient_ = false;
+  give_up(absent_, "not connected within round.wait_s", out);
 }
 
 void AwaitedBoards::update(Instant now, bool enough, RunOutbox& out) {
-  const auto give_up = [&](const std::vector<std::string>& names, const char* why) {
-    out.note(NoteLevel::Warning, "no longer waiting for " + names_text(names) + ": " + why);
-    for (const std::string& name : names) remove(name);
-  };
   if (now >= fails_at_) fails_at_ = kNever;
-  if (!absent_.empty() && now >= absent_until_)
-    give_up({absent_.begin(), absent_.end()}, "not connected again within round.silence_s");
-  until_ = !enough ? kNever : until_ == kNever ? now + reading_time_ : until_;
-  if (!names_.empty() && now >= until_)
-    give_up({names_.begin(), names_.end()},
+  if (now >= absent_until_) give_up(absent_, "not connected again within round.silence_s", out);
+  const bool waits_anyway = patient_ && !(own_.empty() && absent_.empty());
+  until_ = !enough || waits_anyway ? kNever : std::min(until_, now + round_.deadline_max);
+  if (now >= until_)
+    give_up(names_,
             "data not ready in time, so the run uses the classes and normalisation of the other "
-            "boards; to wait longer, raise round.deadline_max_s");
+            "boards; to wait longer, raise round.deadline_max_s",
+            out);
 }
 
 Instant AwaitedBoards::due() const {
@@ -74,7 +108,10 @@ std::optional<std::string> AwaitedBoards::failure() const {
     return std::nullopt;
   constexpr std::size_t kReasonsShown = 5;
   std::map<std::string, std::vector<std::string>> by_reason;
-  for (const auto& [name, why] : failures_) by_reason[why].push_back(name);
+  const bool blames_some =
+      std::ranges::any_of(failures_, [this](const auto& one) { return may_blame(one.first); });
+  for (const auto& [name, why] : failures_)
+    if (!blames_some || may_blame(name)) by_reason[why].push_back(name);
   std::string text = "no board can take part.";
   std::size_t shown = 0;
   for (const auto& [why, names] : by_reason)

@@ -10,35 +10,51 @@
 
 namespace signet {
 
+/// Whom a run waits for.
+struct BoardWait {
+  std::set<std::string> names = {};
+  std::set<std::string> own = {};      ///< the job's boards; none before its first good run
+  std::set<std::string> foreign = {};  ///< the boards of other jobs
+  bool serving = false;  ///< other runs may follow, so this one fails if no board can take part
+};
+
 /// The boards that a run waits for before it fixes its sizes, classes and normalisation, and those
 /// that cannot take part.
 ///
-/// A board gets round.silence_s to connect again. Once enough other boards are ready, it gets
-/// round.deadline_max_s to read its data.
+/// When serving, absent boards are awaited until end_wait(); otherwise for round.silence_s. Once
+/// enough other boards are ready, a board gets round.deadline_max_s to read its data.
 class AwaitedBoards {
  public:
-  AwaitedBoards() = default;
-  /// `names` were connected when the run was started. `serving`: other runs may follow, so this one
-  /// fails if no board can take part.
-  AwaitedBoards(const std::vector<std::string>& names, const RoundSpec& round, bool serving,
-                Instant now);
+  AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now);
 
   bool has(const std::string& name) const { return names_.contains(name); }
   /// The board is connected, and reads its data.
   void add(const std::string& name);
-  /// The board has left, or is not waited for any more.
+  /// The board is not waited for any more.
   void remove(const std::string& name);
+  /// The board has left or is silent. One of the job's boards is awaited again.
+  void lose(const std::string& name);
+  /// The board does not belong to the job any more.
+  void release(const std::string& name);
   void accept(const std::string& name);
   /// The job does not fit the board. Returns false if that was known.
   bool fail(Instant now, const std::string& name, const std::string& why);
   void rename(const std::string& from, const std::string& to);
+  /// Gives up the absent boards.
+  void end_wait(RunOutbox& out);
   /// Gives up the boards whose time is over. `enough`: the run could begin without them.
   void update(Instant now, bool enough, RunOutbox& out);
   /// Time of the next update() that changes something.
   Instant due() const;
 
   const std::set<std::string>& names() const { return names_; }
-  /// The end of the wait; kNever while too few boards are ready.
+  /// Those of names() that are not connected.
+  const std::set<std::string>& absent() const { return absent_; }
+  /// The number of boards without which the run cannot begin.
+  std::size_t needed() const;
+  /// False for a board that is not expected to have the job's data.
+  bool may_blame(const std::string& name) const;
+  /// The end of the time for reading; kNever until it has begun.
   Instant until() const { return until_; }
   /// The reason of each board that cannot take part; empty unless serving.
   const std::map<std::string, std::string>& failures() const { return failures_; }
@@ -46,11 +62,14 @@ class AwaitedBoards {
   std::optional<std::string> failure() const;
 
  private:
-  std::set<std::string> names_;
-  std::set<std::string> absent_;  // those of names_ that have not connected again
-  Instant absent_until_ = kNever, until_ = kNever;
-  Duration reading_time_{};
-  bool serving_ = false, has_accepted_ = false;
+  void give_up(const std::set<std::string>& names, const char* why, RunOutbox& out);
+
+  RoundSpec round_;
+  std::set<std::string> names_, absent_, own_, foreign_;
+  Instant absent_until_, until_ = kNever;
+  bool serving_;
+  bool patient_;  // end_wait() is yet to come
+  bool has_accepted_ = false;
   std::map<std::string, std::string> failures_;
   Duration failure_delay_{};
   Instant fails_at_ = kNever;  // kNever after that time

@@ -42,6 +42,8 @@ struct Received {
 
 /// True if the owner of this public key may connect and send messages.
 using Gate = std::function<bool(const std::string& key)>;
+/// Gets the public key and IP address of a refused connection.
+using RefusalWatch = std::function<void(const std::string& key, const std::string& address)>;
 
 /// Counts since the start. Bytes include ZMTP 3 headers (2 bytes per frame, 9 from 256 bytes on)
 /// and the 33 bytes per frame that CURVE adds, but no handshakes, heartbeats, subscriptions, or
@@ -78,6 +80,7 @@ class CoordinatorTransport {
     /// True if the owner of this key may connect to `listen`, but only for enrolment. Empty: nobody
     /// may.
     Gate may_enrol = {};
+    RefusalWatch on_refusal = {};
   };
   struct Options {
     /// Such as "tcp://0.0.0.0:7300". With port 0, the system selects one. localhost is 127.0.0.1

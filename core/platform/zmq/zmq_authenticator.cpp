@@ -10,7 +10,8 @@ constexpr const char* kZapEndpoint = "inproc://zeromq.zap.01";
 constexpr std::size_t kKeyBytes = 32, kKeyText = 40;
 // Frames of a ZAP request at a ROUTER: the requester, an empty frame, then the fields of the
 // specification.
-constexpr std::size_t kAsker = 0, kRequestId = 3, kDomain = 4, kMechanism = 7, kKey = 8, kParts = 9;
+constexpr std::size_t kAsker = 0, kRequestId = 3, kDomain = 4, kAddress = 5, kMechanism = 7,
+                      kKey = 8, kParts = 9;
 
 std::vector<std::string> take_parts(zmq::socket_t& socket) {
   std::vector<std::string> parts;
@@ -27,7 +28,9 @@ std::string key_text(const std::string& key) {
   return text.data();
 }
 
-void Authenticator::open(zmq::context_t& context, Gate gate, Gate may_enrol) {
+void Authenticator::open(zmq::context_t& context, Gate gate, Gate may_enrol,
+                         RefusalWatch on_refusal) {
+  on_refusal_ = std::move(on_refusal);
   gate_ = std::move(gate);
   may_enrol_ = std::move(may_enrol);
   zmq::socket_t socket(context, zmq::socket_type::router);
@@ -49,6 +52,7 @@ void Authenticator::answer() {
     std::string key;
     if (request.size() == kParts && request[kMechanism] == "CURVE") key = key_text(request[kKey]);
     const bool welcome = accepts(key, request[kDomain]);
+    if (!welcome && !key.empty() && on_refusal_) on_refusal_(key, request[kAddress]);
     const std::string id = request.size() > kRequestId ? request[kRequestId] : "";
     const std::array<std::string, 8> parts{
         request[kAsker], "", "1.0", id, welcome ? "200" : "400", "", welcome ? key : "", ""};

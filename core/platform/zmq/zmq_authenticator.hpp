@@ -19,8 +19,8 @@ inline constexpr const char* kEnrolmentDomain = "enrolment";
 class Authenticator {
  public:
   /// Must be called before binding the first socket that uses it. The gates are only
-  /// called by answer(); `may_enrol` may be empty.
-  void open(zmq::context_t& context, Gate gate, Gate may_enrol);
+  /// called by answer(); `may_enrol` and `on_refusal` may be empty.
+  void open(zmq::context_t& context, Gate gate, Gate may_enrol, RefusalWatch on_refusal);
   /// Answers all requests since the last call.
   void answer();
   WatchedSocket& socket() { return socket_; }
@@ -30,6 +30,7 @@ class Authenticator {
 
   WatchedSocket socket_;
   Gate gate_, may_enrol_;
+  RefusalWatch on_refusal_;
 };
 
 /// Requires CURVE for a server socket, with a ZAP request for each connection.

@@ -203,7 +203,7 @@ class Coordinator final : public CoordinatorTransport {
 
   void make_sockets(const Options& options) {
     context_.emplace(1);
-    if (gate_) authenticator_.open(*context_, gate_, may_enrol_);
+    if (gate_) authenticator_.open(*context_, gate_, may_enrol_, options_.encryption->on_refusal);
     zmq::socket_t router(*context_, zmq::socket_type::router);
     set_common_options(router, options.message_max, options.queue_max, frame_extra_);
     router.set(opt::router_mandatory, true);  // deliver() then reports a disconnected peer

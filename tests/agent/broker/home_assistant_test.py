@@ -36,7 +36,8 @@ class HomeAssistant(BrokerScene):
                 for hour in range(40 * 24)]
         log = self.folder / "office.csv"
         log.write_text("time,kw\n" + "".join(rows[:-1]))
-        job = self.run_command("signet", "init", "office.csv", "--forecast", "kw", "--ahead", "1h..24h")
+        job = self.run_command("signet", "init", "office.csv", "--forecast", "kw", "--ahead", "1h..24h",
+                               "--name", "kw-forecast")
         (self.folder / "job.toml").write_text(job)
         self.run_command("signet", "simulate", "job.toml", "--data", "office.csv", "--agents", "1", "--rounds", "50",
                          "--export", "m.safetensors")

@@ -146,6 +146,7 @@ class Predictions(BrokerScene):
         self.assertEqual(self.name_in_topics("attic", "--name mine"), "mine")
 
         self.run_command("signet", "rename", "attic", "loft")
+        self.run_command("signet", "forget", "cellar")
         self.run_job(["attic"])
         self.assertEqual(self.name_in_topics("attic"), "loft")
 

@@ -1,5 +1,6 @@
 #include "coordinator/deployment/deployments.hpp"
 
+#include "coordinator/control/job_health.hpp"
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
@@ -110,12 +111,53 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   Fleet fleet;
   fleet.offer(~std::uint64_t{0}, {"a"}, true);
   fleet.answer("a", OfferOutcome::Failed, 1);
+  fleet.add_run({"room", 7, 100, {{"a", Attendance::Odd}, {"b", Attendance::Present}}}, true);
   const std::string text = deployments_text(fleet.record());
   const auto read = read_deployments(text);
   REQUIRE(read);
   CHECK((*read == fleet.record()));
   CHECK(read_deployments(text.substr(0, text.size() / 2)).error().kind == ErrorKind::Corrupt);
   CHECK(read_deployments(R"({"version": 2})").error().kind == ErrorKind::Mismatch);
+}
+
+TEST_CASE(
+    "a board that is ahead of the offers gets none until the next, even if the clock is behind",
+    "[deployments]") {
+  Fleet fleet;
+  fleet.offer(1, {}, true);
+  fleet.report("a", {{"room", 900'000, OfferOutcome::Taken, "", RunId{6}, "6"}});
+  CHECK(fleet.runs_for("a").empty());
+  CHECK(fleet.runs_for("b") == Names{"1"});
+  fleet.offer(2);
+  CHECK(fleet.runs_for("a") == Names{"2"});
+}
+
+TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[deployments]") {
+  using enum Attendance;
+  Fleet fleet;
+  Connections connections;
+  for (const char* board : {"a", "b", "c"}) connections.note({}, {board, Hello{}, board}, {});
+  std::vector<RunResult> runs{{"1", "room", "", "waiting"}};
+  const auto health = [&] { return job_health({fleet, connections, runs, {}, {}, 18'100}).at(0); };
+  CHECK(health().text == "no good run yet; run 1 waits for boards");
+  runs[0].state = "done";
+  fleet.add_run({"room", 1, 100, {{"a", Present}, {"b", Present}, {"c", Present}}}, true);
+  CHECK(health().text == "last good run 5 h ago (run 1); 3 boards connected");
+  CHECK(health().healthy);
+
+  runs.push_back({"2", "room", "", "done", "", "", 200});
+  fleet.add_run({"room", 2, 200, {{"a", Odd}, {"newcomer", Present}}}, false);
+  connections.close("c");
+  fleet.report("a", {{.job = "room", .data_age_days = kStaleDays - 1}});
+  fleet.report("b", {{.job = "room", .data_age_days = kStaleDays}});
+  CHECK(health().text ==
+        "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; not in the last "
+        "run: 'b'; odd data or votes: 'a'; no new data for 3 days: 'b'");
+  CHECK_FALSE(health().healthy);
+  fleet.rename("c", "shed");
+  CHECK(health().missing == Names{"shed"});
+  fleet.forget("shed");
+  CHECK(health().boards == 2);
 }
 
 TEST_CASE("invented names do not fill the coordinator's memory", "[deployments]") {

@@ -66,6 +66,24 @@ TEST_CASE("the status of a run that has not begun shows the number of missing ag
   CHECK(status_of(fixture).waiting == "waiting for 1 more agent");
 }
 
+TEST_CASE("the result names a board that set the pace or missed many rounds",
+          "[coordinator][control]") {
+  Job job = patient_job();
+  job.stop.rounds = 20;
+  RoundFixture fixture = voting_fixture(job);
+  leave(fixture, "cid");
+  for (int round = 0; round < 20; ++round) {
+    CHECK(status_of(fixture).slow_boards.empty());
+    fixture.pass(std::chrono::milliseconds(100));
+    fixture.vote("ada");
+    fixture.pass(std::chrono::milliseconds(400));
+    fixture.vote("bob");
+  }
+  CHECK(status_of(fixture).slow_boards ==
+        std::vector<std::string>{"'bob' set the pace: the others waited 8 s of 10 s for it",
+                                 "'cid' missed 20 of 20 rounds"});
+}
+
 TEST_CASE("evaluations by boards are shown for each class and each board",
           "[coordinator][control]") {
   Job job = test::round_job(2);

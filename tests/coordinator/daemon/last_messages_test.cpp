@@ -5,7 +5,8 @@
 #include <thread>
 #include <vector>
 
-#include "coordinator/daemon/idle_daemon.hpp"
+#include "coordinator/daemon/agent_port.hpp"
+#include "coordinator/daemon/waiting_view.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/core/platform/transport_support.hpp"
 #include "tests/support/catch.hpp"
@@ -25,17 +26,23 @@ std::vector<Bytes> hello() {
   return encode(message);
 }
 
-/// The event loop without a run, with real sockets.
+/// The agents' socket, with the state machines behind it.
 struct Loop {
   test::Coordinator transport = test::open_coordinator("tcp://127.0.0.1:0", kQueue);
-  ModelServer models{*transport, nullptr};
-  Operators operators{*transport, nullptr, models, {}};
+  Connections connections;
+  ModelServer models{*transport, nullptr, connections};
+  Lifecycle life{connections, models.deployments(), false, steady_now()};
+  WaitingView view{life, nullptr, false, {}};
   Waker waker;
-  StopSignals signals{waker};
-  std::function<bool()> stop_ordered;
-  IdleDaemon daemon{{*transport, operators, models, waker, signals, nullptr, {}, [this] {
-                       return stop_ordered();
-                     }}};
+  AgentPort port{*transport, nullptr, connections, models,
+                 [this](const CoordinatorEvent& event) { dispatch(event); }};
+
+  void dispatch(const CoordinatorEvent& event) {
+    life.receive(steady_now(), event);
+    models.note(event);
+    while (const auto action = life.next())
+      if (const auto* to = std::get_if<SendTo>(&*action)) port.send(*to);
+  }
 
   /// Runs `steps` while a job waits for the sizes of the boards' data.
   void with_open_job(const std::function<void()>& steps) {
@@ -44,12 +51,9 @@ data = { format = "csv", label = "state" }
 model.layers = [{ type = "dense" }])",
                                "job");
     REQUIRE(job);
-    stop_ordered = [&steps] {
-      steps();
-      return true;
-    };
-    daemon.gather_sizes(*job, {}, "open-1");
-    REQUIRE_FALSE(daemon.failure());
+    life.start(0);
+    life.opened(1, *job, {}, nullptr);
+    steps();
   }
 
   /// The loop gets the messages only after their connection has closed.
@@ -62,7 +66,7 @@ model.layers = [{ type = "dense" }])",
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
       return transport->open_peers().empty() && transport->deliver(peer, hello()) == Sent::NoPeer;
     }));
-    while (transport->wait(waker, Duration::zero())) daemon.turn();
+    while (transport->wait(waker, Duration::zero())) port.receive();
   }
 };
 
@@ -76,7 +80,7 @@ TEST_CASE("the error of an agent is kept if answers to it cannot be sent any mor
   Loop loop;
   loop.with_open_job([&] {
     loop.receive_after_exit(messages);
-    const auto agents = loop.daemon.agents("", steady_now()).agents;
+    const auto agents = loop.view.agents("", steady_now()).agents;
     REQUIRE(agents.size() == 1);
     CHECK(agents[0].failed);
     CHECK(agents[0].remark.find("a file is damaged") != std::string::npos);
@@ -89,7 +93,7 @@ TEST_CASE("a job does not wait for an agent that has exited without a goodbye",
   loop.with_open_job([&] {
     loop.receive_after_exit({hello()});
     CHECK(loop.models.knows("attic"));
-    CHECK(loop.daemon.agents("", steady_now()).agents.empty());
+    CHECK(loop.view.agents("", steady_now()).agents.empty());
   });
 }
 

@@ -12,7 +12,7 @@ using Names = std::vector<std::string>;
 /// Three boards were connected, and the job needs one.
 struct Started : RoundFixture {
   explicit Started(bool serving = true) : RoundFixture(round_job(1)) {
-    machine().await_boards({"ada", "bob", "cy"}, serving, now);
+    machine().await_boards({{"ada", "bob", "cy"}, {}, {}, serving}, now);
   }
   void greet(const std::string& name) { tell(peer_of(name), hello_of(name, false)); }
   void decline(const std::string& name, const std::string& why) {
@@ -49,7 +49,9 @@ TEST_CASE("no awaited board blocks a run", "[coordinator][round]") {
   f.join_all({"ada", "bob"});
   REQUIRE_FALSE(f.machine().begun());
   SECTION("it does not connect again") {
-    f.keep({"ada", "bob"}, f.job().round.silence);
+    f.keep({"ada", "bob"}, 2 * f.job().round.deadline_max);
+    REQUIRE_FALSE(f.machine().begun());
+    f.step(WaitOver{});
     CHECK(f.warned("no longer waiting for 'cy': not connected"));
   }
   SECTION("it dies") {
@@ -116,7 +118,6 @@ TEST_CASE("a run fails with the reasons if all boards decline, unless it is the 
     CHECK(f.summaries.at(0).why ==
           "no board can take part. 'ada', 'cy': no data. 'bob': other columns");
     CHECK(f.last_to<Refuse>("bob")->reason == RefusalReason::NotBegun);
-    CHECK(f.machine().last_boards(f.now) == Names{"ada", "bob", "cy"});
   }
 }
 

@@ -3,7 +3,7 @@
 
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/daemon/calendar.hpp"
-#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/daemon/training.hpp"
 #include "coordinator/runs/saved_rounds.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
@@ -17,7 +17,7 @@ constexpr Duration kResultsEvery = std::chrono::minutes(1);
 
 }  // namespace
 
-RunFigures CoordinatorDaemon::figures(Instant now) const {
+RunFigures Training::figures(Instant now) const {
   const Traffic traffic = parts_.transport.traffic();
   const KeptModel best = results_.better_model().value_or(KeptModel());
   return {.bytes_up = traffic.received,
@@ -38,45 +38,41 @@ RunFigures CoordinatorDaemon::figures(Instant now) const {
           .differences = differences_};
 }
 
-StatusAnswer CoordinatorDaemon::status(Instant now) const {
+StatusAnswer Training::status(Instant now) const {
   StatusAnswer answer = answer_status(parts_.machine, figures(now), now);
   add_saved(saved_results_, answer);
   return answer;
 }
 
-AgentsAnswer CoordinatorDaemon::agents(std::string_view after, Instant now) const {
-  AgentsAnswer answer = answer_agents(parts_.machine, parts_.operators.fleet(), after, now);
+AgentsAnswer Training::agents(std::string_view after, Instant now) const {
+  AgentsAnswer answer = answer_agents(parts_.machine, parts_.fleet, after, now);
   add_saved(saved_results_, answer.agents);
   return answer;
 }
 
-Result<RoundRows> CoordinatorDaemon::rounds(RoundId first) {
+Result<RoundRows> Training::rounds(RoundId first) {
   return saved_rounds(parts_.store, first, kRoundsPerAnswer);
 }
 
 // A name that is only known from before the last restart can be reused.
-bool CoordinatorDaemon::has_taken_part(const std::string& name) const {
+bool Training::has_taken_part(const std::string& name) const {
   const auto& members = parts_.machine.roster().members();
   const auto found = members.find(name);
   return found != members.end() && !found->second.peer.empty();
 }
 
-void CoordinatorDaemon::fleet_changed(const CoordinatorEvent& event) {
-  if (!summary_ && !failed_) step(event);
-}
-
 /// Also publishes the final state, for browsers that ask later.
-void CoordinatorDaemon::show_page() {
+void Training::show_page() {
   if (parts_.page == nullptr) return;
   const Instant now = steady_now();
-  const bool last = summary_.has_value();
+  const bool last = summary_ && is_over();
   if (!last && !parts_.page->due(now)) return;
-  const Enrolment* fleet = parts_.operators.fleet();
+  const Enrolment* fleet = parts_.fleet;
   last ? parts_.page->show_last(parts_.machine, fleet, figures(now), now)
        : parts_.page->show(parts_.machine, fleet, figures(now), now);
 }
 
-Status CoordinatorDaemon::restore_board_results() {
+Status Training::restore_board_results() {
   auto results = saved_results(parts_.store);
   if (!results) return results.error();
   saved_results_ = std::move(*results);
@@ -85,20 +81,20 @@ Status CoordinatorDaemon::restore_board_results() {
 }
 
 /// After a new evaluation by boards, their saved scores are those of another model.
-void CoordinatorDaemon::forget_board_scores() {
+void Training::forget_board_scores() {
   if (saved_results_.boards.empty()) return;
   saved_results_.boards.clear();
   if (parts_.page != nullptr) parts_.page->remember(saved_results_);
 }
 
-void CoordinatorDaemon::save_board_results() {
+void Training::save_board_results() {
   const Instant now = steady_now();
   results_changed_ = false;
   // A finished run that is started again has nothing to add.
   if (results_.repeats_end() && rounds_ == 0) return;
   if (results_.has_evaluated()) next_results_ = now + kResultsEvery;
   std::vector<AgentAnswer> boards = all_agents([&](std::string_view after) {
-    return answer_agents(parts_.machine, parts_.operators.fleet(), after, now, true);
+    return answer_agents(parts_.machine, parts_.fleet, after, now, true);
   });
   add_saved(saved_results_, boards);
   const std::int64_t time =

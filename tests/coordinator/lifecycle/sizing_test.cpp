@@ -1,11 +1,10 @@
-#include "coordinator/round/lobby/lobby.hpp"
-
 #include <chrono>
 #include <map>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "coordinator/lifecycle/lifecycle.hpp"
 #include "coordinator/roster/roster.hpp"
 #include "coordinator/round/file_server.hpp"
 #include "core/job/open_sizes.hpp"
@@ -13,7 +12,7 @@
 #include "tests/support/catch.hpp"
 
 namespace signet {
-namespace lobby_test {
+namespace sizing_test {
 
 Job open_job() {
   auto job = parse_job(R"(name = "open"
@@ -26,24 +25,38 @@ round.agents = 2)",
 }
 
 struct Fleet {
-  Lobby lobby{open_job(), {}};
   Instant now{std::chrono::seconds(50)};
+  Connections connections;
+  Deployments deployments;
+  Lifecycle life{connections, deployments, true, now};
   std::vector<std::pair<PeerId, Message>> sent;  ///< in the last step
   std::string log;
+  std::optional<Result<Job>> result;
 
+  /// Starts a job with open sizes, while these boards are connected.
+  void start(const std::vector<std::string>& connected = {}) {
+    for (const std::string& name : connected) hello(name);
+    life.start(0);
+    life.opened(1, open_job(), {}, nullptr);
+  }
   void step(const CoordinatorEvent& event) {
-    CoordinatorActions actions;
-    lobby.step(now, event, actions);
+    life.tick(now);
+    life.receive(now, event);
     sent.clear();
-    for (const CoordinatorAction& action : actions) {
-      if (const auto* note = std::get_if<Note>(&action)) {
-        log += note->text + "\n";
-        continue;
-      }
-      const auto& send = std::get<SendTo>(action);
-      sent.emplace_back(send.peer,
-                        *decode(std::vector<ByteView>(send.frames.begin(), send.frames.end())));
+    while (const auto action = life.next()) {
+      if (const auto* note = std::get_if<Note>(&*action)) log += note->text + "\n";
+      if (const auto* complete = std::get_if<CompleteRun>(&*action)) result = complete->job;
+      if (const auto* failure = std::get_if<SaveFailure>(&*action)) result = failure->error;
+      if (const auto* send = std::get_if<SendTo>(&*action))
+        sent.emplace_back(send->peer,
+                          *decode(std::vector<ByteView>(send->frames.begin(), send->frames.end())));
     }
+  }
+  std::vector<std::string> connected() const {
+    std::vector<std::string> names;
+    for (const auto& [name, connection] : connections.by_name())
+      if (connection.is_open(now)) names.push_back(name);
+    return names;
   }
   void hello(const std::string& name, std::optional<DataSizes> sizes = {},
              std::uint16_t version = kJobVersion, const PeerId& peer = "") {
@@ -57,45 +70,35 @@ struct Fleet {
   bool logged(const std::string& words) const { return log.find(words) != std::string::npos; }
 };
 
-RefusalReason answer_to(Lobby& lobby, Instant now, const PeerMessage& message) {
-  CoordinatorActions actions;
-  lobby.step(now, message, actions);
-  const ByteView frame = std::get<SendTo>(actions.at(0)).frames.front();
-  return std::get<Refuse>(*decode({&frame, 1})).reason;
-}
-
-TEST_CASE("boards wait without a run until they are gone or silent", "[coordinator][round]") {
-  Lobby lobby;
-  CoordinatorActions actions;
-  const Instant start{};
-  CHECK(answer_to(lobby, start, {"1", Heartbeat{}, "attic"}) == RefusalReason::UnknownPeer);
-  CHECK(answer_to(lobby, start, {"1", Hello{}, "attic"}) == RefusalReason::NotBegun);
-  CHECK(answer_to(lobby, start, {"2", Hello{}, "cellar"}) == RefusalReason::NotBegun);
-  CHECK(answer_to(lobby, start, {"3", Hello{}, ""}) == RefusalReason::NotBegun);
-  CHECK(lobby.boards().size() == 2);
-  lobby.step(start + Lobby::kCheckEvery, TimePassed{}, actions);
-  CHECK(actions.empty());
-  lobby.step(start + Lobby::kCheckEvery, PeerGone{"1"}, actions);
-  CHECK(lobby.boards().size() == 1);
-  CHECK(lobby.boards().contains("cellar"));
-  lobby.step(start + Lobby::kSilence, TimePassed{}, actions);
-  CHECK(lobby.boards().empty());
+TEST_CASE("boards wait without a run until they are gone or silent", "[coordinator][lifecycle]") {
+  Fleet fleet;
+  fleet.step(PeerMessage{"1", Heartbeat{}, "attic"});
+  CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
+  for (const auto& [peer, name] : {std::pair("1", "attic"), {"2", "cellar"}}) {
+    fleet.step(PeerMessage{peer, Hello{}, name});
+    CHECK(fleet.refusal() == RefusalReason::NotBegun);
+  }
+  fleet.step(PeerMessage{"3", Hello{}, ""});
+  CHECK(fleet.connected().size() == 2);
+  fleet.step(PeerGone{"1"});
+  CHECK(fleet.connected() == std::vector<std::string>{"cellar"});
+  fleet.now += Connection::kSilence;
+  CHECK(fleet.connected().empty());
 }
 
 TEST_CASE("the heartbeats of an idle board keep it connected, and get no answer",
-          "[coordinator][round]") {
+          "[coordinator][lifecycle]") {
   const Heartbeat idle{{}, {}, Activity::Waiting};
   Fleet fleet;
-  fleet.lobby = {};
   fleet.step(PeerMessage{"ada", idle});
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
   fleet.hello("ada");
   for (int beat = 0; beat < 10; ++beat) {
-    fleet.now += Lobby::kSilence / 3;
+    fleet.now += Connection::kSilence / 3;
     fleet.step(PeerMessage{"ada", idle});
     CHECK(fleet.sent.empty());
   }
-  CHECK(fleet.lobby.boards_to_await(fleet.now) == std::vector<std::string>{"ada"});
+  CHECK(fleet.connected() == std::vector<std::string>{"ada"});
   SECTION("it still counts itself as part of a run") {
     fleet.step(PeerMessage{"ada", Heartbeat{{}, {}, Activity::Training}});
   }
@@ -106,22 +109,21 @@ TEST_CASE("the heartbeats of an idle board keep it connected, and get no answer"
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
 }
 
-TEST_CASE("a waiting board stays when its earlier connection closes", "[coordinator][round]") {
-  Lobby lobby;
-  CoordinatorActions actions;
-  lobby.step({}, PeerMessage{"old", Hello{}, "attic"}, actions);
-  lobby.step({}, PeerMessage{"new", Hello{}, "attic"}, actions);
-  lobby.step({}, PeerGone{"old"}, actions);
-  CHECK(lobby.boards().contains("attic"));
-  lobby.step({}, AgentRenamed{"attic", "roof"}, actions);
-  CHECK(lobby.boards().size() == 1);
-  CHECK(lobby.boards().contains("roof"));
-  lobby.step({}, PeerGone{"new"}, actions);
-  CHECK(lobby.boards().empty());
+TEST_CASE("a waiting board stays when its earlier connection closes", "[coordinator][lifecycle]") {
+  Fleet fleet;
+  fleet.step(PeerMessage{"old", Hello{}, "attic"});
+  fleet.step(PeerMessage{"new", Hello{}, "attic"});
+  fleet.step(PeerGone{"old"});
+  fleet.step(AgentRenamed{"attic", "roof"});
+  CHECK(fleet.connected() == std::vector<std::string>{"roof"});
+  fleet.step(PeerGone{"new"});
+  CHECK(fleet.connected().empty());
 }
 
-TEST_CASE("Lobby sends the open job, and completes it from the answers", "[coordinator][round]") {
+TEST_CASE("Sizing sends the open job, and completes it from the answers",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
+  fleet.start();
   fleet.hello("ada");
   const Welcome welcome = std::get<Welcome>(fleet.sent.at(0).second);
   CHECK(has_open_sizes(*parse_job(welcome.job, "job")));
@@ -131,29 +133,30 @@ TEST_CASE("Lobby sends the open job, and completes it from the answers", "[coord
   fleet.hello("ada", DataSizes{{3}, {"off"}});
   fleet.step(PeerMessage{"ada", Heartbeat{}});
   CHECK(std::get<Heartbeat>(fleet.sent.at(0).second).activity == Activity::Waiting);
-  CHECK(fleet.lobby.missing() == 1);
-  REQUIRE_FALSE(fleet.lobby.result());
+  CHECK(fleet.life.sizing()->missing() == 1);
+  REQUIRE_FALSE(fleet.result);
 
   fleet.hello("bob", DataSizes{{3}, {"idle", "on"}});
-  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
-  CHECK((*fleet.lobby.result())->model.input == std::vector<std::size_t>{3});
-  CHECK((*fleet.lobby.result())->model.outputs == 3);
+  REQUIRE((fleet.result && *fleet.result));
+  CHECK((*fleet.result)->model.input == std::vector<std::size_t>{3});
+  CHECK((*fleet.result)->model.outputs == 3);
   REQUIRE(fleet.sent.size() == 3);  // the welcome, and a request for a hello to each
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
-  CHECK_FALSE(fleet.lobby.has_job());
+  CHECK_FALSE((fleet.life.sizing() != nullptr));
   fleet.hello("ada");  // while the run is being opened
   CHECK(fleet.refusal() == RefusalReason::NotBegun);
-  CHECK(fleet.lobby.boards().size() == 1);
+  CHECK(fleet.connections.find("ada")->idle);
 }
 
-TEST_CASE("Lobby waits for an agent that still reads, until it answers, leaves or is silent",
-          "[coordinator][round]") {
+TEST_CASE("Sizing waits for an agent that still reads, until it answers, leaves or is silent",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
+  fleet.start();
   fleet.hello("cy");
   fleet.now += std::chrono::seconds(6);
   fleet.hello("ada", DataSizes{{3}, {"off"}});
   fleet.hello("bob", DataSizes{{3}, {"on"}});
-  REQUIRE_FALSE(fleet.lobby.result());
+  REQUIRE_FALSE(fleet.result);
   std::size_t classes = 2;
   SECTION("it answers") {
     fleet.hello("cy", DataSizes{{4}, {"idle"}});
@@ -171,16 +174,16 @@ TEST_CASE("Lobby waits for an agent that still reads, until it answers, leaves o
     fleet.now += open_job().round.silence - std::chrono::seconds(6);
     fleet.step(TimePassed{});
   }
-  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
-  CHECK((*fleet.lobby.result())->model.outputs == classes);
+  REQUIRE((fleet.result && *fleet.result));
+  CHECK((*fleet.result)->model.outputs == classes);
 }
 
-TEST_CASE("Lobby waits a limited time for the boards that were connected at the start",
-          "[coordinator][round]") {
+TEST_CASE("Sizing waits a limited time for the boards that were connected at the start",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
-  fleet.lobby = Lobby(open_job(), {}, {"ada", "bob", "cy"}, true, fleet.now);
+  fleet.start({"ada", "bob", "cy"});
   const auto pass = [&](Duration time, bool with_cy) {
-    for (const Instant end = fleet.now + time; fleet.now <= end && fleet.lobby.has_job();
+    for (const Instant end = fleet.now + time; fleet.now <= end && (fleet.life.sizing() != nullptr);
          fleet.now += std::chrono::seconds(1)) {
       if (with_cy) fleet.step(PeerMessage{"cy", Heartbeat{}});
       for (const char* name : {"ada", "bob"}) fleet.step(PeerMessage{name, Heartbeat{}});
@@ -189,7 +192,7 @@ TEST_CASE("Lobby waits a limited time for the boards that were connected at the 
   fleet.hello("ada", DataSizes{{3}, {"off"}});
   fleet.hello("bob", DataSizes{{3}, {"on"}});
   CHECK(std::get<Welcome>(fleet.sent.at(0).second).serving);
-  REQUIRE_FALSE(fleet.lobby.result());
+  REQUIRE_FALSE(fleet.result);
   std::vector<std::string> answered{"ada", "bob"};
   SECTION("it answers late") {
     fleet.hello("cy");
@@ -198,20 +201,19 @@ TEST_CASE("Lobby waits a limited time for the boards that were connected at the 
     answered.emplace_back("cy");
   }
   SECTION("it does not come") {
-    pass(open_job().round.silence, false);
+    pass(open_job().round.wait, false);
   }
   SECTION("it reads for ever") {
     fleet.hello("cy");
     pass(open_job().round.deadline_max, true);
   }
-  REQUIRE((fleet.lobby.result() && *fleet.lobby.result()));
-  CHECK((*fleet.lobby.result())->model.outputs == answered.size());
-  CHECK(fleet.lobby.boards_to_await(fleet.now) == answered);
+  REQUIRE((fleet.result && *fleet.result));
+  CHECK((*fleet.result)->model.outputs == answered.size());
 }
 
-TEST_CASE("Lobby fails if all boards decline", "[coordinator][round]") {
+TEST_CASE("Sizing fails if all boards decline", "[coordinator][lifecycle]") {
   Fleet fleet;
-  fleet.lobby = Lobby(open_job(), {}, {"ada", "bob"}, true, fleet.now);
+  fleet.start({"ada", "bob"});
   for (const char* name : {"ada", "ada", "bob"}) {
     fleet.hello(name);
     fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Declined, "no data", {}}});
@@ -219,33 +221,40 @@ TEST_CASE("Lobby fails if all boards decline", "[coordinator][round]") {
   CHECK(fleet.log == "agent ada declined the job: no data\nagent bob declined the job: no data\n");
   fleet.now += std::chrono::seconds(1);
   fleet.step(TimePassed{});
-  REQUIRE((fleet.lobby.result() && !*fleet.lobby.result()));
-  CHECK(fleet.lobby.result()->error().message == "no board can take part. 'ada', 'bob': no data");
+  REQUIRE((fleet.result && !*fleet.result));
+  CHECK(fleet.result->error().message == "no board can take part. 'ada', 'bob': no data");
   CHECK(fleet.refusal() == RefusalReason::NotBegun);
 }
 
-TEST_CASE("the boards of a run that has just ended count as connected", "[coordinator][round]") {
+TEST_CASE("a run gives the boards of the last one a moment to come back",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
-  fleet.lobby = {};
-  fleet.lobby.expect_back({"ada", "bob", "cy"}, fleet.now);
+  for (const char* name : {"ada", "bob"}) {
+    fleet.hello(name);
+    fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Finished, "", {}}});
+    fleet.step(PeerGone{name});
+  }
+  fleet.start();
   fleet.hello("ada");
-  fleet.hello("cy");
-  fleet.step(PeerGone{"cy"});
-  CHECK(fleet.lobby.boards_to_await(fleet.now) == std::vector<std::string>{"bob", "ada"});
-  CHECK(fleet.lobby.boards_to_await(fleet.now + Lobby::kReturnTime) ==
-        std::vector<std::string>{"ada"});
+  CHECK(fleet.life.phase() == Lifecycle::Phase::Opening);
+  fleet.now += Connection::kReturnTime;
+  fleet.step(TimePassed{});
+  REQUIRE(fleet.life.phase() == Lifecycle::Phase::Sizing);
+  CHECK(fleet.life.sizing()->awaited().names() == std::set<std::string>{"ada"});
 }
 
-TEST_CASE("Lobby keeps the error of an agent until it returns, is revoked or is renamed",
-          "[coordinator][round]") {
+TEST_CASE("Sizing keeps the error of an agent until it returns, is revoked or is renamed",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
+  fleet.start();
   fleet.hello("ada");
   fleet.step(PeerMessage{"ada", Goodbye{{}, GoodbyeReason::Stopped, "SIGTERM", {}}});
   fleet.hello("cy");
   fleet.step(PeerMessage{"cy", Goodbye{{}, GoodbyeReason::Failed, "a file is damaged", {}}});
-  fleet.now += std::chrono::hours(1);
+  fleet.now += std::chrono::seconds(5);
   fleet.step(TimePassed{});
-  CHECK(fleet.lobby.failures() == std::map<std::string, std::string>{{"cy", "a file is damaged"}});
+  CHECK(fleet.life.sizing()->failures() ==
+        std::map<std::string, std::string>{{"cy", "a file is damaged"}});
   SECTION("it returns") {
     fleet.hello("cy");
   }
@@ -255,23 +264,25 @@ TEST_CASE("Lobby keeps the error of an agent until it returns, is revoked or is 
   SECTION("it is renamed") {
     fleet.step(AgentRenamed{"cy", "di"});
   }
-  CHECK(fleet.lobby.failures().empty());
+  CHECK(fleet.life.sizing()->failures().empty());
 }
 
-TEST_CASE("Lobby keeps a limited number of errors from agents without keys",
-          "[coordinator][round]") {
+TEST_CASE("Sizing keeps a limited number of errors from agents without keys",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
+  fleet.start();
   for (std::size_t i = 0; i < kUnreadyMax + 5; ++i) {
     const std::string name = "invented-" + std::to_string(i);
     fleet.hello(name);
     fleet.step(PeerMessage{name, Goodbye{{}, GoodbyeReason::Failed, "no data", {}}});
   }
-  CHECK(fleet.lobby.failures().size() == kUnreadyMax);
+  CHECK(fleet.life.sizing()->failures().size() == kUnreadyMax);
 }
 
-TEST_CASE("Lobby refuses older agents, taken names, strangers and oversized answers",
-          "[coordinator][round]") {
+TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized answers",
+          "[coordinator][lifecycle]") {
   Fleet fleet;
+  fleet.start();
   fleet.hello("old", {}, 0);
   CHECK(fleet.refusal() == RefusalReason::Protocol);
   CHECK(fleet.logged("the job has no model.input, which the version of agent 'old' does not know"));
@@ -282,11 +293,11 @@ TEST_CASE("Lobby refuses older agents, taken names, strangers and oversized answ
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
   fleet.hello("bob", DataSizes{{3}, {}, kClassesMax + 1});
   CHECK(fleet.refusal() == RefusalReason::Malformed);
-  CHECK(fleet.lobby.missing() == 1);
+  CHECK(fleet.life.sizing()->missing() == 1);
 }
 
 TEST_CASE("answer_file_request gives the job's backbone in chunks, and no other file",
-          "[coordinator][round]") {
+          "[coordinator][lifecycle]") {
   Job job;
   Bytes file(2 * kChunkBytes + 5);
   for (std::size_t i = 0; i < file.size(); ++i) file[i] = static_cast<std::byte>(i % 251);
@@ -303,5 +314,5 @@ TEST_CASE("answer_file_request gives the job's backbone in chunks, and no other 
   CHECK(std::get<Refuse>(answer_file_request(job, {"00", 0})).reason == RefusalReason::WrongRun);
 }
 
-}  // namespace lobby_test
+}  // namespace sizing_test
 }  // namespace signet

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "coordinator/console/progress.hpp"
-#include "coordinator/daemon/loop_parts.hpp"
+#include "coordinator/daemon/operators.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/page/page_feed.hpp"
 #include "coordinator/results/model_file.hpp"
@@ -19,32 +19,53 @@
 #include "core/job/job.hpp"
 #include "core/platform/files/disk_use.hpp"
 #include "core/platform/net/transport.hpp"
-#include "core/platform/process/service.hpp"
-#include "core/platform/process/signals.hpp"
 #include "core/platform/threads/worker.hpp"
 
 namespace signet {
 
-/// The event loop of an open run: waits for a message or deadline, calls the round machine and
-/// RunResults, and performs their actions in order. Answers one question of an operator per turn. A
-/// worker evaluates and writes models.
-class CoordinatorDaemon final : public RunView {
+/// An open run in the event loop: calls the round machine and RunResults, and performs their
+/// actions in order. A worker evaluates and writes models.
+class Training final : public RunView {
  public:
-  struct Parts : LoopParts {
+  struct Parts {
+    CoordinatorTransport& transport;
+    Connections& connections;
+    const Enrolment* fleet;  ///< null without keys
+    Waker& waker;
+    PageFeed* page;   ///< null without a page
+    Instant started;  ///< of the process
+    bool serving;
     RoundMachine& machine;
     Store& store;
-    ProgressDisplay& progress;
-    const ModelFile& model_file;
+    ProgressDisplay progress;
+    ModelFile model_file;
     WriteBudget& budget;
     DiskWrites& disk_writes;
     std::optional<Evaluator> evaluator;  ///< none without test data
     std::string id;                      ///< see StatusAnswer::id
   };
-  CoordinatorDaemon(const Job& job, Parts parts, RunResults::Saved saved);
+  Training(const Job& job, Parts parts, RunResults::Saved saved);
 
-  /// Runs until the end of the run, or a permanent error (exit code State, already logged). Then
-  /// summary() and results() have the result.
-  ExitCode run();
+  // The loop calls begin() once, and the others in this order in each turn:
+  void begin();
+  /// The time of the next turn; Instant::min() while a round is being published and completed,
+  /// which has priority over all other work.
+  Instant due() const { return is_active() ? parts_.machine.deadline() : kNever; }
+  void tidy();
+  /// Ignores events after the end.
+  void step(const CoordinatorEvent& event);
+  void turn();
+  void show_page();
+
+  /// True after the end of the run or a permanent error, once the results are saved.
+  bool is_over() const { return !is_active() && results_.over(); }
+  /// Needs is_over(). An error is already logged.
+  ExitCode exit_code() const;
+  /// See signet::memory_allowance(). It never shrinks.
+  std::uint64_t memory_allowance(std::size_t enrolled);
+  std::string status_line() const { return parts_.machine.status_line(); }
+  /// Call it before logging.
+  void clear_progress() { parts_.progress.clear(); }
 
   const std::optional<RunSummary>& summary() const { return summary_; }
   const RunResults& results() const { return results_; }
@@ -64,25 +85,18 @@ class CoordinatorDaemon final : public RunView {
   AgentsAnswer agents(std::string_view after, Instant now) const override;
   Result<RoundRows> rounds(RoundId first) override;
   bool has_taken_part(const std::string& name) const override;
-  void fleet_changed(const CoordinatorEvent& event) override;
 
  private:
-  void step(const CoordinatorEvent& event);
+  bool is_active() const { return !summary_ && !failed_; }
   // These functions return false, after logging the error, if the coordinator must stop.
   bool perform(CoordinatorAction& action);
   bool saved(const Status& status);
   bool save_agents();
-  void guard_memory();
-  void show_page();
   RunFigures figures(Instant now) const;
-  void tidy();
-  void look_at_signals();
-  void report_status();
   void advance_results();
   void perform_result(const ResultAction& action);
   void test_model(const TestModel& request);
   void write_model(const ExportedModel& model);
-  void complete_results();
   Status restore_board_results();
   void forget_board_scores();
   void save_board_results();
@@ -97,10 +111,9 @@ class CoordinatorDaemon final : public RunView {
   bool held_logged_ = false;              // whether the pause to limit disk writes was logged
   std::uint64_t live_sum_ = 0;            // live agents, summed over the rounds
   std::optional<RunSummary> summary_;
-  std::optional<ExitCode> failed_;
+  bool failed_ = false;  // the run cannot be saved
   std::string problem_;
   std::uint64_t rounds_ = 0;
-  MemoryGuard guard_;
   std::size_t agents_most_ = 0;  // freed memory is kept, so the allowance must not shrink
   std::vector<StoredAgent> unsaved_agents_;
   std::vector<ColumnDifference> differences_;
@@ -112,9 +125,7 @@ class CoordinatorDaemon final : public RunView {
   Instant step_begun_{};
   std::vector<PeerId> gone_;  // peers that were found to be disconnected by the current actions
   Duration closing_{};        // summed over the rounds
-  ServiceManager service_;
-  bool stop_requested_ = false;
-  Worker worker_;  // last, because its thread uses the evaluator
+  Worker worker_;             // last, because its thread uses the evaluator
 };
 
 }  // namespace signet

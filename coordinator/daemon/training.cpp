@@ -1,8 +1,9 @@
-#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/daemon/training.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/daemon/log_note.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "core/model/spec.hpp"
@@ -11,13 +12,7 @@
 
 namespace signet {
 
-namespace {
-
-constexpr Duration kLongestWait = MemoryGuard::kEvery;
-
-}  // namespace
-
-CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts, RunResults::Saved saved)
+Training::Training(const Job& job, Parts parts, RunResults::Saved saved)
     : job_(job),
       parts_(std::move(parts)),
       results_(parts_.machine,
@@ -26,92 +21,52 @@ CoordinatorDaemon::CoordinatorDaemon(const Job& job, Parts parts, RunResults::Sa
                std::move(saved), steady_now()),
       worker_(parts_.waker) {}
 
-ExitCode CoordinatorDaemon::run() {
+void Training::begin() {
   if (saved(restore_board_results())) advance_results();
-  if (failed_) return *failed_;
-  service_.ready();
   first_round_ = last_round_ = steady_now();
-  guard_.begin();
   step(TimePassed{});
-  while (!summary_ && !failed_) {
-    const Instant due = parts_.machine.deadline();
-    const Duration wait = due == Instant::min()
-                              ? Duration::zero()
-                              : std::clamp<Duration>(std::min(due, service_.due()) - steady_now(),
-                                                     Duration::zero(), kLongestWait);
-    if (due != Instant::min() && std::exchange(untidy_, false)) tidy();
-    parts_.transport.wait(parts_.waker, wait);
-    parts_.waker.drain();
-    look_at_signals();
-    worker_.complete();
-    if (!summary_ && !failed_)
-      parts_.receive([this](const CoordinatorEvent& event) {
-        step(event);
-        return !summary_ && !failed_;
-      });
-    if (!failed_) save_agents();
-    if (!summary_ && !failed_ && steady_now() >= parts_.machine.deadline()) step(TimePassed{});
-    // Publishing and completing a round has priority.
-    if (parts_.machine.deadline() != Instant::min()) {
-      parts_.operators.answer_question(*this);
-      parts_.operators.enrol_board();
-      parts_.models.save_reports(steady_now());
-      if (!failed_ && results_changed_ && steady_now() >= next_results_) save_board_results();
-    }
-    if (!summary_ && !failed_) guard_memory();
-    if (!summary_ && !failed_) spare_disk();
-    if (!summary_ && !failed_) advance_results();
-    if (!summary_ && !failed_ && rounds_ == 0)
-      parts_.progress.show_waiting(steady_now(), parts_.machine.status_line());
-    show_page();
-    report_status();
-  }
-  parts_.progress.clear();
-  if (summary_ || failed_ == ExitCode::State) complete_results();
-  if (failed_) return *failed_;
+}
+
+void Training::turn() {
+  worker_.complete();
+  if (!failed_) save_agents();
+  if (steady_now() >= due()) step(TimePassed{});
+  if (is_active() && results_changed_ && due() != Instant::min() && steady_now() >= next_results_)
+    save_board_results();
+  if (is_active()) spare_disk();
+  advance_results();
+  if (!is_active()) return parts_.progress.clear();
+  if (rounds_ == 0) parts_.progress.show_waiting(steady_now(), status_line());
+}
+
+ExitCode Training::exit_code() const {
+  if (failed_) return ExitCode::State;
   if (results_.ending().how == StoredEnding::How::Failed) return ExitCode::TrainingFailed;
   return results_.write_error() ? ExitCode::Other : ExitCode::Done;
 }
 
-std::string CoordinatorDaemon::problem() const {
+std::string Training::problem() const {
   if (!problem_.empty() || !results_.write_error()) return problem_;
   return "the model was not written: " + results_.write_error()->message;
 }
 
-void CoordinatorDaemon::look_at_signals() {
-  if (parts_.must_stop() && !std::exchange(stop_requested_, true)) step(StopRequested{});
-  parts_.reload_if_asked(service_);
-}
-
-void CoordinatorDaemon::report_status() {
-  const Instant now = steady_now();
-  service_.alive(now);
-  if (service_.listens(now)) service_.say(now, parts_.machine.status_line());
-}
-
-void CoordinatorDaemon::tidy() {
+void Training::tidy() {
+  if (!is_active() || due() == Instant::min() || !std::exchange(untidy_, false)) return;
   // Saved rounds are not affected; a full disk is reported when the next round is saved.
   if (auto done = parts_.store.tidy(); !done)
     log_warning("cannot clean up the state file: {}", done.error().message);
 }
 
-void CoordinatorDaemon::guard_memory() {
-  const Instant now = steady_now();
-  if (!guard_.due(now)) return;
-  const auto& machine = parts_.machine;
-  agents_most_ = std::max(
-      {agents_most_, machine.roster().ready_count(), job_.round.agents, parts_.enrolled()});
-  const std::uint64_t allowance =
-      memory_allowance(machine.replica().dimension(), agents_most_,
-                       parts_.evaluator ? parts_.evaluator->working_bytes() : 0);
-  const Status guarded =
-      guard_.check(now, allowance, parts_.transport, [this] { parts_.progress.clear(); });
-  if (guarded) return;
-  log_error("{}", guarded.error().message);
-  failed_ = ExitCode::Network;
+std::uint64_t Training::memory_allowance(std::size_t enrolled) {
+  const RoundMachine& machine = parts_.machine;
+  agents_most_ =
+      std::max({agents_most_, machine.roster().ready_count(), job_.round.agents, enrolled});
+  return signet::memory_allowance(machine.replica().dimension(), agents_most_,
+                                  parts_.evaluator ? parts_.evaluator->working_bytes() : 0);
 }
 
-void CoordinatorDaemon::step(const CoordinatorEvent& event) {
+void Training::step(const CoordinatorEvent& event) {
+  if (!is_active()) return;
   CoordinatorActions actions;
   step_begun_ = steady_now();
   parts_.machine.step(step_begun_, event, actions);
@@ -121,29 +76,29 @@ void CoordinatorDaemon::step(const CoordinatorEvent& event) {
   }
   advance_results();
   for (PeerId& peer : std::exchange(gone_, {})) {
-    parts_.models.connection_closed(peer);
+    parts_.connections.close(peer);
     step(PeerGone{std::move(peer)});
   }
 }
 
-bool CoordinatorDaemon::saved(const Status& status) {
+bool Training::saved(const Status& status) {
   if (status) return true;
   // The failed round was not published, so that a restart can continue from the last saved one.
   parts_.progress.clear();
   log_error("cannot save the run: {}", status.error().message);
-  failed_ = ExitCode::State;
+  failed_ = true;
   problem_ = status.error().message;
   results_.abandon();
   return false;
 }
 
-bool CoordinatorDaemon::save_agents() {
+bool Training::save_agents() {
   if (unsaved_agents_.empty()) return true;
   untidy_ = true;
   return saved(parts_.store.save_agents(std::exchange(unsaved_agents_, {})));
 }
 
-bool CoordinatorDaemon::perform(CoordinatorAction& action) {
+bool Training::perform(CoordinatorAction& action) {
   // Agents that join in one turn of the loop are saved together, before anything else is.
   const bool may_wait = std::holds_alternative<SaveAgent>(action) ||
                         std::holds_alternative<SendTo>(action) ||
@@ -196,7 +151,7 @@ bool CoordinatorDaemon::perform(CoordinatorAction& action) {
   return true;
 }
 
-void CoordinatorDaemon::on_report(const RoundReport& report) {
+void Training::on_report(const RoundReport& report) {
   ++rounds_;
   if (report.round == RoundId{0}) results_changed_ = true;
   if (parts_.page != nullptr) parts_.page->add(report);
@@ -208,12 +163,12 @@ void CoordinatorDaemon::on_report(const RoundReport& report) {
                                      parts_.transport.traffic(), has_accuracy(job_.model.loss)});
 }
 
-std::optional<double> CoordinatorDaemon::closing_seconds() const {
+std::optional<double> Training::closing_seconds() const {
   if (rounds_ == 0) return std::nullopt;
   return seconds(closing_) / static_cast<double>(rounds_);
 }
 
-std::optional<double> CoordinatorDaemon::mean_agents() const {
+std::optional<double> Training::mean_agents() const {
   if (live_sum_ == 0) return std::nullopt;
   return static_cast<double>(live_sum_) / static_cast<double>(rounds_);
 }

@@ -1,7 +1,8 @@
 // Performs the actions of RunResults, and keeps the limit of disk writes.
 #include <utility>
 
-#include "coordinator/daemon/daemon.hpp"
+#include "coordinator/daemon/log_note.hpp"
+#include "coordinator/daemon/training.hpp"
 #include "coordinator/results/result_store.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
@@ -15,11 +16,11 @@ constexpr Duration kDiskLookEvery = std::chrono::milliseconds(100);
 
 }  // namespace
 
-void CoordinatorDaemon::advance_results() {
+void Training::advance_results() {
   while (const auto action = results_.next(steady_now())) perform_result(*action);
 }
 
-void CoordinatorDaemon::perform_result(const ResultAction& action) {
+void Training::perform_result(const ResultAction& action) {
   if (const auto* test = std::get_if<TestModel>(&action)) return test_model(*test);
   if (const auto* write = std::get_if<WriteModel>(&action)) return write_model(write->model);
   if (const auto* note = std::get_if<Note>(&action)) {
@@ -31,10 +32,10 @@ void CoordinatorDaemon::perform_result(const ResultAction& action) {
   if (!saved(save_result(parts_.store, action)) || save == nullptr) return;
   results_changed_ = true;
   if (parts_.page != nullptr) parts_.page->remember(save->evaluation);
-  if (save->waits && !summary_ && !failed_) step(save->evaluation);
+  if (save->waits) step(save->evaluation);
 }
 
-void CoordinatorDaemon::test_model(const TestModel& request) {
+void Training::test_model(const TestModel& request) {
   worker_.post([this, request, scales = parts_.machine.normalisation()]() -> Worker::Completion {
     SIGNET_CHECK(parts_.evaluator, "models are only tested if there are test data");
     return [this, request, result = parts_.evaluator->test(request.model.parameters, scales)] {
@@ -43,7 +44,7 @@ void CoordinatorDaemon::test_model(const TestModel& request) {
   });
 }
 
-void CoordinatorDaemon::write_model(const ExportedModel& model) {
+void Training::write_model(const ExportedModel& model) {
   if (summary_) return_freed_memory();
   worker_.post([this, model, scales = parts_.machine.normalisation()]() -> Worker::Completion {
     // Only the worker's thread may use the test data.
@@ -58,25 +59,9 @@ void CoordinatorDaemon::write_model(const ExportedModel& model) {
   });
 }
 
-/// Waits for the last evaluations and models. Meanwhile it reports to the service manager and
-/// answers operators.
-void CoordinatorDaemon::complete_results() {
-  for (advance_results(); !results_.over(); advance_results()) {
-    parts_.transport.wait(parts_.waker, std::chrono::milliseconds(50));
-    parts_.waker.drain();
-    worker_.complete();
-    parts_.drop_messages();
-    parts_.operators.answer_question(*this);
-    guard_memory();
-    report_status();
-    service_.extend(steady_now());
-  }
-  if (summary_) show_page();
-}
-
 // While writes are limited, each round is followed by another check, so that rounds close at even
 // intervals.
-void CoordinatorDaemon::spare_disk() {
+void Training::spare_disk() {
   const Instant now = steady_now();
   if (now < next_disk_look_) return;
   const auto written = parts_.disk_writes.total();

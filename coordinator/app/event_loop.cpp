@@ -1,0 +1,267 @@
+#include "coordinator/app/event_loop.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/control/words.hpp"
+#include "coordinator/daemon/log_note.hpp"
+#include "coordinator/daemon/memory_allowance.hpp"
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
+#include "core/platform/clock.hpp"
+#include "core/platform/process/process.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+EventLoop::EventLoop(Service& service, RunSource& source, const StopSignals& signals)
+    : service_(service),
+      source_(source),
+      signals_(signals),
+      life_(service.connections(), service.models().deployments(), service.options().serve,
+            steady_now()),
+      view_(life_, service.operators().fleet(), service.options().serve, service.started()),
+      port_(service.transport(), service.operators().fleet(), service.connections(),
+            service.models(), [this](const CoordinatorEvent& event) { dispatch(event); }) {
+  const auto complete = [this](StatusAnswer& status) { complete_status(status); };
+  service.operators().set_handlers({[&source](const RunOrder& order) { return source.obey(order); },
+                                    [this](const CoordinatorEvent& event) { dispatch(event); },
+                                    complete});
+  if (service.feed() != nullptr) service.feed()->complete_status_by(complete);
+}
+
+Status EventLoop::run(std::unique_ptr<LongStart> start) {
+  life_.tick(steady_now());
+  advance();
+  start.reset();
+  if (code_ == ExitCode::Done) manager_.ready();
+  guard_.begin();
+  while (ports_ && (life_.task() || (signals_.received() == 0 && source_.idle()))) turn();
+  return ports_;
+}
+
+void EventLoop::turn() {
+  wait();
+  look_at_signals();
+  if (working_) worker_->complete();
+  advance();
+  port_.receive();
+  if (training_) training_->turn();
+  const Instant now = steady_now();
+  look_at_connections(now);
+  life_.tick(now);
+  advance();
+  if (!training_ || training_->due() != Instant::min()) {
+    service_.operators().answer_question(training_ ? static_cast<RunView&>(*training_) : view_);
+    advance();
+    service_.operators().enrol_board();
+    service_.models().save_reports(now);
+  }
+  guard_memory(now);
+  show_page(now);
+  report_status(now);
+  if (training_ && training_->is_over()) end_training();
+}
+
+void EventLoop::wait() {
+  if (training_) training_->tidy();
+  const Instant now = steady_now();
+  const Instant due =
+      std::min({now + MemoryGuard::kEvery, manager_.due(), training_ ? training_->due() : kNever});
+  service_.transport().wait(service_.waker(), std::max(due, now) - now);
+  service_.waker().drain();
+}
+
+void EventLoop::look_at_signals() {
+  if (signals_.received() != 0) life_.shut_down();
+  if (!signals_.take_reload()) return;
+  manager_.reloading(steady_now());
+  service_.reload();
+  manager_.ready();
+}
+
+/// A run waits for the boards that are connected when its opening ends.
+void EventLoop::look_at_connections(Instant now) {
+  const Duration every =
+      life_.phase() == Lifecycle::Phase::Opening ? MemoryGuard::kEvery : std::chrono::seconds(2);
+  if (training_ || now < looked_at_ + every) return;
+  looked_at_ = now;
+  port_.look_for_closed_connections();
+}
+
+void EventLoop::dispatch(const CoordinatorEvent& event) {
+  const bool is_for_run = life_.receive(steady_now(), event);
+  service_.models().note(event);
+  if (is_for_run) training_->step(event);
+  advance();
+}
+
+void EventLoop::work_off(Worker::Task task) {
+  if (!worker_) worker_.emplace(service_.waker());
+  working_ = true;
+  worker_->post([this, task = std::move(task)]() -> Worker::Completion {
+    return [this, completion = task()] {
+      working_ = false;
+      guard_.begin();
+      completion();
+    };
+  });
+}
+
+void EventLoop::opened(std::uint64_t number, Run& run) {
+  run_ = &run;
+  code_ = ExitCode::Done;
+  StatusAnswer starting;
+  starting.id = entry_of(run).id;
+  starting.job = run.job.name;
+  starting.rounds = run.job.stop.rounds;
+  starting.agents_wanted = run.job.round.agents;
+  starting.quorum = run.job.round.quorum;
+  view_.set_starting(std::move(starting));
+  port_.look_for_closed_connections();
+  life_.opened(number, run.job, run.test_sizes, run.machine.get());
+}
+
+void EventLoop::end_training() {
+  const StoredEnding::How how = training_->results().ending().how;
+  code_ = training_->exit_code();
+  const bool over = code_ != ExitCode::State &&
+                    (how == StoredEnding::How::Done || how == StoredEnding::How::Failed);
+  if (training_->summary()) code_ = report_end(*run_, *training_, service_.transport().traffic());
+  life_.ended(over, training_->problem());
+  advance();
+}
+
+void EventLoop::guard_memory(Instant now) {
+  // Loading test data may take any amount of memory.
+  if (!ports_ || working_ || !guard_.due(now)) return;
+  const Enrolment* fleet = service_.operators().fleet();
+  const std::size_t enrolled = fleet == nullptr ? 0 : fleet->names().size();
+  const std::uint64_t allowance =
+      training_ ? training_->memory_allowance(enrolled)
+                : memory_allowance(0, std::max(enrolled, view_.boards_expected()));
+  ports_ = guard_.check(now, allowance, service_.transport(), [this] {
+    if (training_) training_->clear_progress();
+  });
+}
+
+void EventLoop::show_page(Instant now) {
+  PageFeed* feed = service_.feed();
+  // Without `serve`, the page keeps the last state of the run.
+  if (feed == nullptr || (!life_.task() && !service_.options().serve)) return;
+  if (std::exchange(shown_phase_, life_.phase()) != life_.phase()) feed->expire();
+  if (training_) return training_->show_page();
+  if (feed->wanted())
+    feed->show_idle(view_.status(now),
+                    all_agents([&](std::string_view after) { return view_.agents(after, now); }),
+                    service_.operators().fleet() != nullptr, now);
+}
+
+void EventLoop::report_status(Instant now) {
+  manager_.alive(now);
+  if (manager_.listens(now))
+    manager_.say(now, training_ ? training_->status_line() : view_.status_line(now));
+  if (signals_.received() != 0 || life_.phase() == Lifecycle::Phase::Finishing)
+    manager_.extend(now);
+}
+
+void EventLoop::complete_status(StatusAnswer& status) const {
+  if (const auto left = life_.wait_left(); left && !status.waiting.empty())
+    status.waiting += "; the wait ends in " + time_text(seconds(*left));
+  service_.operators().add_fleet(status, steady_now());
+}
+
+// --- actions --------------------------------------------------------------------------------
+
+void EventLoop::advance() {
+  while (ports_) {
+    const auto action = life_.next();
+    if (!action) return;
+    std::visit([this](const auto& one) { perform(one); }, *action);
+  }
+}
+
+void EventLoop::perform(const Note& note) {
+  if (training_) training_->clear_progress();
+  log_note(note);
+}
+
+void EventLoop::reconnect_agents(std::size_t dimension) {
+  ports_ = service_.transport().reconnect_agents(frame_max(dimension));
+}
+
+void EventLoop::perform(const BeginSizing& /*action*/) {
+  const std::set<std::string>& names = life_.sizing()->awaited().names();
+  log_info(
+      "job '{}' needs the boards' data to set the model's input and output sizes; waiting for {}{}",
+      run_->job.name, counted(life_.sizing()->missing(), "agent"),
+      names.empty() ? " (round.agents)"
+                    : " at least, and for " + names_text({names.begin(), names.end()}));
+  if (service_.feed() != nullptr) service_.feed()->begin_run(0, steady_now());
+  reconnect_agents(0);
+}
+
+void EventLoop::perform(const CompleteRun& action) {
+  run_->job = action.job;
+  work_off([this, port = service_.transport().update_port()]() -> Worker::Completion {
+    auto failed = prepare_run(*run_);
+    if (!failed) failed = open_run(*run_, port);
+    return [this, failed] {
+      if (!failed) return life_.completed(*run_->machine);
+      code_ = failed->code;
+      life_.fail(failed->error);
+    };
+  });
+}
+
+void EventLoop::perform(const BeginTraining& action) {
+  run_->machine->await_boards(action.wait, steady_now());
+  if (action.reconnects) reconnect_agents(run_->network->dimension());
+  if (!ports_) return;
+  source_.training_begins();
+  auto training = service_.open_training(*run_);
+  if (!training) {
+    code_ = fail({ExitCode::State, training.error()});
+    return life_.ended(false, training.error().message);
+  }
+  training_ = *std::move(training);
+  training_->begin();
+  guard_.begin();
+}
+
+void EventLoop::perform(const TellRun& action) {
+  if (training_) std::visit([this](const auto& event) { training_->step(event); }, action.event);
+}
+
+void EventLoop::perform(const SaveFailure& action) {
+  source_.save_failure(action.number, action.error);
+  if (code_ == ExitCode::Done) code_ = ExitCode::Configuration;
+}
+
+void EventLoop::perform(const ReleaseRun& /*action*/) {
+  training_.reset();
+  run_ = nullptr;
+  source_.release();
+  view_.set_starting(std::nullopt);
+  return_freed_memory();
+  keep_freed_memory();
+  guard_.begin();
+}
+
+void EventLoop::perform(const OfferModel& action) {
+  const Status offered = source_.offer(action.number);
+  const std::string problem =
+      offered ? "" : "its model was not offered: " + offered.error().message;
+  if (!offered) log_error("run {}: {}", action.number, problem);
+  life_.offered(problem);
+}
+
+void EventLoop::perform(const RunClosed& action) {
+  service_.models().close_run();
+  port_.look_for_closed_connections();
+  source_.closed(action);
+  // An operator who has started the next run gets that answer later.
+  if (!life_.has_order()) service_.operators().answer_waiting(order_done());
+}
+
+}  // namespace signet

@@ -1,0 +1,104 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "coordinator/app/service.hpp"
+#include "coordinator/daemon/agent_port.hpp"
+#include "coordinator/daemon/memory_guard.hpp"
+#include "coordinator/daemon/waiting_view.hpp"
+#include "core/platform/process/service.hpp"
+
+namespace signet {
+
+/// What `serve` and `run` do differently: where runs come from, and which files they have. See the
+/// actions of Lifecycle.
+class RunSource {
+ public:
+  virtual ~RunSource() = default;
+
+  /// Answers with EventLoop::opened(), at once or later.
+  virtual void open(const OpenRun& action) = 0;
+  /// The run has its complete job and its state file.
+  virtual void training_begins() = 0;
+  virtual void save_failure(std::uint64_t number, const Error& error) = 0;
+  virtual void release() = 0;
+  virtual Status offer(std::uint64_t number) = 0;
+  virtual void save_unfinished(const std::vector<std::uint64_t>& numbers) = 0;
+  virtual void closed(const RunClosed& action) = 0;
+  /// See Operators::Handlers.
+  virtual std::optional<std::string> obey(const RunOrder& order) = 0;
+  /// Called in each turn without a run. Returns false to end the loop.
+  virtual bool idle() = 0;
+};
+
+/// The coordinator's only event loop. Each turn waits for a message or a deadline, passes the
+/// events to Lifecycle and to the open run, and answers one request of an operator.
+class EventLoop {
+ public:
+  /// The service's ports and page must be open.
+  EventLoop(Service& service, RunSource& source, const StopSignals& signals);
+
+  /// Turns until a signal or the source ends it. Fails if the ports cannot be reopened. `start`
+  /// ends before the first turn.
+  Status run(std::unique_ptr<LongStart> start);
+  /// The exit code that the last run has caused.
+  ExitCode exit_code() const { return code_; }
+
+  Lifecycle& life() { return life_; }
+  WaitingView& view() { return view_; }
+  /// Passes an event to the life cycle, the models and the open run.
+  void dispatch(const CoordinatorEvent& event);
+  /// Runs a task on another thread, and its completion on that of the loop.
+  void work_off(Worker::Task task);
+  /// See Lifecycle::opened(). `run` must exist until RunSource::release().
+  void opened(std::uint64_t number, Run& run);
+
+ private:
+  void turn();
+  void wait();
+  void look_at_signals();
+  void look_at_connections(Instant now);
+  void end_training();
+  void guard_memory(Instant now);
+  void show_page(Instant now);
+  void report_status(Instant now);
+  void complete_status(StatusAnswer& status) const;
+  void reconnect_agents(std::size_t dimension);
+
+  void advance();
+  void perform(const SendTo& action) { port_.send(action); }
+  void perform(const Note& note);
+  void perform(const OpenRun& action) { source_.open(action); }
+  void perform(const BeginSizing& action);
+  void perform(const CompleteRun& action);
+  void perform(const BeginTraining& action);
+  void perform(const TellRun& action);
+  void perform(const SaveFailure& action);
+  void perform(const ReleaseRun& action);
+  void perform(const OfferModel& action);
+  void perform(const SaveUnfinished& action) { source_.save_unfinished(action.numbers); }
+  void perform(const RunClosed& action);
+
+  Service& service_;
+  RunSource& source_;
+  const StopSignals& signals_;
+  Lifecycle life_;
+  WaitingView view_;
+  AgentPort port_;
+  Run* run_ = nullptr;
+  std::unique_ptr<Training> training_;
+  ExitCode code_ = ExitCode::Done;
+  Status ports_;
+  Lifecycle::Phase shown_phase_ = Lifecycle::Phase::Idle;  // on the page
+  Instant looked_at_{};                                    // for closed connections
+  bool working_ = false;
+  MemoryGuard guard_;
+  ServiceManager manager_;
+  std::optional<Worker> worker_;  // none until it is needed; last, because its thread uses the run
+};
+
+}  // namespace signet

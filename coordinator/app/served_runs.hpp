@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "coordinator/app/event_loop.hpp"
+#include "coordinator/runs/run_folders.hpp"
+
+namespace signet {
+
+/// The list of runs that `serve` shows to operators, kept in step with the runs' folders.
+class ServedRuns {
+ public:
+  ServedRuns(Service& service, EventLoop& loop, const RunFolders& folders,
+             std::vector<RunResult> runs);
+
+  /// Null if the run is not listed.
+  const RunResult* find(std::uint64_t number) const;
+  void list(RunResult run);
+  /// Lists a run as it is saved, and shows it as the last one.
+  void show_saved(std::uint64_t number, bool has_problem = false);
+  void show_last_run();
+  void forget_deleted_runs();
+  /// Applies keep_runs.
+  void delete_old_runs();
+  /// Keeps the page from reading the run's state file, and thus from locking it.
+  std::unique_ptr<RunArchive::Reservation> reserve(std::uint64_t number) const;
+
+ private:
+  Service& service_;
+  EventLoop& loop_;
+  const RunFolders& folders_;
+  std::vector<RunResult> runs_;
+};
+
+}  // namespace signet

@@ -1,0 +1,262 @@
+// The phases of a run, and the order of runs.
+#include "coordinator/lifecycle/lifecycle.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/round/round_machine.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+// A board may adapt the model of the last run for minutes.
+constexpr Duration kReturnWaitMax = std::chrono::minutes(10);
+
+}  // namespace
+
+std::optional<LifecycleAction> Lifecycle::next() {
+  if (actions_.empty()) return std::nullopt;
+  LifecycleAction action = std::move(actions_.front());
+  actions_.pop_front();
+  return action;
+}
+
+void Lifecycle::tick(Instant now) {
+  const Duration passed = now - std::exchange(now_, now);
+  if (phase_ == Phase::Idle) return open_next();
+  if (phase_ == Phase::Training && machine_->finished()) phase_ = Phase::Finishing;
+  if (sizing_) step_sizing(TimePassed{}, "");
+  if (job_) pass_time(passed);
+  if (phase_ == Phase::Opening && job_) leave_opening();
+}
+
+// --- agents ---------------------------------------------------------------------------------
+
+bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
+  const bool trains = phase_ == Phase::Training && !machine_->finished();
+  const auto* message = std::get_if<PeerMessage>(&event);
+  Connections::Entry* sender = nullptr;
+  if (message != nullptr) {
+    // As in a run, an agent without a key waits until the holder of its name is silent.
+    sender = connections_.note(now, *message, sizing_ ? job_->round.heartbeat * 5 / 2 : Duration());
+  } else if (const auto* gone = std::get_if<PeerGone>(&event)) {
+    connections_.close(gone->peer);
+    sender = connections_.sender(gone->peer, "");
+  } else if (const auto* revoked = std::get_if<AgentRevoked>(&event)) {
+    connections_.forget(revoked->name);
+    invited_.erase(revoked->name);
+  } else if (const auto* renamed = std::get_if<AgentRenamed>(&event)) {
+    connections_.rename(renamed->from, renamed->to);
+    if (invited_.erase(renamed->from) > 0) invited_.insert(renamed->to);
+    // Its offers of models depend on the name.
+    if (const Connection* one = connections_.find(renamed->to);
+        one != nullptr && one->is_open(now) && !trains)
+      send(one->peer, hello_needed());
+  }
+  if (trains) return true;
+  if (sizing_) {
+    step_sizing(event, sender != nullptr ? sender->first : "");
+  } else if (message != nullptr) {
+    answer_without_run(*message, sender != nullptr ? &sender->second : nullptr);
+  }
+  return false;
+}
+
+/// The heartbeats of idle agents get no answer. Older agents repeat their hello instead.
+void Lifecycle::answer_without_run(const PeerMessage& message, Connection* sender) {
+  if (std::holds_alternative<Hello>(message.message)) {
+    if (sender != nullptr) sender->idle = true;
+    return send(message.peer, no_run());
+  }
+  const auto* heartbeat = std::get_if<Heartbeat>(&message.message);
+  const bool is_idle = sender != nullptr && sender->idle && heartbeat != nullptr &&
+                       heartbeat->activity == Activity::Waiting;
+  if (!is_idle && !std::holds_alternative<Goodbye>(message.message))
+    send(message.peer, hello_needed());
+}
+
+/// Tells the agents that still have the job, or have declined it, that it is gone.
+void Lifecycle::dismiss_agents() {
+  for (const auto& [name, one] : connections_.by_name())
+    if (one.is_open(now_) && !one.idle)
+      send(one.peer, sizing_ && sizing_->has_declined(name) ? no_run() : hello_needed());
+  sizing_.reset();
+}
+
+void Lifecycle::send(const PeerId& peer, const Message& message) {
+  add(SendTo{peer, encode(message)});
+}
+
+// --- orders ---------------------------------------------------------------------------------
+
+bool Lifecycle::accepts(const std::string& waiting_job) const {
+  if (!task_) return !shuts_down_;
+  return !waiting_job.empty() && waiting_job != task_->job && !is_interrupted() && lacks_boards() &&
+         waited_ >= job_->round.silence &&
+         std::ranges::count(unfinished_, waiting_job, &Task::job) == 0;
+}
+
+void Lifecycle::start(std::uint64_t number) {
+  if (!task_) return open({number}, true);
+  successor_ = number;
+  interrupt(Interruption::GivesWay);
+}
+
+void Lifecycle::stop() {
+  // First, so that the run is not continued if the coordinator is killed meanwhile.
+  add(SaveUnfinished{postponed()});
+  if (task_) return interrupt(Interruption::Stopped);
+  if (std::exchange(retry_at_, kNever) != kNever) unfinished_.pop_front();
+}
+
+void Lifecycle::shut_down() {
+  if (!std::exchange(shuts_down_, true) && task_) interrupt(Interruption::None);
+}
+
+/// While the caller works on the run, the interruption takes effect with its answer.
+void Lifecycle::interrupt(Interruption why) {
+  interruption_ = std::max(interruption_, why);
+  if (why == Interruption::GivesWay)
+    add(Note{NoteLevel::Info,
+             "run " + std::to_string(task_->number) +
+                 " lacks boards, so it gives way to another job, and reopens afterwards"});
+  if (sizing_) return ended(false, "");
+  if (phase_ == Phase::Training) add(TellRun{StopRequested{}});
+}
+
+std::vector<std::uint64_t> Lifecycle::postponed() const {
+  std::vector<std::uint64_t> numbers;
+  for (std::size_t i = retries() ? 1 : 0; i < unfinished_.size(); ++i)
+    numbers.push_back(unfinished_[i].number);
+  return numbers;
+}
+
+// --- phases ---------------------------------------------------------------------------------
+
+void Lifecycle::open_next() {
+  if (shuts_down_) return;
+  if (const auto number = std::exchange(successor_, std::nullopt)) return open({*number}, true);
+  if (unfinished_.empty() || (retries() && now_ < retry_at_)) return;
+  retry_at_ = kNever;
+  Task task = std::move(unfinished_.front());
+  unfinished_.pop_front();
+  open(std::move(task), false);
+}
+
+void Lifecycle::open(Task task, bool ordered) {
+  OpenRun action{task.number, ordered, postponed()};
+  std::erase(action.others, task.number);
+  phase_ = Phase::Opening;
+  task_ = std::move(task);
+  ordered_ = ordered;
+  add(std::move(action));
+}
+
+void Lifecycle::refused() {
+  add(ReleaseRun{});
+  become_idle();
+}
+
+void Lifecycle::opened(std::uint64_t number, Job job, DataSizes test, const RoundMachine* machine) {
+  // An ordered run replaces one that cannot be saved.
+  if (std::exchange(retry_at_, kNever) != kNever) unfinished_.pop_front();
+  std::erase_if(unfinished_, [number](const Task& task) { return task.number == number; });
+  ordered_ = false;
+  task_->number = number;
+  task_->job = job.name;
+  job_ = std::move(job);
+  test_ = std::move(test);
+  machine_ = machine;
+  waited_ = {};
+  leave_opening();
+}
+
+/// The agents of the last run first take its model, and may end and be started again.
+void Lifecycle::leave_opening() {
+  const auto is_returning = [this](const auto& entry) { return entry.second.is_returning(now_); };
+  if (!is_interrupted() && !has_begun() && waited_ < kReturnWaitMax &&
+      std::ranges::any_of(connections_.by_name(), is_returning))
+    return;
+  invited_ = board_wait().own;
+  for (const auto& [name, connection] : connections_.by_name())
+    if (connection.is_open(now_)) invited_.insert(name);
+  if (machine_ != nullptr) return begin_training(serving_);
+  if (is_interrupted()) return ended(false, "");
+  phase_ = Phase::Sizing;
+  connections_.drop_all(now_);
+  sizing_.emplace(connections_, *job_, test_, board_wait(), now_);
+  begin_wait();
+  add(BeginSizing{});
+}
+
+void Lifecycle::step_sizing(const CoordinatorEvent& event, const std::string& sender) {
+  CoordinatorActions actions;
+  sizing_->step(now_, event, sender, actions);
+  for (CoordinatorAction& action : actions) {
+    if (auto* to = std::get_if<SendTo>(&action)) add(std::move(*to));
+    if (auto* note = std::get_if<Note>(&action)) add(std::move(*note));
+  }
+  if (!sizing_->result()) return;
+  Result<Job> job = *sizing_->result();
+  if (!job) return fail(job.error());
+  invited_ = sizing_->respondents();
+  dismiss_agents();
+  add(CompleteRun{*std::move(job)});
+}
+
+void Lifecycle::completed(const RoundMachine& machine) {
+  machine_ = &machine;
+  begin_training(true);
+}
+
+void Lifecycle::begin_training(bool reconnects) {
+  phase_ = Phase::Training;
+  if (reconnects) connections_.drop_all(now_);
+  begin_wait();
+  add(BeginTraining{board_wait(), reconnects});
+  if (is_interrupted()) add(TellRun{StopRequested{}});
+}
+
+void Lifecycle::fail(Error error) {
+  add(SaveFailure{task_->number, std::move(error)});
+  add(ReleaseRun{});
+  close(true, "");
+}
+
+void Lifecycle::ended(bool over, const std::string& problem) {
+  phase_ = Phase::Finishing;
+  machine_ = nullptr;
+  add(ReleaseRun{});
+  // The run is still saved as unfinished, so that a crash does not lose the offer.
+  if (over) return add(OfferModel{task_->number});
+  close(false, problem);
+}
+
+void Lifecycle::close(bool over, const std::string& problem) {
+  const bool continues = !over && interruption_ != Interruption::Stopped;
+  if (!continues) {
+    add(SaveUnfinished{postponed()});
+  } else if (interruption_ == Interruption::GivesWay) {
+    unfinished_.push_back(*task_);
+  } else {
+    unfinished_.push_front(*task_);
+    retry_at_ = now_ + kRetryAfter;
+  }
+  dismiss_agents();
+  add(RunClosed{task_->number, problem, retries() && !problem.empty()});
+  become_idle();
+}
+
+void Lifecycle::become_idle() {
+  phase_ = Phase::Idle;
+  task_.reset();
+  job_.reset();
+  machine_ = nullptr;
+  ordered_ = false;
+  interruption_ = Interruption::None;
+  open_next();
+}
+
+}  // namespace signet

@@ -1,0 +1,138 @@
+// How long a run waits for boards.
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/lifecycle/lifecycle.hpp"
+#include "coordinator/round/round_machine.hpp"
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+
+namespace {
+
+// The network of a laptop needs some time after waking.
+constexpr Duration kWaitAfterSleep = std::chrono::minutes(1);
+// A board may need hours to read its pictures, but a nightly run must end before the next one.
+constexpr Duration kReadingMax = std::chrono::hours(12);
+
+}  // namespace
+
+BoardWait Lifecycle::board_wait() const {
+  BoardWait wait{invited_, {}, {}, serving_};
+  for (const auto& [name, job] : deployments_.record().jobs)
+    for (const auto& [board, attendance] : job.boards)
+      (name == task_->job ? wait.own : wait.foreign).insert(board);
+  return wait;
+}
+
+/// Null unless the run can be waiting for boards.
+const AwaitedBoards* Lifecycle::awaited() const {
+  if (sizing_) return &sizing_->awaited();
+  return phase_ == Phase::Training && !machine_->rounds_over() ? &machine_->awaited_boards()
+                                                               : nullptr;
+}
+
+bool Lifecycle::has_begun() const {
+  return machine_ != nullptr && machine_->begun();
+}
+
+/// True for a retraining. One without a planned end outlasts any absence once it has begun.
+bool Lifecycle::is_limited() const {
+  return deployments_.job(task_->job) != nullptr &&
+         !(has_begun() && job_->rate.horizon == Horizon::Open);
+}
+
+bool Lifecycle::is_present(const std::string& board) const {
+  if (sizing_) return sizing_->boards().contains(board);
+  const auto& members = machine_->roster().members();
+  const auto member = members.find(board);
+  return member != members.end() && member->second.live;
+}
+
+/// A board that has abstained cannot help to close the open round.
+std::size_t Lifecycle::present() const {
+  if (sizing_) return sizing_->boards().size();
+  const Roster& roster = machine_->roster();
+  if (roster.missing_count() > 0 || roster.answered_count() == 0) return roster.live_count();
+  const auto abstained = std::ranges::count_if(roster.participants(), [](const Member* member) {
+    return member->live && member->answered && !member->voted && !member->paused;
+  });
+  return roster.live_count() - static_cast<std::size_t>(abstained);
+}
+
+std::size_t Lifecycle::needed() const {
+  return has_begun() ? job_->round.quorum : awaited()->needed();
+}
+
+bool Lifecycle::lacks_boards() const {
+  return awaited() != nullptr && (present() < needed() || !awaited()->absent().empty());
+}
+
+std::optional<Duration> Lifecycle::wait_left() const {
+  if (!serving_ || !lacks_boards() || (!is_limited() && present() < needed())) return std::nullopt;
+  return std::max(wait_ - waited_, Duration::zero());
+}
+
+/// The phases of a retraining share round.wait_s, but the boards always get time to reconnect.
+void Lifecycle::begin_wait() {
+  const RoundSpec& round = job_->round;
+  const bool goes_on = is_limited() && task_->waited > Duration::zero();
+  wait_ = goes_on ? std::max(round.wait - task_->waited, round.silence) : round.wait;
+  waited_ = {};
+  wait_over_ = false;
+  round_.reset();
+}
+
+void Lifecycle::pass_time(Duration time) {
+  if (time > kTickMax) {
+    wait_ = std::max(wait_, waited_ + std::min(kWaitAfterSleep, job_->round.wait));
+    return;
+  }
+  if (phase_ == Phase::Opening) waited_ += time;
+  if (!serving_ || is_interrupted() || awaited() == nullptr) return;
+  if (has_begun() && round_ != machine_->replica().next_round()) {
+    round_ = machine_->replica().next_round();
+    waited_ = {};
+    wait_ = std::max(job_->round.wait, job_->round.rejoin);
+  }
+  if (has_begun() && !lacks_boards()) return;
+  waited_ += time;
+  task_->waited += time;
+  if (waited_ >= wait_) end_wait();
+}
+
+void Lifecycle::end_wait() {
+  const bool too_few = present() < needed();
+  if (too_few && is_limited()) return give_up(lack_text());
+  if (too_few && !unfinished_.empty()) return interrupt(Interruption::GivesWay);
+  if (has_begun()) return;
+  if (!std::exchange(wait_over_, true))
+    return sizing_ ? step_sizing(WaitOver{}, "") : add(TellRun{WaitOver{}});
+  if (is_limited() && waited_ >= wait_ + std::max(kReadingMax, 2 * job_->round.deadline_max))
+    give_up("too few boards have finished reading their data; `signet agents` lists the boards");
+}
+
+std::string Lifecycle::lack_text() const {
+  std::vector<std::string> missing;
+  std::string reasons;
+  for (const std::string& board : board_wait().own) {
+    if (is_present(board)) continue;
+    missing.push_back(board);
+    if (const auto failure = awaited()->failures().find(board);
+        failure != awaited()->failures().end() && reasons.empty())
+      reasons = " (" + board + ": " + failure->second + ")";
+  }
+  const std::string text = "it needs " + counted(needed(), "board") + ", and had " +
+                           std::to_string(present()) + " at the end of round.wait_s";
+  if (missing.empty()) return text + "; add a board, or lower round.agents";
+  return text + "; missing: " + names_text(missing) + reasons +
+         ". If a board is gone for good, run `signet forget BOARD`";
+}
+
+void Lifecycle::give_up(std::string why) {
+  if (sizing_) return fail({ErrorKind::Unavailable, std::move(why)});
+  add(TellRun{RunAbandoned{std::move(why)}});
+}
+
+}  // namespace signet

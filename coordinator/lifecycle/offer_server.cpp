@@ -1,0 +1,110 @@
+#include "coordinator/lifecycle/offer_server.hpp"
+
+#include <algorithm>
+
+#include "core/base/text.hpp"
+#include "core/wire/codec.hpp"
+
+namespace signet {
+
+namespace {
+
+// Agents of this version and later ones know offers.
+constexpr std::uint16_t kJobVersionOfOffers = 4;
+
+}  // namespace
+
+bool OfferServer::greet(const PeerId& peer, const std::string& key_name, const Hello& hello,
+                        std::int64_t time) {
+  const Connections::Entry* sender = connections_.sender(peer, key_name);
+  if (sender == nullptr) return false;
+  const ModelSupport support = hello.takes_models                        ? ModelSupport::Offers
+                               : hello.job_version < kJobVersionOfOffers ? ModelSupport::Older
+                                                                         : ModelSupport::NoFiles;
+  const bool changed = deployments_.hello(sender->first, {printable(hello.software), time, support},
+                                          !key_name.empty());
+  send_offers(*sender);
+  return changed;
+}
+
+bool OfferServer::receive(Instant now, const PeerId& peer, const std::string& key_name,
+                          ModelMessage message) {
+  Connections::Entry* sender = connections_.sender(peer, key_name);
+  if (sender == nullptr) return false;  // Its hello will follow, or it ends.
+  sender->second.heard = now;
+  if (const auto* request = std::get_if<ModelRequest>(&message)) send_chunk(*sender, *request);
+  auto* report = std::get_if<ModelReport>(&message);
+  return report != nullptr && take_report(now, *sender, std::move(*report));
+}
+
+bool OfferServer::take_report(Instant now, Connections::Entry& sender, ModelReport report) {
+  auto& [board, connection] = sender;
+  for (const BoardModel& model : report.models) note_outcome(board, model);
+  const std::vector<ModelOffer> before = deployments_.offers_for(board);
+  const bool changed = deployments_.report(board, std::move(report.models), report.budget);
+  connection.report_digest = report.digest;
+  connection.stage = report.stage;
+  // An agent whose run has ended sends a report every second.
+  if (report.stage != AgentStage::Staying) connection.returns_until = now + Connection::kReturnTime;
+  if (report.stage == AgentStage::Fetching || deployments_.offers_for(board) != before)
+    send_offers(sender);
+  return changed;
+}
+
+void OfferServer::note_outcome(const std::string& board, const BoardModel& model) {
+  const SavedOffer* offered = deployments_.find(model.offer);
+  const auto known = deployments_.record().boards.find(board);
+  const auto is_same = [&model](const BoardModel& other) {
+    return other.job == model.job && other.offer == model.offer && other.outcome == model.outcome;
+  };
+  if (offered == nullptr || known == deployments_.record().boards.end() ||
+      std::ranges::any_of(known->second.models, is_same))
+    return;
+  const std::string what = " the model of run " + offered->offer.run_name;
+  if (model.outcome == OfferOutcome::Taken)
+    actions_.emplace_back(Note{NoteLevel::Info, board + " uses" + what});
+  if (model.outcome == OfferOutcome::Declined)
+    actions_.emplace_back(Note{NoteLevel::Info, board + " declines" + what + ": " + model.reason});
+  if (model.outcome == OfferOutcome::Failed)
+    actions_.emplace_back(
+        Note{NoteLevel::Warning, board + " could not take" + what + ": " + model.reason});
+}
+
+void OfferServer::send_chunk(const Connections::Entry& to, const ModelRequest& request) {
+  // Only its report shows whether the board has a later model. The offers ask for the report.
+  if (to.second.report_digest == 0) return send_offers(to);
+  const SavedOffer* saved = deployments_.find(request.offer);
+  if (saved == nullptr || request.offset >= saved->offer.bytes) return;
+  if (!deployments_.applies(*saved, to.first)) return;
+  // A board that has the backbone stops where it begins.
+  const std::uint64_t backbone = saved->offer.bytes - saved->offer.backbone_bytes;
+  const std::uint64_t end = request.offset < backbone ? backbone : saved->offer.bytes;
+  actions_.emplace_back(SendChunk{
+      to.second.peer, saved, request.offset,
+      static_cast<std::size_t>(std::min<std::uint64_t>(kChunkBytes, end - request.offset))});
+}
+
+void OfferServer::send_offers(const Connections::Entry& to) {
+  const auto& [board, connection] = to;
+  if (!connection.takes_offers || connection.state != Connection::State::Open) return;
+  actions_.emplace_back(
+      SendOffers{connection.peer,
+                 {board, open_run_, connection.report_digest, deployments_.offers_for(board)}});
+}
+
+void OfferServer::announce() {
+  for (const Connections::Entry& entry : connections_.by_name()) send_offers(entry);
+}
+
+void OfferServer::close_run() {
+  if (std::exchange(open_run_, {}) != RunId{}) announce();
+}
+
+bool OfferServer::boards_fetch(Instant now) const {
+  return std::ranges::any_of(connections_.by_name(), [now](const auto& entry) {
+    const Connection& one = entry.second;
+    return one.stage == AgentStage::Fetching && one.is_open(now) && one.is_returning(now);
+  });
+}
+
+}  // namespace signet
