@@ -22,6 +22,7 @@
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
 #include "agent/join/enrolled_name.hpp"
+#include "agent/join/introduce.hpp"
 #include "agent/join/join.hpp"
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
@@ -215,6 +216,10 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                        return data->measure(job.data);
                      }});
   if (options.serve) daemon.stay([data] { data->release(); });
+  daemon.on_rejection([config] {
+    introduce_board(
+        config, EnrolledName(config.key_file, service_state_folder()).read().value_or(host_name()));
+  });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });
@@ -313,6 +318,8 @@ ExitCode run_agent(const AgentOptions& options) {
         "data.memory: exceeds the {} MB that this process may use; with large data, the agent will "
         "run out of memory",
         memory_total() / 1'000'000);
+  if (!config->key_file.empty())
+    config->model.first_name = EnrolledName(config->key_file, service_state_folder()).first();
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());

@@ -27,6 +27,7 @@ struct ModelRules {
   std::string file = {};                   ///< "": in the state folder of the service
   Duration every = std::chrono::hours(1);  ///< minimum interval; zero: never
   bool onnx = false;
+  std::string first_name = {};  ///< not a key: see EnrolledName::first(); "" if it is not known
 
   bool operator==(const ModelRules&) const = default;
 };

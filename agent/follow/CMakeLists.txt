@@ -11,4 +11,4 @@ add_library(signet_agent_follow STATIC
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow
   PUBLIC signet::mqtt_link signet::platform signet::predict
-  PRIVATE signet::agent_board signet::live_error signet::warnings signet::json)
+  PRIVATE signet::agent_board signet::export signet::live_error signet::warnings signet::json)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "agent/board/wall_clock.hpp"
+#include "agent/model/board_labels.hpp"
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/platform/clock.hpp"
@@ -28,6 +29,13 @@ WrittenTime local_time(std::optional<std::int64_t> utc_ms) {
   const WrittenTime epoch{
       .offset_ms = clock.offset_ms, .has_date = true, .has_clock = true, .has_offset = true};
   return time_after(epoch, utc_ms.value_or(clock.utc_ms) + clock.offset_ms);
+}
+
+/// The agent has checked such a model against the board's data, and reports it as in use.
+bool is_agents_successor(const std::string& path, const ModelCard& next, const ModelCard& used) {
+  const auto labels = read_labels(path);
+  return next.job == used.job && next.data.format == used.data.format && labels &&
+         !labels->text(kOfferedKey).empty();
 }
 
 }  // namespace
@@ -98,7 +106,9 @@ bool PredictionService::renew_model(bool may_restart) {
     return false;
   }
   const bool restarts = !reads_alike(next->predictor.card(), card());
-  std::string objection = objection_to_model(next->predictor.card(), card());
+  std::string objection = is_agents_successor(path, next->predictor.card(), card())
+                              ? ""
+                              : objection_to_model(next->predictor.card(), card());
   if (objection.empty() && restarts && !may_restart)
     objection =
         "it needs different data settings, which cannot be changed while reading from a pipe";

@@ -1,6 +1,7 @@
 #include "agent/join/enrolled_name.hpp"
 
 #include <filesystem>
+#include <sstream>
 
 #include "core/base/name.hpp"
 #include "core/platform/files/files.hpp"
@@ -16,8 +17,16 @@ std::string name_file_text(const std::string& path) {
   return is_name(text.substr(0, text.find('\n'))) ? text : "";
 }
 
+std::string line_of(const std::string& text, int index) {
+  std::istringstream lines(text);
+  std::string line;
+  for (int i = 0; i <= index; ++i)
+    if (!std::getline(lines, line)) return "";
+  return line;
+}
+
 std::string key_in(const std::string& text) {
-  return text.substr(text.find('\n') + 1);
+  return line_of(text, 1);
 }
 
 }  // namespace
@@ -40,8 +49,15 @@ std::optional<std::string> EnrolledName::read() const {
   return text.substr(0, text.find('\n'));
 }
 
+std::string EnrolledName::first() const {
+  const std::string text = newest_text();
+  return line_of(text, is_name(line_of(text, 2)) ? 2 : 0);
+}
+
 Status EnrolledName::save(const std::string& name, const std::string& public_key) const {
-  const std::string text = name + "\n" + public_key + "\n";
+  std::string text = name + "\n" + public_key + "\n";
+  if (of_agent_ == of_join_ && key_in(newest_text()) == public_key && first() != name)
+    text += first() + "\n";
   if (text == newest_text() || text == name_file_text(of_agent_)) return {};
   return write_public_file(of_agent_, view_bytes(text));
 }

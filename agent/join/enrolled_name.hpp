@@ -12,7 +12,8 @@ namespace signet {
 ///
 /// `join` writes it beside the key: agent.name for agent.key. The agent writes a changed name
 /// there, or into its state folder if it is a service. A file has two lines: the name, and the
-/// board's public key, by which the file of an earlier enrolment is recognised.
+/// board's public key, by which the file of an earlier enrolment is recognised. Without a service,
+/// a renamed board adds its first name.
 class EnrolledName {
  public:
   /// `state_folder`: "" without a service.
@@ -20,6 +21,8 @@ class EnrolledName {
 
   /// None if the board was enrolled by an earlier version, and has not been in a run since.
   std::optional<std::string> read() const;
+  /// The name before any renaming, which model files keep; "" like read(). Not for a service.
+  std::string first() const;
   /// Writes nothing if the name is known. Fails like write_file_atomically().
   Status save(const std::string& name, const std::string& public_key) const;
 

@@ -71,6 +71,7 @@ void delete_oldest(const std::string& path) {
 std::string newest_path(const ModelRules& rules, const std::string& agent_name) {
   if (!rules.file.empty()) return rules.file;
   if (!service_state_folder().empty()) return service_state_folder() + "/model.safetensors";
+  if (!rules.first_name.empty()) return rules.first_name + std::string(kModelSuffix);
   // The coordinator may have chosen the name.
   return (is_name(agent_name) ? agent_name : "model") + std::string(kModelSuffix);
 }

@@ -13,7 +13,8 @@ namespace signet {
 
 /// The model files of a board. NAME.JOB.safetensors is the model in use of each job, and
 /// NAME.safetensors a copy of the newest one. Without model.file and a service, NAME is the agent's
-/// name in the working folder, and there is no copy, because the coordinator may use that name.
+/// first name in the working folder, and there is no copy, because the coordinator may use that
+/// name.
 class BoardModels {
  public:
   /// So many replaced models of each job are kept, besides those that earlier versions wrote.

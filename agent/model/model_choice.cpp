@@ -116,6 +116,13 @@ class Chooser {
     auto own = own_candidate(candidate_, load_, cancelled);
     if (!own && own.error().kind == ErrorKind::Unavailable)
       return {OfferOutcome::Failed, own.error().message};
+    if ((!own || own->data == nullptr) && !is_external())
+      fit_ = candidate_.probe(input_settings(candidate_.card));
+    if (fit_ == InputFit::Lacks)
+      return {OfferOutcome::Declined,
+              "the board's data lack inputs of the model; see the board's log",
+              {},
+              true};
     if (!own)
       return {in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
               "the board cannot use its data to compute the model's normalisation: " +
@@ -295,8 +302,10 @@ class Chooser {
                               bool same_task) const {
     const ModelCard& card = in_use.model.card;
     const bool is_own = !card.adapted_from.empty() || !card.baseline.empty();
-    if (!is_own && same_task && have_same_inputs(own.model.card, card))
-      return by_results_of_runs(in_use, Standing::Alike, "");
+    const bool can_predict =
+        fit_ != InputFit::Unknown || (same_task && have_same_inputs(own.model.card, card));
+    if (!is_own && can_predict)
+      return same_task ? by_results_of_runs(in_use, Standing::Alike, "") : Choice();
     return {OfferOutcome::Failed, "the board cannot use its data to check the model: " +
                                       public_data_error(own.data_error)};
   }
@@ -305,6 +314,7 @@ class Chooser {
   const BoardModels& files_;
   const LoadSamples& load_;
   std::optional<StoredModel> in_use_;
+  InputFit fit_ = InputFit::Unknown;
 };
 
 }  // namespace model_choice_detail

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "agent/data/data_probe.hpp"
 #include "agent/model/board_models.hpp"
 #include "agent/trainer/adaptation.hpp"
 #include "core/wire/model_messages.hpp"
@@ -25,6 +26,10 @@ struct Candidate {
   ModelScore run_score = {};  ///< its result in the run
   bool forced = false;        ///< it is not compared
   bool renews = false;        ///< it is also compared with an earlier model of its own run
+  /// Called with input_settings() if the board cannot train on its data.
+  std::function<InputFit(const DataSpec&)> probe = [](const DataSpec&) {
+    return InputFit::Unknown;
+  };
 };
 
 struct Choice {
@@ -33,6 +38,7 @@ struct Choice {
   /// privacy, and never quotes data.
   std::string reason = {};
   ModelScore score = {};  ///< of the model that is in use afterwards, on held-out samples
+  bool unfit = false;     ///< see BoardModel
 };
 
 /// Adapts the candidate if its job says so, compares it with the job's model in use, and replaces

@@ -128,14 +128,12 @@ void ModelTaker::consider(OfferClient::Fetched fetched) {
   prepare_(fetched.offer.run);
   if (left_run_) next_report_ = Instant::min();
   if (!worker_) worker_ = std::make_unique<Worker>(waker_);
-  worker_->post(
-      [this, fetched = std::move(fetched), cancelled = cancelled_,
-       board = OfferedTo{*files_, queue_, load_,
-                         config_.privacy.epsilon_max.has_value()}]() -> Worker::Completion {
-        return [this, offer = fetched.offer, result = consider_offer(fetched, board, [&] {
-                                               return cancelled->load();
-                                             })] { decided(offer, result); };
-      });
+  worker_->post([this, fetched = std::move(fetched), cancelled = cancelled_,
+                 board = OfferedTo{*files_, queue_, load_, config_}]() -> Worker::Completion {
+    return [this, offer = fetched.offer, result = consider_offer(fetched, board, [&] {
+                                           return cancelled->load();
+                                         })] { decided(offer, result); };
+  });
 }
 
 void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
@@ -157,6 +155,7 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.offer = offer.id;
   decision.outcome = choice.outcome;
   decision.reason = choice.reason;
+  decision.unfit = choice.unfit;
   client_.decide(result.is_private ? BoardModel{offer.job, offer.id, OfferOutcome::Private}
                                    : std::move(decision));
   save_decisions();
@@ -194,13 +193,18 @@ std::vector<BoardModel> ModelTaker::models() {
     if (config_.privacy.epsilon_max || is_of_private_job(file) ||
         (known != jobs.end() && known->second.outcome == OfferOutcome::Private))
       continue;
-    model_taker_detail::add_file(file, jobs.try_emplace(job, BoardModel{job}).first->second);
+    BoardModel& model = jobs.try_emplace(job, BoardModel{job}).first->second;
+    model_taker_detail::add_file(file, model);
+    if (const std::string format = file.text("data_format");
+        format.starts_with("csv") || format == "table")
+      model.data_age_days = table_age_days(config_, job);
   }
   for (const BoardModel& failure : client_.failures()) {
     BoardModel& model = jobs.try_emplace(failure.job, failure).first->second;
     model.offer = failure.offer;
     model.outcome = failure.outcome;
     model.reason = failure.reason;
+    model.unfit = false;
   }
   std::vector<BoardModel> models;
   for (auto& [job, model] : jobs)

@@ -85,12 +85,15 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   if (digest(file) != offer.digest)
     return result_of(OfferOutcome::Failed,
                      "the file is damaged: its checksum is wrong after the download");
-  const bool is_private = board.has_privacy_limit || job->privacy.enabled();
+  const bool is_private = board.config.privacy.epsilon_max || job->privacy.enabled();
   auto candidate = read_candidate(file, *std::move(job));
   if (!candidate)
     return result_of(OfferOutcome::Failed,
                      "the file cannot be loaded: " + candidate.error().message);
   candidate->forced = offer.forced;
+  candidate->probe = [&](const DataSpec& inputs) {
+    return probe_inputs(board.config, offer.job, inputs);
+  };
   if (is_private && !has_room_for(file, board.files))
     return result_of(OfferOutcome::Failed, "the board cannot write its model file; see its log");
 

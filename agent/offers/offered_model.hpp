@@ -11,7 +11,7 @@ struct OfferedTo {
   BoardModels files;
   std::shared_ptr<WriteQueue> queue;  ///< of the models of the board's runs
   LoadSamples load;
-  bool has_privacy_limit = false;
+  AgentConfig config;
 };
 
 struct OfferResult {
