@@ -2,7 +2,7 @@
 # rules with each of them, and fails unless these find every one. Nothing of them is in the programs.
 
 # signet_mutant(NAME "what it breaks" SOURCE OLD NEW [TAG]): OLD stands once in SOURCE. With a TAG, the tests of
-# tests/core/rules that have this tag must find it, instead of the simulation.
+# tests/core/rules or weeks_test.cpp that have this tag must find it, instead of the simulation of one run.
 function(signet_mutant name what source old new)
   set(tag "${ARGN}")
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/mutants/${name})
@@ -15,7 +15,11 @@ function(signet_mutant name what source old new)
     DEPENDS ${PROJECT_SOURCE_DIR}/${source} ${folder}/old ${folder}/new ${CMAKE_CURRENT_SOURCE_DIR}/mutate.cmake)
   # Its object stands before the library that has the sound one.
   add_executable(sim_mutant_${name} EXCLUDE_FROM_ALL ${folder}/mutant.cpp)
-  if(tag)
+  if(tag STREQUAL "weeks")
+    target_link_libraries(sim_mutant_${name} PRIVATE
+      $<TARGET_OBJECTS:test_weeks> signet_test_main signet::agent_offers signet::lifecycle signet::simulation)
+    add_dependencies(sim_mutant_${name} test_weeks)
+  elseif(tag)
     target_link_libraries(sim_mutant_${name} PRIVATE $<TARGET_OBJECTS:test_rules> signet_test_main signet::rule_check)
     add_dependencies(sim_mutant_${name} test_rules)
   else()
@@ -273,3 +277,31 @@ signet_mutant(evaluation-before-model "the best evaluation is saved before its m
 signet_mutant(done-without-model "a run is done although its model was not written"
   coordinator/results/run_results.cpp
 [[} else if (write_error_) {]] [[} else if (write_error_ && summary.stopped) {]])
+
+# --- the life between runs -------------------------------------------------------------------
+
+signet_mutant(life-sleep-counts "the laptop's sleep counts as waiting"
+  coordinator/lifecycle/lifecycle_waiting.cpp
+[[time > kTickMax]] [[false]] weeks)
+signet_mutant(life-endless-wait "a retraining waits for ever"
+  coordinator/lifecycle/lifecycle_waiting.cpp
+[[too_few && is_limited()]] [[false]] weeks)
+signet_mutant(life-no-turns "a first run blocks the runs that gave way to it"
+  coordinator/lifecycle/lifecycle_waiting.cpp
+[[too_few && !unfinished_.empty()]] [[false]] weeks)
+signet_mutant(life-only-connected "a run does not wait for the job's absent boards"
+  coordinator/lifecycle/lifecycle.cpp
+[[invited_ = board_wait().own;]] [[invited_.clear();]] weeks)
+signet_mutant(life-never-reopened "a run that gave way is lost"
+  coordinator/lifecycle/lifecycle.cpp
+[[unfinished_.push_back(*task_);]] [[;]] weeks)
+signet_mutant(life-late-offer "a run counts as finished before its model is offered"
+  coordinator/lifecycle/lifecycle.cpp
+[[if (over) return add(OfferModel]] [[if (over) add(SaveUnfinished{postponed()});
+  if (over) return add(OfferModel]] weeks)
+signet_mutant(life-fleet-shrinks "a job forgets the boards that missed a run"
+  coordinator/deployment/deployments.cpp
+[[for (auto& [name, attendance] : known.boards) attendance = Attendance::Absent;]] [[known.boards.clear();]] weeks)
+signet_mutant(life-roll-back "a board gets an offer that is older than its model"
+  coordinator/deployment/deployments.cpp
+[[model.offer > offer.offer.id]] [[false]] weeks)

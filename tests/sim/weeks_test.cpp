@@ -1,0 +1,121 @@
+// Many runs of several jobs, with offers, absences and restarts. SIGNET_SEEDS sets the number of
+// random fleets.
+#include <algorithm>
+#include <cstdlib>
+
+#include "tests/sim/weeks_fleet.hpp"
+
+namespace signet::weeks {
+
+using End = RunRecord::End;
+
+void random_event(Fleet& fleet, Rng& rng, DeploymentRecord& backup) {
+  Board& board = fleet.boards[static_cast<std::size_t>(rng.below(fleet.boards.size()))];
+  const std::uint64_t kind = rng.below(30);
+  if (kind < 8 && fleet.waiting_starts.size() < 3)
+    fleet.waiting_starts.emplace_back(kind == 0 ? "crowd" : kind < 5 ? "pumps" : "rooms");
+  if (kind >= 8 && kind < 12) board.switch_off(fleet.now());
+  if (kind >= 12 && kind < 20 && !board.is_on()) board.switch_on(fleet.now());
+  if (kind == 20) fleet.restart();
+  if (kind == 21 || kind == 22) fleet.actions_until_crash = static_cast<int>(rng.below(9));
+  if (kind == 23) fleet.sleep(std::chrono::hours(8));
+  if (kind == 24) fleet.stop_run();
+  if (kind == 25) fleet.forget(board.name);
+  if (kind == 26) backup = fleet.deployments().record();
+  if (kind == 27) fleet.restore(backup);
+  if (kind == 28) fleet.delete_run(fleet.runs.size());
+  fleet.disk_is_full = kind == 29;
+}
+
+/// With all boards and no faults, each run ends, and each board gets the newest models.
+void settle(Fleet& fleet) {
+  fleet.actions_until_crash = -1;
+  fleet.disk_is_full = false;
+  for (Board& board : fleet.boards)
+    if (!board.is_on()) board.switch_on(fleet.now());
+  fleet.pass_until(
+      [&fleet] {
+        if (const auto& task = fleet.life().task(); task && task->job == "crowd") fleet.stop_run();
+        return fleet.waiting_starts.empty() && !fleet.life().task() && !fleet.life().retries();
+      },
+      10 * kWait);
+  for (const auto& [number, run] : fleet.runs)
+    if (run.end == End::None) FAIL("run " << number << " is lost");
+  fleet.pass(seconds(40));
+  for (const SavedOffer& saved : fleet.deployments().record().offers)
+    for (const Board& board : fleet.boards)
+      REQUIRE(board.offer_in_use(saved.offer.job) >= saved.offer.id);
+}
+
+TEST_CASE("no event loses a run, rolls a board back, or makes a retraining wait for ever",
+          "[weeks]") {
+  const char* given = std::getenv("SIGNET_SEEDS");
+  const std::uint64_t seeds = given != nullptr ? std::stoull(given) : 60;
+  std::map<End, std::uint64_t> ends;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    CAPTURE(seed);
+    Rng rng(seed);
+    Fleet fleet;
+    DeploymentRecord backup;
+    for (int event = 0; event < 80; ++event) {
+      random_event(fleet, rng, backup);
+      fleet.pass(kStep * static_cast<int>(rng.below(rng.below(12) == 0 ? 1200 : 40)));
+    }
+    settle(fleet);
+    for (const auto& [number, run] : fleet.runs) ++ends[run.end];
+  }
+  for (const End end : {End::Offered, End::Failed, End::Stopped}) CHECK(ends[end] >= seeds / 2);
+}
+
+TEST_CASE("a retraining waits for the job's boards, and then trains with half of them or fails",
+          "[weeks]") {
+  Fleet fleet;
+  CHECK(fleet.train("pumps").open_for < seconds(20));
+  fleet.boards[2].switch_off(fleet.now());
+  for (int night = 0; night < 2; ++night) {
+    const RunRecord& run = fleet.train("pumps");
+    CHECK(run.boards == Names{"ada", "bob"});
+    CHECK((run.open_for > kWait && run.open_for < kWait + seconds(20)));
+  }
+  fleet.boards[1].switch_off(fleet.now());
+  CHECK(fleet.train("pumps").why ==
+        "it needs 2 boards, and had 1 at the end of round.wait_s; missing: 'bob', 'cy'. If a board "
+        "is gone for good, run `signet forget BOARD`");
+  fleet.forget("bob");
+  fleet.forget("cy");
+  const RunRecord& alone = fleet.train("pumps");
+  CHECK((alone.end == End::Offered && alone.open_for < seconds(20)));
+}
+
+TEST_CASE("a retraining fails if all its boards die in the middle", "[weeks]") {
+  Fleet fleet;
+  fleet.train("rooms");
+  fleet.waiting_starts = {"rooms"};
+  fleet.pass(seconds(4));
+  REQUIRE(fleet.runs.at(2).boards.size() == 2);
+  for (const std::size_t i : {3U, 4U}) fleet.boards[i].switch_off(fleet.now());
+  fleet.pass(kWait + seconds(20));
+  CHECK(fleet.runs.at(2).end == End::Failed);
+}
+
+TEST_CASE("a run that lacks boards gives way to another job, and reopens even after a restart",
+          "[weeks]") {
+  Fleet fleet;
+  fleet.boards[2].switch_off(fleet.now());
+  fleet.waiting_starts = {"pumps"};
+  fleet.pass(5 * kWait);
+  CHECK_FALSE(fleet.life().accepts(""));
+  CHECK_FALSE(fleet.life().accepts("pumps"));
+  CHECK(fleet.train("rooms").end == End::Offered);
+  CHECK(fleet.life().task()->number == 1);
+  fleet.waiting_starts = {"crowd"};
+  fleet.pass(seconds(30));
+  CHECK(fleet.life().postponed() == std::vector<std::uint64_t>{1});
+  fleet.restart();
+  fleet.boards[2].switch_on(fleet.now());
+  fleet.pass(2 * kWait);
+  CHECK(fleet.runs.at(1).end == End::Offered);
+  CHECK(fleet.life().task()->job == "crowd");
+}
+
+}  // namespace signet::weeks
