@@ -146,3 +146,18 @@ tests:
               summary: "The last run of room has failed, or its model is useless"
               description: "signet runs shows why. The boards keep their models."
       - { eval_time: 16m, alertname: SignetRunNotGood }
+  - name: a job lacks a board for good (room), or only during a reboot (sounds)
+    interval: 1m
+    input_series:
+      - { series: 'signet_job_healthy{training="room"}', values: "1x4 0x90 1x10" }
+      - { series: 'signet_job_healthy{training="sounds"}', values: "1x4 0x9 1x90" }
+    alert_rule_test:
+      - { eval_time: 64m, alertname: SignetJobNeedsAttention }
+      - eval_time: 66m
+        alertname: SignetJobNeedsAttention
+        exp_alerts:
+          - exp_labels: { severity: warning, training: room }
+            exp_annotations:
+              summary: "The job room has needed attention for an hour"
+              description: "The first lines of signet status name its missing or odd boards, stopped logs and failed runs."
+      - { eval_time: 98m, alertname: SignetJobNeedsAttention }

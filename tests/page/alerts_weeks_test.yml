@@ -20,3 +20,18 @@ tests:
             exp_annotations:
               summary: "Board cellar has declined the new models of room for two weeks"
               description: "signet models shows why. Check its data, or use signet deploy RUN cellar --force."
+  - name: nightly runs that stop after ten days (room) or go on (power), and a job that was trained once (sounds)
+    interval: 1d
+    input_series:
+      - { series: 'signet_job_last_good_run_timestamp_seconds{training="room"}', values: "0+86400x10 864000x5" }
+      - { series: 'signet_job_last_good_run_timestamp_seconds{training="power"}', values: "0+86400x16" }
+      - { series: 'signet_job_last_good_run_timestamp_seconds{training="sounds"}', values: "0x16" }
+    alert_rule_test:
+      - { eval_time: 13d, alertname: SignetRetrainingStopped }
+      - eval_time: 14d
+        alertname: SignetRetrainingStopped
+        exp_alerts:
+          - exp_labels: { severity: warning, training: room }
+            exp_annotations:
+              summary: "The job room has had no good run for three days"
+              description: "Check its timer with systemctl list-timers, and its runs with signet runs."

@@ -238,6 +238,13 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await shows(pages, "two-jobs", "#in-use", /heat\s+run 3\s+2[^]*room\s+run 1\s+3/);
     await shows(pages, "absent", "#fleet-summary", /2 of 3 boards need attention\s+1 is not connected, 1 has declined a model/);
     assert.match(await text(page, "#fleet-list li:first-child"), /kitchen\s+– not connected[^]*last contact .*\d:\d\d[^]*Run 3 is offered/);
+    await shows(pages, "health", "#health", /^! room: last good run .* ago \(run 2\); missing: 'kitchen'.*\s+✓ heat: .*\(run 3\); 2 boards connected/);
+    const timesListed = () => page.locator(".name:visible", { hasText: "attic" }).count();
+    assert.equal(await timesListed(), 1);
+    await page.locator("#to-results a").click();
+    await shows({ phone: page }, "results", "#boards", /attic/);
+    assert.equal(await timesListed(), 1);
+    await page.locator("#to-models a").click();
     await page.locator("#fleet-list").getByRole("link", { name: "kitchen" }).click();
     await shows({ phone: page }, "absent-board", "#board-models", /room: run 1/);
 
@@ -384,6 +391,11 @@ test("a thousand boards and a million rounds are quick to load and to search", a
     const sizes = await page.evaluate(() => performance.getEntries().map((entry) => entry.transferSize ?? 0));
     const loaded = sizes.reduce((sum, size) => sum + size, 0);
     assert.ok(loaded > 10_000 && loaded < 200_000, `${loaded} bytes were loaded`);
+    await page.locator("#find").fill("board-1777");
+    assert.equal(await page.locator("#boards li").count(), 1);
+    assert.equal(await page.locator("#fleet-list li").count(), 0);
+    await page.locator("#to-models a").click();
+    await soon("the fleet's list", () => page.locator("#fleet-list").isVisible());
     assert.deepEqual((await page.locator("#fleet-list .name").allInnerTexts()).slice(0, 3), ["board-1900", "board-1800", "board-1000"]);
     assert.match(await text(page, "#fleet-summary"), /2 of 1,000 boards need attention/);
     assert.match(await text(page, "#fleet-list li:nth-child(1)"), /Could not take run 1: <b>the board's disk is full<\/b>/);
@@ -393,8 +405,6 @@ test("a thousand boards and a million rounds are quick to load and to search", a
     await soon("more boards", async () => (await page.locator("#fleet-list li").count()) === 112);
     await page.locator("#fleet-find").fill("board-1777");
     await soon("one board", async () => (await page.locator("#fleet-list li").count()) === 1);
-    await page.locator("#find").fill("board-1777");
-    assert.equal(await page.locator("#boards li").count(), 1);
     assert.ok(await fits(page), "the page is wider than a phone");
     assert.deepEqual(page.errors, []);
   } finally {

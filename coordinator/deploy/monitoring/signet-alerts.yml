@@ -70,3 +70,19 @@ groups:
         annotations:
           summary: "Board {{ $labels.board }} has declined the new models of {{ $labels.training }} for two weeks"
           description: "signet models shows why. Check its data, or use signet deploy RUN {{ $labels.board }} --force."
+      - alert: SignetJobNeedsAttention
+        expr: signet_job_healthy == 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The job {{ $labels.training }} has needed attention for an hour"
+          description: "The first lines of signet status name its missing or odd boards, stopped logs and failed runs."
+      # Only for a job that had good runs on six of the last 30 days, such as one with a nightly timer.
+      - alert: SignetRetrainingStopped
+        expr: |
+          time() - signet_job_last_good_run_timestamp_seconds > 3 * 86400
+          and changes(last_over_time(signet_job_last_good_run_timestamp_seconds[1d])[30d:1d]) >= 6
+        labels: { severity: warning }
+        annotations:
+          summary: "The job {{ $labels.training }} has had no good run for three days"
+          description: "Check its timer with systemctl list-timers, and its runs with signet runs."

@@ -61,9 +61,10 @@ function boardLines(run, board) {
         lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
     if (board.problems.includes("older_agent"))
         lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
-    if (board.models.length === 0)
+    const models = board.models.filter(({ state }) => state !== "other_data");
+    if (models.length === 0)
         lines.push(line("note", "No model yet"));
-    return lines.concat(board.models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+    return lines.concat(models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
 }
 function connection({ connected, problems: [worst] }) {
     return make("span", worst === undefined ? "good" : problemWords[worst].mood, connected ? "● connected" : "– not connected");
@@ -94,7 +95,21 @@ function showModelsInUse({ in_use: models }) {
     byId("in-use").hidden = rows.length === 0;
     update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
 }
-export function showFleet(run, visible, isOpen) {
+export function showHealth({ status, earlier }) {
+    const item = (mood, name, text) => {
+        const element = make("li");
+        element.append(make("b", mood, `${mood === "good" ? "✓" : "!"} ${name}: `), text);
+        return element;
+    };
+    const jobs = [...status.jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy));
+    const items = [
+        ...status.unknown_boards.map((board) => item("wait", "Unknown board", `${board} is refused; if it is yours, it needs a new token`)),
+        ...jobs.map(({ name, healthy, text }) => item(healthy ? "good" : "wait", name, text)),
+    ];
+    byId("health").hidden = earlier || items.length === 0;
+    update(byId("health"), items);
+}
+export function showFleet(run, visible, isOpen, lists) {
     byId("fleet").hidden = byId("fleet-summary").hidden = !visible;
     if (fleet === null)
         byId("fleet-summary").hidden = true;
@@ -102,12 +117,12 @@ export function showFleet(run, visible, isOpen) {
         return;
     showSummary(fleet, isOpen);
     showModelsInUse(fleet);
-    update(byId("fleet-list"), fleet.boards.map((board) => row(run, board)));
-    byId("fleet-list").hidden = fleet.boards.length === 0;
-    byId("fleet-empty").hidden = fleet.boards.length > 0;
+    update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
+    byId("fleet-list").hidden = !lists || fleet.boards.length === 0;
+    byId("fleet-empty").hidden = !lists || fleet.boards.length > 0;
     setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
-    find.hidden = fleet.total <= listedAtFirst && find.value === "";
-    more.hidden = fleet.matching <= listedAtFirst;
+    find.hidden = !lists || (fleet.total <= listedAtFirst && find.value === "");
+    more.hidden = !lists || fleet.matching <= listedAtFirst;
     setText(more, fleet.matching <= listed ? "Show fewer" : `Show more (${(fleet.matching - listed).toLocaleString("en")} left)`);
 }
 export function showBoardModels(run, board) {

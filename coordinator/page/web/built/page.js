@@ -2,7 +2,7 @@ import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { NoAnswer, askBoard, askFleet, askRun, isOver } from "./data.js";
 import { byId, make, setMood, setText, showAnswer } from "./dom.js";
-import { onFleetSelection, refreshFleet, showBoardModels, showFleet } from "./fleet.js";
+import { onFleetSelection, refreshFleet, showBoardModels, showFleet, showHealth } from "./fleet.js";
 import { showResults } from "./results.js";
 import { onSelection, refreshRuns } from "./runs.js";
 import { standings } from "./standing.js";
@@ -57,7 +57,7 @@ function showWaiting(shown) {
     const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
     if (status.ended !== "" || status.state === "starting") {
         const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
-        say(mood, state, status.ended === state ? "" : status.ended, kept, rule, nextStep(shown, state));
+        say(mood, state, status.ended === state ? "" : status.ended, kept, ...status.slow_boards, rule, nextStep(shown, state));
     }
     else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
         const [, what = "", why = ""] = /^(.*?)(?:[:;] (.*))?$/s.exec(status.waiting.replace(/\bagent(?=s?(?:$|[ :;,]))/g, "board")) ?? [];
@@ -79,7 +79,7 @@ function showTakingPart(shown, all) {
         showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
     }
     else {
-        const of = Math.max(boards.state.filter((state) => state !== "revoked").length, status.agents_wanted);
+        const of = Math.max(boards.state.filter((state, i) => state !== "revoked" && (state !== "declined" || boards.failed[i] === 1)).length, status.agents_wanted);
         const mood = live === 0 && status.round > 0 ? "bad" : live < of || troubled ? "wait" : "good";
         showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
     }
@@ -87,12 +87,15 @@ function showTakingPart(shown, all) {
 function hasFleet({ status, earlier }) {
     return !earlier && (status.serving || !isOver(status));
 }
-function arrangeBoards(shown, all) {
-    const [fleet, boards] = [byId("fleet"), byId("boards-section")];
-    const [first, second] = isBetweenRuns(shown) ? [fleet, boards] : [boards, fleet];
-    if (first.nextElementSibling !== second)
-        first.after(second);
-    boards.hidden = all.length === 0 || (isBetweenRuns(shown) && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
+function showBoardList(shown, all) {
+    const between = isBetweenRuns(shown);
+    const hasResults = all.length > 0 && !(between && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
+    const listsFleet = hasFleet(shown) && (!hasResults || location.hash === "#fleet" || (between && location.hash !== "#boards-section"));
+    showBoards(all, !shown.earlier);
+    showFleet(shown, hasFleet(shown), !between, listsFleet);
+    byId("boards-section").hidden = listsFleet || !hasResults;
+    byId("to-results").hidden = !listsFleet || !hasResults;
+    byId("to-models").hidden = !hasFleet(shown);
     byId("to-fleet").hidden = !shown.earlier && !hasFleet(shown);
 }
 function showJoining(shown) {
@@ -177,15 +180,14 @@ function showRun() {
     if (run === null)
         return;
     const boards = standings(run);
+    showHealth(run);
     showState(run);
     showWaiting(run);
     showLearning(run);
     showTakingPart(run, boards);
     showProgress(run);
     showResults(run, boards);
-    showBoards(boards, !run.earlier);
-    showFleet(run, hasFleet(run), !isBetweenRuns(run));
-    arrangeBoards(run, boards);
+    showBoardList(run, boards);
     showJoining(run);
     showAgreement(run);
     showCharts(run);
@@ -264,7 +266,7 @@ async function refresh() {
 function showPlace() {
     if (asked("board") !== null)
         byId("board-name").focus();
-    else if (["#fleet", "#runs"].includes(location.hash))
+    else if (["#fleet", "#runs", "#boards-section"].includes(location.hash))
         byId(location.hash.slice(1)).scrollIntoView();
 }
 for (const chart of [charts.accuracy, charts.testLoss, charts.testError, charts.loss])

@@ -11,6 +11,8 @@ function stateOf({ boards, status }, i) {
     const state = boards.state[i] ?? "";
     if (boards.failed[i] === 1 && !["revoked", "declined"].includes(state))
         return "failed";
+    if (state === "declined" && boards.failed[i] !== 1)
+        return "other_data";
     if (["idle", "absent"].includes(state) && isOver(status) && (boards.loss[i] ?? null) !== null)
         return "finished";
     const ends = isOver(status) || status.state === "ending";
@@ -22,7 +24,7 @@ export function standings(run) {
     const usualLoss = median(boards.loss, -1);
     const all = boards.name.map((name, i) => {
         const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
-        const remark = boards.remark[i] ?? "";
+        const remark = stateOf(run, i) === "other_data" ? "" : (boards.remark[i] ?? "");
         const remarks = remark === "" ? [] : [remark];
         let resultMood = "good";
         if (accuracy !== null && usualAccuracy !== null) {

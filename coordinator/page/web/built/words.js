@@ -9,6 +9,7 @@ const boardStates = {
     absent: { mood: "off", sign: "–", text: "is not connected" },
     idle: { mood: "good", sign: "○", text: "is connected" },
     failed: { mood: "bad", sign: "✕", text: "has failed" },
+    other_data: { mood: "off", sign: "–", text: "has other data" },
     declined: { mood: "bad", sign: "✕", text: "has declined the job" },
     finished: { mood: "off", sign: "✓", text: "has taken part" },
     revoked: { mood: "off", sign: "–", text: "is revoked" },

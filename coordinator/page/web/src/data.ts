@@ -40,6 +40,9 @@ export interface Status extends Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
+  jobs: { name: string; healthy: boolean; text: string }[];
+  unknown_boards: string[];
+  slow_boards: string[];
   rule: string;
   job: string;
   run: string;

@@ -67,8 +67,9 @@ function boardLines(run: Run, board: FleetBoard): HTMLElement[] {
   else if (!board.connected) lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
   if (board.problems.includes("older_agent"))
     lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
-  if (board.models.length === 0) lines.push(line("note", "No model yet"));
-  return lines.concat(board.models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+  const models = board.models.filter(({ state }) => state !== "other_data");
+  if (models.length === 0) lines.push(line("note", "No model yet"));
+  return lines.concat(models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
 }
 
 /** A connected board is only green if it has no problem. */
@@ -103,19 +104,35 @@ function showModelsInUse({ in_use: models }: Fleet): void {
   update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
 }
 
-/** `isOpen`: a run is in progress, so that the summary only appears for problems. */
-export function showFleet(run: Run, visible: boolean, isOpen: boolean): void {
+/** One line for each job, and for each board whose key is not known; those that need attention first. */
+export function showHealth({ status, earlier }: Run): void {
+  const item = (mood: Mood, name: string, text: string) => {
+    const element = make("li");
+    element.append(make("b", mood, `${mood === "good" ? "✓" : "!"} ${name}: `), text);
+    return element;
+  };
+  const jobs = [...status.jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy));
+  const items = [
+    ...status.unknown_boards.map((board) => item("wait", "Unknown board", `${board} is refused; if it is yours, it needs a new token`)),
+    ...jobs.map(({ name, healthy, text }) => item(healthy ? "good" : "wait", name, text)),
+  ];
+  byId("health").hidden = earlier || items.length === 0;
+  update(byId("health"), items);
+}
+
+/** `isOpen`: a run is in progress, so that the summary only appears for problems. `lists`: no other list has the boards. */
+export function showFleet(run: Run, visible: boolean, isOpen: boolean, lists: boolean): void {
   byId("fleet").hidden = byId("fleet-summary").hidden = !visible;
   if (fleet === null) byId("fleet-summary").hidden = true;
   if (!visible || fleet === null) return;
   showSummary(fleet, isOpen);
   showModelsInUse(fleet);
-  update(byId("fleet-list"), fleet.boards.map((board) => row(run, board)));
-  byId("fleet-list").hidden = fleet.boards.length === 0;
-  byId("fleet-empty").hidden = fleet.boards.length > 0;
+  update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
+  byId("fleet-list").hidden = !lists || fleet.boards.length === 0;
+  byId("fleet-empty").hidden = !lists || fleet.boards.length > 0;
   setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
-  find.hidden = fleet.total <= listedAtFirst && find.value === "";
-  more.hidden = fleet.matching <= listedAtFirst;
+  find.hidden = !lists || (fleet.total <= listedAtFirst && find.value === "");
+  more.hidden = !lists || fleet.matching <= listedAtFirst;
   setText(more, fleet.matching <= listed ? "Show fewer" : `Show more (${(fleet.matching - listed).toLocaleString("en")} left)`);
 }
 

@@ -2,7 +2,7 @@ import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { NoAnswer, askBoard, askFleet, askRun, isOver, type Board, type FleetBoard, type Run } from "./data.js";
 import { byId, make, setMood, setText, showAnswer } from "./dom.js";
-import { onFleetSelection, refreshFleet, showBoardModels, showFleet } from "./fleet.js";
+import { onFleetSelection, refreshFleet, showBoardModels, showFleet, showHealth } from "./fleet.js";
 import { showResults } from "./results.js";
 import { onSelection, refreshRuns } from "./runs.js";
 import { standings, type Standing } from "./standing.js";
@@ -61,7 +61,7 @@ function showWaiting(shown: Run): void {
   const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
   if (status.ended !== "" || status.state === "starting") {
     const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
-    say(mood, state, status.ended === state ? "" : status.ended, kept, rule, nextStep(shown, state));
+    say(mood, state, status.ended === state ? "" : status.ended, kept, ...status.slow_boards, rule, nextStep(shown, state));
   } else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
     // While all goes well each round waits a moment for its last votes.
     const [, what = "", why = ""] = /^(.*?)(?:[:;] (.*))?$/s.exec(status.waiting.replace(/\bagent(?=s?(?:$|[ :;,]))/g, "board")) ?? [];
@@ -84,7 +84,7 @@ function showTakingPart(shown: Run, all: Standing[]): void {
   if (status.ended !== "") {
     showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
   } else {
-    const of = Math.max(boards.state.filter((state) => state !== "revoked").length, status.agents_wanted);
+    const of = Math.max(boards.state.filter((state, i) => state !== "revoked" && (state !== "declined" || boards.failed[i] === 1)).length, status.agents_wanted);
     const mood: Mood = live === 0 && status.round > 0 ? "bad" : live < of || troubled ? "wait" : "good";
     showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
   }
@@ -95,12 +95,16 @@ function hasFleet({ status, earlier }: Run): boolean {
   return !earlier && (status.serving || !isOver(status));
 }
 
-/** Between runs, the fleet comes before the boards' results in the last run. */
-function arrangeBoards(shown: Run, all: Standing[]): void {
-  const [fleet, boards] = [byId("fleet"), byId("boards-section")];
-  const [first, second] = isBetweenRuns(shown) ? [fleet, boards] : [boards, fleet];
-  if (first.nextElementSibling !== second) first.after(second);
-  boards.hidden = all.length === 0 || (isBetweenRuns(shown) && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
+/** The boards are listed once: with their part in the run, or with their models. The address can choose. */
+function showBoardList(shown: Run, all: Standing[]): void {
+  const between = isBetweenRuns(shown);
+  const hasResults = all.length > 0 && !(between && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
+  const listsFleet = hasFleet(shown) && (!hasResults || location.hash === "#fleet" || (between && location.hash !== "#boards-section"));
+  showBoards(all, !shown.earlier);
+  showFleet(shown, hasFleet(shown), !between, listsFleet);
+  byId("boards-section").hidden = listsFleet || !hasResults;
+  byId("to-results").hidden = !listsFleet || !hasResults;
+  byId("to-models").hidden = !hasFleet(shown);
   byId("to-fleet").hidden = !shown.earlier && !hasFleet(shown);
 }
 
@@ -191,15 +195,14 @@ function showState(shown: Run): void {
 function showRun(): void {
   if (run === null) return;
   const boards = standings(run);
+  showHealth(run);
   showState(run);
   showWaiting(run);
   showLearning(run);
   showTakingPart(run, boards);
   showProgress(run);
   showResults(run, boards);
-  showBoards(boards, !run.earlier);
-  showFleet(run, hasFleet(run), !isBetweenRuns(run));
-  arrangeBoards(run, boards);
+  showBoardList(run, boards);
   showJoining(run);
   showAgreement(run);
   showCharts(run);
@@ -277,7 +280,7 @@ async function refresh(): Promise<void> {
 /** The browser cannot scroll to a section that was hidden when the address changed. */
 function showPlace(): void {
   if (asked("board") !== null) byId("board-name").focus();
-  else if (["#fleet", "#runs"].includes(location.hash)) byId(location.hash.slice(1)).scrollIntoView();
+  else if (["#fleet", "#runs", "#boards-section"].includes(location.hash)) byId(location.hash.slice(1)).scrollIntoView();
 }
 
 for (const chart of [charts.accuracy, charts.testLoss, charts.testError, charts.loss]) byId("charts").append(chart.element);

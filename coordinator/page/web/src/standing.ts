@@ -29,6 +29,7 @@ function median(values: (number | null)[], better: 1 | -1): number | null {
 function stateOf({ boards, status }: Run, i: number): string {
   const state = boards.state[i] ?? "";
   if (boards.failed[i] === 1 && !["revoked", "declined"].includes(state)) return "failed";
+  if (state === "declined" && boards.failed[i] !== 1) return "other_data";
   // Between runs, the fleet shows who is connected.
   if (["idle", "absent"].includes(state) && isOver(status) && (boards.loss[i] ?? null) !== null) return "finished";
   const ends = isOver(status) || status.state === "ending";
@@ -42,7 +43,7 @@ export function standings(run: Run): Standing[] {
   const usualLoss = median(boards.loss, -1);
   const all = boards.name.map((name, i): Standing => {
     const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
-    const remark = boards.remark[i] ?? "";
+    const remark = stateOf(run, i) === "other_data" ? "" : (boards.remark[i] ?? "");
     const remarks = remark === "" ? [] : [remark];
     let resultMood: Mood = "good";
     if (accuracy !== null && usualAccuracy !== null) {
