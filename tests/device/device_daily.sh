@@ -140,6 +140,27 @@ step_retraining() {
   end_step
 }
 
+health_says() { inside signet status | grep -E "^ *health +room$1" >/dev/null; } # PATTERN
+
+step_night_without_a_board() {
+  begin_step "a night with one board switched off"
+  in_home "the second board cannot join" "install -d /var/lib/shed
+    signet token --address tcp://laptop.local:7300 --name shed |
+      signet-agent join - --data $daily_log --config /var/lib/shed/agent.toml --no-start
+    systemd-run -q --unit=shed -p WorkingDirectory=/var/lib/shed signet-agent serve --config agent.toml"
+  expect_soon "the second board is not connected" 30 inside sh -c 'signet agents | grep -qE "^shed +idle"'
+  in_home "the night with both boards fails" "sed 's/^round.agents = .*/round.agents = 2\nround.wait_s = 10/' room.toml >/etc/signet/room.toml
+    systemctl start signet-retrain@room"
+  expect "the job does not know both boards" health_says ': .*2 boards connected'
+  inside systemctl kill -s KILL shed
+  in_home "the night with one board fails" 'timeout 300 systemctl start signet-retrain@room'
+  expect "the board has no new model" uses_run "$(last_run)" current
+  expect_soon "the timer's service does not name the board" 10 journal_says signet-retrain@room "missing: 'shed'"
+  inside signet forget shed >/dev/null
+  expect "the board is still missed" health_says ': .*1 board connected'
+  end_step
+}
+
 step_daily_reboot() {
   begin_step "reboot: the runs are kept, and the first model answers"
   stop_serving
@@ -194,6 +215,7 @@ test_daily_use() {
   step_record
   step_retraining
   step_daily_reboot
+  step_night_without_a_board
   step_closed_home
   step_daily_purge
   step_first_boot
