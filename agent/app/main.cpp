@@ -109,6 +109,17 @@ Result<Learner> plain_learner(const Job& job, const std::string& name, BoardData
   return Learner::create(job, name, std::move(*data));
 }
 
+/// The data paths of the board's jobs besides `job`. Their models show which ones it has.
+std::map<std::string, std::string> other_jobs(const AgentConfig& config, const std::string& job,
+                                              const std::string& agent_name) {
+  std::map<std::string, std::string> paths = config.job_paths;
+  if (config.model.every == Duration::zero()) paths[""] = config.data_path;
+  for (const ModelLabels& model : BoardModels(config.model, agent_name).in_use())
+    paths.try_emplace(model.text("job"), config.data_path);
+  paths.erase(job);
+  return paths;
+}
+
 TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
                                std::shared_ptr<BoardData> kept, BoardPrivacy privacy,
                                Waker& waker) {
@@ -122,6 +133,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (!command.empty())
       log_warning("--trainer is ignored, because job '{}' uses a built-in model", job.name);
     kept->use_path(config.data_path_of(job.name));
+    if (config.keep.deletes) kept->set_other_jobs(other_jobs(config, job.name, name));
     if (config.data_path_of(job.name).empty())
       return make_error(
           ErrorKind::Missing, "data.path: is not set, but this job trains on the board's data",

@@ -193,7 +193,7 @@ bool BoardData::is_written(const std::string& path) {
 
 void BoardData::confirm(std::size_t samples) {
   if (std::exchange(may_delete_, false) && samples == data_->size())
-    retention_->delete_old(data_->notes().columns, header_files_);
+    retention_->delete_old(data_->notes().columns, header_files_, other_jobs_);
 }
 
 Result<Dataset> BoardData::read() {

@@ -37,6 +37,9 @@ class BoardData {
   /// Sets the path for the following calls, and forgets the data of another one.
   void use_path(const std::string& path);
 
+  /// See Retention::delete_old().
+  void set_other_jobs(std::map<std::string, std::string> paths) { other_jobs_ = std::move(paths); }
+
   /// Frees the data; the next load() reads them again.
   void release();
 
@@ -92,7 +95,7 @@ class BoardData {
   std::optional<Retention> retention_;  // for tables with data.keep
   bool may_delete_ = false;             // the last reading succeeded, and is not confirmed yet
   bool outdated_ = false;  // the last reading failed, so data_ is not what the files have
-  std::map<std::string, std::string> header_files_;
+  std::map<std::string, std::string> header_files_, other_jobs_;
   std::vector<Source> files_;      // that path_ selects, unless each is a sample
   std::vector<FileStamp> stamps_;  // of these and all that were read; else of all folders
   std::map<std::string, FileStamp> first_stamps_;

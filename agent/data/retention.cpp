@@ -4,8 +4,10 @@
 #include <chrono>
 #include <filesystem>
 #include <limits>
+#include <set>
 
 #include "agent/board/wall_clock.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/platform/log.hpp"
@@ -19,6 +21,13 @@ Duration time_since(const FileStamp& stamp, std::filesystem::file_time_type now 
   using std::chrono::duration_cast;
   return duration_cast<Duration>(now.time_since_epoch()) -
          duration_cast<Duration>(stamp.changed.time_since_epoch());
+}
+
+/// Without links and dots; `path` itself if it does not exist.
+std::string real_path(const std::string& path) {
+  std::error_code failed;
+  const std::filesystem::path real = std::filesystem::canonical(path, failed);
+  return failed ? path : real.string();
 }
 
 /// Returns why the file stays, or "".
@@ -114,7 +123,7 @@ std::string Retention::doubt_of_contents(const File& file,
   if (!survey) return "this job cannot read it: " + survey.error().message;
   if (survey->answered == 0)
     return "it may hold unrelated data: this job cannot use any of its rows";
-  if (!order_of(columns, survey->columns, "columns"))
+  if (!order_of(source_columns(spec_, columns), survey->columns, "columns"))
     return "it has different columns from the current training data";
   if (static_cast<double>(survey->unreadable) >
       spec_.unreadable_max * static_cast<double>(survey->rows))
@@ -158,9 +167,29 @@ std::string Retention::doubt_of_order(const File& file) {
   return "";
 }
 
+/// An age selects the same files for all jobs, but each job counts its samples in its own way.
+void Retention::add_doubts_of_job(const std::string& job, const std::string& path,
+                                  std::map<std::string, std::string>& doubts) const {
+  if (rules_.samples == 0 || path.empty()) return;
+  const auto sources = find_sources(spec_, {path}, Part::Train, machine_.list, true);
+  std::set<std::string> its_files;
+  if (sources)
+    for (const Source& source : sources->files) its_files.insert(real_path(source.path));
+  const std::string folder = real_path(path);
+  const std::string reader = job.empty() ? "another job" : "the job '" + job + "'";
+  for (const File& file : files_)
+    if (const std::string real = real_path(file.stamp.path);
+        its_files.contains(real) || real.starts_with(folder + "/"))
+      doubts[file.stamp.path] = reader +
+                                " may need it for its own number of samples; set data.keep to an "
+                                "age, such as \"90 days\"";
+}
+
 void Retention::delete_old(const std::vector<std::string>& columns,
-                           const std::map<std::string, std::string>& header_files) {
+                           const std::map<std::string, std::string>& header_files,
+                           const std::map<std::string, std::string>& other_jobs) {
   std::map<std::string, std::string> doubts;
+  for (const auto& [job, path] : other_jobs) add_doubts_of_job(job, path, doubts);
   for (const auto& [table, path] : header_files)
     doubts[path] = "it contains the header line that newer files need";
   // All files are judged first, because one may need the header of another.

@@ -25,9 +25,11 @@ class Retention {
 
   /// Deletes the files that the last select() removed, where there is no doubt, and logs why others
   /// stay. The selected data must have been accepted: `columns` are their features, and
-  /// `header_files` those of their Reading.
+  /// `header_files` those of their Reading. `other_jobs` are the data paths of the board's other
+  /// jobs, by their names; "" stands for jobs that are not known.
   void delete_old(const std::vector<std::string>& columns,
-                  const std::map<std::string, std::string>& header_files);
+                  const std::map<std::string, std::string>& header_files,
+                  const std::map<std::string, std::string>& other_jobs);
 
  private:
   struct File {
@@ -44,6 +46,8 @@ class Retention {
   std::uint64_t samples_of(const File& file);
   void select_newest();
   std::string doubt_of_contents(const File& file, const std::vector<std::string>& columns);
+  void add_doubts_of_job(const std::string& job, const std::string& path,
+                         std::map<std::string, std::string>& doubts) const;
   std::string doubt_of_age(const File& file);
   std::string doubt_of_order(const File& file);
 

@@ -33,7 +33,8 @@ def rotate(fleet: Fleet) -> None:
     if count > 0:
         logger.append(count, with_header=with_header)
     old = [logger.path(name) for name, written in logger.files.items() if written.is_old and written.rows > 0]
-    if 0 < board.plan.keep < count and logger.wrote_all_headers:
+    has_one_job = all(model.job == fleet.job.name for model in models_in(board.folder).values())
+    if 0 < board.plan.keep < count and logger.wrote_all_headers and has_one_job:
         wait_for(f"{board.name} to delete {old}", lambda: not any(map(os.path.exists, old)))
 
 

@@ -202,6 +202,24 @@ TEST_CASE("only tables of the job are deleted, and only after the rest was accep
   }
 }
 
+TEST_CASE("a number of samples deletes no file that another job may read", "[agent][growing]") {
+  const auto stays = [](KeepRules keep, const std::string& other_path) {
+    const test::TemporaryFolder folder;
+    append(folder / "1.csv", "a,y\n1,1\n");
+    make_older(folder / "1.csv", 50);
+    append(folder / "2.csv", "a,y\n2,2\n");
+    keep.deletes = true;
+    BoardData data(folder / "*", "", keep);
+    data.set_other_jobs({{"hourly", folder / other_path}});
+    REQUIRE(data.load(one_column()));
+    data.confirm(1);
+    return exists(folder / "1.csv");
+  };
+  for (const char* path : {"*", ".", "./1.csv"}) CHECK(stays({1}, path));
+  for (const char* path : {"2.csv", "photos"}) CHECK_FALSE(stays({1}, path));
+  CHECK_FALSE(stays({0, std::chrono::hours(240)}, "*"));
+}
+
 TEST_CASE("a file stays if it is recent, or if its name or rows contradict its age",
           "[agent][growing]") {
   const std::string one = "a,y\n1,1\n", two = "a,y\n2,2\n";
