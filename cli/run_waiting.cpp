@@ -146,6 +146,7 @@ std::string ending_text(const EndedRun& ended) {
   if (run.state != "done") return "was stopped";
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
   const std::string result = run.score.known() ? ": " + score_text(run.score, run.targets) : "";
+  if (!run.withheld.empty()) return "is done, but its model is withheld: " + run.withheld;
   if (run.good) return "is done" + result;
   return "is done, but its model is not clearly better than the trivial answer" + result +
          " against " + score_figure(run.trivial, run.targets);

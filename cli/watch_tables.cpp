@@ -207,7 +207,7 @@ std::string status_table(const StatusAnswer& s) {
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
   if (!s.waiting.empty()) text += table_row("reason", s.waiting);
-  text += optional_row("PROBLEM", s.problem);
+  text += optional_row("PROBLEM", s.problem) + optional_row("WITHHELD", s.withheld);
   const bool runs = is_open_state(s.state);
   text += table_row("agents",
                     runs ? fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live,

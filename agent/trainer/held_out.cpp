@@ -1,7 +1,9 @@
 #include "agent/trainer/held_out.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <vector>
 
 #include "core/base/digest.hpp"
@@ -60,6 +62,25 @@ void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& he
   Rng rng(digest_);
   for (std::size_t i = 0; i < kGroupMin && !held.empty(); ++i)
     held.erase(held.begin() + static_cast<std::ptrdiff_t>(rng.below(held.size())));
+}
+
+std::vector<std::uint32_t> samples_for_recall(const Dataset& data) {
+  constexpr std::uint64_t kOfClassMax = 50;
+  struct Rows {
+    std::uint64_t count = 0, seen = 0;
+    std::vector<std::uint32_t> chosen;
+  };
+  std::map<std::int32_t, Rows> classes;
+  for (const std::int32_t label : data.labels()) ++classes[label].count;
+  for (std::uint32_t i = 0; i < data.labels().size(); ++i) {
+    Rows& rows = classes[data.labels()[i]];
+    const std::uint64_t wanted = std::min(rows.count, kOfClassMax) / kGroupMin * kGroupMin;
+    if (++rows.seen * wanted / rows.count > rows.chosen.size()) rows.chosen.push_back(i);
+  }
+  std::vector<std::uint32_t> samples;
+  for (const auto& [label, rows] : classes)
+    samples.insert(samples.end(), rows.chosen.begin(), rows.chosen.end());
+  return samples;
 }
 
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,

@@ -26,6 +26,10 @@ class ReportedSamples {
   bool omits_ = false;
 };
 
+/// The samples on which the recall of each class is measured: up to 50 from all its rows, evenly
+/// spread, in whole groups of kGroupMin. A rare class may have no held-out sample.
+std::vector<std::uint32_t> samples_for_recall(const Dataset& data);
+
 /// Judges `parameters` on the samples `held` of `data`. Does not change the workspace's gradient.
 /// With LossKind::Reconstruction, it also counts the errors of the samples.
 /// Errors: as Network::judge() and Dataset::gather().

@@ -125,7 +125,8 @@ class Learner final : public Trainer {
   Normalisation normalisation_;
   HoldoutSplit split_;
   ReportedSamples reported_;
-  std::vector<float> class_offsets_;  // empty without training.balance_classes
+  std::vector<std::uint32_t> for_recall_;  // see samples_for_recall()
+  std::vector<float> class_offsets_;       // empty without training.balance_classes
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
   std::unique_ptr<VoteEncoder> encoder_;

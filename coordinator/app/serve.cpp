@@ -318,6 +318,9 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
     return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
   const auto reserved = runs_.reserve(order.number);
   const Status offered = deploy(folders_, order, service_.models());
+  if (const RunResult* listed = runs_.find(order.number);
+      offered && listed != nullptr && !listed->withheld.empty())
+    runs_.refresh(order.number);
   return offered ? order_done() : order_failed(offered.error());
 }
 

@@ -21,31 +21,49 @@ namespace {
 
 /// Leaves out boards that were revoked or renamed since.
 RunAttendance attendance_of(const SavedRun& run, std::uint64_t number, const ModelServer& models) {
-  RunAttendance attendance{run.status.job, number, run.result.time};
+  RunAttendance attendance{run.status.job, number, run.result.time, {}, classes_of(run)};
   for (const AgentAnswer& agent : run.agents)
     if (run.participants.contains(agent.name) && models.knows(agent.name))
       attendance.boards[agent.name] = agent.odd ? Attendance::Odd : Attendance::Present;
   return attendance;
 }
 
+/// See StatusAnswer::withheld.
+std::string reason_to_withhold(const RunAttendance& run, const Deployments& deployments) {
+  const JobRecord* job = deployments.job(run.job);
+  if (job == nullptr || run.classes.recalls.empty() || job->classes.label != run.classes.label)
+    return "";
+  const std::string lost = lost_classes(job->classes.recalls, run.classes.recalls);
+  if (lost.empty()) return "";
+  return lost + "; `signet deploy " + std::to_string(run.number) + "` accepts this loss for good";
+}
+
 }  // namespace
 
 Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
+  // The run may have been trained further since it was withheld.
+  if (auto cleared = folders.save_withheld(number, ""); !cleared) return cleared;
   const auto run = folders.read(number);
   if (!run) return run.error();
+  const RunAttendance attendance = attendance_of(*run, number, models);
   if (!is_good_run(run->status)) {
     log_info(
         "the model of run {} is not offered to the boards, because the run did not finish with a "
         "useful model; the boards keep their current models",
         number);
-    if (run->status.round > 0) models.add_run(attendance_of(*run, number, models), false);
+    if (run->status.round > 0) models.add_run(attendance, false);
     return {};
+  }
+  if (const std::string why = reason_to_withhold(attendance, models.deployments()); !why.empty()) {
+    log_warning("the model of run {} is withheld: {}", number, why);
+    models.add_run(attendance, false);
+    return folders.save_withheld(number, why);
   }
   auto offer = offer_of(*run, folders.offered_file(number));
   if (!offer) return offer.error();
   offer->automatic = true;
   log_info("offering the model of run {} to all boards", number);
-  return models.offer(*std::move(offer), attendance_of(*run, number, models));
+  return models.offer(*std::move(offer), attendance);
 }
 
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models) {
@@ -64,9 +82,10 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
            order.force ? ", without a comparison with the model in use" : "");
   // Going back to an earlier model does not bring back boards that the job has let go.
   if (const JobRecord* job = models.deployments().job(run->status.job);
-      job != nullptr && job->good_run >= order.number)
+      job != nullptr && job->good_run >= order.number && run->status.withheld.empty())
     return models.offer(*std::move(offer));
-  return models.offer(*std::move(offer), attendance_of(*run, order.number, models));
+  const Status offered = models.offer(*std::move(offer), attendance_of(*run, order.number, models));
+  return offered ? folders.save_withheld(order.number, "") : offered;
 }
 
 void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models) {

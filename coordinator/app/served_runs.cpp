@@ -58,6 +58,13 @@ void ServedRuns::show_saved(std::uint64_t number, bool has_problem) {
   loop_.view().set_last_run(std::move(*saved));
 }
 
+void ServedRuns::refresh(std::uint64_t number) {
+  std::optional<SavedRun> shown = loop_.view().last_run();
+  show_saved(number);
+  if (shown && shown->status.id != std::to_string(number))
+    loop_.view().set_last_run(std::move(shown));
+}
+
 /// Shows the numbered run that was trained last, with its rounds.
 void ServedRuns::show_last_run() {
   std::uint64_t last = 0;

@@ -20,6 +20,8 @@ class ServedRuns {
   void list(RunResult run);
   /// Lists a run as it is saved, and shows it as the last one.
   void show_saved(std::uint64_t number, bool has_problem = false);
+  /// Reads a finished run again.
+  void refresh(std::uint64_t number);
   void show_last_run();
   void forget_deleted_runs();
   /// Applies keep_runs.

@@ -103,6 +103,7 @@ struct StatusAnswer {
   std::vector<std::string> slow_boards;
   std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
   std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
+  std::string withheld;  ///< the classes that its model has lost, with the remedy; usually ""
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;

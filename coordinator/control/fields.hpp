@@ -75,6 +75,14 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("slow_boards", a.slow_boards);
   visit.later("jobs", a.jobs);
   visit.later("unknown_boards", a.unknown_boards);
+  visit.later("withheld", a.withheld);
+}
+
+template <typename Answer, typename Visit>
+void each_recall_field(Answer& a, Visit&& visit) {
+  visit("name", a.name);
+  visit("recall", a.recall);
+  visit("boards", a.boards);
 }
 
 template <typename Answer, typename Visit>

@@ -86,9 +86,11 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
   if (const RunResult* last = runs.last; last != nullptr && !last->good &&
                                          last->id != health.good_run &&
                                          last->time >= health.good_time.value_or(0))
-    add_problem(
-        "run " + last->id + (last->state == "failed" ? " has failed" : " gave no useful model"),
-        health);
+    add_problem("run " + last->id +
+                    (last->state == "failed"  ? " has failed"
+                     : last->withheld.empty() ? " gave no useful model"
+                                              : " is withheld: " + last->withheld),
+                health);
   if (job != nullptr) add_boards(facts, *job, health);
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)

@@ -45,6 +45,19 @@ bool from_json_value(const Json& json, JobHealth& value) {
   return reader.wrong.empty();
 }
 
+Json to_json_value(const std::vector<ClassRecall>& classes) {
+  Json list = Json::array();
+  for (const ClassRecall& one : classes)
+    each_recall_field(one, FieldWriter{list.emplace_back(Json::object())});
+  return list;
+}
+
+bool from_json_value(const Json& json, ClassRecall& value) {
+  FieldReader reader{json, ""};
+  each_recall_field(value, reader);
+  return reader.wrong.empty();
+}
+
 Json to_json_value(const Quality& quality) {
   Json object = Json::object();
   each_quality_field(quality, FieldWriter{object});

@@ -10,6 +10,7 @@
 
 #include "coordinator/control/answers.hpp"
 #include "coordinator/control/fields.hpp"
+#include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/json.hpp"
 
 namespace signet {
@@ -25,6 +26,8 @@ Json to_json_value(const std::vector<BoardResult>& boards);
 bool from_json_value(const Json& json, BoardResult& value);
 Json to_json_value(const std::vector<JobHealth>& jobs);
 bool from_json_value(const Json& json, JobHealth& value);
+Json to_json_value(const std::vector<ClassRecall>& classes);
+bool from_json_value(const Json& json, ClassRecall& value);
 Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
 

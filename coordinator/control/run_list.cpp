@@ -41,6 +41,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("warnings", r.warnings);
   visit.later("good", r.good);
   visit.later("slow_boards", r.slow_boards);
+  visit.later("withheld", r.withheld);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -133,7 +134,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
 
 bool is_good_run(const StatusAnswer& status) {
   return (status.state == "done" || status.outcome == "done") && !status.model.empty() &&
-         is_useful(status.quality, status.best);
+         status.withheld.empty() && is_useful(status.quality, status.best);
 }
 
 RunResult with_figures(RunResult run, const StatusAnswer& status,
@@ -153,6 +154,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
   run.slow_boards = status.slow_boards;
+  run.withheld = status.withheld;
   run.good = is_good_run(status);
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;

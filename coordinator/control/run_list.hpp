@@ -53,6 +53,7 @@ struct RunResult {
   std::string model = {}, state_file = {};
   std::vector<std::string> warnings = {};     ///< see Quality
   std::vector<std::string> slow_boards = {};  ///< see StatusAnswer
+  std::string withheld = {};                  ///< see StatusAnswer
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};
@@ -61,8 +62,8 @@ struct RunResult {
 /// The oldest first.
 using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
 
-/// True if the run is done, and has a model that is_useful(). Only such a model is offered to the
-/// boards without `signet deploy`.
+/// True if the run is done, and has a model that is_useful() and not withheld. Only such a model is
+/// offered to the boards without `signet deploy`.
 bool is_good_run(const StatusAnswer& status);
 
 /// `run` with the figures of `status` and `agents`.

@@ -51,8 +51,12 @@ Json json_of(const std::string& name, const JobRecord& job) {
   std::map<std::string, unsigned> boards;
   for (const auto& [board, attendance] : job.boards)
     boards[board] = static_cast<unsigned>(attendance);
-  return {
-      {"name", name}, {"good_run", job.good_run}, {"good_time", job.good_time}, {"boards", boards}};
+  return {{"name", name},
+          {"good_run", job.good_run},
+          {"good_time", job.good_time},
+          {"boards", boards},
+          {"label", job.classes.label},
+          {"classes", to_json_value(job.classes.recalls)}};
 }
 
 bool read_job(const Json& json, DeploymentRecord& record) {
@@ -64,6 +68,8 @@ bool read_job(const Json& json, DeploymentRecord& record) {
   reader("good_run", job.good_run);
   reader("good_time", job.good_time);
   reader("boards", boards);
+  reader.later("label", job.classes.label);
+  reader.later("classes", job.classes.recalls);
   for (const auto& [board, attendance] : boards) {
     if (attendance > static_cast<unsigned>(Attendance::Absent)) return false;
     job.boards[board] = static_cast<Attendance>(attendance);

@@ -4,10 +4,25 @@
 
 namespace signet {
 
+namespace {
+
+template <typename Saved, typename Visit>
+void each_coverage_field(Saved& saved, Visit&& visit) {
+  visit.later("last_round", saved.last.round);
+  visit.later("last_boards", saved.last.boards);
+  visit.later("last_classes", saved.last.classes);
+  visit.later("best_round", saved.best.round);
+  visit.later("best_boards", saved.best.boards);
+  visit.later("best_classes", saved.best.classes);
+}
+
+}  // namespace
+
 Bytes pack_quality(const SavedQuality& saved) {
   Json json = to_json_value(saved.quality);
   json["comparable"] = saved.comparable;
   json["error_counts"] = saved.error_counts;
+  each_coverage_field(saved, FieldWriter{json});
   return to_bytes(view_bytes(print_json(json)));
 }
 
@@ -21,6 +36,7 @@ Result<SavedQuality> unpack_quality(ByteView bytes) {
   each_quality_field(saved.quality, reader);
   reader.later("comparable", saved.comparable);
   reader.later("error_counts", saved.error_counts);
+  each_coverage_field(saved, reader);
   if (reader.wrong.empty()) return saved;
   return Error{ErrorKind::Corrupt, "the saved evaluation results cannot be read"};
 }

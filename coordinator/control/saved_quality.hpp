@@ -2,17 +2,26 @@
 
 #include <vector>
 
+#include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 
+/// Who has evaluated one model of a run, and how well it knows its classes.
+struct Coverage {
+  std::uint64_t round = 0;
+  std::uint64_t boards = 0;  ///< 0: test data, or not known
+  std::vector<ClassRecall> classes = {};
+};
+
 /// The last evaluation of a run in its state file, with all that its model file needs.
 struct SavedQuality {
   Quality quality;
   bool comparable = false;                ///< see BoardsJudged::enough; true for test data
   std::vector<double> error_counts = {};  ///< see HoldoutResult
+  Coverage last = {}, best = {};
 };
 
 Bytes pack_quality(const SavedQuality& saved);

@@ -91,6 +91,7 @@ void Deployments::add_run(const RunAttendance& run, bool good) {
   if (!good) return;
   known.good_run = run.number;
   known.good_time = run.time;
+  known.classes = run.classes;
 }
 
 bool Deployments::release(const std::string& board, const std::string& job) {

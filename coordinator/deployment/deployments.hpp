@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/wire/model_messages.hpp"
 
 namespace signet {
@@ -46,11 +47,20 @@ enum class Attendance : std::uint8_t {
   Absent = 2,
 };
 
+/// The classes of an offered model; none unless it is a classifier.
+struct KnownClasses {
+  std::string label = {};  ///< data.label; with another one, the job has another task
+  std::vector<ClassRecall> recalls = {};
+
+  bool operator==(const KnownClasses&) const = default;
+};
+
 /// A job that has had a good run: one whose model was offered or deployed.
 struct JobRecord {
   std::uint64_t good_run = 0;                     ///< the number of the last one
   std::int64_t good_time = 0;                     ///< its end, in seconds since 1970
   std::map<std::string, Attendance> boards = {};  ///< those that have taken part in a good run
+  KnownClasses classes = {};                      ///< of the last good run
 
   bool operator==(const JobRecord&) const = default;
 };
@@ -61,6 +71,7 @@ struct RunAttendance {
   std::uint64_t number = 0;
   std::int64_t time = 0;
   std::map<std::string, Attendance> boards = {};
+  KnownClasses classes = {};
 };
 
 /// All that has to be saved.

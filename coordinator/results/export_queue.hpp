@@ -31,6 +31,8 @@ class ExportQueue {
 
   /// `preferred`: boards found it the best so far, although other boards gave a better result.
   void add_evaluated(OfferedModel model, bool preferred);
+  /// The result of the best evaluated model.
+  const ModelScore& best() const { return best_; }
   bool has_evaluations() const { return best_.known(); }
   bool wants_unevaluated(Instant now) const;
   void add_unevaluated(OfferedModel model);

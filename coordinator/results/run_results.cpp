@@ -33,6 +33,8 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
                machine.job().rate.horizon == Horizon::Open, setup_.bytes_per_day, now),
       comparable_(saved.quality.comparable),
       error_counts_(std::move(saved.quality.error_counts)),
+      last_(std::move(saved.quality.last)),
+      best_(std::move(saved.quality.best)),
       model_path_(saved.ending ? saved.ending->model : "") {
   watch_.restore(std::move(saved.quality.quality), saved.evaluations);
   for (const auto& [name, member] : machine.roster().members())
@@ -83,9 +85,30 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
   add_evaluation(judged.next_round,
                  with_boards(held_out_quality(machine_.job(), *result, machine_.normalisation())),
                  judged.enough);
-  if (judged.enough && judged.snapshot != nullptr)
-    exports_.add_evaluated(
-        {judged.snapshot, judged.score, machine_.merger().tensors(), error_counts_}, judged.best);
+  cover(judged.next_round, result->boards, machine_.recalls());
+  if (!judged.enough || judged.snapshot == nullptr) return;
+  // To the other boards, a model that has forgotten an absent board's classes looks better.
+  const bool competes =
+      last_.boards >= best_.boards || machine_.job().rate.horizon == Horizon::Open;
+  add_candidate({judged.snapshot, competes ? judged.score : ModelScore(),
+                 machine_.merger().tensors(), error_counts_},
+                judged.best);
+}
+
+/// `classes` are by label, and may be fewer than the model has.
+void RunResults::cover(RoundId round, std::uint64_t boards, std::vector<ClassRecall> classes) {
+  const ModelSpec& model = machine_.job().model;
+  const std::size_t gathered = machine_.normalisation().classes.size();
+  const bool has_classes = has_accuracy(model.loss) && model.outputs <= kCountedClassesMax;
+  classes.resize(!has_classes ? 0 : gathered > 0 ? gathered : model.outputs);
+  for (std::size_t label = 0; label < classes.size(); ++label)
+    classes[label].name = machine_.class_name(label);
+  last_ = {round.value, boards, std::move(classes)};
+}
+
+void RunResults::add_candidate(OfferedModel model, bool preferred) {
+  if (is_better(model.score, exports_.best())) best_ = last_;
+  exports_.add_evaluated(std::move(model), preferred);
 }
 
 // Without evaluations, snapshots are exported. The last one is left to final_model().
@@ -110,7 +133,9 @@ void RunResults::on_snapshot(Instant now, const SaveSnapshot& snapshot) {
 void RunResults::on_finish(const RunSummary& summary) {
   summary_ = summary;
   stage_ = Stage::Finished;
-  if (summary.next_round > RoundId{0}) test(TestModel::Reason::End, current_model());
+  if (summary.next_round == RoundId{0}) return;
+  if (last_.classes.empty() && last_.boards == 0) cover(summary.next_round, 0, {});
+  test(TestModel::Reason::End, current_model());
 }
 
 void RunResults::tested(const TestModel& request, TestResult result) {
@@ -122,8 +147,13 @@ void RunResults::tested(const TestModel& request, TestResult result) {
   }
   by_class_ = std::move(result.by_class);
   add_evaluation(request.model.round, std::move(result.quality), true);
+  std::vector<ClassRecall> classes(by_class_.classes.size());
+  for (std::size_t label = 0; label < classes.size(); ++label)
+    if (by_class_.classes[label].samples >= kGroupMin)
+      classes[label].recall = by_class_.classes[label].recall();
+  cover(request.model.round, 0, std::move(classes));
   if (request.reason == TestModel::Reason::Due)
-    exports_.add_evaluated({request.model.owner, score()}, false);
+    add_candidate({request.model.owner, score()}, false);
 }
 
 void RunResults::written(Instant now, const Status& status, std::optional<KeptModel> best) {
@@ -217,7 +247,7 @@ void RunResults::save_evaluations(std::size_t count) {
 
 void RunResults::save_quality() {
   if (stage_ != Stage::Abandoned)
-    actions_.emplace_back(SavedQuality{quality(), comparable_, error_counts_});
+    actions_.emplace_back(SavedQuality{quality(), comparable_, error_counts_, last_, best_});
 }
 
 // --- the end --------------------------------------------------------------------------------
@@ -300,7 +330,8 @@ Quality RunResults::current_quality() const {
 
 std::optional<KeptModel> RunResults::better_model() const {
   const bool final_is_missing = summary_ && write_error_;
-  if (setup_.best && setup_.best->path == setup_.model_path && !final_is_missing)
+  const bool is_partial = best_.boards > 0 && best_.boards < last_.boards;
+  if (setup_.best && (setup_.best->path == setup_.model_path || is_partial) && !final_is_missing)
     return std::nullopt;
   return setup_.best;
 }

@@ -90,7 +90,8 @@ class RunResults {
   bool has_evaluated() const { return has_evaluated_; }
   /// "" until a model has been written.
   const std::string& model_path() const { return model_path_; }
-  /// The best model, unless it is the final one or the one in model_path().
+  /// The best model, unless it is the final one or the one in model_path(), or more boards have
+  /// evaluated a later one.
   std::optional<KeptModel> better_model() const;
   /// Why the last model was not written; none if it was.
   const std::optional<Error>& write_error() const { return write_error_; }
@@ -105,6 +106,8 @@ class RunResults {
   void on_judgement(const BoardsJudged& judged);
   void on_snapshot(Instant now, const SaveSnapshot& snapshot);
   void on_finish(const RunSummary& summary);
+  void cover(RoundId round, std::uint64_t boards, std::vector<ClassRecall> classes);
+  void add_candidate(OfferedModel model, bool preferred);
   void add_evaluation(RoundId round, Quality result, bool comparable);
 
   void plan(Instant now);
@@ -135,6 +138,7 @@ class RunResults {
   // The last evaluation:
   bool has_evaluated_ = false, comparable_;
   std::vector<double> error_counts_;
+  Coverage last_, best_;
   ClassResults by_class_;
   bool start_tested_ = false;
   std::size_t tests_open_ = 0;

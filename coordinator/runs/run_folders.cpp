@@ -19,6 +19,7 @@ namespace run_folders_detail {
 constexpr const char* kRequest = "/request.json";
 constexpr const char* kLast = "/last";
 constexpr const char* kFailure = "/failure.txt";
+constexpr const char* kWithheld = "/withheld.txt";
 
 /// 0 unless `text` is a number as std::to_string() writes it.
 std::uint64_t number_in(std::string_view text) {
@@ -170,6 +171,18 @@ Status RunFolders::save_request(std::uint64_t number, const RunRequest& request)
 Status RunFolders::save_failure(std::uint64_t number, const std::string& why) const {
   const std::string path = folder(number) + run_folders_detail::kFailure;
   return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
+}
+
+Status RunFolders::save_withheld(std::uint64_t number, const std::string& why) const {
+  const std::string path = folder(number) + run_folders_detail::kWithheld;
+  return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
+}
+
+std::string RunFolders::withheld_in(const std::string& folder) {
+  const std::string path = folder + run_folders_detail::kWithheld;
+  if (!exists(path) || !is_run_folder(folder)) return "";
+  const auto why = read_file(path);
+  return why ? to_text(*why) : why.error().message;
 }
 
 Result<std::vector<std::uint64_t>> RunFolders::unfinished() const {

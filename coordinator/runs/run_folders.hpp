@@ -48,6 +48,9 @@ class RunFolders {
   Status save_request(std::uint64_t number, const RunRequest& request) const;
   /// For a run without a state file: why none could be made; "" if that is no longer so.
   Status save_failure(std::uint64_t number, const std::string& why) const;
+  /// See StatusAnswer::withheld. Reading returns "" for a folder that is no run's.
+  Status save_withheld(std::uint64_t number, const std::string& why) const;
+  static std::string withheld_in(const std::string& folder);
 
   /// The runs to continue after a restart, in this order.
   Result<std::vector<std::uint64_t>> unfinished() const;

@@ -25,6 +25,19 @@ Result<std::string> best_model_file(const StatusAnswer& status, const RunResult&
   return takes_best ? status.best_model : status.model;
 }
 
+KnownClasses classes_of(const SavedRun& run) {
+  const auto job = parse_job(run.result.settings, run.result.state_file);
+  if (!job) return {};  // offer_of() reports it.
+  const bool is_earlier =
+      !run.status.best_model.empty() && may_offer_earlier_model(*job) && !run.best.classes.empty();
+  KnownClasses known{job->data.label_column, (is_earlier ? run.best : run.last).classes};
+  if (!known.recalls.empty()) return known;
+  // Earlier releases saved only the results of the last evaluation.
+  for (const ClassAnswer& one : run.result.classes)
+    known.recalls.push_back({one.name, one.samples >= kGroupMin ? one.accuracy : std::nullopt});
+  return known;
+}
+
 Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
   const StatusAnswer& status = run.status;
   const auto best = best_model_file(status, run.result);

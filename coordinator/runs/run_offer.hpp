@@ -15,6 +15,9 @@ bool may_offer_earlier_model(const Job& job);
 /// parse_job().
 Result<std::string> best_model_file(const StatusAnswer& status, const RunResult& run);
 
+/// The classes of that model.
+KnownClasses classes_of(const SavedRun& run);
+
 /// An offer of the run's best model to all boards, without an id.
 ///
 /// With `copy`, the model is written to this path, where later runs and further rounds do not

@@ -89,6 +89,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   status->id = id_of_run(state_file);
   status->model = find_model(state_file, status->model, status->run);
   status->best_model = find_model(state_file, status->best_model, status->run);
+  status->withheld = RunFolders::withheld_in(folder_of(state_file));
   RunResult result = with_figures({status->id}, *status, *agents);
   result.time = results->time > 0 ? results->time : last_change(state_file);
   result.state_file = std::filesystem::absolute(state_file).lexically_normal();
@@ -96,6 +97,11 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   const auto joined = (*store)->agents();
   if (!joined) return joined.error();
   SavedRun run{std::move(*status), std::move(*agents), std::move(result)};
+  const auto packed = (*store)->blob(Blob::Quality);
+  auto quality = packed ? unpack_quality(*packed) : packed.error();
+  if (!quality) return quality.error();
+  run.last = std::move(quality->last);
+  run.best = std::move(quality->best);
   // Private boards send no numbers of samples.
   for (const StoredAgent& agent : *joined)
     if (agent.samples > 0 || run.status.privacy_epsilon) run.participants.insert(agent.name);

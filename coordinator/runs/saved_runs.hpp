@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "coordinator/control/run_list.hpp"
+#include "coordinator/control/saved_quality.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/base/result.hpp"
 
@@ -26,6 +27,7 @@ struct SavedRun {
   std::vector<AgentAnswer> agents;
   RunResult result;
   std::set<std::string> participants = {};  ///< the agents whose data were accepted
+  Coverage last = {}, best = {};            ///< of its last and its best model
 };
 
 /// Fails with Unavailable if a coordinator uses the file, Missing if it contains no run, or like

@@ -141,10 +141,13 @@ Bytes header_of(const Holdout& m) {
   const auto correct = vector_if_any(b, m.sums.class_correct);
   const auto confusion = vector_if_any(b, m.sums.confusion);
   const auto errors = vector_if_any(b, m.sums.error_counts);
+  const auto recall_samples = vector_if_any(b, m.sums.recall_samples);
+  const auto recall_correct = vector_if_any(b, m.sums.recall_correct);
   const auto body = fb::CreateHoldout(
       b, m.run.value, m.round.value, m.digest, m.sums.samples, m.sums.correct, m.sums.loss_sum,
       samples, correct, confusion, optional_of(m.sums.trivial.loss), errors,
-      optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error), m.adapted);
+      optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error), m.adapted,
+      recall_samples, recall_correct);
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -446,6 +449,8 @@ Result<Message> read(const fb::Holdout& t) {
   if (const auto loss = t.trivial_loss()) m.sums.trivial.loss = *loss;
   if (const auto error = t.trivial_error()) m.sums.trivial.mean_error = *error;
   if (const auto sum = t.error_sum()) m.sums.error_sum = *sum;
+  m.sums.recall_samples = numbers_of(t.recall_samples());
+  m.sums.recall_correct = numbers_of(t.recall_correct());
   m.adapted = t.adapted();
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};

@@ -12,7 +12,7 @@ import time
 
 from processes import Daemon, wait_for
 from retrained_fleet import Service, content, labels, write
-from retraining_test import FAILED, WEAK, FleetCase, main, rows
+from retraining_test import FAILED, USELESS, WEAK, FleetCase, main, rows
 
 BRIEF = {"round.agents": "3", "round.retrain_share": "0.5", "round.wait_s": "3", "round.silence_s": "3"}
 OTHER = {"name": '"k"', "data.features": '["x", "y"]'}
@@ -53,6 +53,25 @@ class Absence(FleetCase):
             self.fleet.ask("revoke", "shed")
             self.assertEqual(waiting.wait(), 0)
         self.assertEqual((self.health()["healthy"], self.health()["boards"]), (True, 1))
+
+    def test_a_run_that_has_lost_a_class_is_withheld_until_it_is_deployed(self):
+        self.open("a")
+        # Equal rows are held out together; this rare class has no held-out sample.
+        self.add("b", text=rows(600, 1) + "9,9,party\n" * 60)
+        self.train()
+        self.assertIn({"name": "party", "samples": 0, "accuracy": None, "taken_for": ""},
+                      self.fleet.ask("status")["holdout_classes"])
+        write(self.fleet.log("b"), rows(600, 1))
+        lost = "is withheld: the class 'party' of 'b' is absent; `signet deploy 2` accepts this loss for good"
+        self.assertEqual(self.train(code=USELESS).count(lost), 2)
+        self.restart()
+        self.assertIn(lost, self.health()["text"])
+        listed = {"data.classes": '["empty", "quiet", "busy", "party"]'}
+        self.assertIn("'party' of 'b' was no longer measured", self.train(listed, code=USELESS))
+        self.assertEqual(self.states()["a"], ("current", "1"))
+        self.fleet.ask("deploy", "3")
+        self.assertEqual((self.health()["healthy"], self.fleet.ask("status")["withheld"]), (True, ""))
+        self.train()
 
     def test_a_run_gives_way_to_another_job_whose_boards_it_does_not_blame(self):
         self.open("a")
@@ -150,6 +169,27 @@ class Absence(FleetCase):
             wait_for("rounds", lambda: self.fleet.ask("status")["round"] > 0)
             self.fleet.switch_off("b")
             self.assertRegex(waiting.stdout.read(), r"\n'b' missed \d+ of \d+ rounds\n")
+
+    def test_old_logs_of_an_anomaly_job_are_deleted_unless_another_job_may_need_them(self):
+        self.open()
+        self.add("a", 'data.keep = 1000\ndata.delete_old = "yes"')
+        job = self.fleet.signet("init", self.fleet.log("a"), "--anomalies", "--window", "8", "--ignore", "state").stdout
+        self.assertIn("derive", job)
+        write(self.fleet.path("odd.toml"), job)
+        old = self.fleet.log("a") + ".1"
+
+        def train_until(file, words):
+            write(old, rows(500, 2))
+            os.utime(old, (time.time() - 9 * 86400,) * 2)
+            self.fleet.ask("start", file, "--agents", "1", "--rounds", "100000000")
+            wait_for(words, lambda: words in self.fleet.agents["a"].text(), 0.1)
+            self.fleet.ask("stop")
+
+        write(self.fleet.log("a"), rows(10000, 1))
+        train_until("odd.toml", "deleted by data.delete_old")
+        self.write_job()
+        train_until("job.toml", "the job 'anomalies' may need it")
+        self.assertTrue(os.path.exists(old))
 
     def test_keep_runs_bounds_the_exported_models(self):
         self.open("a", configuration='keep_runs = 2\nexport = "out.onnx"')

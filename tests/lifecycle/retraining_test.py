@@ -309,7 +309,8 @@ class Retraining(FleetCase):
         self.train()
         self.fleet.switch_off("b")
         self.fleet.ask("forget", "b")
-        self.train()
+        self.train(code=USELESS)
+        self.fleet.ask("deploy", "2")
         self.fleet.switch_on("b")
         self.assertEqual(self.await_state("b", "declined")["id"], "1")
 

@@ -111,6 +111,7 @@ bool Evaluations::close() {
   const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
   if (closed.boards.empty()) return false;
   held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
+  recalls_ = recalls_of(closed.boards);
   held_out_round_ = closed.round;
   worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
   if (run_.job.training.adapt && run_.phase == RunPhase::Finishing)

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "coordinator/round/catch_up_server.hpp"
+#include "coordinator/round/evaluation/class_recall.hpp"
 #include "coordinator/round/evaluation/holdout_best.hpp"
 #include "coordinator/round/run_context.hpp"
 
@@ -39,6 +40,7 @@ class Evaluations {
 
   const BestEvaluation& best() const { return best_; }
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
+  const std::vector<ClassRecall>& recalls() const { return recalls_; }
   RoundId held_out_round() const { return held_out_round_; }
   const WorstBoard& worst_board() const { return worst_board_; }
   const AdaptedResults& adapted() const { return adapted_; }
@@ -64,6 +66,7 @@ class Evaluations {
   bool testing_ = false;
   std::optional<BoardEvaluation> open_;
   std::optional<HoldoutResult> held_out_;
+  std::vector<ClassRecall> recalls_;
   RoundId held_out_round_;
   WorstBoard worst_board_;
   AdaptedResults adapted_;

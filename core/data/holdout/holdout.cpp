@@ -215,6 +215,8 @@ void HoldoutSums::add(const HoldoutSums& other) {
   loss_sum += other.loss_sum;
   add_each(other.class_samples, class_samples);
   add_each(other.class_correct, class_correct);
+  add_each(other.recall_samples, recall_samples);
+  add_each(other.recall_correct, recall_correct);
   add_each(other.confusion, confusion);
   if (!trivial.loss) trivial = other.trivial;
   if (other.error_sum) error_sum = error_sum.value_or(0) + *other.error_sum;
@@ -236,6 +238,8 @@ Status check_sums(const HoldoutSums& sums) {
     return untrue(
         "the histogram of reconstruction errors has too many bins or counts too many samples");
   if (classes > kCountedClassesMax || sums.class_correct.size() != classes ||
+      (!sums.recall_samples.empty() && sums.recall_samples.size() != classes) ||
+      sums.recall_correct.size() != sums.recall_samples.size() ||
       (!sums.confusion.empty() && sums.confusion.size() != classes * classes))
     return untrue(
         "the lists of per-class counts have inconsistent lengths, or there are too many classes");
@@ -243,7 +247,8 @@ Status check_sums(const HoldoutSums& sums) {
     const auto row = sums.confusion.empty()
                          ? std::span<const std::uint32_t>()
                          : std::span(sums.confusion).subspan(i * classes, classes);
-    if (sums.class_correct[i] > sums.class_samples[i] || total(row) > sums.class_samples[i])
+    if (sums.class_correct[i] > sums.class_samples[i] || total(row) > sums.class_samples[i] ||
+        (!sums.recall_samples.empty() && sums.recall_correct[i] > sums.recall_samples[i]))
       return untrue("a class has more correct predictions than samples");
   }
   if (classes > 0 &&

@@ -52,6 +52,9 @@ struct HoldoutSums {
   std::vector<std::uint32_t> error_counts = {};
   /// The sum of a regression's absolute errors. Earlier versions and external models send none.
   std::optional<double> error_sum = {};
+  /// [classes]: samples from all rows of each class, trained or not, and how many of them the model
+  /// has recognised. Empty from earlier versions.
+  std::vector<std::uint32_t> recall_samples = {}, recall_correct = {};
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.
   void count_classes(std::size_t classes);

@@ -202,5 +202,57 @@ TEST_CASE("advice takes the evaluations before a restart into account", "[coordi
         std::string::npos);
 }
 
+/// The round of the best model, after evaluations with these numbers of correct samples by board.
+std::optional<std::uint64_t> best_round(
+    const std::vector<std::vector<std::uint32_t>>& evaluations) {
+  Job job = test::round_job(3);
+  job.evaluate.every = 1;
+  job.evaluate.holdout = 0.1;
+  job.data.classes = job.model.outputs = 2;
+  job.round.silence = std::chrono::hours(1);
+  RunState state = test::round_state();
+  state.boards_decide = true;
+  test::RoundFixture f(job, std::move(state));
+  RunResults results(f.machine(), {false, "m.safetensors", 1'000'000'000, {}}, {}, f.now);
+  std::optional<KeptModel> best;
+  const auto advance = [&] {
+    for (const CoordinatorAction& action : std::exchange(f.actions, {}))
+      results.follow(f.now, action);
+    while (const auto action = results.next(f.now))
+      if (const auto* write = std::get_if<WriteModel>(&*action)) {
+        if (is_better(write->model.score, best ? best->score : ModelScore()))
+          best = KeptModel{"m.best.safetensors", write->model.round.value, write->model.score};
+        results.written(f.now, {}, best);
+      }
+  };
+  const Words boards{"ada", "bob", "cy"};
+  for (const std::string& name : boards) {
+    Hello hello = test::RoundFixture::hello_of(name, true);
+    hello.data.held_out = 20;
+    f.tell(test::RoundFixture::peer_of(name), hello);
+  }
+  for (const auto& correct : evaluations) {
+    for (const std::string& name : boards) f.vote(name);
+    for (std::size_t i = 0; i < correct.size(); ++i)
+      f.tell(test::RoundFixture::peer_of(boards[i]),
+             Holdout{test::kRoundRun,
+                     f.open(),
+                     f.machine().replica().digest(),
+                     {20, correct[i], 10, {20, 0}, {correct[i], 0}, {correct[i], 0, 0, 0}}});
+    advance();
+    f.pass(job.round.deadline_min);
+    advance();
+  }
+  const auto kept = results.better_model();
+  return kept ? std::optional(kept->round) : std::nullopt;
+}
+
+TEST_CASE("a model that one board has not evaluated is not the best one",
+          "[coordinator][results]") {
+  CHECK(best_round({{15, 15, 15}, {20, 20}, {18, 18, 18}, {17, 17, 17}}) == 3U);
+  CHECK(best_round({{20, 20}, {18, 18}}) == 1U);
+  CHECK_FALSE(best_round({{20, 20}, {18, 18, 18}}));
+}
+
 }  // namespace run_results_test
 }  // namespace signet

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "coordinator/round/evaluation/class_recall.hpp"
 #include "coordinator/round/evaluation/holdout_best.hpp"
 #include "core/base/random.hpp"
 #include "tests/support/catch.hpp"
@@ -108,6 +109,22 @@ TEST_CASE("classes and their confusions are summed over boards", "[coordinator][
   CHECK(classes[1].taken == 5);
   CHECK(classes[2].samples == 0);
   CHECK(classes[2].taken == 0);
+}
+
+TEST_CASE("a known class is lost below half its recall", "[coordinator][round]") {
+  BoardHoldouts boards{{"new", {10, {10, 10, 1, {10, 0, 0}, {10, 0, 0}, {}}}},
+                       {"older", {29, {29, 10, 1, {20, 9, 0}, {10, 0, 0}, {}}}}};
+  boards["new"].sums.recall_samples = {50, 20, 0};
+  boards["new"].sums.recall_correct = {50, 16, 0};
+  CHECK((recalls_of(boards) ==
+         std::vector<ClassRecall>{{"", 0.75, {"new", "older"}}, {"", 0.8, {"new"}}, {""}}));
+
+  using Classes = std::vector<ClassRecall>;
+  const Classes earlier{{"clog", 0.8, {"shed"}}, {"hard", 0.2}, {"typo"}};
+  CHECK(lost_classes(earlier, Classes{{"clog", 0.4}}).empty());
+  CHECK(lost_classes(earlier, Classes{{"clog", 0.39}}) ==
+        "the class 'clog' of 'shed' fell from a recall of 80 % to 39 %");
+  CHECK(lost_classes(Classes{{"on"}, {"off"}}, Classes{{"off"}}) == "the class 'on' is absent");
 }
 
 TEST_CASE("models are compared by the boards that judged both", "[coordinator][round]") {

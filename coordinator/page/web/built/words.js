@@ -30,9 +30,9 @@ const runStates = {
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, outcome }, good) {
+export function runState({ state, outcome, withheld }, good) {
     const known = state === "ended" && outcome !== "" ? outcome : state;
-    return known === "done" && !good ? ["wait", "no useful model"] : (runStates[known] ?? ["off", state]);
+    return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 export function signet({ as_service: needsRoot }, words) {
     return `${needsRoot ? "sudo " : ""}signet ${words}`;

@@ -65,6 +65,7 @@ export interface Status extends Score<"best_"> {
   uptime_s: number;
   ended: string;
   outcome: string;
+  withheld: string;
   quality: Quality;
   holdout_share: number | null;
   holdout_classes: ClassResult[];
@@ -157,6 +158,7 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   state: string;
   ended: string;
   outcome: string;
+  withheld: string;
   time: number;
   round: number;
   training_s: number;

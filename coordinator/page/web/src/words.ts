@@ -50,9 +50,9 @@ const runStates: Record<string, [RunMood, string]> = {
 };
 
 /** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, outcome }: { state: string; outcome: string }, good: boolean): [RunMood, string] {
+export function runState({ state, outcome, withheld }: { state: string; outcome: string; withheld: string }, good: boolean): [RunMood, string] {
   const known = state === "ended" && outcome !== "" ? outcome : state;
-  return known === "done" && !good ? ["wait", "no useful model"] : (runStates[known] ?? ["off", state]);
+  return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 
 /** A command for the coordinator's machine. */

@@ -1,0 +1,71 @@
+#include "coordinator/round/evaluation/class_recall.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
+#include "core/data/summary.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::size_t kBoardsOfClassMax = 5, kLostNamedMax = 3;
+// A lower recall often halves by chance.
+constexpr double kKnownRecall = 0.25;
+
+std::string whole_percent(double share) {
+  return std::to_string(std::lround(100 * share)) + " %";
+}
+
+/// "" if the class is kept.
+std::string loss_of(const ClassRecall& earlier, std::span<const ClassRecall> now) {
+  const auto found = std::ranges::find(now, earlier.name, &ClassRecall::name);
+  if (found == now.end()) return "is absent";
+  if (!earlier.recall) return "";
+  if (!found->recall) return "was no longer measured";
+  if (*found->recall >= *earlier.recall / 2) return "";
+  return "fell from a recall of " + whole_percent(*earlier.recall) + " to " +
+         whole_percent(*found->recall);
+}
+
+}  // namespace
+
+std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards) {
+  std::vector<ClassRecall> classes(
+      boards.empty() ? 0 : boards.begin()->second.sums.class_samples.size());
+  for (std::size_t label = 0; label < classes.size(); ++label) {
+    double sum = 0, count = 0;
+    for (const auto& [name, board] : boards) {
+      const HoldoutSums& sums = board.sums;
+      const bool is_older = sums.recall_samples.empty();
+      const double samples = (is_older ? sums.class_samples : sums.recall_samples)[label];
+      if (samples < kGroupMin) continue;
+      // Boards count alike, so that none can outweigh the others by claiming more samples.
+      sum += (is_older ? sums.class_correct : sums.recall_correct)[label] / samples;
+      ++count;
+      if (classes[label].boards.size() < kBoardsOfClassMax) classes[label].boards.push_back(name);
+    }
+    if (count > 0) classes[label].recall = sum / count;
+  }
+  return classes;
+}
+
+std::string lost_classes(std::span<const ClassRecall> earlier, std::span<const ClassRecall> now) {
+  const bool was_measured =
+      std::ranges::any_of(earlier, [](const ClassRecall& one) { return one.recall.has_value(); });
+  std::string text;
+  std::size_t lost = 0;
+  for (const ClassRecall& one : earlier) {
+    if (was_measured && one.recall.value_or(0) < kKnownRecall) continue;
+    const std::string loss = loss_of(one, now);
+    if (loss.empty() || ++lost > kLostNamedMax) continue;
+    text += (text.empty() ? "the class " : ", and the class ") + quoted_text(one.name) +
+            (one.boards.empty() ? " " : " of " + names_text(one.boards) + " ") + loss;
+  }
+  return lost > kLostNamedMax ? text + " (and " + std::to_string(lost - kLostNamedMax) + " more)"
+                              : text;
+}
+
+}  // namespace signet
