@@ -40,7 +40,7 @@ export interface Status extends Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
-  jobs: { name: string; healthy: boolean; text: string }[];
+  jobs: { name: string; healthy: boolean; text: string; good_run: string }[];
   unknown_boards: string[];
   slow_boards: string[];
   rule: string;

@@ -108,13 +108,13 @@ function showModelsInUse({ in_use: models }: Fleet): void {
 export function showHealth({ status, earlier }: Run): void {
   const item = (mood: Mood, name: string, text: string) => {
     const element = make("li");
-    element.append(make("b", mood, `${mood === "good" ? "✓" : "!"} ${name}: `), text);
+    element.append(make("b", mood, `${mood === "good" ? "✓" : mood === "off" ? "–" : "!"} ${name}: `), text);
     return element;
   };
   const jobs = [...status.jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy));
   const items = [
     ...status.unknown_boards.map((board) => item("wait", "Unknown board", `${board} is refused; if it is yours, it needs a new token`)),
-    ...jobs.map(({ name, healthy, text }) => item(healthy ? "good" : "wait", name, text)),
+    ...jobs.map(({ name, healthy, text, good_run: run }) => item(!healthy ? "wait" : run === "" ? "off" : "good", name, text)),
   ];
   byId("health").hidden = earlier || items.length === 0;
   update(byId("health"), items);
