@@ -88,8 +88,10 @@ void Simulation::check_saved(const ResultAction& action) {
   const auto* save = std::get_if<SaveEvaluation>(&action);
   if (save == nullptr || write_failed_ || (summary_ && summary_->diverged)) return;
   const auto& [round, score] = save->evaluation;
-  // The evaluation of too few boards selects no model.
-  const bool counts = evaluator_ || result_.by_boards.back().enough;
+  // An evaluation that lacks a board need not select a model.
+  const bool counts =
+      evaluator_ || (result_.by_boards.back().enough &&
+                     machine_->held_out()->boards >= machine_->roster().members().size());
   if (counts && is_better(score, best_model_ ? best_model_->score : ModelScore()))
     violation("the best evaluation so far, of round " + std::to_string(round.value) +
               ", is saved before its model was written");

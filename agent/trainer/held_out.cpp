@@ -74,8 +74,11 @@ std::vector<std::uint32_t> samples_for_recall(const Dataset& data) {
   for (const std::int32_t label : data.labels()) ++classes[label].count;
   for (std::uint32_t i = 0; i < data.labels().size(); ++i) {
     Rows& rows = classes[data.labels()[i]];
-    const std::uint64_t wanted = std::min(rows.count, kOfClassMax) / kGroupMin * kGroupMin;
-    if (++rows.seen * wanted / rows.count > rows.chosen.size()) rows.chosen.push_back(i);
+    // Appended rows count in whole groups, so that no result changes because of a single one.
+    const std::uint64_t usable = rows.count / kGroupMin * kGroupMin;
+    if (++rows.seen <= usable &&
+        rows.seen * std::min(usable, kOfClassMax) / usable > rows.chosen.size())
+      rows.chosen.push_back(i);
   }
   std::vector<std::uint32_t> samples;
   for (const auto& [label, rows] : classes)

@@ -57,7 +57,8 @@ class Coordinator(GoldenTest):
     def test_jobs_get_the_boards_of_their_last_good_run(self) -> None:
         with fleet() as scene:
             serve_with_keys(scene)
-            self.assert_contains(scene.ask("status")[0]["jobs"][0], {"name": "power", "good_run": "4", "missing": ["attic"]})
+            self.assert_contains(scene.ask("status")[0]["jobs"][0],
+                                 {"name": "power", "good_run": "4", "missing": ["attic"]})
 
     def test_a_board_that_was_offline_gets_the_deployed_model(self) -> None:
         with fleet() as scene:

@@ -196,7 +196,8 @@ class Absence(FleetCase):
         for _ in range(5):
             self.train()
         models = glob.glob(self.fleet.path("out*.safetensors"))
-        self.assertEqual({labels(path)["run"] for path in models}, {run["run"] for run in self.fleet.ask("runs")["runs"]})
+        self.assertEqual({labels(path)["run"] for path in models},
+                         {run["run"] for run in self.fleet.ask("runs")["runs"]})
         self.assertLessEqual(len(glob.glob(self.fleet.path("out*.onnx"))), len(models))
 
 

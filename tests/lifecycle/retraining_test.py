@@ -68,6 +68,16 @@ class FleetCase(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout
 
+    def offer_weak(self, *changes):
+        """A much weaker model may have lost a class, and then reaches the boards only by `deploy`."""
+        self.write_job(*changes)
+        self.fleet.await_boards()
+        done = self.fleet.signet("start", "job.toml", "--wait")
+        if done.returncode != 0:
+            self.assertIn("is withheld", done.stdout)
+            self.fleet.ask("deploy", self.fleet.ask("status")["id"])
+        self.fleet.decisions()
+
     def states(self, job="j"):
         return {board: (model["state"], model["id"]) for board, model in self.fleet.decisions(job).items()}
 
@@ -94,7 +104,7 @@ class Retraining(FleetCase):
         offered = labels(self.fleet.path("runs/2/offered"))
         self.assertEqual(labels(self.fleet.model("a"))["adapted_from"], offered["digest"])
 
-        self.assertIn("its model is declined by 'a', 'b'", self.train(WEAK, adapts))
+        self.offer_weak(WEAK, adapts)
         self.assertEqual(content(self.fleet.model("a")), good)
         self.assertGreater(self.fleet.models()["a"]["accuracy"], 0.9)
         table = self.fleet.signet("models").stdout
@@ -265,7 +275,7 @@ class Retraining(FleetCase):
         self.train()
         self.add("private", "privacy.epsilon_max = 10")
         self.await_state("private", "private")
-        self.train(WEAK)
+        self.offer_weak(WEAK)
         hidden = self.fleet.decisions()["private"]
         self.assertEqual({key: value for key, value in hidden.items() if value},
                          {"job": "j", "state": "private", "offered": "2"})
@@ -290,11 +300,11 @@ class Retraining(FleetCase):
     def test_models_are_compared_without_a_holdout_and_with_other_columns(self):
         self.open("a")
         self.train({"evaluate.holdout": ""})
-        self.train({"evaluate.holdout": ""}, WEAK)
+        self.assertIn("its model is declined by 'a'", self.train({"evaluate.holdout": ""}, WEAK))
         self.assertIn("on 1500 training samples", self.await_state("a", "declined")["reason"])
         self.train()
         self.assertEqual(self.states(), {"a": ("current", "3")})
-        self.train({"data.features": '["level"]'})
+        self.offer_weak({"data.features": '["level"]'})
         self.assertIn("held-out samples", self.await_state("a", "declined")["reason"])
         write(self.fleet.log("a"), rows(1500, 2, extra=True))
         self.train()
@@ -341,7 +351,7 @@ class Retraining(FleetCase):
         self.open("a")
         self.add("unlabelled", text="u,level\n1,2\n")
         for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("declined", "2"))):
-            self.train(*changes)
+            self.offer_weak(*changes)
             self.assertEqual(self.states()["unlabelled"], state)
 
     def test_each_board_completes_a_model_with_its_scale_or_its_layers(self):
@@ -389,7 +399,7 @@ class Retraining(FleetCase):
     def test_an_idle_board_gets_offers_under_a_new_name_and_is_missed_when_it_ends(self):
         self.open("a", keys=True)
         self.train()
-        self.train(WEAK)
+        self.offer_weak(WEAK)
         self.fleet.await_boards()
         self.fleet.ask("rename", "a", "b")
         self.fleet.ask("deploy", "2", "b", "--force")

@@ -90,7 +90,17 @@ TEST_CASE("results on a growing table differ by ten samples or none, also after 
     rows.push_back(rows.size());
     REQUIRE(running->renew(std::make_shared<const Dataset>(all.pick(rows))));
     const HoldoutSums now = measure_all(*running, x);
+    const auto labels = all.labels().first(rows.size());
+    if (std::ranges::count(labels, labels.back()) % 10 == 0) {
+      before.recall_samples = now.recall_samples;
+      before.recall_correct = now.recall_correct;
+    }
     CHECK((now == before || now.samples == before.samples + 10));
+    for (std::size_t label = 0; label < now.recall_samples.size(); ++label) {
+      const auto of_class =
+          static_cast<std::uint32_t>(std::ranges::count(labels, static_cast<std::int32_t>(label)));
+      CHECK(now.recall_samples[label] == std::min(of_class / 10 * 10, 50U));
+    }
     auto restarted = Learner::create(holdout_job(), "ada", all.pick(rows));
     CHECK(measure_all(*restarted, x) == now);
     before = now;
