@@ -41,6 +41,14 @@ std::string contact_text(const BoardModelsAnswer& board) {
   return board.heard ? date_text(*board.heard) : "never";
 }
 
+std::string left_out_line(const BoardModelsAnswer& board, const ModelAnswer& model) {
+  return fmt::format(
+      "{0}: {1} % of its rows are anomalies that the job {2} does not learn; if they are normal, "
+      "run `signet deploy {3} {0} --new-normal`\n",
+      board.name, model.left_out_percent, model.job,
+      model.offered.empty() ? model.id : model.offered);
+}
+
 TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model) {
   const std::string& run = model.id.empty() ? model.run : model.id;
   return {model.job.empty() ? "-" : model.job,
@@ -78,6 +86,7 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
     for (const ModelAnswer& model : board.models) {
       rows.push_back(row_of(board, model));
       has_live_errors = has_live_errors || model.live_error;
+      if (model.left_out_percent > 0) reasons += left_out_line(board, model);
       if (model.state != "current" && model.state != "other_data" && !model.reason.empty())
         reasons += fmt::format("{}{}: {}\n", board.name,
                                model.offered.empty() ? "" : ", run " + model.offered, model.reason);
@@ -102,14 +111,18 @@ std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::
       {"private", "received by"},
       {"older_agent", "not offered to the older agents of"}};
   std::map<std::string, std::vector<std::string>> names;
+  std::string left_out;
   for (const BoardModelsAnswer& board : boards)
     for (const ModelAnswer& model : board.models)
-      if (model.offered == id && labels.contains(model.state))
+      if (model.offered == id && labels.contains(model.state)) {
         names[labels.at(model.state)].push_back(board.name);
+        if (model.left_out_percent > 0)
+          left_out += board_models_detail::left_out_line(board, model);
+      }
   std::string text;
   for (const auto& [label, of_label] : names)
     text += fmt::format("its model is {} {}\n", label, names_text(of_label));
-  return text;
+  return text + left_out;
 }
 
 }  // namespace signet

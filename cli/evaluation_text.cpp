@@ -102,7 +102,7 @@ std::string targets_table(const ModelCard& card, const Evaluation& e) {
 }
 
 const char* trivial_name(TrivialRule::Kind kind) {
-  constexpr std::array kNames{"mean", "last value", "yesterday", "last week"};
+  constexpr std::array kNames{"median", "last value", "yesterday", "last week"};
   return kNames[static_cast<std::size_t>(kind)];
 }
 
@@ -117,6 +117,23 @@ std::string steps_table(const ModelCard& card, const Evaluation& e) {
                     trivial_name(errors.trivial)});
   }
   return laid_out_right(rows);
+}
+
+std::string new_samples_row(const TrainedPart& trained) {
+  const Quality& q = trained.others;
+  if (trained.samples == 0 || q.samples == 0) return "";
+  return table_row("new samples only", score_text(q.score, q.targets) + "  (trivial " +
+                                           score_figure(q.trivial, q.targets) + "; " +
+                                           counted(q.samples, "sample") + ")");
+}
+
+Json new_samples_json(const Quality& q) {
+  return {{"samples", q.samples},
+          {"accuracy", or_null(q.score.accuracy)},
+          {"mean_error", or_null(q.score.mean_error)},
+          {"trivial_accuracy", or_null(q.trivial.accuracy)},
+          {"trivial_mean_error", or_null(q.trivial.mean_error)},
+          {"verdict", to_string(verdict_of(q))}};
 }
 
 std::string intervals_row(const IntervalCounts& counts) {
@@ -233,6 +250,7 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
   text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
                              : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
   text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q);
+  if (e.trained) text += evaluation_text_detail::new_samples_row(*e.trained);
   if (e.intervals) text += evaluation_text_detail::intervals_row(*e.intervals);
   text += warning_rows(q);
   if (!e.classes.empty()) {
@@ -273,6 +291,10 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
                      {"accuracy", or_null(e.worst->score.accuracy)},
                      {"loss", or_null(e.worst->score.loss)},
                      {"mean_error", or_null(e.worst->score.mean_error)}};
+  if (e.trained) {
+    json["trained_samples"] = e.trained->samples;
+    json["new_samples"] = evaluation_text_detail::new_samples_json(e.trained->others);
+  }
   json["warnings"] = q.warnings;
   json["adapted"] = !card.adapted_from.empty();
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);

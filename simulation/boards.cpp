@@ -103,7 +103,6 @@ ReadyFleet ready_fleet(const Job& job, const SimulatedBoards& boards, Normalisat
   for (const SimulatedBoard& board : boards) {
     const auto data = boards_detail::aligned(board.data, fleet.normalisation);
     HoldoutSplit split = split_holdout(*data, job.evaluate.holdout.value_or(0));
-    ReportedSamples().choose(*data, split.held);
     fleet.boards.push_back(
         {board.name, data,
          job.normalise == Normalise::Board
@@ -111,6 +110,11 @@ ReadyFleet ready_fleet(const Job& job, const SimulatedBoards& boards, Normalisat
              : fleet.normalisation,
          std::move(split)});
   }
+  // If no real board could report a result, a simulation uses the few samples that there are.
+  if (std::ranges::any_of(fleet.boards, [](const ReadyBoard& board) {
+        return board.split.held.size() >= kGroupMin;
+      }))
+    for (ReadyBoard& board : fleet.boards) ReportedSamples().choose(*board.data, board.split.held);
   return fleet;
 }
 

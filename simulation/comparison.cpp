@@ -166,7 +166,8 @@ Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optiona
   const auto alone = comparison_detail::train_each_alone(steps, fleet, spec, options);
   if (!alone) return alone.error();
 
-  const comparison_detail::Models models{federated.model, *pooled, *alone};
+  const FinalModel offered = federated.offered();
+  const comparison_detail::Models models{offered, *pooled, *alone};
   Comparison comparison;
   comparison.adam_rate = spec.rate;
   for (const ReadyBoard& board : fleet.boards) comparison.boards.push_back(board.name);

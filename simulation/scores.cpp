@@ -17,8 +17,7 @@ void HeldOutScorer::add(std::size_t board, std::span<const float> parameters,
   const Dataset& data = *ready.data;
   const std::size_t most = std::max<std::size_t>(1, kBatchValues / data.features_count());
   GradientSpace space(job_.model);
-  HoldoutSums sums;
-  sums.trivial = measure_trivial(held, data, normalisation, job_.model.loss);
+  HoldoutSums sums = measure_trivial(held, data, normalisation, job_.model.loss);
   for (std::size_t first = 0; first < held.size(); first += most)
     sums.add(measure_held_out(held.subspan(first, std::min(most, held.size() - first)), data,
                               normalisation, parameters, job_.model.loss, space));

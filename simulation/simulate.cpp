@@ -64,6 +64,7 @@ class Tracer final : public FleetObserver {
     tell();
     finish(trace_);
     trace_.quality = result.quality;
+    trace_.last = result.last;
     trace_.adapted = result.adapted;
     trace_.best = result.best;
     const bool finite =

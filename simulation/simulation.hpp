@@ -92,7 +92,8 @@ struct FleetResult {
   std::uint64_t resyncs = 0;        ///< replicas that detected a difference
   std::vector<RoundReport> reports;
   std::vector<Evaluated> evaluations;  ///< as they were saved
-  Quality quality;                     ///< of the final model
+  Quality quality;  ///< of the offered model, on test data or else held-out samples
+  ModelScore last;  ///< of the final model
   AdaptedResults adapted;
   std::optional<ExportedModel> best;        ///< an earlier model with a better result
   std::vector<BoardsJudged> by_boards;      ///< evaluations by agents

@@ -35,6 +35,8 @@ bool Simulation::perform_result(const ResultAction& action) {
     results_->tested(*test, evaluator_->test(test->model.parameters, machine_->normalisation()));
   } else if (const auto* write = std::get_if<WriteModel>(&action)) {
     write_model(write->model);
+  } else if (const auto* keep = std::get_if<KeepEvaluation>(&action)) {
+    machine_->keep_evaluation(keep->round, keep->is_offered);
   } else if (const auto* note = std::get_if<Note>(&action)) {
     trace("coordinator: " + note->text);
   } else {
@@ -90,8 +92,7 @@ void Simulation::check_saved(const ResultAction& action) {
   const auto& [round, score] = save->evaluation;
   // An evaluation that lacks a board need not select a model.
   const bool counts =
-      evaluator_ || (result_.by_boards.back().enough &&
-                     machine_->held_out()->boards >= machine_->roster().members().size());
+      evaluator_ || (result_.by_boards.back().enough && result_.by_boards.back().absent.empty());
   if (counts && is_better(score, best_model_ ? best_model_->score : ModelScore()))
     violation("the best evaluation so far, of round " + std::to_string(round.value) +
               ", is saved before its model was written");
@@ -105,6 +106,7 @@ void Simulation::finish() {
   if (machine_->begun()) result_.normalisation = machine_->normalisation();
   result_.tensors = machine_->merger().tensors();
   result_.quality = results_->current_quality();
+  result_.last = results_->current_score();
   result_.adapted = machine_->adapted();
   if (results_->better_model()) result_.best = best_model_;
 }

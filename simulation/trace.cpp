@@ -23,6 +23,12 @@ double loss_noise(const std::vector<TraceRow>& rows) {
 
 }  // namespace trace_detail
 
+FinalModel Trace::offered() const {
+  if (!best || !quality.is_earlier) return model;
+  return {
+      {best->parameters.begin(), best->parameters.end()}, model.normalisation, {}, best->tensors};
+}
+
 void finish(Trace& trace) {
   trace.rounds = trace.rows.size();
   if (trace.rows.empty()) return;

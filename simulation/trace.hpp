@@ -42,7 +42,8 @@ struct FinalModel {
 /// Results of a simulation, equal for sign voting and the baselines.
 struct Trace {
   std::vector<TraceRow> rows;
-  Quality quality;         ///< of the final model, on test data or else held-out samples
+  Quality quality;         ///< of the offered model, on test data or else held-out samples
+  ModelScore last;         ///< of the final model
   AdaptedResults adapted;  ///< only of votes
   /// Mean training loss of the last twentieth of the rounds, but at least one.
   double train_loss = 0;
@@ -60,6 +61,9 @@ struct Trace {
   /// An earlier model with a better result. Only of votes, which write models as a coordinator
   /// does.
   std::optional<ExportedModel> best;
+
+  /// The model that `quality` describes.
+  FinalModel offered() const;
 };
 
 /// Computes the members that follow from the rows: rounds, train_loss, and diverged if a loss shows

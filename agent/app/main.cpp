@@ -24,6 +24,8 @@
 #include "agent/join/enrolled_name.hpp"
 #include "agent/join/introduce.hpp"
 #include "agent/join/join.hpp"
+#include "agent/model/normal_rows.hpp"
+#include "agent/model/stored_model.hpp"
 #include "agent/privacy/board_privacy.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/error.hpp"
@@ -120,6 +122,20 @@ std::map<std::string, std::string> other_jobs(const AgentConfig& config, const s
   return paths;
 }
 
+/// Leaves out the episodes that the job's anomaly model flags; empty without such a model.
+BoardData::Filter episode_filter(const BoardModels& files, const Job& job) {
+  if (job.data.series.derive != Derive::Running || !files.current(job.name)) return {};
+  return [files, job, logged = 0U](const Dataset& data) mutable -> Result<Dataset> {
+    auto in_use = read_stored(files.current(job.name));
+    if (!in_use || !can_find_episodes(in_use->model.card, job)) return data;
+    LeftOut left_out;
+    auto normal = normal_rows(std::move(in_use->model), data, left_out);
+    if (std::exchange(logged, left_out.percent) != left_out.percent)
+      log_info("the training leaves out {} % of the rows, which the model in use flags", logged);
+    return normal;
+  };
+}
+
 TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
                                std::shared_ptr<BoardData> kept, BoardPrivacy privacy,
                                Waker& waker) {
@@ -133,6 +149,7 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
     if (!command.empty())
       log_warning("--trainer is ignored, because job '{}' uses a built-in model", job.name);
     kept->use_path(config.data_path_of(job.name));
+    kept->set_filter(episode_filter(BoardModels(config.model, name), job));
     if (config.keep.deletes) kept->set_other_jobs(other_jobs(config, job.name, name));
     if (config.data_path_of(job.name).empty())
       return make_error(

@@ -95,6 +95,11 @@ void BoardData::use_path(const std::string& path) {
   if (std::exchange(path_, path) != path) release();
 }
 
+void BoardData::set_filter(Filter filter) {
+  if (filter || filter_) release();
+  filter_ = std::move(filter);
+}
+
 void BoardData::release() {
   data_.reset();
   may_delete_ = false;
@@ -141,7 +146,7 @@ void BoardData::use(Dataset data) {
   data_ = std::make_shared<const Dataset>(std::move(data));
   give_back_freed();
   const std::lock_guard lock(shared_mutex_);
-  shared_ = {path_, spec_, data_};
+  shared_ = {path_, spec_, filter_ ? nullptr : data_};
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::load_beside(const std::string& path,
@@ -208,6 +213,8 @@ Result<Dataset> BoardData::read() {
   if (!format_->file_is_sample) files_ = sources->files;
   for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
   auto data = read(*std::move(sources), files);
+  if (data && filter_) data = filter_(*data);
+  may_delete_ = may_delete_ && data;
   outdated_ = !data;
   return data;
 }

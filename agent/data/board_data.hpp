@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -40,6 +41,9 @@ class BoardData {
   /// See Retention::delete_old().
   void set_other_jobs(std::map<std::string, std::string> paths) { other_jobs_ = std::move(paths); }
 
+  /// load() and renew() give only the samples that `filter` leaves; all if it is empty.
+  using Filter = std::function<Result<Dataset>(const Dataset&)>;
+  void set_filter(Filter filter);
   /// Frees the data; the next load() reads them again.
   void release();
 
@@ -48,7 +52,7 @@ class BoardData {
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
 
   /// The data at `path`, without a change of this object or of its files: those of the last load()
-  /// or renew() if they have the same settings, else a new copy. Fails like load().
+  /// or renew() if they have the same settings and no filter, else a new copy. Fails like load().
   Result<std::shared_ptr<const Dataset>> load_beside(const std::string& path,
                                                      const DataSpec& spec) const;
 
@@ -87,6 +91,7 @@ class BoardData {
 
   std::string path_, shard_;
   KeepRules keep_;
+  Filter filter_;
   DataFiles machine_;
   DataStorage storage_;
   std::shared_ptr<DataFile> file_;  // for the data that are being read

@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "core/data/summary.hpp"
 #include "core/model/file/past_errors_text.hpp"
 #include "core/platform/files/files.hpp"
 
@@ -30,6 +31,7 @@ void ForecastRecord::use(const ModelCard& card) {
     save(kNever);
     intervals_ = {};
     recent_ = {};
+    reported_ = {};
   }
   intervals_.use(card, coverage_);
   recent_.use(card);
@@ -55,8 +57,11 @@ void ForecastRecord::load(const ModelCard& card) {
     warn_(file.path +
           ": is damaged, so the saved forecast errors are ignored; the file will be overwritten");
   };
-  if (const auto state = state_in(error_file_); state && !recent_.restore(*state))
+  if (const auto state = state_in(error_file_); state && recent_.restore(*state)) {
+    reported_ = read_live_error(model_path_, card.job).value_or(LiveError());
+  } else if (state) {
     warn_of(error_file_);
+  }
   const auto state = coverage_ ? state_in(intervals_file_) : std::nullopt;
   if (!state) return;
   const auto errors = parse_past_errors(*state, card.errors_count());
@@ -67,7 +72,7 @@ void ForecastRecord::load(const ModelCard& card) {
 void ForecastRecord::add(Predictions& predictions, std::span<const SamplePlace> places,
                          bool are_old) {
   are_old ? intervals_.learn(predictions, places) : intervals_.apply(predictions, places);
-  recent_.add(predictions, places, are_old, wall_clock());
+  reported_.later_rows += recent_.add(predictions, places, are_old, wall_clock());
   if (subject_.empty() || are_old) return;
   error_file_.has_changed = true;
   intervals_file_.has_changed = coverage_.has_value();
@@ -89,7 +94,8 @@ void ForecastRecord::save(Instant now) {
   if (error_file_.is_due(now)) {
     error_file_.has_changed = false;
     if (const auto error = recent_.of_all()) {
-      write(error_file_, live_error_line(*error) + subject_ + "\n" + recent_.state() + "\n");
+      if (reported_.later_rows >= kGroupMin) reported_ = *error;
+      write(error_file_, live_error_line(reported_) + subject_ + "\n" + recent_.state() + "\n");
       // The first figures change the most.
       error_pause_ = std::min(2 * error_pause_, kErrorEvery);
       if (now != kNever) error_file_.due = now + error_pause_;

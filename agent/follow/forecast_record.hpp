@@ -49,6 +49,7 @@ class ForecastRecord {
   Warn warn_;
   Intervals intervals_;
   RecentErrors recent_;
+  LiveError reported_;   // see read_live_error()
   std::string subject_;  // the log and the outputs that the errors are of; "": no forecast
   File error_file_, intervals_file_;
   Duration error_pause_ = std::chrono::seconds(1);

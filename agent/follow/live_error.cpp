@@ -23,7 +23,8 @@ std::string live_error_line(const LiveError& error) {
   const Json json{{"error", error.error},
                   {"trivial_error", error.trivial_error},
                   {"count", error.count},
-                  {"until_s", error.until_s}};
+                  {"until_s", error.until_s},
+                  {"later_rows", error.later_rows}};
   return print_json(json) + "\n";
 }
 
@@ -37,8 +38,10 @@ std::optional<LiveError> read_live_error(const std::string& model_path, const st
   if (!json.is_object() || !is_error("error") || !is_error("trivial_error") ||
       !json["count"].is_number_unsigned() || !json["until_s"].is_number_integer())
     return std::nullopt;
-  return LiveError{json["error"].get<double>(), json["trivial_error"].get<double>(),
-                   json["count"].get<std::uint64_t>(), json["until_s"].get<std::int64_t>()};
+  return LiveError{
+      json["error"].get<double>(), json["trivial_error"].get<double>(),
+      json["count"].get<std::uint64_t>(), json["until_s"].get<std::int64_t>(),
+      json["later_rows"].is_number_unsigned() ? json["later_rows"].get<std::uint64_t>() : 0};
 }
 
 }  // namespace signet

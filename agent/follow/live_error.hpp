@@ -11,14 +11,16 @@ struct LiveError {
   double error = 0;  ///< the mean absolute error, in the unit of the target
   double trivial_error =
       0;  ///< the same for each step's best of last value, yesterday and last week
-  std::uint64_t count = 0;   ///< of the values that were compared
-  std::int64_t until_s = 0;  ///< Unix time of the newest true value
+  std::uint64_t count = 0;       ///< of the values that were compared
+  std::int64_t until_s = 0;      ///< Unix time of the newest true value
+  std::uint64_t later_rows = 0;  ///< in the file: rows that were compared since these figures
 
   bool operator==(const LiveError&) const = default;
 };
 
 /// The figures that a service has last saved for the model NAME.JOB.safetensors at `model_path`, or
-/// for its copy NAME.safetensors. They may be an hour old. None if there is no readable file.
+/// for its copy NAME.safetensors. They may be an hour old, and change only after ten more rows, so
+/// that two of them reveal no single reading. None if there is no readable file.
 std::optional<LiveError> read_live_error(const std::string& model_path, const std::string& job);
 
 /// The file of these figures: live/NAME.JOB.error in the model's folder.

@@ -52,8 +52,9 @@ std::vector<RecentErrors::Sums>& RecentErrors::sums_of_day(Group& group,
   return sums;
 }
 
-void RecentErrors::add(const Predictions& predictions, std::span<const SamplePlace> places,
-                       bool are_old, const WallClock& clock) {
+std::size_t RecentErrors::add(const Predictions& predictions, std::span<const SamplePlace> places,
+                              bool are_old, const WallClock& clock) {
+  std::size_t rows = 0;
   for (std::size_t sample = 0; !main_.empty() && sample < places.size(); ++sample) {
     const SamplePlace& place = places[sample];
     Group& group = groups_[group_key(place.group)];
@@ -65,6 +66,7 @@ void RecentErrors::add(const Predictions& predictions, std::span<const SamplePla
     const bool is_counted = counts(group, ms, are_old);
     if (is_counted) group.until_ms = ms;
     const std::int64_t utc_ms = ms ? place.time->latest_utc_ms(clock.offset_ms) : clock.utc_ms;
+    bool is_compared = false;
     for (std::size_t i = 0; i < main_.size(); ++i) {
       const std::size_t at = sample * (main_.back().output + 1) + main_[i].output;
       const float truth = predictions.last_values[at];
@@ -75,12 +77,15 @@ void RecentErrors::add(const Predictions& predictions, std::span<const SamplePla
         for (std::size_t k = 0; k < answers.size(); ++k)
           sums[k] += std::abs(double{answers[k]} - double{truth});
         ++sums.back();
+        is_compared = true;
         until_s_ = utc_ms / 1000;
       });
       group.awaited[i].expect(
           {predictions.outputs[at], truth, predictions.yesterday[at], predictions.last_week[at]});
     }
+    rows += is_compared ? 1 : 0;
   }
+  return rows;
 }
 
 /// Adds the sums of the main outputs first, first + stride, ...

@@ -27,8 +27,9 @@ class RecentErrors {
   /// Takes the next answers. Old rows are predicted again for the forecasts that they have left
   /// open. Their own values only count if they are known to be later than all that were counted or
   /// trained on. Rows without a date have the time of `clock`.
-  void add(const Predictions& predictions, std::span<const SamplePlace> places, bool are_old,
-           const WallClock& clock);
+  /// Returns the number of rows whose values were compared.
+  std::size_t add(const Predictions& predictions, std::span<const SamplePlace> places, bool are_old,
+                  const WallClock& clock);
 
   /// None until a value was compared.
   std::optional<LiveError> of(const std::string& group, std::size_t target) const;

@@ -12,11 +12,12 @@ namespace board_labels_detail {
 constexpr const char* kHoldoutKey = "board_holdout";
 constexpr const char* kPrivateKey = "private_job";
 constexpr std::string_view kRunPrefix = "run_";
-constexpr const char* kSkillKey = "board_skill";
+constexpr const char* kSamplesKey = "board_samples";
 
-std::optional<double> number_of(const ModelLabels& file, const char* key) {
+template <typename Number>
+std::optional<Number> number_of(const ModelLabels& file, const char* key) {
   const std::string text = file.text(key);
-  double number = 0;
+  Number number = 0;
   if (std::from_chars(text.data(), text.data() + text.size(), number).ec != std::errc())
     return std::nullopt;
   return number;
@@ -32,15 +33,15 @@ Metadata board_labels(const Job& job) {
 }
 
 std::optional<double> holdout_of(const ModelLabels& file) {
-  return board_labels_detail::number_of(file, board_labels_detail::kHoldoutKey);
+  return board_labels_detail::number_of<double>(file, board_labels_detail::kHoldoutKey);
 }
 
-void add_skill(double skill, Metadata& metadata) {
-  metadata.emplace_back(board_labels_detail::kSkillKey, config::toml_number(skill));
+void add_samples(std::uint64_t samples, Metadata& metadata) {
+  metadata.emplace_back(board_labels_detail::kSamplesKey, std::to_string(samples));
 }
 
-std::optional<double> skill_of(const ModelLabels& file) {
-  return board_labels_detail::number_of(file, board_labels_detail::kSkillKey);
+std::optional<std::uint64_t> samples_of(const ModelLabels& file) {
+  return board_labels_detail::number_of<std::uint64_t>(file, board_labels_detail::kSamplesKey);
 }
 
 bool is_of_private_job(const ModelLabels& file) {
@@ -53,15 +54,6 @@ void add_run_score(const ModelScore& score, Metadata& metadata) {
   add_score(score, plain);
   for (const auto& [key, value] : plain)
     metadata.emplace_back(std::string(board_labels_detail::kRunPrefix) + key, value);
-}
-
-ModelScore run_score_of(const ModelLabels& file) {
-  using board_labels_detail::kRunPrefix;
-  ModelLabels plain;
-  for (const auto& [key, value] : file.metadata)
-    if (key.starts_with(kRunPrefix))
-      plain.metadata.emplace_back(key.substr(kRunPrefix.size()), value);
-  return plain.score();
 }
 
 }  // namespace signet

@@ -1,6 +1,7 @@
 // The keys that a board adds to its model files; docs/formats.md lists them.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "core/export/model_labels.hpp"
@@ -18,14 +19,12 @@ Metadata board_labels(const Job& job);
 std::optional<double> holdout_of(const ModelLabels& file);
 bool is_of_private_job(const ModelLabels& file);
 
-/// The share of the trivial answer's error that the model removed when the board took it; 0 unless
-/// it was clearly better than that answer.
-void add_skill(double skill, Metadata& metadata);
-std::optional<double> skill_of(const ModelLabels& file);
+/// The number of samples that the board had when it took the model.
+void add_samples(std::uint64_t samples, Metadata& metadata);
+std::optional<std::uint64_t> samples_of(const ModelLabels& file);
 
 /// The result of the shared model in its run. It has keys of its own, because it is not the result
 /// of the model in the file.
 void add_run_score(const ModelScore& score, Metadata& metadata);
-ModelScore run_score_of(const ModelLabels& file);
 
 }  // namespace signet

@@ -19,8 +19,6 @@ namespace comparison_detail {
 
 constexpr std::size_t kSamplesMax = 20'000, kValuesMax = 8'000'000, kSamplesOfLargeMin = 500;
 constexpr std::size_t kBatch = 64;
-constexpr double kStandardErrors = 1.645, kSignErrors = 2.326, kFarWorse = 2;
-constexpr double kRunsDiffer = 1.2, kRunsAccuracyNoise = 0.01;
 
 Error misfit(const char* what) {
   return {ErrorKind::Mismatch, std::string("the model has other ") + what + " than the data"};
@@ -28,6 +26,23 @@ Error misfit(const char* what) {
 
 float entry_of(const std::vector<float>& values, std::size_t i) {
   return values.empty() ? 1 : values[values.size() == 1 ? 0 : i];
+}
+
+std::string class_name(const std::vector<std::string>& names, std::size_t label) {
+  return label < names.size() ? names[label] : std::to_string(label);
+}
+
+bool is_among(const ComparedClasses& classes, const std::vector<std::string>& names,
+              std::size_t label) {
+  return !classes || std::ranges::binary_search(*classes, class_name(names, label));
+}
+
+std::vector<std::string> sorted_classes(const ModelCard& card) {
+  std::vector<std::string> names(card.class_names.empty() ? card.model.outputs
+                                                          : card.class_names.size());
+  for (std::size_t i = 0; i < names.size(); ++i) names[i] = class_name(card.class_names, i);
+  std::ranges::sort(names);
+  return names;
 }
 
 /// The output of the model for each label of the data; -1 if it has none.
@@ -85,7 +100,10 @@ class ErrorMeter {
       : card_(card),
         width_(width),
         wanted_(outputs_of_labels(card, data)),
-        factors_(classifies() ? std::vector<double>() : unit_factors(card, scale.units, width)) {}
+        factors_(classifies() ? std::vector<double>() : unit_factors(card, scale.units, width)) {
+    for (std::size_t i = 0; i < width; ++i)
+      if (is_among(scale.classes, card.class_names, i)) answers_.push_back(i);
+  }
 
   void add(const Batch& batch, std::span<const float> outputs) {
     for (std::size_t first = 0; first < outputs.size(); first += width_) {
@@ -94,13 +112,12 @@ class ErrorMeter {
                            : is_regression(card_.model.loss)
                                ? target_error(row, std::span(batch.targets).subspan(first, width_))
                                : input_error(row, std::span(batch.features).subspan(first, width_));
-      if (classifies()) brier_scores_.push_back(brier_score(row));
       errors_.push_back(std::isnan(error) ? HUGE_VAL : error);
     }
   }
 
   SampleErrors result() && {
-    SampleErrors result{std::move(errors_), {}, std::move(brier_scores_)};
+    SampleErrors result{std::move(errors_), {}};
     if (classifies()) {
       result.score.accuracy = 1 - result.mean();
     } else if (is_regression(card_.model.loss)) {
@@ -115,19 +132,8 @@ class ErrorMeter {
   bool classifies() const { return card_.model.loss == LossKind::SoftmaxCrossEntropy; }
 
   double class_error(std::span<const float> row) const {
-    const auto found = std::ranges::max_element(row);
-    return std::isfinite(*found) && found - row.begin() == wanted_[errors_.size()] ? 0 : 1;
-  }
-
-  double brier_score(std::span<const float> logits) const {
-    std::vector<float> shares(logits.begin(), logits.end());
-    softmax(shares, shares.size());
-    double sum = 1;
-    for (std::size_t i = 0; i < shares.size(); ++i) {
-      const double share = shares[i];
-      sum += share * (std::cmp_equal(i, wanted_[errors_.size()]) ? share - 2 : share);
-    }
-    return std::isfinite(sum) ? sum : 2;
+    const std::size_t found = std::ranges::max(answers_, {}, [&](std::size_t i) { return row[i]; });
+    return std::isfinite(row[found]) && std::cmp_equal(found, wanted_[errors_.size()]) ? 0 : 1;
   }
 
   double target_error(std::span<const float> row, std::span<const float> targets) {
@@ -155,7 +161,8 @@ class ErrorMeter {
   const ModelCard& card_;
   std::size_t width_;
   std::vector<std::int32_t> wanted_;
-  std::vector<double> factors_, errors_, brier_scores_;
+  std::vector<double> factors_, errors_;
+  std::vector<std::size_t> answers_;
   double absolute_sum_ = 0;
 };
 
@@ -166,44 +173,13 @@ void balance_classes(std::span<const std::int32_t> labels, std::vector<double>& 
   for (std::size_t i = 0; i < labels.size(); ++i) errors[i] *= each / counts[labels[i]];
 }
 
-double mean_of(std::span<const double> values) {
-  return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
-}
-
-double variance_of_mean(std::span<const double> values) {
-  const double mean = mean_of(values);
-  const auto count = static_cast<double>(values.size());
-  double squares = 0;
-  for (const double value : values) squares += (value - mean) * (value - mean);
-  return squares / std::max(count - 1, 1.0) / count;
-}
-
-Standing test_means(std::vector<double> offered, std::span<const double> in_use, bool paired) {
-  const double difference = mean_of(offered) - mean_of(in_use);
-  for (std::size_t i = 0; paired && i < offered.size(); ++i) offered[i] -= in_use[i];
-  const double chance = kStandardErrors * std::sqrt(variance_of_mean(offered) +
-                                                    (paired ? 0 : variance_of_mean(in_use)));
-  return difference > chance    ? Standing::Worse
-         : difference < -chance ? Standing::Better
-                                : Standing::Alike;
-}
-
-/// The sign test, which a few broken samples with large errors do not blur.
-bool is_mostly_worse(std::span<const double> offered, std::span<const double> in_use) {
-  double worse = 0, better = 0;
-  for (std::size_t i = 0; i < offered.size(); ++i) {
-    worse += offered[i] > in_use[i] ? 1 : 0;
-    better += offered[i] < in_use[i] ? 1 : 0;
-  }
-  return worse - better > kSignErrors * std::sqrt(worse + better);
-}
-
 /// The data settings as a model file has them, without those of classes and the backbone's bytes.
 std::optional<DataSpec> stored_inputs(const ModelCard& card) {
   auto stored = card_from_metadata(to_metadata(card), nullptr);
   if (!stored) return std::nullopt;
   DataSpec spec = std::move(stored->data);
   spec.classes = 0;
+  spec.series.stretch_ms = 0;
   spec.class_names.clear();
   spec.gathers_classes = false;
   return spec;
@@ -211,9 +187,23 @@ std::optional<DataSpec> stored_inputs(const ModelCard& card) {
 
 }  // namespace comparison_detail
 
-std::vector<std::size_t> samples_to_compare(const Dataset& data, double share) {
+ComparedClasses common_classes(const ModelCard& a, const ModelCard& b) {
+  const auto one = comparison_detail::sorted_classes(a),
+             other = comparison_detail::sorted_classes(b);
+  if (!has_accuracy(a.model.loss) || one == other) return std::nullopt;
+  std::vector<std::string> common;
+  std::ranges::set_intersection(one, other, std::back_inserter(common));
+  return common;
+}
+
+std::vector<std::size_t> samples_to_compare(const Dataset& data, double share,
+                                            const ComparedClasses& classes) {
   using namespace comparison_detail;
-  const std::vector<std::uint32_t> held = split_holdout(data, share).held;
+  std::vector<std::uint32_t> held = split_holdout(data, share).held;
+  std::erase_if(held, [&](std::uint32_t sample) {
+    return !data.labels().empty() && !is_among(classes, data.notes().classes,
+                                               static_cast<std::size_t>(data.labels()[sample]));
+  });
   const std::size_t all = share > 0 ? held.size() : data.size();
   const std::size_t most =
       std::clamp(kValuesMax / data.features_count(), kSamplesOfLargeMin, kSamplesMax);
@@ -227,7 +217,7 @@ std::vector<std::size_t> samples_to_compare(const Dataset& data, double share) {
 }
 
 double SampleErrors::mean() const {
-  return comparison_detail::mean_of(errors);
+  return std::accumulate(errors.begin(), errors.end(), 0.0) / static_cast<double>(errors.size());
 }
 
 Result<SampleErrors> sample_errors(const ModelCard& card, std::span<const float> parameters,
@@ -256,41 +246,9 @@ Result<SampleErrors> sample_errors(const ModelCard& card, std::span<const float>
     meter.add(batch, outputs);
   }
   SampleErrors result = std::move(meter).result();
-  if (scale.balances_classes && result.score.accuracy) {
+  if (scale.balances_classes && result.score.accuracy)
     balance_classes(picked.labels(), result.errors);
-    balance_classes(picked.labels(), result.brier_scores);
-  }
   return result;
-}
-
-Standing standing_of(const SampleErrors& offered, const SampleErrors& in_use, bool paired) {
-  using namespace comparison_detail;
-  const double mean = offered.mean(), other = in_use.mean();
-  if (!std::isfinite(mean)) return Standing::Worse;
-  if (!std::isfinite(other)) return Standing::Better;
-  if (!offered.score.accuracy && mean > kFarWorse * other) return Standing::Worse;
-  if (mean > other && !offered.brier_scores.empty() &&
-      test_means(offered.brier_scores, in_use.brier_scores, paired) == Standing::Worse)
-    return Standing::Worse;
-  const Standing standing = test_means(offered.errors, in_use.errors, paired);
-  const bool mostly_worse =
-      paired && !offered.score.accuracy && is_mostly_worse(offered.errors, in_use.errors);
-  return standing == Standing::Alike && mostly_worse ? Standing::Worse : standing;
-}
-
-Standing standing_of(const ModelScore& offered, const ModelScore& in_use) {
-  using namespace comparison_detail;
-  const auto by_errors = [](double error, double other, double noise) {
-    return error > kRunsDiffer * other + noise ? Standing::Worse
-           : error < other                     ? Standing::Better
-                                               : Standing::Alike;
-  };
-  if (offered.accuracy && in_use.accuracy)
-    return by_errors(1 - *offered.accuracy, 1 - *in_use.accuracy, kRunsAccuracyNoise);
-  if (offered.mean_error && in_use.mean_error)
-    return by_errors(*offered.mean_error, *in_use.mean_error, 0);
-  if (offered.loss && in_use.loss) return by_errors(*offered.loss, *in_use.loss, 0);
-  return Standing::Alike;
 }
 
 bool have_same_task(const ModelCard& a, const ModelCard& b) {

@@ -8,6 +8,7 @@
 
 #include "agent/data/data_probe.hpp"
 #include "agent/model/board_models.hpp"
+#include "agent/model/normal_rows.hpp"
 #include "agent/trainer/adaptation.hpp"
 #include "core/wire/model_messages.hpp"
 
@@ -19,13 +20,20 @@ using LoadSamples = std::function<Result<std::shared_ptr<const Dataset>>(const J
 
 /// A shared model, with the board's local layers if it has any.
 struct Candidate {
+  enum class Origin {
+    Offer,
+    Renewal,  ///< the board's replica in a run that offers no model
+    First,    ///< the same in any run, while the job has no other model. It stays unchecked.
+  };
+
   Job job;
   ModelCard card;  ///< with scales_on_boards, the board adds its own normalisation
   std::vector<float> parameters;
   Metadata labels = {};       ///< further keys for the file, including board_labels()
   ModelScore run_score = {};  ///< its result in the run
   bool forced = false;        ///< it is not compared
-  bool renews = false;        ///< it is also compared with an earlier model of its own run
+  bool new_normal = false;    ///< see ModelOffer
+  Origin origin = Origin::Offer;
   /// Called with input_settings() if the board cannot train on its data.
   std::function<InputFit(const DataSpec&)> probe = [](const DataSpec&) {
     return InputFit::Unknown;
@@ -39,10 +47,11 @@ struct Choice {
   std::string reason = {};
   ModelScore score = {};  ///< of the model that is in use afterwards, on held-out samples
   bool unfit = false;     ///< see BoardModel
+  LeftOut left_out = {};
 };
 
-/// Adapts the candidate if its job says so, compares it with the job's model in use, and replaces
-/// that unless the candidate is clearly worse. After Failed, the model in use is still whole.
+/// The only way into use. Adapts the candidate if its job says so, compares it with the job's model
+/// in use, and replaces that if decide() says so. After Failed, the model in use is still whole.
 ///
 /// Costs two adaptations, and predictions for 20,000 samples at most with each model.
 Choice choose_model(Candidate candidate, const BoardModels& files, const LoadSamples& load,

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "agent/model/comparison.hpp"
 #include "agent/model/own_model.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "agent/trainer/learner.hpp"
@@ -12,21 +11,9 @@
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/evaluation/evaluation.hpp"
-#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 namespace own_candidate_detail {
-
-// The held-out samples may raise the error on the others by this factor.
-constexpr double kHeldOutHarmMax = 1.25;
-constexpr double kExplainedMin = 0.02;
-// A classifier that finds rare classes may be less accurate than the trivial answer.
-constexpr double kSkillMin = 0.01;
-
-double error_of(const ModelScore& score) {
-  return score.accuracy ? 1 - *score.accuracy : score.mean_error.value_or(score.loss.value_or(0));
-}
 
 /// Also sets the card's normalisation if each board has its own.
 Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& job,
@@ -51,22 +38,6 @@ Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& j
   return std::shared_ptr<const Trainer>(learner);
 }
 
-/// No comparison sees what the adapted model has learned from the held-out samples. Those of a
-/// forecast are its newest ones, which a broken sensor may have spoilt.
-bool held_out_samples_harm(const Job& job, const OwnCandidate& own) {
-  const Dataset& data = *own.in_order->data();
-  const auto training = split_holdout(data, job.evaluate.holdout.value_or(0)).training;
-  std::vector<std::size_t> samples;
-  for (std::size_t i = 0; i < training.size(); i += training.size() / 2000 + 1)
-    samples.push_back(training[i]);
-  const ModelCard& card = own.model.card;
-  const ErrorScale scale{card, job.training.balance_classes};
-  const auto with = sample_errors(card, own.model.parameters, data, samples, scale);
-  const auto without = sample_errors(card, own.untrained_on_held_out(), data, samples, scale);
-  return with && without && with->mean() > kHeldOutHarmMax * without->mean() &&
-         standing_of(*with, *without, true) == Standing::Worse;
-}
-
 Status adapt_to_board(const Job& job, OwnCandidate& own, const Cancelled& cancelled) {
   const Dataset& data = *own.in_order->data();
   const Normalisation scales = normalisation_of(own.model.card);
@@ -81,37 +52,10 @@ Status adapt_to_board(const Job& job, OwnCandidate& own, const Cancelled& cancel
   own.model = *std::move(adapted);
   own.reference = std::move(reference);
   log_info("the model is adapted to the {} of this board", counted(data.size(), "sample"));
-  if (own.reference && held_out_samples_harm(job, own)) {
-    log_warning(
-        "adapting to the held-out samples made the model clearly worse on the other samples, so it "
-        "is replaced by a copy adapted without the held-out samples");
-    own.model = own_model(std::move(own.model.card), *own.reference, &data);
-  }
   return {};
 }
 
 }  // namespace own_candidate_detail
-
-std::optional<double> measure_skill(const OwnCandidate& own, double holdout) {
-  using namespace own_candidate_detail;
-  if (own.in_order == nullptr) return std::nullopt;
-  const Dataset& data = *own.in_order->data();
-  auto samples = samples_to_compare(data, holdout);
-  if (samples.size() < kComparedSamplesMin) samples = samples_to_compare(data, 0);
-  if (samples.empty()) return std::nullopt;
-  auto result = evaluate(finished_model(own.model.card, own.untrained_on_held_out(), nullptr),
-                         data.pick(samples));
-  if (!result || verdict_of(result->quality) == Verdict::Unknown) return std::nullopt;
-  Quality& quality = result->quality;
-  // Many boards ask this every night, so that the usual level of 5 % would often be wrong.
-  quality.samples /= 2;
-  // On noise, a constant has a lower absolute error than the last value, and often than the mean.
-  const auto is_explained = [](const TargetErrors& one) { return one.explained > kExplainedMin; };
-  if (!is_useful(quality) ||
-      (!result->targets.empty() && std::ranges::none_of(result->targets, is_explained)))
-    return 0.0;
-  return std::max(kSkillMin, 1 - error_of(quality.score) / error_of(quality.trivial));
-}
 
 Result<std::shared_ptr<const Dataset>> load_samples(const LoadSamples& load, const Job& job) {
   if (load) return load(job);

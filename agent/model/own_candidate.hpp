@@ -30,11 +30,6 @@ struct OwnCandidate {
 Result<OwnCandidate> own_candidate(const Candidate& candidate, const LoadSamples& load,
                                    const Cancelled& cancelled);
 
-/// The share of the trivial answer's error that the model removes on the samples that `holdout`
-/// holds out, or on all if those are few. It is 0 unless the model is clearly better than that
-/// answer. None without data, or without a trivial answer to beat.
-std::optional<double> measure_skill(const OwnCandidate& own, double holdout);
-
 /// Fails like `load`.
 Result<std::shared_ptr<const Dataset>> load_samples(const LoadSamples& load, const Job& job);
 

@@ -8,6 +8,7 @@
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms/board_baseline.hpp"
 #include "core/predict/data_figures.hpp"
+#include "core/predict/evaluation/trained_part.hpp"
 #include "core/predict/intervals/held_out_errors.hpp"
 
 namespace signet {
@@ -18,6 +19,7 @@ TrainedModel own_model(ModelCard card, std::vector<float> parameters, const Data
   TrainedModel model =
       finished_model(std::move(card), std::move(parameters), with_figures ? data : nullptr);
   if (!with_figures) return model;
+  model.card.trained_period = period_of({&data, 1});
   return with_held_out_errors(with_baseline(std::move(model), *data), {&data, 1});
 }
 

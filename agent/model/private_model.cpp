@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "agent/model/comparison.hpp"
+#include "agent/model/decision.hpp"
 #include "agent/session/disclosure.hpp"
 #include "core/data/dataset.hpp"
 #include "core/predict/data_figures.hpp"

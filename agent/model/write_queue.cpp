@@ -12,6 +12,7 @@
 #include "core/data/dataset.hpp"
 #include "core/export/divergence.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/data_figures.hpp"
 
 namespace signet {
 
@@ -19,55 +20,37 @@ namespace {
 
 using Claim = WriteQueue::Claim;
 
-/// Failures are logged.
-void write_first(const WriteQueue::Order& order, const TrainedModel& model,
-                 const ModelFiles::About& about) {
-  using Copy = BoardModels::Copy;
-  std::ignore = order.files.write(
-      model, about, order.claim == Claim::None ? Copy::UnlessOfOtherJob : Copy::Always);
+Candidate candidate_of(const WriteQueue::Order& order) {
+  Candidate candidate{order.job, order.card, order.parameters, order.about.more};
+  candidate.origin =
+      order.claim == Claim::None ? Candidate::Origin::First : Candidate::Origin::Renewal;
+  return candidate;
 }
 
-void keep_shared(const WriteQueue::Order& order, const TrainedModel& shared, const Error& why) {
-  log_no_adaptation(why);
-  write_first(order, shared, order.about);
-}
-
-void write_adapted(const WriteQueue::Order& order, const TrainedModel& shared,
-                   const Trainer* trainer, const Cancelled& cancelled) {
-  const Job& job = order.job;
-  ModelFiles::About unfinished = order.about;
-  unfinished.more.emplace_back(kJobToAdaptKey, canonical_text(job));
-  if (trainer != nullptr) {
-    const Dataset* data = trainer->data();
-    if (data == nullptr)
-      return keep_shared(order, shared, {ErrorKind::Mismatch, "its data cannot be used"});
-    if (const auto possible = check_adaptation(job, *data); !possible)
-      return keep_shared(order, shared, possible.error());
-    if (order.is_last) write_first(order, shared, unfinished);
-    const auto adapted = adapted_model(job, shared, *data, cancelled);
-    if (adapted) {
-      log_info("the model is adapted to the {} of this board", counted(data->size(), "sample"));
-      return write_first(order, *adapted, order.about);
-    }
-    if (!cancelled()) return keep_shared(order, shared, adapted.error());
+/// For a job without another model. If the process may end before the adaptation does, the shared
+/// model goes into use with a mark, and the next process adapts it.
+void choose_first(const WriteQueue::Order& order, const Trainer* trainer,
+                  const Cancelled& cancelled) {
+  const Dataset* data = trainer != nullptr ? trainer->data() : nullptr;
+  LoadSamples load;
+  if (data != nullptr)
+    load = [&](const Job& /*job*/) { return std::shared_ptr<const Dataset>(order.trainer, data); };
+  const auto choose_unfinished = [&] {
+    Candidate shared = candidate_of(order);
+    shared.origin = Candidate::Origin::First;
+    shared.job.training.adapt = false;
+    shared.labels.emplace_back(kJobToAdaptKey, canonical_text(order.job));
+    choose_model(std::move(shared), order.files, load, {});
+  };
+  const bool adapts = order.job.training.adapt;
+  const bool may_end = adapts && (trainer == nullptr || order.is_last);
+  if (may_end) choose_unfinished();
+  if (trainer != nullptr || !adapts) {
+    const Choice choice = choose_model(candidate_of(order), order.files, load, cancelled);
+    if (choice.outcome != OfferOutcome::Failed || !adapts || !cancelled()) return;
+    if (!may_end) choose_unfinished();
   }
-  if (trainer == nullptr || !order.is_last) write_first(order, shared, unfinished);
   log_info("the model will be adapted when the agent starts again");
-}
-
-/// For a model whose job has another one in use.
-void write_successor(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load,
-                     const Cancelled& cancelled) {
-  if (order.claim != Claim::None && !order.about.diverged) {
-    Candidate candidate{order.job, order.card, order.parameters, order.about.more};
-    candidate.renews = true;
-    const Choice choice = choose_model(std::move(candidate), order.files, load, cancelled);
-    log_choice("the model of round " + std::to_string(order.card.round), choice);
-    if (choice.outcome == OfferOutcome::Taken) return;
-  }
-  order.files.write_unused(own_model(std::move(order.card), std::move(order.parameters),
-                                     trainer != nullptr ? trainer->data() : nullptr),
-                           order.about);
 }
 
 void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load,
@@ -97,12 +80,20 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
   const bool same_run = in_use && in_use->run() == order.card.run;
   // A run that is stopped replaces no model of another run.
   if (order.claim == Claim::Renewal && order.is_last && !same_run) order.claim = Claim::None;
-  if (in_use && (!is_unchecked(*in_use, order.card.run) || order.claim == Claim::Renewal))
-    return write_successor(std::move(order), trainer, load, cancelled);
-  const TrainedModel shared = own_model(std::move(order.card), std::move(order.parameters),
+  const bool is_first = !in_use || is_unchecked(*in_use, order.card.run);
+  about.diverged =
+      about.diverged || has_diverged(finished_model(order.card, order.parameters, nullptr));
+  if (is_first && !about.diverged) return choose_first(order, trainer, cancelled);
+  if (order.claim != Claim::None && !about.diverged) {
+    const Choice choice = choose_model(candidate_of(order), order.files, load, cancelled);
+    log_choice("the model of round " + std::to_string(order.card.round), choice);
+    if (choice.outcome == OfferOutcome::Taken) return;
+  }
+  const TrainedModel unused = own_model(std::move(order.card), std::move(order.parameters),
                                         trainer != nullptr ? trainer->data() : nullptr);
-  if (!order.job.training.adapt || has_diverged(shared)) return write_first(order, shared, about);
-  write_adapted(order, shared, trainer, cancelled);
+  if (!is_first) return order.files.write_unused(unused, about);
+  // It is only saved as a diverged model, which is logged.
+  std::ignore = order.files.write(unused, about, BoardModels::Copy::UnlessOfOtherJob);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "agent/offers/model_taker.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 #include <utility>
 
@@ -44,14 +45,20 @@ OfferClient::Decisions read_decisions(const BoardModels& files) {
   return decisions;
 }
 
+double with_two_digits(double value) {
+  if (!std::isnormal(value)) return 0;
+  const double scale = std::pow(10.0, 1 - std::floor(std::log10(value)));
+  return std::round(value * scale) / scale;
+}
+
 /// Figures of a service that has stopped are left out.
 void add_live_error(const ModelLabels& file, BoardModel& model) {
   const auto live = read_live_error(file.path, model.job);
   const std::int64_t age =
       wall_clock().utc_ms / 1000 - last_change(live_error_path(file.path, model.job));
   if (!live || live->count < kGroupMin || age > kLiveAgeMaxS) return;
-  model.live_error = live->error;
-  model.live_trivial_error = live->trivial_error;
+  model.live_error = with_two_digits(live->error);
+  model.live_trivial_error = with_two_digits(live->trivial_error);
   model.live_forecasts = live->count;
 }
 
@@ -156,6 +163,8 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.outcome = choice.outcome;
   decision.reason = choice.reason;
   decision.unfit = choice.unfit;
+  decision.left_out_percent = choice.left_out.percent;
+  decision.stays_unusual = choice.left_out.lasts;
   client_.decide(result.is_private ? BoardModel{offer.job, offer.id, OfferOutcome::Private}
                                    : std::move(decision));
   save_decisions();

@@ -1,5 +1,6 @@
 #include "agent/offers/offered_model.hpp"
 
+#include <charconv>
 #include <utility>
 
 #include "agent/data/backbone_store.hpp"
@@ -12,6 +13,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/data_figures.hpp"
 
 namespace signet {
 namespace offered_model_detail {
@@ -22,17 +24,29 @@ OfferResult result_of(OfferOutcome outcome, std::string reason) {
   return {{outcome, std::move(reason)}};
 }
 
+/// The card comes from the job, because Signet cannot run such a model.
+Result<TrainedModel> read_external_model(ByteView file, const Job& job) {
+  auto metadata = metadata_from_safetensors(file);
+  auto external =
+      metadata ? read_external_file(file, external_parameters(job.model)) : metadata.error();
+  if (!external) return external.error();
+  const ModelLabels labels{"", *std::move(metadata)};
+  ModelCard card = model_card(job);
+  card.run = labels.run();
+  card.round = labels.round();
+  const std::string merged = labels.text("buffers_round");
+  std::from_chars(merged.data(), merged.data() + merged.size(), external->tensors.buffers_round);
+  card.tensors = std::make_shared<const ExternalTensors>(std::move(external->tensors));
+  return finished_model(std::move(card), std::move(external->parameters), nullptr);
+}
+
 Result<Candidate> read_candidate(ByteView file, Job job) {
-  auto model = read_shared_model(file);
+  auto model =
+      external_parameters(job.model) > 0 ? read_external_model(file, job) : read_shared_model(file);
   if (!model) return model.error();
   ModelCard& card = model->card;
   if (!is_model_of(job, card))
     return Error{ErrorKind::Mismatch, "it contains a model of a different job"};
-  if (external_parameters(card.model) > 0) {
-    auto external = read_external_file(file, model->parameters.size());
-    if (!external) return external.error();
-    card.tensors = std::make_shared<const ExternalTensors>(std::move(external->tensors));
-  }
   card.shared_layers_only = false;
   card.holdout = model_card(job).holdout;
   job.data.media.backbone_file = card.data.media.backbone_file;
@@ -91,6 +105,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
     return result_of(OfferOutcome::Failed,
                      "the file cannot be loaded: " + candidate.error().message);
   candidate->forced = offer.forced;
+  candidate->new_normal = offer.new_normal;
   candidate->probe = [&](const DataSpec& inputs) {
     return probe_inputs(board.config, offer.job, inputs);
   };

@@ -242,7 +242,10 @@ void AgentSession::apply_pending(Instant now) {
       if (update->terms != VoteTerms{}) terms_ = std::move(update->terms);
       if (update->merge)
         exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, out_.actions());
-      if (update->measure && holds_out()) holdout_.begin(run_, *replica_);
+      if (update->measure && holds_out()) {
+        holdout_.keep_best(update->best);
+        holdout_.begin(*job_, run_, *replica_);
+      }
       continue;
     }
     replica_bad_ = true;
@@ -435,6 +438,7 @@ void AgentSession::on_message(Instant now, const Goodbye& goodbye) {
       return;
     }
     end_.announce(goodbye);
+    holdout_.keep_best(goodbye.best);
     // Broadcast updates precede a broadcast goodbye, but may still follow one from the other
     // connection.
     if (!by_broadcast_ && goodbye.round > open_round_) wait_for_broadcast(now);

@@ -8,7 +8,8 @@
 namespace signet {
 
 Status PendingUpdates::keep(const Update& update, std::size_t signs_count) {
-  Pending pending{update.rate, update.digest, {}, {}, update.measure, update.terms, update.merge};
+  Pending pending{update.rate,    update.digest, {},           {},
+                  update.measure, update.terms,  update.merge, update.best};
   auto signs = SignVector::from_bytes(update.signs, signs_count);
   if (!signs) return signs.error();
   pending.signs = std::move(*signs);

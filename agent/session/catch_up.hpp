@@ -25,6 +25,7 @@ class PendingUpdates {
     bool measure = false;  ///< the parameters after it
     VoteTerms terms = {};  ///< of the votes at them
     bool merge = false;    ///< see Update::merge
+    RoundId best = {};     ///< see Update::best
   };
   static constexpr std::size_t kMax = 64;
 

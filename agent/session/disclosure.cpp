@@ -66,6 +66,8 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::NoSamples, "there are no samples"},
     {Cause::WrongInputShape, "the samples do not fit model.input"},
     {Cause::OtherInterval, "the rows are further apart than data.row_interval"},
+    {Cause::NoNormalRows,
+     "the model in use flags nearly all rows (see `signet deploy --new-normal`)"},
     {Cause::LossNotFinite, "loss or gradient is not finite"},
     {Cause::BatchUnreadable, "the data cannot be read"},
     {Cause::RunBudgetSpent, "the privacy budget of this run is spent"},

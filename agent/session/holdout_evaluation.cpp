@@ -4,17 +4,22 @@
 
 namespace signet {
 
-void HoldoutEvaluation::begin(RunId run, const Replica& replica) {
+void HoldoutEvaluation::keep_best(RoundId round) {
+  if (best_.header.round != round) best_ = last_.header.round == round ? last_ : KeptModel();
+}
+
+void HoldoutEvaluation::begin(const Job& job, RunId run, const Replica& replica) {
   const auto x = replica.parameters();
   parameters_ = std::make_shared<const std::vector<float>>(x.begin(), x.end());
   result_ = {run, replica.next_round(), replica.digest(), {}};
+  if (job.training.adapt) last_ = {result_, parameters_};
   adapts_until_.reset();
 }
 
 bool HoldoutEvaluation::begin_final(Instant now, const Job& job, RunId run,
                                     const Replica& replica) {
   if (final_digest_ == replica.digest()) return false;
-  if (!is_open() || result_.digest != replica.digest()) begin(run, replica);
+  if (!is_open() || current_digest() != replica.digest()) begin(job, run, replica);
   if (job.training.adapt && !adapts_until_)
     adapts_until_ = now + std::max(kGoodbyeWaitMin, job.round.deadline_max) / 2;
   return true;
@@ -24,7 +29,7 @@ bool HoldoutEvaluation::expire(Instant now) {
   if (!is_open() || !result_.adapted || now < adapts_until_) return false;
   out_.note(NoteLevel::Info,
             "the evaluation of the adapted model is skipped, because it takes too long");
-  final_digest_ = result_.digest;
+  final_digest_ = current_digest();
   parameters_.reset();
   return true;
 }
@@ -32,6 +37,7 @@ bool HoldoutEvaluation::expire(Instant now) {
 void HoldoutEvaluation::cancel() {
   parameters_.reset();
   final_digest_.reset();
+  last_ = best_ = {};
 }
 
 void HoldoutEvaluation::request_part() {
@@ -50,7 +56,13 @@ bool HoldoutEvaluation::add(const Measured& part, std::uint64_t held_out, bool r
     result_.adapted = true;
     return false;
   }
-  if (run_is_over) final_digest_ = result_.digest;
+  if (result_.adapted && best_.parameters && best_.header.round < result_.round) {
+    parameters_ = best_.parameters;
+    result_ = best_.header;
+    result_.adapted = true;
+    return false;
+  }
+  if (run_is_over) final_digest_ = current_digest();
   parameters_.reset();
   return true;
 }

@@ -9,13 +9,16 @@
 namespace signet {
 
 /// Evaluates a model on the board's held-out samples in parts, and sends the sums. In a job
-/// with training.adapt, the result of an adapted copy follows that of the final model.
+/// with training.adapt, the results of adapted copies follow that of the final model: one of this
+/// model, and one of the run's best model.
 class HoldoutEvaluation {
  public:
   explicit HoldoutEvaluation(SessionOutbox& out) : out_(out) {}
 
+  /// Keeps the model of this round, if it is the last evaluated one or is kept already.
+  void keep_best(RoundId round);
   /// Replaces an open evaluation. Copies the parameters, because the replica goes on meanwhile.
-  void begin(RunId run, const Replica& replica);
+  void begin(const Job& job, RunId run, const Replica& replica);
   /// Begins or continues the evaluation of the final replica. False if its result has been sent.
   bool begin_final(Instant now, const Job& job, RunId run, const Replica& replica);
   /// Gives up the result of the adapted copy if it takes so long that the coordinator would stop
@@ -33,7 +36,16 @@ class HoldoutEvaluation {
   bool add(const Measured& part, std::uint64_t held_out, bool run_is_over);
 
  private:
+  struct KeptModel {
+    Holdout header;
+    std::shared_ptr<const std::vector<float>> parameters;
+  };
+
+  /// Of the replica at begin().
+  std::uint64_t current_digest() const { return (result_.adapted ? last_.header : result_).digest; }
+
   SessionOutbox& out_;
+  KeptModel last_, best_;  // only with training.adapt
   std::shared_ptr<const std::vector<float>> parameters_;
   Holdout result_;                             // so far
   bool busy_ = false;                          // the trainer has a part

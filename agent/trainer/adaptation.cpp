@@ -192,7 +192,7 @@ HoldoutSums measure_adaptation(const Job& job, std::span<const float> shared,
   if (!copy) return {};
   GradientSpace space(job.model);
   space.batch.fills_from_normalisation = adaptation_detail::fills_from_normalisation(samples);
-  HoldoutSums sums;
+  HoldoutSums sums = measure_trivial(held, samples.data, samples.normalisation, job.model.loss);
   for (std::size_t first = 0; first < held.size(); first += kBatch) {
     if (cancelled && cancelled()) return {};
     sums.add(measure_held_out(held.subspan(first, std::min(kBatch, held.size() - first)),

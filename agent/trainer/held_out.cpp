@@ -50,6 +50,44 @@ double infinite_if_nan(double value) {
   return std::isnan(value) ? std::numeric_limits<double>::infinity() : value;
 }
 
+HoldoutSums measure_batch(std::span<const std::uint32_t> held, const Dataset& data,
+                          const Normalisation& normalisation, std::span<const float> parameters,
+                          LossKind loss, GradientSpace& space) {
+  const std::vector<std::size_t> indices(held.begin(), held.end());
+  data.gather(indices, normalisation, space.batch);
+  const BatchView batch = space.batch.view();
+  std::vector<std::int32_t> found(batch.labels.size());
+  const Judgement judged = space.network.judge(parameters, batch, found);
+  HoldoutSums sums;
+  sums.samples = judged.samples;
+  sums.correct = judged.correct;
+  sums.loss_sum = infinite_if_nan(judged.loss_sum);
+  if (is_regression(loss)) sums.error_sum = infinite_if_nan(judged.error_sum);
+  if (loss == LossKind::Reconstruction)
+    sums.error_counts = count_errors(space.network, parameters, batch);
+  if (found.empty()) return sums;
+  sums.count_classes(space.network.outputs_count());
+  for (std::size_t i = 0; i < found.size(); ++i) sums.count(batch.labels[i], found[i]);
+  return sums;
+}
+
+/// The answer is the median or the most frequent class of `held`.
+void add_trivial_errors(std::span<const std::uint32_t> held, const Dataset& data,
+                        std::span<const double> medians, ErrorsByStretch& stretches) {
+  std::map<std::int32_t, std::size_t> counts;
+  for (const std::uint32_t sample : held)
+    if (!data.labels().empty()) ++counts[data.labels()[sample]];
+  const auto usual =
+      std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; });
+  for (const std::size_t sample : held) {
+    double& sum = stretches[stretch_of(data, sample)].trivial;
+    if (usual != counts.end() && data.labels()[sample] != usual->first) ++sum;
+    for (std::size_t i = 0; i < medians.size(); ++i)
+      sum += std::abs(double{data.targets()[sample * medians.size() + i]} - medians[i]) /
+             static_cast<double>(medians.size());
+  }
+}
+
 }  // namespace
 
 void ReportedSamples::choose(const Dataset& data, std::vector<std::uint32_t>& held) {
@@ -89,30 +127,30 @@ std::vector<std::uint32_t> samples_for_recall(const Dataset& data) {
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
                              LossKind loss, GradientSpace& space) {
-  const std::vector<std::size_t> indices(held.begin(), held.end());
-  data.gather(indices, normalisation, space.batch);
-  const BatchView batch = space.batch.view();
-  std::vector<std::int32_t> found(batch.labels.size());
-  const Judgement judged = space.network.judge(parameters, batch, found);
+  if (!has_stretches(data))
+    return measure_batch(held, data, normalisation, parameters, loss, space);
+  std::map<std::int64_t, std::vector<std::uint32_t>> stretches;
+  for (const std::uint32_t sample : held) stretches[stretch_of(data, sample)].push_back(sample);
   HoldoutSums sums;
-  sums.samples = judged.samples;
-  sums.correct = judged.correct;
-  sums.loss_sum = infinite_if_nan(judged.loss_sum);
-  if (is_regression(loss)) sums.error_sum = infinite_if_nan(judged.error_sum);
-  if (loss == LossKind::Reconstruction)
-    sums.error_counts = count_errors(space.network, parameters, batch);
-  if (found.empty()) return sums;
-  sums.count_classes(space.network.outputs_count());
-  for (std::size_t i = 0; i < found.size(); ++i) sums.count(batch.labels[i], found[i]);
+  for (const auto& [number, samples] : stretches) {
+    HoldoutSums one = measure_batch(samples, data, normalisation, parameters, loss, space);
+    one.stretches[number] = {
+        static_cast<double>(one.samples),
+        one.error_sum.value_or(static_cast<double>(one.samples - one.correct))};
+    sums.add(one);
+  }
   return sums;
 }
 
-ModelScore measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
-                           const Normalisation& normalisation, LossKind loss) {
-  if (loss == LossKind::Reconstruction) return trivial_reconstruction(data, normalisation, held);
-  return trivial_regression(data, held)
-      .value_or(TrivialRegression())
-      .score_for(loss == LossKind::MeanAbsoluteError);
+HoldoutSums measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
+                            const Normalisation& normalisation, LossKind loss) {
+  const auto regression = trivial_regression(data, held).value_or(TrivialRegression());
+  HoldoutSums sums;
+  sums.trivial = loss == LossKind::Reconstruction
+                     ? trivial_reconstruction(data, normalisation, held)
+                     : regression.score_for(loss == LossKind::MeanAbsoluteError);
+  if (has_stretches(data)) add_trivial_errors(held, data, regression.medians, sums.stretches);
+  return sums;
 }
 
 }  // namespace signet

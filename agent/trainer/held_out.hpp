@@ -37,8 +37,8 @@ HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset&
                              const Normalisation& normalisation, std::span<const float> parameters,
                              LossKind loss, GradientSpace& space);
 
-/// HoldoutSums::trivial for all samples that a board reports on.
-ModelScore measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
-                           const Normalisation& normalisation, LossKind loss);
+/// The trivial answer's part of the sums, for all samples that a board reports on.
+HoldoutSums measure_trivial(std::span<const std::uint32_t> held, const Dataset& data,
+                            const Normalisation& normalisation, LossKind loss);
 
 }  // namespace signet

@@ -25,7 +25,9 @@ ExitCode run_deploy(const DeployCommand& command) {
   return show_answer(fmt::format(
       "the model of run {} is offered to {}{}; `signet models` shows which boards use it\n",
       order.number, order.boards.empty() ? "all boards" : names_text(order.boards),
-      order.force ? ", even if it is worse than the current model" : ""));
+      order.new_normal ? ", with all their rows as the new normal"
+      : order.force    ? ", even if it is worse than the current model"
+                       : ""));
 }
 
 struct DeployOptions {
@@ -51,6 +53,8 @@ void add_deploy_command(CommandLine& line) {
   command.list("boards", options->order.boards, "BOARD", "Boards to offer it to; default: all");
   command.flag("--force", options->order.force,
                "Use this model even if a board's current one is better, e.g. to roll back");
+  command.flag("--new-normal", options->order.new_normal,
+               "For an anomaly model: accept all rows that the boards now have as normal");
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet deploy 3", "sudo signet deploy 2 attic cellar --force"});
   command.on_parsed(

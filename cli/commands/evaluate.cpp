@@ -12,6 +12,7 @@
 #include "core/predict/alarms/threshold.hpp"
 #include "core/predict/evaluation/evaluation.hpp"
 #include "core/predict/evaluation/past_forecasts.hpp"
+#include "core/predict/evaluation/trained_part.hpp"
 #include "core/predict/evaluation/worst_part.hpp"
 #include "core/predict/intervals/intervals.hpp"
 #include "core/predict/predict.hpp"
@@ -85,6 +86,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   auto evaluation = evaluate(predictor, *data);
   if (!evaluation)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", evaluation.error()));
+  add_trained_part(predictor, *data, *evaluation);
   evaluation->worst = find_worst_part(predictor, command.data, machine_files());
   // The standard input cannot be read again.
   if (*threshold && card.data.format == "csv" && command.data != "-") {

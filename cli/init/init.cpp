@@ -13,6 +13,7 @@
 #include "cli/init/board_paths.hpp"
 #include "cli/init/class_list.hpp"
 #include "cli/init/media_job.hpp"
+#include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
 #include "core/base/text.hpp"
 #include "core/data/holdout/holdout.hpp"
@@ -222,9 +223,16 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
                                 "; other boards must provide the other classes");
     others.classes = {*classes.begin() + " and another"};
   }
-  const auto sized = with_sizes(*job, sizes, others);
+  auto sized = with_sizes(*job, sizes, others);
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return network.error();
+  const auto stretch =
+      draft.is_log ? choose_stretch(paths, *sized, files) : Result<std::int64_t>(0);
+  if (!stretch) return stretch.error();
+  sized->data.series.stretch_ms = *stretch;
+  if (*stretch > 0)
+    draft.data.push_back({"stretch", '"' + time_span_text(*stretch) + '"',
+                          "hold out whole stretches of this length"});
   if (format_named(job->data.format).has_columns())
     if (auto checked = check_tables(paths, *sized, files, findings); !checked) return checked;
   findings.lines.push_back("with these data, the network has " +

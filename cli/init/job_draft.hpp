@@ -32,6 +32,7 @@ struct JobDraft {
   std::vector<std::string> kept_classes = {};
   std::optional<std::string> given_name = {};  ///< a valid name that replaces `name`
   std::string horizon = {};                    ///< the steps of a forecast, which end its name
+  bool is_log = false;  ///< a classifier or regression of dated rows, which may get data.stretch
 };
 
 /// The report of `signet init`, as printable lines.

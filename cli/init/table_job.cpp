@@ -76,6 +76,12 @@ class TableDrafter {
     return std::min(wanted, std::max<std::size_t>(3, survey_.rows_per_board() / kRowsPerWindow));
   }
 
+  /// See JobDraft::is_log.
+  bool is_log() const {
+    return times_.has_days && !command_.forecasts() &&
+           (command_.label || !command_.targets.empty());
+  }
+
   bool has_statistics() const {
     return command_.window > 0 && !command_.forecasts() && !command_.anomalies;
   }
@@ -142,7 +148,8 @@ class TableDrafter {
       add("features", toml_list(listed));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);
-      const bool times_are_used = window() > 0 || !time_features().empty();
+      const bool times_are_used =
+          window() > 0 || !time_features().empty() || (is_log() && times_.is_guess);
       for (const std::string& name : names(ColumnUse::Time))
         if (!times_are_used) ignored.push_back(name);
       for (const std::string& name : names(ColumnUse::Group))
@@ -191,7 +198,8 @@ class TableDrafter {
 
   void add_times() {
     const std::vector<std::string> periods = time_features();
-    if (periods.empty() && window() == 0) return;
+    draft_.is_log = is_log();
+    if (periods.empty() && window() == 0 && !is_log()) return;
     if (!periods.empty()) add("time", toml_list(periods), "inputs from the time of a row");
     if (times_.is_guess && survey_.table.interval_ms == 0)
       add("time_column", toml_list(names(ColumnUse::Time)));

@@ -19,7 +19,7 @@ std::string judged_rows(const SimulateReport& r) {
   return (quality.score.loss ? result_row(quality)
                              : table_row("test accuracy", r.held_out ? "too few held-out samples"
                                                                      : "no test data")) +
-         quality_rows(quality);
+         quality_rows(quality) + last_model_row(r.trace.last, quality);
 }
 
 /// Boards of a private job send no loss.
@@ -97,8 +97,8 @@ std::string simulate_table(const SimulateReport& r) {
 std::string simulate_json(const SimulateReport& r, bool rows) {
   const Trace& t = r.trace;
   Json json{
-      {"test_accuracy", or_null(t.quality.score.accuracy)},
-      {"test_loss", or_null(t.quality.score.loss)},
+      {"test_accuracy", or_null(t.last.accuracy)},
+      {"test_loss", or_null(t.last.loss)},
       {"train_loss", t.train_loss},
       {"diverged", t.diverged},
       {"digest", to_hex(t.digest)},
@@ -114,7 +114,7 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
       {"rounds_per_second", r.rounds_per_second()},
       {"memory_peak_bytes", r.memory_peak_bytes},
       {"memory_per_agent_bytes", or_null(r.memory_per_agent_bytes)},
-      {"test_mean_absolute_error", or_null(t.quality.score.mean_error)},
+      {"test_mean_absolute_error", or_null(t.last.mean_error)},
       {"test_is_held_out", r.held_out},
       {"model_files", r.files.paths},
       {"best_model", r.files.best ? r.files.best->path : ""},

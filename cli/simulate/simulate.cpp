@@ -13,6 +13,7 @@
 #include "cli/simulate/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
+#include "coordinator/results/quality_watch.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/holdout/holdout.hpp"
@@ -24,6 +25,7 @@
 #include "core/platform/log.hpp"
 #include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
+#include "simulation/scores.hpp"
 
 namespace signet {
 
@@ -131,6 +133,22 @@ void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
     log_info("in total, {} boards keep the shared model because they cannot adapt it", count);
 }
 
+/// For boards with too few held-out samples to send a result.
+void evaluate_directly(const Job& job, const ReadyFleet& fleet, Trace& trace) {
+  HeldOutScorer scorer(job, fleet);
+  for (std::size_t i = 0; i < fleet.boards.size(); ++i)
+    scorer.add(i, trace.model.parameters_of(i), fleet.boards[i].normalisation);
+  if (scorer.boards().empty()) return;
+  QualityWatch watch(job);
+  watch.add_evaluation(RoundId{trace.rounds}, scorer.quality());
+  trace.quality = watch.quality();
+  trace.last = trace.quality.score;
+  if (trace.quality.samples < kGroupMin * trace.quality.boards)
+    trace.quality.warnings.push_back("The result is rough, because it comes from only " +
+                                     counted(trace.quality.samples, "held-out sample") +
+                                     ". Real boards would not report it: raise evaluate.holdout.");
+}
+
 Status add_comparison(const Job& job, const SimulateOptions& options, const ReadyFleet& fleet,
                       std::optional<Dataset> test, SimulateReport& report) {
   if (test)
@@ -150,8 +168,10 @@ Status add_comparison(const Job& job, const SimulateOptions& options, const Read
 ExitCode finish_run(const SimulateCommand& command, const Job& job, const SimulateOptions& options,
                     SimulationData data, SimulateReport report) {
   ReadyFleet fleet;
-  if (needs_data_afterwards(command, job))
+  const bool lacks_result = report.held_out && !command.trainer && !report.trace.quality.score.loss;
+  if (lacks_result || needs_data_afterwards(command, job))
     fleet = ready_fleet(job, data.boards, report.trace.model.normalisation);
+  if (lacks_result) evaluate_directly(job, fleet, report.trace);
   if (job.training.adapt) note_boards_that_cannot_adapt(job, fleet);
   Result<ExportedFiles> written = ExportedFiles();
   if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);

@@ -61,7 +61,10 @@ std::string comparison_tables(const Comparison& comparison, const Trace& federat
   return (test ? simulate_comparison_detail::test_table(names, *test, quality) : "") +
          (held_out ? simulate_comparison_detail::held_out_table(names, *held_out, quality,
                                                                 federated.adapted)
-                   : "");
+                   : "") +
+         (quality.is_earlier
+              ? "  The federated model is the best one of its run; the others are the last ones\n"
+              : "");
 }
 
 }  // namespace signet

@@ -7,7 +7,6 @@
 
 #include "agent/model/own_model.hpp"
 #include "coordinator/results/model_file.hpp"
-#include "coordinator/runs/run_offer.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/export/model_files.hpp"
@@ -16,7 +15,7 @@
 #include "core/platform/log.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/data_figures.hpp"
-#include "core/predict/evaluation/verdict.hpp"
+#include "core/predict/evaluation/trained_part.hpp"
 #include "core/predict/intervals/held_out_errors.hpp"
 #include "core/predict/predictor.hpp"
 
@@ -81,6 +80,7 @@ TrainedModel finished_for(const ModelCard& card, std::span<const float> paramete
     return with_normal_errors(std::move(model), boards, samples);
   std::vector<const Dataset*> data;
   for (const ReadyBoard& board : boards) data.push_back(board.data.get());
+  model.card.trained_period = period_of(data);
   return with_held_out_errors(std::move(model), data);
 }
 
@@ -94,8 +94,8 @@ class Exporter {
         trace_(trace),
         run_{mix(hash_text(canonical_text(job)), trace.digest)},
         onnx_(path.ends_with(".onnx")),
-        final_{RoundId{trace.rounds}, trace.digest,        trace.model.parameters,
-               trace.quality.score,   trace.model.tensors, trace.model.diverged},
+        final_{RoundId{trace.rounds}, trace.digest,        trace.model.parameters, trace.last,
+               trace.model.tensors,   trace.model.diverged},
         complete_(!card_of(final_).shared_layers_only),
         path_(model_path(path)),
         files_(path_, {.onnx = onnx_ && complete_}) {}
@@ -128,15 +128,16 @@ class Exporter {
   Status write_shared(const ExportedModel& model) const {
     ModelCard card = card_of(model);
     const bool with_figures = complete_ && admit_training_figures(card);
+    // The last evaluation may have lacked a board.
+    const bool competes = !trace_.best || model.round == trace_.best->round ||
+                          is_better(trace_.best->score, model.score);
     return files_.write(
         finished_for(card, model.parameters, with_figures ? boards_ : boards_.first(0)),
-        {model.score, model.diverged});
+        {competes ? model.score : ModelScore(), model.diverged});
   }
 
   Status write_board(std::size_t i) {
-    // As in a real run, whose boards keep the last model if none is offered.
-    const bool takes_best = trace_.best && may_offer_earlier_model(job_) &&
-                            is_useful(trace_.quality, trace_.best->score);
+    const bool takes_best = trace_.best && trace_.quality.is_earlier && is_useful(trace_.quality);
     ModelCard card = card_of(takes_best ? *trace_.best : final_);
     card.scales_on_boards = card.shared_layers_only = false;
     add_data(boards_[i].normalisation, card);

@@ -27,13 +27,13 @@ class Plotter {
       : command_(command), job_(job), trace_(trace), boards_(fleet.boards), paths_(paths) {}
 
   Status add_test(Dataset test) {
-    const Normalisation& run = trace_.model.normalisation;
+    const Normalisation& run = model_.normalisation;
     if (auto aligned = test.align(run); !aligned) return aligned;
     const Normalisation scales =
         job_.normalise == Normalise::Board
             ? own_normalisation(test.summarise(normalised_count(job_)), run)
             : run;
-    Predictor predictor(finished_model(card_with(scales), trace_.model.parameters, &test));
+    Predictor predictor(finished_model(card_with(scales), model_.parameters, &test));
     const auto evaluation = evaluate(predictor, test);
     if (!evaluation) return evaluation.error();
     about_ = "the shared model on the test data";
@@ -83,7 +83,7 @@ class Plotter {
   Status write(const std::string& path) const {
     if (!plot_)
       return Error{ErrorKind::Missing,
-                   "--plot: no board has at least ten held-out samples; add more data, or give "
+                   "--plot: no board has held-out samples; add more data, or give "
                    "test data with --test"};
     const std::string svg =
         plot_->svg("Simulation of " + command_.job_file + ": " + about_, trace_.quality);
@@ -99,7 +99,7 @@ class Plotter {
   }
 
   std::vector<float> parameters_of(std::size_t board) const {
-    const auto parameters = trace_.model.parameters_of(board);
+    const auto parameters = model_.parameters_of(board);
     return {parameters.begin(), parameters.end()};
   }
 
@@ -130,6 +130,7 @@ class Plotter {
   const SimulateCommand& command_;
   const Job& job_;
   const Trace& trace_;
+  FinalModel model_ = trace_.offered();
   std::span<const ReadyBoard> boards_;
   std::span<const BoardPath> paths_;
   std::unique_ptr<Plot> plot_;

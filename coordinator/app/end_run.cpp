@@ -57,6 +57,7 @@ ExitCode report_end(const Run& run, const Training& training, const Traffic& tra
   FinalReport report = figures_of(run, training, traffic);
   if (results.ending().how != StoredEnding::How::Open) report.summary.why = results.ending().why;
   report.quality = results.current_quality();
+  report.last = results.current_score();
   report.adapted = run.machine->adapted();
   report.slow_boards = slow_boards(run.machine->roster(), run.machine->status(Instant{}));
   report.best = results.better_model();

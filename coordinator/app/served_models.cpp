@@ -73,13 +73,18 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
     if (!models.knows(board))
       return Error{ErrorKind::Missing, "there is no board " + quoted_text(board) +
                                            "; `signet models` lists the boards"};
+  if (const auto job = parse_job(run->result.settings, "job");
+      order.new_normal && job && job->data.series.derive != Derive::Running)
+    return Error{ErrorKind::Mismatch,
+                 "--new-normal is for jobs that find anomalies in tables; use --force"};
   auto offer = offer_of(*run, folders.offered_file(order.number));
   if (!offer) return offer.error();
   offer->boards = order.boards;
-  offer->offer.forced = order.force;
+  offer->offer.forced = order.force || order.new_normal;
+  offer->offer.new_normal = order.new_normal;
   log_info("offering the model of run {} to {}{}", order.number,
            order.boards.empty() ? "all boards" : names_text(order.boards),
-           order.force ? ", without a comparison with the model in use" : "");
+           offer->offer.forced ? ", without a comparison with the model in use" : "");
   // Going back to an earlier model does not bring back boards that the job has let go.
   if (const JobRecord* job = models.deployments().job(run->status.job);
       job != nullptr && job->good_run >= order.number && run->status.withheld.empty())

@@ -94,8 +94,18 @@ std::string quality_rows(const Quality& q) {
   std::string rows = score_row("boards' own models", q.adapted, q, adapted) + trivial_row(q) +
                      score_row("starting model", q.start, q, "") +
                      score_row("worst board", q.worst, q, q.worst_board);
+  if (const BoardVerdicts& boards = q.adapted_boards > 0 ? q.adapted_by_board : q.by_board;
+      !q.score.accuracy && boards.better > 0 && boards.better < boards.judged)
+    rows += table_row("better than trivial",
+                      fmt::format("on {} of {} boards", boards.better, boards.judged));
   for (const RareClass& rare : q.rare_classes) rows += quality_rows_detail::rare_row(rare);
   return rows + warning_rows(q);
+}
+
+std::string last_model_row(const ModelScore& last, const Quality& q) {
+  if (!q.is_earlier) return "";
+  return quality_rows_detail::score_row("last model", last, q,
+                                        "the result is that of round " + std::to_string(q.round));
 }
 
 std::string best_row(const std::optional<KeptModel>& best, const Quality& q) {

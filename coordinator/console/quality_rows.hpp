@@ -27,4 +27,7 @@ std::string quality_rows(const Quality& quality);
 /// An earlier model that is better than the last one; "" for none. Its round is 0 if unknown.
 std::string best_row(const std::optional<KeptModel>& best, const Quality& quality);
 
+/// "" unless `q` describes an earlier model.
+std::string last_model_row(const ModelScore& last, const Quality& q);
+
 }  // namespace signet

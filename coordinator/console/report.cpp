@@ -50,6 +50,7 @@ std::string report_table(const FinalReport& r) {
   std::string slow;
   for (const std::string& line : r.slow_boards) slow += table_row("slow board", line);
   return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality) +
+         last_model_row(r.last, r.quality) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +
          slow +
@@ -64,9 +65,9 @@ std::string report_table(const FinalReport& r) {
 
 std::string report_json(const FinalReport& r) {
   const Json json{
-      {"test_accuracy", or_null(r.quality.score.accuracy)},
-      {"test_loss", or_null(r.quality.score.loss)},
-      {"test_mean_error", or_null(r.quality.score.mean_error)},
+      {"test_accuracy", or_null(r.last.accuracy)},
+      {"test_loss", or_null(r.last.loss)},
+      {"test_mean_error", or_null(r.last.mean_error)},
       {"rounds", r.rounds},
       {"seconds", r.summary.elapsed_s},
       {"rounds_per_second", r.rounds_per_second()},

@@ -22,7 +22,8 @@ struct FinalReport {
   std::uint64_t rounds_since_start = 0;  ///< since this process started
   double seconds_since_start = 0;        ///< duration of rounds_since_start
   bool has_accuracy = true;              ///< otherwise only the loss evaluates the model
-  Quality quality;                       ///< of the final model
+  Quality quality;  ///< of the offered model, on test data or else held-out samples
+  ModelScore last;  ///< of the final model
   AdaptedResults adapted;
   std::vector<std::string> slow_boards;  ///< see StatusAnswer
   std::string model_path;                ///< empty if no model was written

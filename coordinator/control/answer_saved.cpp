@@ -13,6 +13,7 @@
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/model/spec.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 
@@ -64,6 +65,8 @@ Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
     quality.round = round.value;
     if (has_accuracy(job.model.loss)) quality.score.accuracy = score.accuracy;
     quality.score.loss = known(score.loss.value_or(NAN));
+  } else if (saved->best_quality.is_earlier) {
+    quality = saved->best_quality;
   }
   quality.targets = error_units(job.model, job.data);
   answer.test = quality.score;
@@ -123,6 +126,11 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   add_saved(*results, answer);
   answer.best_model = results->status.best_model;
   answer.best = results->status.best;
+  // Earlier releases saved only the score of the model that they offered.
+  if (!answer.quality.is_earlier && ending.how == StoredEnding::How::Done &&
+      !answer.best_model.empty() && may_offer_earlier_model(*job) && !is_useful(answer.quality))
+    if (Quality best = earlier_quality(answer.quality, 0, answer.best); is_useful(best))
+      answer.quality = std::move(best);
   return answer;
 }
 

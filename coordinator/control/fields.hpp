@@ -127,6 +127,14 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("evaluated_boards", a.boards);
   each_adapted_field(a, visit);
   visit.later("adapted_boards", a.adapted_boards);
+  visit.later("judged_boards", a.by_board.judged);
+  visit.later("better_boards", a.by_board.better);
+  visit.later("unclear_boards", a.by_board.unclear);
+  visit.later("adapted_judged_boards", a.adapted_by_board.judged);
+  visit.later("adapted_better_boards", a.adapted_by_board.better);
+  visit.later("adapted_unclear_boards", a.adapted_by_board.unclear);
+  visit.later("far_boards", a.far_boards);
+  visit.later("is_earlier", a.is_earlier);
 }
 
 template <typename Answer, typename Visit>

@@ -32,12 +32,12 @@ std::map<std::string, RunsOfJob> runs_by_job(const HealthFacts& facts) {
   return jobs;
 }
 
-std::uint32_t data_age_days(const Deployments& deployments, const std::string& board,
-                            const std::string& job) {
+BoardModel reported_model(const Deployments& deployments, const std::string& board,
+                          const std::string& job) {
   const auto known = deployments.record().boards.find(board);
-  if (known == deployments.record().boards.end()) return 0;
+  if (known == deployments.record().boards.end()) return {};
   const auto model = std::ranges::find(known->second.models, job, &BoardModel::job);
-  return model == known->second.models.end() ? 0 : model->data_age_days;
+  return model == known->second.models.end() ? BoardModel() : *model;
 }
 
 void add_problem(const std::string& text, JobHealth& health) {
@@ -47,6 +47,7 @@ void add_problem(const std::string& text, JobHealth& health) {
 
 void add_boards(const HealthFacts& facts, const JobRecord& job, JobHealth& health) {
   std::uint32_t stale_days = 0;  // of the log that stopped last
+  std::vector<std::string> unusual;
   health.boards = job.boards.size();
   for (const auto& [board, attendance] : job.boards) {
     const Connection* connection = facts.connections.find(board);
@@ -56,8 +57,9 @@ void add_boards(const HealthFacts& facts, const JobRecord& job, JobHealth& healt
     }
     if (attendance == Attendance::Absent) health.absent.push_back(board);
     if (attendance == Attendance::Odd) health.odd.push_back(board);
-    if (const std::uint32_t days = data_age_days(facts.deployments, board, health.name);
-        days >= kStaleDays) {
+    const BoardModel model = reported_model(facts.deployments, board, health.name);
+    if (model.stays_unusual) unusual.push_back(board);
+    if (const std::uint32_t days = model.data_age_days; days >= kStaleDays) {
       stale_days = health.stale.empty() ? days : std::min(days, stale_days);
       health.stale.push_back(board);
     }
@@ -70,6 +72,7 @@ void add_boards(const HealthFacts& facts, const JobRecord& job, JobHealth& healt
   list("not in the last run", health.absent);
   list("odd data or votes", health.odd);
   list("no new data for " + counted(stale_days, "day"), health.stale);
+  list("a lasting anomaly (see `signet deploy --new-normal`)", unusual);
   if (health.healthy) health.text += "; " + counted(health.boards, "board") + " connected";
 }
 

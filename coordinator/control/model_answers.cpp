@@ -26,6 +26,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit("live_error", m.live_error);
   visit("live_trivial_error", m.live_trivial_error);
   visit("live_forecasts", m.live_forecasts);
+  visit.later("left_out_percent", m.left_out_percent);
 }
 
 template <typename Board, typename Visit>
@@ -71,6 +72,7 @@ ModelAnswer in_use(const BoardModel& model) {
   answer.live_error = model.live_error;
   answer.live_trivial_error = model.live_trivial_error;
   answer.live_forecasts = model.live_forecasts;
+  answer.left_out_percent = model.left_out_percent;
   return answer;
 }
 

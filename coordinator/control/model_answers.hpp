@@ -36,6 +36,7 @@ struct ModelAnswer {
   ModelScore score = {};                   ///< on the board's held-out samples
   std::optional<double> live_error = {}, live_trivial_error = {};  ///< see BoardModel
   std::uint64_t live_forecasts = 0;
+  std::uint64_t left_out_percent = 0;  ///< see BoardModel
 
   bool operator==(const ModelAnswer&) const = default;
 };

@@ -134,7 +134,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
 
 bool is_good_run(const StatusAnswer& status) {
   return (status.state == "done" || status.outcome == "done") && !status.model.empty() &&
-         status.withheld.empty() && is_useful(status.quality, status.best);
+         status.withheld.empty() && is_useful(status.quality);
 }
 
 RunResult with_figures(RunResult run, const StatusAnswer& status,

@@ -60,6 +60,7 @@ std::string text_of(const DeployRun& order) {
   json["number"] = order.number;
   json["boards"] = order.boards;
   json["force"] = order.force;
+  if (order.new_normal) json["new_normal"] = true;
   return print_json(json);
 }
 
@@ -111,6 +112,7 @@ Result<RunOrder> read_deploy(const Json& json) {
   reader("number", deploy.number);
   reader.later("boards", deploy.boards);
   reader.later("force", deploy.force);
+  reader.later("new_normal", deploy.new_normal);
   return checked(reader, std::move(deploy));
 }
 

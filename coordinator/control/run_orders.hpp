@@ -68,6 +68,7 @@ struct DeployRun {
   std::uint64_t number = 0;
   std::vector<std::string> boards = {};  ///< empty: all
   bool force = false;                    ///< the boards do not compare it
+  bool new_normal = false;               ///< the same, and all their rows count as normal
 };
 /// Removes a board from the boards of a job.
 struct ForgetBoard {

@@ -21,6 +21,7 @@ void each_offer_field(Offer& o, Visit&& visit) {
   visit("bytes", o.offer.bytes);
   visit("backbone_bytes", o.offer.backbone_bytes);
   visit("forced", o.offer.forced);
+  visit.later("new_normal", o.offer.new_normal);
   visit("automatic", o.automatic);
   visit("boards", o.boards);
   visit("path", o.path);
@@ -45,6 +46,8 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit("live_forecasts", m.live_forecasts);
   visit.later("unfit", m.unfit);
   visit.later("data_age_days", m.data_age_days);
+  visit.later("left_out_percent", m.left_out_percent);
+  visit.later("stays_unusual", m.stays_unusual);
 }
 
 Json json_of(const std::string& name, const JobRecord& job) {

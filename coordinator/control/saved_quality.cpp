@@ -14,6 +14,8 @@ void each_coverage_field(Saved& saved, Visit&& visit) {
   visit.later("best_round", saved.best.round);
   visit.later("best_boards", saved.best.boards);
   visit.later("best_classes", saved.best.classes);
+  visit.later("last_absent", saved.last.absent);
+  visit.later("best_quality", saved.best_quality);
 }
 
 }  // namespace

@@ -14,6 +14,7 @@ struct Coverage {
   std::uint64_t round = 0;
   std::uint64_t boards = 0;  ///< 0: test data, or not known
   std::vector<ClassRecall> classes = {};
+  std::vector<std::string> absent = {};  ///< some of BoardsJudged::absent
 };
 
 /// The last evaluation of a run in its state file, with all that its model file needs.
@@ -22,6 +23,8 @@ struct SavedQuality {
   bool comparable = false;                ///< see BoardsJudged::enough; true for test data
   std::vector<double> error_counts = {};  ///< see HoldoutResult
   Coverage last = {}, best = {};
+  /// With `is_earlier` if the run is done, and offers this model.
+  Quality best_quality = {};
 };
 
 Bytes pack_quality(const SavedQuality& saved);

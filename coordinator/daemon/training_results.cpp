@@ -23,6 +23,8 @@ void Training::advance_results() {
 void Training::perform_result(const ResultAction& action) {
   if (const auto* test = std::get_if<TestModel>(&action)) return test_model(*test);
   if (const auto* write = std::get_if<WriteModel>(&action)) return write_model(write->model);
+  if (const auto* keep = std::get_if<KeepEvaluation>(&action))
+    return parts_.machine.keep_evaluation(keep->round, keep->is_offered);
   if (const auto* note = std::get_if<Note>(&action)) {
     parts_.progress.clear();
     return log_note(*note);

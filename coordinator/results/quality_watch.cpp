@@ -34,7 +34,8 @@ std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) 
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
     return "the last value, yesterday's or last week's, whichever is best on each board";
-  return job.data.series.keeps_windows() ? "each board's mean or last value" : "each board's mean";
+  return std::string(trivial.mean_error ? "each board's median" : "each board's mean") +
+         (job.data.series.keeps_windows() ? " or last value" : "");
 }
 
 }  // namespace
@@ -45,6 +46,8 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
   quality.samples = static_cast<std::uint64_t>(std::llround(result.weight));
   quality.boards = result.boards;
   quality.trivial = result.trivial;
+  quality.by_board = result.by_board;
+  quality.far_boards = result.far_boards;
   if (result.trivial.loss) quality.trivial_answer = trivial_answer_of_boards(job, result.trivial);
   add_classes(counts_of(result), run.classes.empty() ? job.data.class_names : run.classes, quality);
   // Unlike the counts, the weighted shares are not rounded.

@@ -33,6 +33,8 @@ class QualityWatch {
   Quality quality() const { return with_warnings(last_); }
   /// The same, but without an evaluation of another model than that after `round` rounds.
   Quality quality_after(RoundId round) const;
+  /// Any evaluation of the run with its warnings.
+  Quality completed(const Quality& quality) const { return with_warnings(with_start(quality)); }
 
  private:
   Quality with_start(Quality quality) const;

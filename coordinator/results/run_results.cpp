@@ -6,6 +6,7 @@
 
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
+#include "core/data/names.hpp"
 
 namespace signet {
 namespace run_results_detail {
@@ -19,6 +20,13 @@ ExportedModel exported(const OfferedModel& model) {
 SharedSnapshot copy_of(RoundId round, std::uint64_t digest, std::span<const float> parameters) {
   return std::make_shared<const SnapshotRecord>(
       SnapshotRecord{round, digest, {parameters.begin(), parameters.end()}});
+}
+
+void add_adapted(const AdaptedResults& own, Quality& quality) {
+  if (own.adapted_boards == 0) return;
+  quality.adapted = own.all.adapted;
+  quality.adapted_boards = own.adapted_boards;
+  quality.adapted_by_board = own.by_board;
 }
 
 }  // namespace run_results_detail
@@ -35,6 +43,7 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
       error_counts_(std::move(saved.quality.error_counts)),
       last_(std::move(saved.quality.last)),
       best_(std::move(saved.quality.best)),
+      best_quality_(std::move(saved.quality.best_quality)),
       model_path_(saved.ending ? saved.ending->model : "") {
   watch_.restore(std::move(saved.quality.quality), saved.evaluations);
   for (const auto& [name, member] : machine.roster().members())
@@ -43,6 +52,8 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
     done_before_ = saved.ending->next_round;
   ending_.model = model_path_;
   actions_.emplace_back(ending_);
+  best_quality_.is_earlier = false;
+  if (best_.round > 0) actions_.emplace_back(KeepEvaluation{RoundId{best_.round}});
 }
 
 // --- events ---------------------------------------------------------------------------------
@@ -82,14 +93,15 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
   SIGNET_CHECK(result, "the round machine keeps the result that it reports");
   error_counts_ = result->error_counts;
   if (setup_.has_test_data) return;  // they decide, because they are the same for all models
+  // To the other boards, a model that has forgotten an absent board's classes looks better.
+  const bool competes = judged.absent.empty() || machine_.job().rate.horizon == Horizon::Open;
   add_evaluation(judged.next_round,
                  with_boards(held_out_quality(machine_.job(), *result, machine_.normalisation())),
-                 judged.enough);
+                 judged.enough && (competes || !exports_.best().known()));
   cover(judged.next_round, result->boards, machine_.recalls());
+  last_.absent = judged.absent;
+  last_.absent.resize(std::min<std::size_t>(last_.absent.size(), 10));
   if (!judged.enough || judged.snapshot == nullptr) return;
-  // To the other boards, a model that has forgotten an absent board's classes looks better.
-  const bool competes =
-      last_.boards >= best_.boards || machine_.job().rate.horizon == Horizon::Open;
   add_candidate({judged.snapshot, competes ? judged.score : ModelScore(),
                  machine_.merger().tensors(), error_counts_},
                 judged.best);
@@ -107,7 +119,13 @@ void RunResults::cover(RoundId round, std::uint64_t boards, std::vector<ClassRec
 }
 
 void RunResults::add_candidate(OfferedModel model, bool preferred) {
-  if (is_better(model.score, exports_.best())) best_ = last_;
+  if (is_better(model.score, exports_.best())) {
+    best_ = last_;
+    best_quality_ = watch_.quality();
+    best_quality_.warnings.clear();
+    best_by_class_ = by_class_;
+    actions_.emplace_back(KeepEvaluation{RoundId{best_.round}});
+  }
   exports_.add_evaluated(std::move(model), preferred);
 }
 
@@ -209,9 +227,10 @@ void RunResults::plan_end() {
     if (auto model = final_model()) return write(*std::move(model));
   }
   if (stage_ != Stage::Abandoned) {
+    ending_ = final_ending();
+    if (ending_.how == StoredEnding::How::Done) choose_offer();
     if (unsaved_.empty()) save_quality();
     save_evaluations(unsaved_.size());
-    ending_ = final_ending();
     actions_.emplace_back(ending_);
   }
   stage_ = Stage::Over;
@@ -247,17 +266,47 @@ void RunResults::save_evaluations(std::size_t count) {
 
 void RunResults::save_quality() {
   if (stage_ != Stage::Abandoned)
-    actions_.emplace_back(SavedQuality{quality(), comparable_, error_counts_, last_, best_});
+    actions_.emplace_back(
+        SavedQuality{last_quality(), comparable_, error_counts_, last_, best_, best_quality_});
 }
 
 // --- the end --------------------------------------------------------------------------------
+
+/// The best model is offered, unless only the last one is useful, or knows a class that may have no
+/// held-out rows.
+void RunResults::choose_offer() {
+  const std::optional<KeptModel> best = better_model();
+  if (!best || !may_offer_earlier_model(machine_.job())) return;
+  const Quality last = last_quality();
+  // The coordinator may have been killed between the model's file and its evaluation.
+  if (best_quality_.round != best->round) {
+    best_quality_ = earlier_quality(last, best->round, best->score);
+    best_by_class_ = {};
+    actions_.emplace_back(KeepEvaluation{RoundId{best->round}});
+  } else {
+    run_results_detail::add_adapted(machine_.kept_adapted(), best_quality_);
+  }
+  best_quality_.is_earlier = true;
+  prefers_last_ =
+      (current_score().known() && is_useful(last) && !is_useful(best_quality_)) ||
+      (best_.round == best->round && !lost_classes(last_.classes, best_.classes).empty());
+  best_quality_.is_earlier = !prefers_last_;
+  if (prefers_last_) return;
+  best_quality_ = with_samples(watch_.completed(best_quality_));
+  const std::string partial = "The model is that of round " + std::to_string(best->round) +
+                              ", and later ones may be better, but the last evaluation lacked " +
+                              names_text(last_.absent) + ". Train again with all boards.";
+  if (!last_.absent.empty() && std::ranges::count(best_quality_.warnings, partial) == 0)
+    best_quality_.warnings.push_back(partial);
+  actions_.emplace_back(KeepEvaluation{RoundId{best->round}, true});
+}
 
 ExportedModel RunResults::current_model() const {
   const Replica& x = machine_.replica();
   return {x.next_round(),
           x.digest(),
           x.parameters(),
-          comparable_ ? current_quality().score : ModelScore(),
+          comparable_ ? current_score() : ModelScore(),
           machine_.merger().tensors(),
           summary_ && summary_->diverged,
           error_counts_};
@@ -306,10 +355,7 @@ Quality RunResults::with_boards(Quality quality) const {
     quality.worst_board = machine_.worst_board().name;
     quality.worst = machine_.worst_board().score;
   }
-  if (const AdaptedResults& own = machine_.adapted(); own.adapted_boards > 0) {
-    quality.adapted = own.all.adapted;
-    quality.adapted_boards = own.adapted_boards;
-  }
+  run_results_detail::add_adapted(machine_.adapted(), quality);
   return quality;
 }
 
@@ -322,7 +368,12 @@ Quality RunResults::with_samples(Quality quality) const {
   return quality;
 }
 
+ModelScore RunResults::current_score() const {
+  return watch_.quality_after(machine_.replica().next_round()).score;
+}
+
 Quality RunResults::current_quality() const {
+  if (best_quality_.is_earlier) return best_quality_;
   const RoundId round = machine_.replica().next_round();
   const Quality quality = with_samples(watch_.quality_after(round));
   return machine_.held_out_round() == round ? with_boards(quality) : quality;
@@ -330,8 +381,11 @@ Quality RunResults::current_quality() const {
 
 std::optional<KeptModel> RunResults::better_model() const {
   const bool final_is_missing = summary_ && write_error_;
-  const bool is_partial = best_.boards > 0 && best_.boards < last_.boards;
-  if (setup_.best && (setup_.best->path == setup_.model_path || is_partial) && !final_is_missing)
+  // A board has joined or was revoked since.
+  const bool of_other_boards =
+      best_.boards > 0 && best_.boards != last_.boards && last_.absent.empty();
+  if (setup_.best && (setup_.best->path == setup_.model_path || of_other_boards || prefers_last_) &&
+      !final_is_missing)
     return std::nullopt;
   return setup_.best;
 }

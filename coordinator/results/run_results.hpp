@@ -36,9 +36,15 @@ struct SaveEvaluation {
   Evaluated evaluation;
   bool waits = false;
 };
+/// Call RoundMachine::keep_evaluation(): the model of `round` is the best so far, or else the run
+/// is done and offers it.
+struct KeepEvaluation {
+  RoundId round;
+  bool is_offered = false;
+};
 /// SavedQuality and StoredEnding are to be saved, and a Note is to be logged.
-using ResultAction =
-    std::variant<TestModel, WriteModel, SaveEvaluation, SavedQuality, StoredEnding, Note>;
+using ResultAction = std::variant<TestModel, WriteModel, SaveEvaluation, SavedQuality, StoredEnding,
+                                  Note, KeepEvaluation>;
 
 /// Owns the results of a run: has models evaluated, chooses those to write, says how good they are,
 /// and decides how the run has ended. A state machine without I/O, clock or threads, which follows
@@ -81,17 +87,23 @@ class RunResults {
 
   /// The result of the last evaluation.
   const ModelScore& score() const { return watch_.score(); }
-  /// The last evaluation with the worst board, the adapted models and all warnings.
-  Quality quality() const { return with_boards(with_samples(watch_.quality())); }
-  /// The same, but without the evaluation of another model than the current one.
+  /// The evaluation of the model that a done run offers, or else the last one, with the worst
+  /// board, the adapted models and all warnings.
+  Quality quality() const { return best_quality_.is_earlier ? best_quality_ : last_quality(); }
+  /// The same, but without an evaluation that is neither of the offered model nor of the current
+  /// one.
   Quality current_quality() const;
-  const ClassResults& tested_classes() const { return by_class_; }
+  /// Empty unless the current model has been evaluated.
+  ModelScore current_score() const;
+  const ClassResults& tested_classes() const {
+    return best_quality_.is_earlier ? best_by_class_ : by_class_;
+  }
   /// True if a model was evaluated since this process started.
   bool has_evaluated() const { return has_evaluated_; }
   /// "" until a model has been written.
   const std::string& model_path() const { return model_path_; }
-  /// The best model, unless it is the final one or the one in model_path(), or more boards have
-  /// evaluated a later one.
+  /// The best model, unless it is the final one or the one in model_path(), or the run prefers its
+  /// last model; see choose_offer().
   std::optional<KeptModel> better_model() const;
   /// Why the last model was not written; none if it was.
   const std::optional<Error>& write_error() const { return write_error_; }
@@ -112,6 +124,8 @@ class RunResults {
 
   void plan(Instant now);
   void plan_end();
+  void choose_offer();
+  Quality last_quality() const { return with_boards(with_samples(watch_.quality())); }
   void test_start();
   void test(TestModel::Reason reason, ExportedModel model);
   void write(ExportedModel model);
@@ -139,7 +153,9 @@ class RunResults {
   bool has_evaluated_ = false, comparable_;
   std::vector<double> error_counts_;
   Coverage last_, best_;
-  ClassResults by_class_;
+  ClassResults by_class_, best_by_class_;
+  Quality best_quality_;
+  bool prefers_last_ = false;  // although another model has a better score
   bool start_tested_ = false;
   std::size_t tests_open_ = 0;
   std::deque<Evaluated> unsaved_;  // evaluations that may have to wait for their model

@@ -7,4 +7,4 @@ add_library(signet_round STATIC
   evaluation/class_recall.cpp evaluation/evaluations.cpp evaluation/holdout_best.cpp evaluation/holdout_result.cpp)
 add_library(signet::round ALIAS signet_round)
 target_link_libraries(signet_round
-  PUBLIC signet::job signet::optim signet::roster signet::rules signet::wire PRIVATE signet::warnings)
+  PUBLIC signet::quality signet::job signet::optim signet::roster signet::rules signet::wire PRIVATE signet::warnings)

@@ -18,7 +18,8 @@ Update message_of(const UpdateRecord& update, RunId run, std::uint32_t deadline_
           update.ties.empty() ? ByteView{} : update.ties.bytes(),
           update.measure,
           update.terms,
-          update.merge};
+          update.merge,
+          update.best};
 }
 
 void CatchUpServer::remember(SharedUpdate update) {

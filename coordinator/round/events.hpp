@@ -74,6 +74,7 @@ struct UpdateRecord {
   bool measure = false;    ///< boards evaluate x_{k+1}; not saved
   VoteTerms terms = {};    ///< of the next votes; not saved with the update
   bool merge = false;      ///< agents send their tensors for x_{k+1}; not saved
+  RoundId best = {};       ///< see Update::best; not saved
 };
 using SharedUpdate = std::shared_ptr<const UpdateRecord>;
 
@@ -161,6 +162,7 @@ struct BoardsJudged {
   ModelScore score;
   bool best = false;   ///< so far, as far as the boards can tell
   bool enough = true;  ///< so many boards answered that the result can be compared with others
+  std::vector<std::string> absent = {};  ///< boards of the run that can evaluate, but did not
 };
 /// State for comparisons with later evaluations by boards; see HoldoutBest.
 struct SaveHoldout {

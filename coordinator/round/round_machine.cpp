@@ -203,7 +203,7 @@ void RoundMachine::check_stop(Instant now) {
   if (job_.evaluate.holdout)
     evaluations_.open(now, catch_up_);  // agents evaluate the final parameters
   if (merger_.tensors()) merger_.open_final(now, catch_up_.freeze(replica_));
-  publish(end_.goodbye());
+  publish(end_.goodbye(evaluations_.round_to_keep()));
   try_finish(now);
 }
 

@@ -107,6 +107,12 @@ class RoundMachine {
   const AdaptedResults& adapted() const { return evaluations_.adapted(); }
   /// The round of the model in held_out(); 0 without one.
   RoundId held_out_round() const { return evaluations_.held_out_round(); }
+  /// See KeepEvaluation. It causes no action.
+  void keep_evaluation(RoundId round, bool is_offered) {
+    is_offered ? evaluations_.show_kept() : evaluations_.keep(round);
+  }
+  /// adapted() of the kept model.
+  AdaptedResults kept_adapted() const { return evaluations_.kept_adapted(); }
   /// The name of a class, or its number if it has none.
   std::string class_name(std::size_t label) const;
 

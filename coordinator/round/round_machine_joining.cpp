@@ -44,7 +44,7 @@ void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello,
   const std::size_t live_before = roster_.live_count();
   const Admission::Claim claim = admission_.claim_name(now, peer, hello, key_name);
   // This agent takes no part in the end, and is told before it loads its data.
-  if (too_late) out_.send(peer, end_.goodbye());
+  if (too_late) out_.send(peer, end_.goodbye(evaluations_.round_to_keep()));
   // If the peer had another name before, the open round may have waited for that agent.
   if (phase_ == Phase::Voting) try_close(now);
   Member* member = admission_.admit(now, peer, hello, claim);
@@ -85,7 +85,7 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   out_.send(member.peer, welcome_for(member));
   if (phase_ != Phase::Finishing) return;
   if (!was_ready && hello.run != run_) end_.add_agent();  // others were counted when they joined
-  out_.send(member.peer, end_.goodbye());
+  out_.send(member.peer, end_.goodbye(evaluations_.round_to_keep()));
 }
 
 Welcome RoundMachine::welcome_for(const Member& member) const {
@@ -154,7 +154,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbe
   out_.send(peer, admission_.heartbeat_for(*member));
   // Repeats the end of the run until the agent confirms it, because the broadcast may have been
   // lost.
-  if (phase_ == Phase::Finishing) out_.send(peer, end_.goodbye());
+  if (phase_ == Phase::Finishing) out_.send(peer, end_.goodbye(evaluations_.round_to_keep()));
 }
 
 void RoundMachine::on_message(Instant now, const PeerId& peer, const Goodbye& goodbye) {

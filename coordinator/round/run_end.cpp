@@ -66,14 +66,15 @@ void RunEnd::begin(Instant now, std::string why) {
   summary_.agents = run_.roster.live_count();
 }
 
-Goodbye RunEnd::goodbye() const {
+Goodbye RunEnd::goodbye(RoundId best) const {
   return {run_.id,
           GoodbyeReason::Finished,
           summary_.why,
           run_.replica.next_round(),
           run_.replica.digest(),
           0,
-          0};
+          0,
+          best};
 }
 
 bool RunEnd::confirm(const std::string& name, const Goodbye& goodbye) {

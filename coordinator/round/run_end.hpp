@@ -30,7 +30,7 @@ class RunEnd {
   void interrupt(Instant now);
   /// No board can take part.
   void give_up(Instant now, std::string why);
-  Goodbye goodbye() const;
+  Goodbye goodbye(RoundId best) const;
   /// An agent has joined after the end began.
   void add_agent() { ++summary_.agents; }
   /// Counts the goodbye of an agent. False if it does not refer to the end of this run.

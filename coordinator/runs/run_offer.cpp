@@ -11,10 +11,6 @@
 
 namespace signet {
 
-bool may_offer_earlier_model(const Job& job) {
-  return job.rate.horizon != Horizon::Open && !has_local_layers(job.model);
-}
-
 Result<std::string> best_model_file(const StatusAnswer& status, const RunResult& run) {
   if (status.model.empty() && status.best_model.empty())
     return Error{ErrorKind::Missing, "run " + status.id + " has no model file"};

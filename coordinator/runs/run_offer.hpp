@@ -7,10 +7,6 @@
 
 namespace signet {
 
-/// False if boards get the last model of a run, not its best one: with an open horizon, an earlier
-/// model may be of other data, and local layers fit only the last one.
-bool may_offer_earlier_model(const Job& job);
-
 /// The path of the model that boards get of a run. Fails with Missing if it has none, or like
 /// parse_job().
 Result<std::string> best_model_file(const StatusAnswer& status, const RunResult& run);

@@ -26,6 +26,7 @@ enum class Cause : std::uint8_t {
   NoSamples,
   WrongInputShape,
   OtherInterval,  ///< the rows are further apart than data.row_interval
+  NoNormalRows,   ///< the anomaly model in use flags nearly the whole log
 
   // Gradients and the privacy budget.
   LossNotFinite,

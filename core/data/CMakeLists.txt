@@ -3,7 +3,7 @@ add_library(signet_data STATIC
   saved_dataset.cpp summary.cpp trivial_answer.cpp
   anomaly/baseline.cpp anomaly/error_counts.cpp anomaly/running.cpp
   derived/changes.cpp derived/derived_names.cpp derived/spectrum.cpp derived/statistics.cpp
-  holdout/holdout.cpp holdout/window_holdout.cpp
+  holdout/holdout.cpp holdout/stretches.cpp holdout/window_holdout.cpp
   settings/keys.cpp settings/spec.cpp settings/steps.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)

@@ -346,6 +346,10 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   picked.notes_ = notes_;
   copy_rows(periods_, periods_.empty() ? 0 : 1, indices, picked.periods_);
   picked.derive_ = derive_;
+  picked.origins_.stretch_ms = origins_.stretch_ms;
+  copy_rows(origins_.ms, origins_.ms.empty() ? 0 : 1, indices, picked.origins_.ms);
+  for (const auto list : {&SampleOrigins::series, &SampleOrigins::series_rows})
+    copy_rows(origins_.*list, (origins_.*list).empty() ? 0 : 1, indices, picked.origins_.*list);
   return picked;
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -31,6 +32,15 @@ struct SamplePeriod {
   std::uint32_t section = 0;
   std::uint32_t group = 0;                   ///< of a forecast; see group_key()
   std::optional<std::int64_t> made_ms = {};  ///< of a forecast's last row, if the data have dates
+};
+
+/// Where the samples of a log come from. Each list is empty, or has an entry for each sample.
+struct SampleOrigins {
+  std::int64_t stretch_ms = 0;  ///< data.stretch
+  /// With stretch_ms, if the log has dates: the time of the sample's last row.
+  std::vector<std::int64_t> ms = {};
+  /// With Derive::Running: see InputRow.
+  std::vector<std::uint32_t> series = {}, series_rows = {};
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
@@ -78,6 +88,8 @@ class Dataset {
   }
   /// One for each sample of a forecast; else empty.
   std::span<const SamplePeriod> periods() const { return periods_; }
+  const SampleOrigins& origins() const { return origins_; }
+  void set_origins(SampleOrigins origins) { origins_ = std::move(origins); }
   /// Shape of a sample, for example {28, 28} or {64}.
   const std::vector<std::size_t>& sample_shape() const { return sample_shape_; }
   std::span<const std::int32_t> labels() const { return labels_; }
@@ -150,6 +162,7 @@ class Dataset {
   std::shared_ptr<const Dataset> rows_;
   std::vector<std::uint32_t> first_rows_;
   std::vector<SamplePeriod> periods_;
+  SampleOrigins origins_;
   Derive derive_ = Derive::None;
 };
 

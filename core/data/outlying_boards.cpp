@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace signet {
@@ -122,12 +123,28 @@ std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards) {
 }
 
 void leave_out(std::span<const OutlyingEntry> outlying, std::span<DataSummary> boards) {
+  const auto remove = [&](std::size_t board, std::size_t entry, bool target) {
+    (target ? boards[board].target_mean : boards[board].mean)[entry] =
+        std::numeric_limits<double>::quiet_NaN();
+  };
+  std::set<std::size_t> far;
   for (const OutlyingEntry& one : outlying) {
-    DataSummary& board = boards[one.board];
-    if (one.outvoted)
-      (one.target ? board.target_mean : board.mean)[one.entry] =
-          std::numeric_limits<double>::quiet_NaN();
+    if (!one.outvoted) continue;
+    remove(one.board, one.entry, one.target);
+    far.insert(one.board);
   }
+  if (far.empty() || 2 * far.size() >= boards.size()) return;
+  for (const bool target : {false, true})
+    for (std::size_t entry = 0; entry < (target ? boards[0].target_mean : boards[0].mean).size();
+         ++entry) {
+      const auto known = outlying_detail::moments_of(boards, entry, target);
+      const auto gives_scale = [&](const auto& one) {
+        return !far.contains(one.board) && one.deviation > 0;
+      };
+      if (std::ranges::none_of(known, gives_scale)) continue;
+      for (const auto& one : known)
+        if (far.contains(one.board)) remove(one.board, entry, target);
+    }
 }
 
 }  // namespace signet

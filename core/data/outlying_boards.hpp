@@ -31,7 +31,8 @@ struct OutlyingEntry {
 /// number of samples. The result is ordered by entries, with targets last.
 std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards);
 
-/// Removes the moments of outvoted entries, so that pool() ignores them.
+/// Removes the moments of outvoted entries, so that pool() ignores them. If a minority of the
+/// boards has such entries, their other moments go as well, unless no other board varies there.
 void leave_out(std::span<const OutlyingEntry> outlying, std::span<DataSummary> boards);
 
 }  // namespace signet

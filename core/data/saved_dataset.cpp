@@ -26,18 +26,22 @@ struct Record {
   std::vector<std::uint64_t> shape;
   std::vector<float> means;
   DataNotes notes;
+  std::uint64_t stretch_ms = 0;
+  std::vector<std::int64_t> times_ms = {};
 };
 
 /// Calls `each` with every field, both for writing and for reading.
 template <typename Fields, typename Each>
 void for_each_field(Fields& record, Each& each) {
-  auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes] = record;
+  auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes, stretch_ms, times_ms] =
+      record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
          series, remarks, words, traits] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
   each(words), each(traits.units);  // Windows, which have an interval, are not saved.
+  each(stretch_ms), each(times_ms);
 }
 
 class RecordWriter {
@@ -188,6 +192,8 @@ Result<std::uint64_t> save_dataset(const Dataset& data, std::string_view key, Va
                 data.notes()};
   record.shape.assign(data.sample_shape().begin(), data.sample_shape().end());
   record.means = data.column_means();
+  record.stretch_ms = static_cast<std::uint64_t>(data.origins().stretch_ms);
+  record.times_ms = data.origins().ms;
   RecordWriter writer;
   for_each_field(record, writer);
   const Trailer trailer{writer.bytes.size(), digest(ByteView(writer.bytes))};
@@ -206,7 +212,9 @@ Result<Dataset> restore_dataset(std::shared_ptr<const ValueFile> file, std::uint
     return Error{ErrorKind::Mismatch, "the saved data set was made from other data"};
   const std::vector<std::size_t> shape(record->shape.begin(), record->shape.end());
   const std::uint64_t width = element_count(shape).value_or(0);
-  if (!fits_before(*record, width, start)) return incomplete();
+  if (!fits_before(*record, width, start) ||
+      (!record->times_ms.empty() && record->times_ms.size() != record->rows))
+    return incomplete();
 
   const auto rows = static_cast<std::size_t>(record->rows);
   std::uint64_t at = record->rows * width * (record->of_bytes != 0 ? 1 : sizeof(float));
@@ -216,8 +224,10 @@ Result<Dataset> restore_dataset(std::shared_ptr<const ValueFile> file, std::uint
   if (auto read = read_values(*file, at, targets); !read) return read.error();
   FeatureRows features(std::move(file), record->of_bytes != 0, rows,
                        static_cast<std::size_t>(width));
-  return Dataset(shape, std::move(features), std::move(record->means), std::move(labels),
-                 std::move(targets), std::move(record->notes));
+  Dataset data(shape, std::move(features), std::move(record->means), std::move(labels),
+               std::move(targets), std::move(record->notes));
+  data.set_origins({static_cast<std::int64_t>(record->stretch_ms), std::move(record->times_ms)});
+  return data;
 }
 
 }  // namespace signet

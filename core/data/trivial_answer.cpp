@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <variant>
 
+#include "core/base/median.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
 
@@ -59,9 +61,9 @@ class Answers {
     const double stored = data_.targets()[sample * outputs_ + output];
     return data_.derive() == Derive::Changes ? stored + last_value(sample, output) : stored;
   }
-  /// NaN for Kind::Mean, and if the values are missing.
+  /// NaN for Kind::Constant, and if the values are missing.
   double of(const TrivialRule& rule, std::size_t sample, std::size_t output) {
-    if (rule.kind == Kind::Mean) return NAN;
+    if (rule.kind == Kind::Constant) return NAN;
     if (data_.derive() == Derive::Changes) {
       const double change = rule.kind == Kind::LastValue ? 0 : value(sample, rule.column);
       return last_value(sample, output) + (std::isnan(change) ? 0 : change);
@@ -97,31 +99,53 @@ class Answers {
   bool failed_ = false;
 };
 
+struct Constants {
+  std::vector<double> means, medians;  ///< of each output
+};
+
+Constants constants_of(const Selection& selection) {
+  const Dataset& data = selection.data;
+  const std::size_t outputs = data.targets_count();
+  // Changes are added to the last values, which are read only once for all steps of a curve.
+  const std::size_t width = data.derive() == Derive::Changes ? data.notes().targets.size() : 0;
+  Answers answers(data);
+  std::vector<double> last(selection.size() * width);
+  for (std::size_t i = 0; width > 0 && i < last.size(); ++i)
+    last[i] = answers.of({Kind::LastValue}, selection[i / width], i % width);
+  Constants constants;
+  for (std::size_t output = 0; output < outputs; ++output) {
+    std::vector<double> truths(selection.size());
+    for (std::size_t i = 0; i < truths.size(); ++i)
+      truths[i] = double{data.targets()[selection[i] * outputs + output]} +
+                  (width > 0 ? last[i * width + output % width] : 0);
+    const double mean =
+        std::accumulate(truths.begin(), truths.end(), 0.0) / static_cast<double>(truths.size());
+    constants.means.push_back(mean);
+    constants.medians.push_back(std::isnan(mean) ? mean : median_of(std::move(truths)));
+  }
+  return constants;
+}
+
 /// The candidates of each output. Empty if the data cannot be read.
-std::vector<std::vector<Candidate>> judged_candidates(const Selection& selection) {
+std::vector<std::vector<Candidate>> judged_candidates(const Selection& selection,
+                                                      const Constants& constants) {
   const Dataset& data = selection.data;
   const DataNotes& notes = data.notes();
   const std::size_t outputs = data.targets_count();
   Answers answers(data);
-  std::vector<double> means(outputs);
-  for (std::size_t i = 0; i < selection.size(); ++i)
-    for (std::size_t output = 0; output < outputs; ++output)
-      means[output] += answers.truth(selection[i], output);
   std::vector<EarlierInputs> earlier;
   if (data.derive() == Derive::Changes)
     earlier = earlier_inputs(notes.columns, notes.targets, outputs / notes.targets.size());
   std::vector<std::vector<Candidate>> all;
-  for (std::size_t output = 0; output < outputs; ++output) {
-    means[output] /= static_cast<double>(selection.size());
+  for (std::size_t output = 0; output < outputs; ++output)
     all.push_back(candidates_for(data, output, earlier));
-  }
   for (std::size_t i = 0; i < selection.size(); ++i)
     for (std::size_t output = 0; output < outputs; ++output) {
       const double truth = answers.truth(selection[i], output);
       for (Candidate& one : all[output]) {
         const double answer = answers.of(one.rule, selection[i], output);
-        const double error = truth - (std::isnan(answer) ? means[output] : answer);
-        one.absolute += std::abs(error);
+        const double error = truth - (std::isnan(answer) ? constants.means[output] : answer);
+        one.absolute += std::abs(std::isnan(answer) ? truth - constants.medians[output] : error);
         one.squares += error * error;
       }
     }
@@ -136,9 +160,11 @@ std::optional<TrivialRegression> trivial_regression(const Dataset& data,
   using trivial_detail::Candidate;
   if (data.targets_count() == 0) return std::nullopt;
   const trivial_detail::Selection selection{data, samples};
-  const auto outputs = trivial_detail::judged_candidates(selection);
+  const auto constants = trivial_detail::constants_of(selection);
+  const auto outputs = trivial_detail::judged_candidates(selection, constants);
   if (outputs.empty()) return std::nullopt;
   TrivialRegression trivial;
+  trivial.medians = constants.medians;
   double absolute = 0, squares = 0;
   for (const std::vector<Candidate>& all : outputs) {
     const Candidate best = std::ranges::min(all, {}, &Candidate::absolute);

@@ -18,9 +18,9 @@ class Dataset;
 
 /// An answer for one output.
 struct TrivialRule {
-  enum class Kind { Mean, LastValue, Yesterday, LastWeek };
-  Kind kind = Kind::Mean;
-  std::size_t column = 0;  ///< whose value is the answer; not for Mean
+  enum class Kind { Constant, LastValue, Yesterday, LastWeek };
+  Kind kind = Kind::Constant;
+  std::size_t column = 0;  ///< whose value is the answer; not for Constant
 
   bool operator==(const TrivialRule&) const = default;
 };
@@ -28,17 +28,18 @@ struct TrivialRule {
 struct TrivialRegression {
   std::vector<TrivialRule> rules;  ///< for each output, the one with the lowest absolute error
   ModelScore score;  ///< their mean error, and the lowest squared error of any rules as the loss
-  std::vector<double> errors = {};  ///< the mean absolute error of each rule
+  std::vector<double> errors = {};   ///< the mean absolute error of each rule
+  std::vector<double> medians = {};  ///< of each output
 
   ModelScore score_for(bool absolute_loss) const {
     return {.loss = absolute_loss ? score.mean_error : score.loss, .mean_error = score.mean_error};
   }
 };
 
-/// Tries the mean of the targets, for windows also the last value of each column, and for forecasts
-/// also the target's value at the same time yesterday and last week. The last value replaces a
-/// missing earlier one, and the mean a missing last one. None if the data have no targets, or
-/// cannot be read.
+/// Tries a constant (the median for the absolute error, the mean for the squared one), for windows
+/// also the last value of each column, and for forecasts also the target's value at the same time
+/// yesterday and last week. The last value replaces a missing earlier one, and the constant a
+/// missing last one. None if the data have no targets, or cannot be read.
 std::optional<TrivialRegression> trivial_regression(const Dataset& data,
                                                     std::span<const std::uint32_t> samples = {});
 

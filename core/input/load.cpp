@@ -59,6 +59,7 @@ class DatasetBuilder final : public RowSink {
     if (windows) places_.push_back(SeriesPlace::of(row, usable && row.ends_sample));
     if (forecasts_) forecast_.add(row);
     if (reading_.selection.newest > 0) note_time(row);
+    if (spec_.series.stretch_ms > 0) note_origin(row);
     if (reading_.has_labels()) labels_.push_back(row.label);
     const std::size_t before = targets_.size();
     targets_.insert(targets_.end(), row.targets.begin(), row.targets.end());
@@ -93,6 +94,8 @@ class DatasetBuilder final : public RowSink {
     notes_.classes_gathered = spec_.gathers_classes;
     if (format_.file_is_sample) notes_.items = format_.items;
     Dataset data(shape_, *std::move(rows), std::move(labels_), std::move(targets_), notes_);
+    origins_.stretch_ms = spec_.series.stretch_ms;
+    data.set_origins(std::move(origins_));
     if (spec_.series.keeps_windows()) data = into_windows(std::move(data));
     if (spec_.series.derives())
       if (auto derived = derive(data, training); !derived) return derived.error();
@@ -149,6 +152,14 @@ class DatasetBuilder final : public RowSink {
     if (row.time && row.time->has_date)
       time_ms_ = row.time->latest_utc_ms(reading_.selection.local_offset_ms);
     times_ms_.push_back(time_ms_.value_or(0));
+  }
+
+  /// The same, but whatever the board's time zone is. Rows before the first date have that date.
+  void note_origin(const InputRow& row) {
+    std::vector<std::int64_t>& ms = origins_.ms;
+    ++stored_;
+    if (row.time && row.time->has_date) return ms.resize(stored_, row.time->latest_utc_ms(0));
+    if (!ms.empty()) ms.push_back(ms.back());
   }
 
   /// The indices of the newest samples, in ascending order.
@@ -259,7 +270,8 @@ class DatasetBuilder final : public RowSink {
   std::optional<std::int64_t> time_ms_;
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
-  std::size_t targets_count_ = 0;
+  SampleOrigins origins_;
+  std::size_t targets_count_ = 0, stored_ = 0;
   bool sharded_ = false;
 };
 
@@ -292,6 +304,7 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
   if (!found) return found.error();
   const Format& format = **found;
   const std::string first = sources.files.at(0).path;
+  reading.wants_times = reading.wants_times || reading.spec.series.stretch_ms > 0;
   DataStorage collecting = storage;
   // Rows that are dropped in the end must not wear out the disk at each change of their file.
   if (reading.selection.newest > 0) collecting.memory_max = DataStorage().memory_max;

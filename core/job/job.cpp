@@ -12,6 +12,7 @@
 #include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_keys.hpp"
+#include "core/model/network.hpp"
 
 namespace signet {
 
@@ -334,6 +335,10 @@ std::string sample_job() {
 
 std::string job_key_markdown() {
   return job_keys().markdown();
+}
+
+bool may_offer_earlier_model(const Job& job) {
+  return job.rate.horizon != Horizon::Open && !has_local_layers(job.model);
 }
 
 }  // namespace signet

@@ -196,6 +196,10 @@ std::size_t normalised_count(const Job& job);
 /// The vote settings of a job. Omitted keys have the defaults of its distribution.
 VotePlan vote_plan(const Job& job);
 
+/// False if boards get the last model of a run, not its best one: with an open horizon, an earlier
+/// model may be of other data, and local layers fit only the last one.
+bool may_offer_earlier_model(const Job& job);
+
 /// `vote.feedback` of a job. If it is omitted, the coordinator keeps what majorities leave out with
 /// unequal data, unless the agents are told to do so (`training.error_feedback`).
 FeedbackKind vote_feedback(const Job& job);

@@ -244,6 +244,9 @@ void check_series(const Job& job, Rules& rules) {
   check_derive(job, rules);
   check_curve(series, rules);
   check_known(job.data, rules);
+  rules.need(series.stretch_ms == 0 || !series.windows() || series.derive == Derive::Statistics,
+             {"data.stretch", "data.window"},
+             "is for single rows and for data.derive = \"statistics\": remove this key");
   rules.need(series.windows() || job.data.table.interval_ms > 0 ||
                  (series.group_column.empty() && series.gap_s == 0),
              {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},

@@ -128,10 +128,10 @@ Bytes header_of(const Vote& m) {
 Bytes header_of(const Update& m) {
   Builder b;
   const auto units = vector_if_any(b, m.terms.units);
-  const auto body = fb::CreateUpdate(b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms,
-                                     m.voters, m.measure, m.terms.width, m.terms.local_rate,
-                                     m.terms.remember, m.merge, m.terms.compare, m.terms.carry,
-                                     m.terms.weight_decay, m.terms.samples_full, units);
+  const auto body = fb::CreateUpdate(
+      b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters, m.measure,
+      m.terms.width, m.terms.local_rate, m.terms.remember, m.merge, m.terms.compare, m.terms.carry,
+      m.terms.weight_decay, m.terms.samples_full, units, m.best.value);
   return wrap<fb::Round>(b, fb::RoundBody::Update, body.Union(), fb::RoundIdentifier());
 }
 
@@ -147,7 +147,7 @@ Bytes header_of(const Holdout& m) {
       b, m.run.value, m.round.value, m.digest, m.sums.samples, m.sums.correct, m.sums.loss_sum,
       samples, correct, confusion, optional_of(m.sums.trivial.loss), errors,
       optional_of(m.sums.error_sum), optional_of(m.sums.trivial.mean_error), m.adapted,
-      recall_samples, recall_correct);
+      recall_samples, recall_correct, m.sums.lead_is_unclear);
   return wrap<fb::Round>(b, fb::RoundBody::Holdout, body.Union(), fb::RoundIdentifier());
 }
 
@@ -195,8 +195,9 @@ Bytes header_of(const Heartbeat& m) {
 Bytes header_of(const Goodbye& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
-  const auto body = fb::CreateGoodbye(b, m.run.value, static_cast<std::uint8_t>(m.reason), text,
-                                      m.round.value, m.digest, m.bytes_sent, m.bytes_received);
+  const auto body =
+      fb::CreateGoodbye(b, m.run.value, static_cast<std::uint8_t>(m.reason), text, m.round.value,
+                        m.digest, m.bytes_sent, m.bytes_received, m.best.value);
   return wrap<fb::Presence>(b, fb::PresenceBody::Goodbye, body.Union(), fb::PresenceIdentifier());
 }
 
@@ -436,7 +437,8 @@ Result<Message> read(const fb::Update& t) {
                         {},
                         t.measure(),
                         *terms,
-                        t.merge()}};
+                        t.merge(),
+                        {t.best()}}};
 }
 
 Result<Message> read(const fb::Holdout& t) {
@@ -451,6 +453,7 @@ Result<Message> read(const fb::Holdout& t) {
   if (const auto sum = t.error_sum()) m.sums.error_sum = *sum;
   m.sums.recall_samples = numbers_of(t.recall_samples());
   m.sums.recall_correct = numbers_of(t.recall_correct());
+  m.sums.lead_is_unclear = t.lead_is_unclear();
   m.adapted = t.adapted();
   if (auto sound = check_sums(m.sums); !sound) return sound.error();
   return Message{std::move(m)};
@@ -498,7 +501,8 @@ Result<Message> read(const fb::Goodbye& t) {
                          {t.round()},
                          t.digest(),
                          t.bytes_sent(),
-                         t.bytes_received()}};
+                         t.bytes_received(),
+                         {t.best()}}};
 }
 
 Result<Message> read_header(ByteView frame) {

@@ -83,7 +83,7 @@ struct VoteTerms {
 };
 
 /// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 4;
+inline constexpr std::uint16_t kJobVersion = 5;
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
@@ -162,6 +162,7 @@ struct Update {
   bool measure = false;  ///< boards with held-out samples evaluate x_{k+1} on them
   VoteTerms terms = {};  ///< of the next round
   bool merge = false;    ///< agents send their Tensors for x_{k+1}
+  RoundId best = {};     ///< with `measure` and training.adapt: the round of the best model so far
 };
 
 /// Result of x_k on the held-out samples of a board.
@@ -227,6 +228,7 @@ struct Goodbye {
   std::string text;
   RoundId round;
   std::uint64_t digest = 0, bytes_sent = 0, bytes_received = 0;
+  RoundId best = {};  ///< from the coordinator; see Update
 };
 
 using Message = std::variant<Hello, Welcome, Refuse, Vote, Update, CatchUpRequest, SnapshotChunk,

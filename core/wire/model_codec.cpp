@@ -26,7 +26,7 @@ Body body_of(Builder& b, const ModelOffers& m) {
   for (const ModelOffer& one : m.offers)
     offers.push_back(fb::CreateModelOfferDirect(b, one.id, one.job.c_str(), one.run.value,
                                                 one.run_name.c_str(), one.digest, one.bytes,
-                                                one.backbone_bytes, one.forced));
+                                                one.backbone_bytes, one.forced, one.new_normal));
   return {fb::ModelsBody::ModelOffers,
           fb::CreateModelOffersDirect(b, m.name.c_str(), m.open_run.value, m.report_digest, &offers)
               .Union()};
@@ -51,7 +51,8 @@ Body body_of(Builder& b, const ModelReport& m) {
         b, one.job.c_str(), one.offer, static_cast<std::uint8_t>(one.outcome), one.reason.c_str(),
         one.run.value, one.run_name.c_str(), one.since, one.unchecked, stored(one.score.accuracy),
         stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
-        stored(one.live_trivial_error), one.live_forecasts, one.unfit, one.data_age_days));
+        stored(one.live_trivial_error), one.live_forecasts, one.unfit, one.data_age_days,
+        one.left_out_percent, one.stays_unusual));
   return {fb::ModelsBody::ModelReport,
           fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
                                       stored(m.budget.limit), stored(m.budget.spent),
@@ -80,7 +81,8 @@ Result<ModelMessage> read(const fb::ModelOffers& t) {
   if (t.offers()->size() > 2 * kOfferedJobsMax) return invalid("too many offers");
   for (const fb::ModelOffer* one : *t.offers()) {
     m.offers.push_back({one->id(), line_of(one->job()), RunId{one->run()}, line_of(one->run_name()),
-                        one->digest(), one->bytes(), one->backbone_bytes(), one->forced()});
+                        one->digest(), one->bytes(), one->backbone_bytes(), one->forced(),
+                        one->new_normal()});
     const ModelOffer& offer = m.offers.back();
     if (offer.id == 0 || !is_name(offer.job) || offer.bytes > kOfferedBytesMax ||
         offer.backbone_bytes >= offer.bytes)
@@ -112,7 +114,8 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
          one->unchecked(),
          ModelScore{finite(one->accuracy()), finite(one->loss()), finite(one->mean_error())},
          finite(one->live_error()), finite(one->live_trivial_error()), one->live_forecasts(),
-         one->unfit(), one->data_age_days()});
+         one->unfit(), one->data_age_days(), std::min(one->left_out_percent(), 100U),
+         one->stays_unusual()});
   }
   return ModelMessage{std::move(m)};
 }

@@ -31,6 +31,7 @@ struct ModelOffer {
   std::uint64_t digest = 0;                     ///< of the file
   std::uint64_t bytes = 0, backbone_bytes = 0;  ///< the backbone is the end of the file
   bool forced = false;                          ///< the board does not compare the model
+  bool new_normal = false;                      ///< no episode is left out of its baseline
 
   bool operator==(const ModelOffer&) const = default;
 };
@@ -84,6 +85,10 @@ struct BoardModel {
   std::uint64_t live_forecasts = 0;
   bool unfit = false;  ///< the offer was declined, because the board's data lack its inputs
   std::uint32_t data_age_days = 0;  ///< since the job's tables on the board last changed
+  /// At the last offer of an anomaly model: the share of the rows in episodes, and whether the log
+  /// ended in a long one.
+  std::uint32_t left_out_percent = 0;
+  bool stays_unusual = false;
 
   bool operator==(const BoardModel&) const = default;
 };

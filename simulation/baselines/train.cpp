@@ -47,6 +47,7 @@ class Training {
     }
     finish(trace_);
     trace_.quality = watch_.quality();
+    trace_.last = trace_.quality.score;
     trace_.digest = digest(std::span<const float>(model().parameters));
     trace_.batches_per_round = spec_.local_steps;
     count();

@@ -207,7 +207,7 @@ class Intervals(Curves):
         shutil.copy(self.folder / "new.a.safetensors", self.folder / "model.safetensors")
         self.assertEqual(self.predict("model.safetensors", "log.csv", "--coverage", "80%")[-1]["kw_low"], "")
         later = self.follow(values, start + 40, start + 41)
-        self.assertEqual(self.live_error()["count"], len(errors) + 2)
+        self.assertEqual((self.live_error()["count"], self.live_error()["later_rows"]), (len(errors), 1))
         before = self.predict(OWN, "log.csv", "--coverage", "80%")[-1]
         self.assertAlmostEqual(later[-1]["kw_high"] - later[-1]["kw_low"],
                                float(before["kw_high"]) - float(before["kw_low"]), 3)

@@ -55,7 +55,7 @@ class Init(Workbench):
         self.write_room("boards/b.csv", ["busy", "party"])
         job = self.init("boards/a.csv", "--label", "STATE", "--agents", "2")
         self.assertEqual(job["data"], {"format": "csv", "label": "state", "classes": "gather",
-                                       "features": ["co2", "rain"], "categories": ["door"]})
+                                       "features": ["co2", "rain"], "categories": ["door"], "stretch": "24h"})
         self.assertEqual((job["name"], job["round"]["agents"], job["evaluate"]["holdout"]), ("state", 2, 0.1))
         for line in (r"id +left out +it is named like an identifier", r"time +time +usually 1h",
                      r"n +left out +it is a row number", r"note +left out +too many different values",

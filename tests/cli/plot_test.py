@@ -271,7 +271,7 @@ class Regressions(Plots):
     def test_the_result_is_shown_even_if_nothing_can_be_drawn(self) -> None:
         self.write_table("boards/a.csv", ["x", "y", "z"], self.rows[:30])
         done = self.signet("simulate", "job.toml", "--boards", "boards", "--plot", "p.svg", code=1)
-        self.assertIn("no board has at least ten held-out samples", done.stderr)
+        self.assertIn("no board has held-out samples", done.stderr)
         self.assertIn("digest", done.stdout)
 
 

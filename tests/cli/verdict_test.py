@@ -18,8 +18,9 @@ class Verdict(Workbench):
     def check_as_evaluate(self, *options):
         """Simulates with test data, and compares with `signet evaluate` on the exported model."""
         result = self.simulate("--boards", "boards", "--test", "test.csv", "--export", "m.safetensors", *options)
-        evaluated = json.loads(self.signet("evaluate", "m.safetensors", "test.csv", "--json").stdout)
         quality = result["quality"]
+        offered = "m.best.safetensors" if quality["is_earlier"] else "m.safetensors"
+        evaluated = json.loads(self.signet("evaluate", offered, "test.csv", "--json").stdout)
         for key in ("verdict", "trivial"):
             self.assertEqual(quality[key], evaluated[key])
         for key in ("accuracy", "loss", "mean_error", "trivial_accuracy", "trivial_loss", "trivial_mean_error"):

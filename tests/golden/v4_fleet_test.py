@@ -85,6 +85,8 @@ class Boards(GoldenTest):
     def test_a_board_reports_its_model_its_decision_and_its_live_error(self) -> None:
         before = dict(models_of(BEFORE["models"], "attic")["power"])
         del before["since"]  # the time of the file
+        for key in "live_error", "live_trivial_error":  # Boards report two digits.
+            before[key] = float(f"{before[key]:.2g}")
         with fleet() as scene:
             forget_reports(scene)
             (scene.folder / "log.csv").write_text("")  # The board cannot come to the same decision again.
@@ -125,8 +127,11 @@ class Boards(GoldenTest):
             serve_with_keys(scene)
             start_board(scene, "attic")
             # Two of the eight rows come before the first forecast, and two forecasts still await their values.
+            # The other four are too few for a new figure.
             self.assertEqual(wait_for_report(scene, "attic")["power"]["live_forecasts"],
-                             models_of(BEFORE["models"], "attic")["power"]["live_forecasts"] + 4)
+                             models_of(BEFORE["models"], "attic")["power"]["live_forecasts"])
+            (saved,) = scene.folder.glob("attic/live/*.error")
+            self.assertIn('"later_rows":4', saved.read_text())
 
     def test_an_agent_completes_the_interrupted_adaptation(self) -> None:
         before = metadata_of(GOLDEN / "unfinished.safetensors")

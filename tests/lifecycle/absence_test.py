@@ -183,6 +183,7 @@ class Absence(FleetCase):
             os.utime(old, (time.time() - 9 * 86400,) * 2)
             self.fleet.ask("start", file, "--agents", "1", "--rounds", "100000000")
             wait_for(words, lambda: words in self.fleet.agents["a"].text(), 0.1)
+            wait_for("rounds", lambda: self.fleet.ask("status")["round"] > 2)
             self.fleet.ask("stop")
 
         write(self.fleet.log("a"), rows(10000, 1))

@@ -4,6 +4,7 @@
     tests/lifecycle/retraining_test.py build/dev"""
 
 import glob
+import json
 import os
 import random
 import shutil
@@ -180,6 +181,9 @@ class Retraining(FleetCase):
         best = run({"stop.rounds": "1500", "training.weight_decay": "0",
                     "model.layers": JOB["model.layers"].replace("16", "128")})
         self.assertEqual(best, labels(fleet.path("j.best.safetensors"))["digest"])
+        self.assertEqual(json.loads(fleet.signet("status", "--json").stdout)["test_accuracy"],
+                         float(labels(fleet.path("j.best.safetensors"))["test_accuracy"]))
+        write(fleet.log("a"), rows(29, 1))
         self.assertEqual(run(WEAK), best)
 
     def test_bad_input_leaves_the_model_in_use(self):
@@ -300,8 +304,10 @@ class Retraining(FleetCase):
     def test_models_are_compared_without_a_holdout_and_with_other_columns(self):
         self.open("a")
         self.train({"evaluate.holdout": ""})
-        self.assertIn("its model is declined by 'a'", self.train({"evaluate.holdout": ""}, WEAK))
-        self.assertIn("on 1500 training samples", self.await_state("a", "declined")["reason"])
+        write(self.fleet.log("a"), rows(749, 1))
+        self.assertIn("its model is declined by 'a'", self.train({"evaluate.holdout": ""}))
+        self.assertIn("only 749 samples against the old model's 1500", self.await_state("a", "declined")["reason"])
+        write(self.fleet.log("a"), rows(750, 1))
         self.train()
         self.assertEqual(self.states(), {"a": ("current", "3")})
         self.offer_weak({"data.features": '["level"]'})
@@ -313,7 +319,7 @@ class Retraining(FleetCase):
                     "model.loss": '"mean_squared_error"'})
         self.assertIn("another task", self.await_state("a", "current")["reason"])
 
-    def test_a_board_keeps_a_class_that_the_new_run_lacks(self):
+    def test_a_class_that_was_given_up_does_not_count_in_the_comparison(self):
         self.open("a")
         self.add("b", text=rows(1500, 1, classes=4))
         self.train()
@@ -322,19 +328,7 @@ class Retraining(FleetCase):
         self.train(code=USELESS)
         self.fleet.ask("deploy", "2")
         self.fleet.switch_on("b")
-        self.assertEqual(self.await_state("b", "declined")["id"], "1")
-
-    def test_a_board_with_broken_labels_keeps_its_model(self):
-        self.open("a", "b", "c")
-        self.train()
-        write(self.fleet.log("c"), rows(1500, 1, wrong=1))
-        self.train({"training.adapt": '"yes"'})
-        self.assertEqual(self.states()["c"], ("declined", "1"))
-        self.assertIn("trivial answer", self.fleet.models()["c"]["reason"])
-        write(self.fleet.log("c"), rows(1500, 1, wrong=0.65))
-        self.train()
-        self.assertEqual(self.states()["c"], ("declined", "1"))
-        self.assertIn("much harder to predict", self.fleet.models()["c"]["reason"])
+        self.assertRegex(self.fleet.decisions()["b"]["reason"], r"an accuracy of (9\d|100)\.\d % against")
 
     def test_the_first_model_of_a_useless_run_does_not_block_a_good_run(self):
         self.open()
@@ -345,12 +339,12 @@ class Retraining(FleetCase):
         for board in "ab":
             write(self.fleet.log(board), rows(1500, board))
         self.train()
-        self.assertRegex(self.fleet.models()["c"]["reason"], r"against the old model's .* held-out samples")
+        self.assertIn("which was unchecked", self.await_state("c", "current")["reason"])
 
-    def test_a_board_without_labels_follows_the_results_of_the_runs(self):
+    def test_a_board_without_labels_takes_each_offer(self):
         self.open("a")
         self.add("unlabelled", text="u,level\n1,2\n")
-        for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("declined", "2"))):
+        for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("current", "3"))):
             self.offer_weak(*changes)
             self.assertEqual(self.states()["unlabelled"], state)
 

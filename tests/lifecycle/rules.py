@@ -114,4 +114,6 @@ def check_stopped_coordinator(fleet: Fleet) -> None:
     models, report = models_in(fleet.home), fleet.report()
     last, best = models[fleet.job.name], models.get(fleet.job.name + ".best")
     require((last.run, last.round) == (report["run"], report["rounds"]), f"{last.path} is not the last model")
-    require(best is None or best.path in fleet.coordinator.text(), "the final table does not name the best model")
+    # A finished run may prefer its last model, for example because it knows more classes.
+    if best and (report["quality"]["is_earlier"] or report["quality"]["evaluated_round"] != report["rounds"]):
+        require(best.path in fleet.coordinator.text(), "the final table does not name the best model")

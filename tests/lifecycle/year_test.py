@@ -1,137 +1,184 @@
 #!/usr/bin/python3
-"""Retrains a fleet of real processes every week, with seeded faults, and checks that no board's predictions get worse.
+"""Retrains a fleet of real processes every week, with seeded faults, and checks that no board loses what it learned.
 
     tests/lifecycle/year_test.py build/dev                          the short form, and that it can fail
     tests/lifecycle/year_test.py build/dev --seeds 1-20 --weeks 52  a year for each seed"""
 
 import argparse
 import collections
+import glob
+import json
 import os
 import random
 import re
 import shutil
 import signal
+import struct
 import sys
 import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from lifecycle_test import become_ordinary_user, copy_programs, seed_range
 from processes import Daemon, require, wait_for
 from retrained_fleet import RetrainedFleet, content, labels, write
-from year_world import FILES_KEPT, KINDS, World, write_log, write_logs
+from year_score import WORSE, Scorer
+from year_world import KINDS, OPTIONS, WEEKS_KEPT, World, in_wrong_unit, job_of, write_log, write_logs
 
-EVENTS = ("broken week", "broken logs", "liars", "stop", "kills", "away", "new board")
+PYTHON = Path(__file__).resolve().parents[2] / "python"
+EVENTS = ("away", "stall", "new card", "new log", "wrong unit", "liars", "stop", "kills", "new board")
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
-BOARDS_MAX = 5
-# An error is clearly above another one by this factor, plus this much: 3 % of wrong classes, or a fifth of the noise.
-FACTOR, MARGIN = 1.25, 0.03
-# Broken labels blur the comparison, as long as the board's logs have them.
-FACTOR_WITH_BROKEN_LABELS = 1.5
-WORSE = "has got worse"
+FIRST_WEEK = max(WEEKS_KEPT.values())
 
 
 class Year:
     def __init__(self, programs, seed, weeks, compares):
         self.dice = random.Random(seed)
-        self.world = World(KINDS[seed % len(KINDS)], seed)
+        self.kind = KINDS[seed % len(KINDS)]
+        self.world = World(self.kind, seed)
+        trainer = ("--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {programs}/line.py")
         self.fleet = RetrainedFleet(programs, tempfile.mkdtemp(prefix=f"seed-{seed}-", dir=programs), "keep_runs = 3",
-                                    command=("serve",))
+                                    command=("serve", *trainer) if self.kind == "external" else ("serve",))
+        self.scorer = Scorer(self.fleet, self.world)
         self.weeks, self.compares = weeks, compares
         self.history = {}  # the rows of each board, by week
         self.in_use = {}  # the content of each board's model after the last week
-        self.broken_until = collections.Counter()  # the last week in which its logs have broken labels
+        self.errors = {}  # and its error
+        # No rule catches a wrong unit in a board's own log, and a new card has lost the board's own model. Such a
+        # board is judged again after the next quiet week with a good run, once its log has three weeks.
+        self.excused = set()
         self.counts = collections.Counter()
+        self.complaints = []
         self.worst_ratio = 0.0
         self.run_s = 1.0
         self.week = 0
 
     def plan(self):
-        """Each event occurs. The weeks after the lasting change are quiet, so that its model must come into use."""
-        quiet = FILES_KEPT + 2
-        count = self.weeks - quiet - 1
-        events = list(EVENTS) + [self.dice.choice(EVENTS + ("",) * 5) for _ in range(count - len(EVENTS))]
+        """Each event occurs. A whole year also has a lasting change, and then quiet weeks until the logs are new."""
+        change = ["change"] + [""] * FIRST_WEEK + ["settled"] if self.weeks >= 30 else []
+        count = self.weeks - len(change) - 3
+        events = list(EVENTS) + [self.dice.choice(EVENTS + ("",) * 9) for _ in range(count - len(EVENTS))]
         self.dice.shuffle(events)
         at = self.dice.randrange(count // 2, count + 1)
-        return [""] + events[:at] + ["change"] + [""] * (quiet - 2) + ["settled"] + events[at:]
+        return [""] + events[:at] + change + events[at:] + ["", ""]
+
+    def write_job(self):
+        os.mkdir(self.fleet.path("boards"))
+        for board, weeks in self.history.items():
+            write_log(self.fleet.path("boards", board + ".csv"), [row for rows in weeks for row in rows])
+        written = self.fleet.signet("init", "boards", "--name", "j", *OPTIONS.get(self.kind, ["--target", "y"]))
+        require(written.returncode == 0, written.stderr)
+        write(self.fleet.path("job.toml"), job_of(self.kind, written.stdout))
+        header = json.dumps({"parameters": {"dtype": "F32", "shape": [3], "data_offsets": [0, 12]}}).encode()
+        Path(self.fleet.path("start.safetensors")).write_bytes(
+            struct.pack("<Q", len(header)) + header + struct.pack("<3f", 1, 1, -1))
+
+    def rows(self, board, week, is_first):
+        """A board's first anomaly model needs normal rows."""
+        return self.world.rows(board, week, faults=self.kind != "anomalies" or not is_first)
 
     def play(self):
         self.fleet.serve()
-        write(self.fleet.path("job.toml"), self.world.job())
-        for board in "abc":
-            self.history[board] = [self.world.rows(board, week) for week in range(FILES_KEPT)]
-        before_change = {}
-        for self.week, event in enumerate(self.plan(), FILES_KEPT):
-            if event == "change":
-                before_change = {board: self.error(board, self.fleet.model(board)) for board in self.fleet.agents}
+        for board in "large", "medium", "small":
+            self.history[board] = [self.rows(board, week, True) for week in range(FIRST_WEEK)][-WEEKS_KEPT[board]:]
+        self.write_job()
+        first_errors = {}
+        for self.week, event in enumerate(self.plan(), FIRST_WEEK):
             self.world.drift(event == "change")
             self.prepare(event)
-            self.train(event)
-            self.check_models(event)
-            for board, earlier in before_change.items() if event == "settled" else ():
-                error = self.error(board, self.fleet.model(board))
-                require(error < 1.5 * earlier + MARGIN, f"{board} has not followed the change: {error} after {earlier}")
-        require(len(self.fleet.ask("runs")["runs"]) <= 3 + 2 + BOARDS_MAX, "old runs were not deleted")
+            offered = self.train(event)
+            if event == "change" and self.kind == "anomalies":
+                self.accept_new_normal()
+            self.check_models(event, offered)
+            first_errors = first_errors or dict(self.errors)
+            for board, first in first_errors.items() if event == "settled" else ():
+                require(self.errors[board] < 2 * first + 0.08,
+                        f"{board} has not followed the change: {self.errors[board]} after {first}")
+        require(len(self.fleet.ask("runs")["runs"]) <= 3 + 2 + len(WEEKS_KEPT), "old runs were not deleted")
+        require(self.counts["replaced"] >= self.weeks, "the boards hardly take new models")
+
+    def accept_new_normal(self):
+        """As the manual says: with logs that have no faults."""
+        self.fleet.decisions()
+        require("--new-normal" in self.fleet.ask("status")["jobs"][0]["text"], "the lasting change is not reported")
+        for board, weeks in self.history.items():
+            del weeks[:-1]
+            write_logs(self.fleet.log(board), weeks, 1)
+        self.fleet.ask("deploy", self.fleet.ask("status")["jobs"][0]["good_run"], "--new-normal")
 
     def prepare(self, event):
-        if event == "new board" and len(self.history) < BOARDS_MAX:
-            board = f"new{len(self.history)}"
-            self.history[board] = [self.world.rows(board, week) for week in range(self.week - 2, self.week)]
-        boards = sorted(self.history)
-        broken = self.dice.sample(boards, len(boards) - 1)
+        if event == "new board" and "late" not in self.history:
+            self.history["late"] = [self.rows("late", self.week - back, True) for back in (2, 1)]
+        struck = self.dice.choice(sorted(self.history))
+        if event in ("away", "new card") and struck in self.fleet.agents:
+            self.fleet.switch_off(struck)
+        if event == "new card":
+            for path in glob.glob(self.fleet.path(struck, "model.*")):
+                os.remove(path)
+            self.in_use.pop(struck, None)
+        if event in ("new card", "wrong unit"):
+            self.excused.add(struck)
         for board, weeks in self.history.items():
-            weeks.append(self.world.rows(board, self.week, broken=event == "broken week" and board in broken))
-            del weeks[:-FILES_KEPT]
-            if event == "broken week" and board in broken:
-                self.broken_until[board] = self.week + FILES_KEPT - 1
-            if event == "broken logs" and board in broken:  # They are repaired a week later.
-                weeks = [self.world.rows(board, self.week - back, broken=True) for back in range(len(weeks))][::-1]
+            weeks.append(self.rows(board, self.week, board not in self.in_use or event == "change"))
+            del weeks[:-WEEKS_KEPT[board]]
+            if board == struck and event in ("new card", "new log"):
+                weeks[:] = [weeks[-1][-len(weeks[-1]) * 3 // 7:]]
+            if board == struck and event == "wrong unit":  # The log is repaired a week later.
+                weeks = weeks[:-1] + [in_wrong_unit(weeks[-1])]
             write_logs(self.fleet.log(board), weeks, 1 + self.week % 2)
-        away = self.dice.choice(boards) if event == "away" else ""
-        for board in boards:
-            if board == away and board in self.fleet.agents:
-                self.fleet.switch_off(board)
-            elif board != away and board not in self.fleet.agents:
+            if board not in self.fleet.agents and (board != struck or event != "away"):
                 self.fleet.switch_on(board)
         self.fleet.await_boards()
 
     def train(self, event):
+        """Returns the content of the offered model, if there is one."""
         begun = time.monotonic()
-        liars = self.start_liars() if event == "liars" else []
+        liars = self.start_liars() if event == "liars" and self.kind not in ("private", "external") else []
         job = "complete.toml" if liars else "job.toml"
         options = ["--agents", str(len(self.fleet.agents) + len(liars))] if liars else []
         if event == "stop":
-            options = ["--rounds", "100000000"]
+            options = ["--rounds", "100000"]
         with self.fleet.begin("start", job, "--wait", "--timeout-s", "10", "--seed", str(self.week), *options) as run:
-            if event == "stop":
-                wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting", 0.02)
-                self.fleet.ask("stop")
+            if event in ("stop", "stall"):
+                wait_for("rounds", lambda: run.poll() is not None or self.fleet.ask("status")["state"] == "collecting",
+                         0.02)
+                self.fleet.ask("stop") if event == "stop" else self.stall()
             if event == "kills":
                 self.kill_at_random()
             _, errors = run.communicate(timeout=300)
         for liar in liars:
             liar.end(signal.SIGKILL)
-        allowed = {"stop": [STOPPED], "kills": [0, NO_COORDINATOR]}.get(event, [0, USELESS, FAILED])
+        allowed = {"stop": [STOPPED], "kills": [0, NO_COORDINATOR]}.get(event, [0, FAILED])
         require(run.returncode in allowed + [USELESS], f"the run ended with {run.returncode}: {errors}")
         self.fleet.await_coordinator()
         wait_for("the end", lambda: self.fleet.ask("status")["state"] in ("done", "failed", "stopped"), 0.05)
+        for number in range(len(liars)):
+            self.fleet.signet("forget", f"liar{number}")
         self.counts["good runs" if run.returncode == 0 else "other runs"] += 1
         if not event:
             self.run_s = time.monotonic() - begun
-        if run.returncode == 0 and not self.compares:
-            self.fleet.ask("deploy", self.fleet.ask("status")["id"], "--force")
-        if event == "stop":  # The agents of a stopped run do not end, and are not idle before their next hello.
-            for agent in self.fleet.agents.values():
-                agent.kill()
+        number = self.fleet.ask("status")["id"]
+        if run.returncode in (0, USELESS) and not self.compares:
+            self.fleet.ask("deploy", number, "--force")
+        offered = self.fleet.path("runs", number, "offered")
+        return content(offered) if os.path.exists(offered) else None
+
+    def stall(self):
+        agent = self.fleet.agents[self.dice.choice(sorted(self.fleet.agents))].starts[-1]
+        time.sleep(self.dice.uniform(0, 0.3) * self.run_s)
+        agent.freeze()
+        time.sleep(self.dice.uniform(0.4, 3))
+        agent.thaw()
 
     def start_liars(self):
         """Up to one fewer than the honest boards. They need a job without open sizes."""
         last = [run["id"] for run in self.fleet.ask("runs")["runs"] if run["round"] > 0][-1]
         job = self.fleet.signet("runs", last, "--job").stdout
-        write(self.fleet.path("complete.toml"), re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job))
+        write(self.fleet.path("complete.toml"), re.sub(r"stop.rounds = \d+", "stop.rounds = 400", job))
         return [Daemon([self.fleet.program("lying_agent"), "reverse", f"liar{number}", self.fleet.address,
-                        self.fleet.log("a"), "0/1"], self.fleet.path("logs"),
+                        self.fleet.log("large"), "0/1"], self.fleet.path("logs"),
                        self.fleet.path("logs", f"liar{number}.log"))
                 for number in range(self.dice.randrange(1, len(self.fleet.agents)))]
 
@@ -145,46 +192,43 @@ class Year:
         for timer in timers:
             timer.join()
 
-    def error(self, board, model):
-        """On the rows that follow, which no model has seen."""
-        rows = self.fleet.path("next.csv")
-        write_log(rows, self.world.rows(board, self.week + 1, weeks=4))
-        result = self.fleet.ask("evaluate", model, rows)
-        return 1 - result["accuracy"] if self.world.kind == "classifier" else result["mean_error"]
-
-    def check_models(self, event):
+    def check_models(self, event, offered):
         self.fleet.await_boards()
+        if offered and not event:
+            self.excused = {board for board in self.excused if len(self.history[board]) < 3}
         for board, decision in self.fleet.decisions().items():
-            require(decision["state"] in ("current", "declined"), f"{board}: {decision}")
-            model, replaced = self.fleet.model(board), self.fleet.path("replaced.safetensors")
-            require(labels(model)["run"] == decision["run"], f"{board} reports another model than it has")
+            model = self.fleet.model(board)
+            if board in self.excused and not os.path.exists(model):
+                continue
+            require(self.kind == "private" or labels(model)["run"] == decision["run"],
+                    f"{board} reports another model than it has")
             require(content(self.fleet.path(board, "model.safetensors")) == content(model), f"{board} has two models")
             earlier, self.in_use[board] = self.in_use.get(board), content(model)
             self.counts["kept" if earlier == self.in_use[board] else "replaced"] += 1
-            if earlier == self.in_use[board]:
+            if self.kind == "external":  # Signet cannot predict with it.
+                require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
                 continue
-            error = self.error(board, model)  # It also shows that the file is whole.
-            if earlier is None:
+            complaint = self.scorer.complaint(board, self.week, self.in_use[board], offered)
+            self.errors[board] = self.scorer.error
+            if board in self.excused:
+                self.counts["excused"] += 1
                 continue
-            with open(replaced, "wb") as file:
-                file.write(earlier)
-            before = self.error(board, replaced)
-            self.worst_ratio = max(self.worst_ratio, (error - MARGIN) / max(before, 1e-9))
-            factor = FACTOR if self.week > self.broken_until[board] else FACTOR_WITH_BROKEN_LABELS
-            require(error <= factor * before + MARGIN,
-                    f"{board} {WORSE} in a week of '{event}': its error is {error:.3f} after {before:.3f}")
+            self.worst_ratio = max(self.worst_ratio, self.scorer.ratio)
+            if complaint:
+                self.complaints.append(f"week {self.week - FIRST_WEEK + 1} ({event or 'quiet'}): {complaint}; "
+                                       f"{decision['state']}, {decision['reason']}")
 
 
 def play(programs, seed, weeks, compares):
-    """Returns the complaint, or "" if the seed passes."""
+    """Returns the complaints, or "" if the seed passes."""
     year = Year(programs, seed, weeks, compares)
-    complaint = ""
     try:
         year.play()
     except AssertionError as error:
-        complaint = f"week {year.week - FILES_KEPT + 1}: {error}"
+        year.complaints.append(f"week {year.week - FIRST_WEEK + 1}: {error}")
     finally:
         year.fleet.close()
+    complaint = "".join("\n  " + line for line in year.complaints)
     counts = ", ".join(f"{count} {what}" for what, count in sorted(year.counts.items()))
     print(f"seed {seed}, {year.world.kind}{'' if compares else ', without the comparison'}: {counts}; "
           f"worst ratio {year.worst_ratio:.2f}; {complaint or 'passed'}", flush=True)
@@ -197,17 +241,19 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs")
     parser.add_argument("--seeds", type=seed_range, help="N or FIRST-LAST")
-    parser.add_argument("--weeks", type=int, default=14, help="at least 14")
-    parser.add_argument("--without-comparison", action="store_true", help="force each good run's model on the boards")
+    parser.add_argument("--weeks", type=int, default=12, help="at least 12")
+    parser.add_argument("--without-comparison", action="store_true", help="force each finished run's model on the boards")
     parser.add_argument("--jobs", type=int, default=4, help="seeds at a time")
     parser.add_argument("--keep", action="store_true", help="keep the folders of failed seeds")
     options = parser.parse_args()
-    cases = [(seed, not options.without_comparison) for seed in options.seeds or (1, 2, 3)]
-    must_fail = [] if options.seeds else [(1, False)]
+    cases = [(seed, not options.without_comparison) for seed in options.seeds or range(len(KINDS))]
+    must_fail = [] if options.seeds else [(0, False)]
     folder = tempfile.mkdtemp(prefix="signet-year-")
     try:
         copy_programs(options.programs, folder)
         os.chmod(shutil.copy(os.path.join(options.programs, "tests", "faults", "lying_agent"), folder), 0o755)
+        for name in "signet.py", "examples/line.py":
+            shutil.copy(PYTHON / name, folder)
         become_ordinary_user(folder)
         with ThreadPoolExecutor(options.jobs) as pool:
             complaints = list(pool.map(lambda case: play(folder, case[0], options.weeks, case[1]), cases + must_fail))

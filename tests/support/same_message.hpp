@@ -34,8 +34,10 @@ inline auto fields_of(const Vote& m) {
                   curvature, remembers, carries, agreement, overflows, pattern, epsilon);
 }
 inline auto fields_of(const Update& m) {
-  const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge] = m;
-  return std::tie(run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge);
+  const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge,
+               best] = m;
+  return std::tie(run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge,
+                  best);
 }
 inline auto fields_of(const Holdout& m) {
   const auto& [run, round, digest, sums, adapted] = m;
@@ -66,8 +68,8 @@ inline auto fields_of(const Heartbeat& m) {
   return std::tie(run, round, activity, vote_received, heat, load);
 }
 inline auto fields_of(const Goodbye& m) {
-  const auto& [run, reason, text, round, digest, sent, received] = m;
-  return std::tie(run, reason, text, round, digest, sent, received);
+  const auto& [run, reason, text, round, digest, sent, received, best] = m;
+  return std::tie(run, reason, text, round, digest, sent, received, best);
 }
 
 inline bool same_field(ByteView a, ByteView b) {

@@ -129,8 +129,10 @@ TEST_CASE("a run reports a rare class that it misses, and finds more of it when 
   auto saved = ask(scene, {"status", "--json", "--state", scene.state()});
   require_exit(scene, saved, 9);
   CHECK(nlohmann::json::parse(saved.out()).at("quality") == missed);
+  const std::string offered =
+      missed.at("is_earlier") == true ? scene / "run.best.safetensors" : scene.model();
   const auto evaluated =
-      nlohmann::json::parse(answer(scene, {"evaluate", scene.model(), test, "--json"}));
+      nlohmann::json::parse(answer(scene, {"evaluate", offered, test, "--json"}));
   const auto& rare = missed.at("rare_classes").at(0);
   CHECK(evaluated.at("trivial_accuracy") == 0.95);
   CHECK(rare.at("samples") == 100);
@@ -200,7 +202,7 @@ layers = [{ type = "flatten" }, { type = "dense", units = 1 }]
   const Words tables{level_table(1, 100), level_table(2, 100)};
   for (const std::string& data : {test, std::string()}) {
     CHECK(words_missing(train(scene, job, tables, data),
-                        {data.empty() ? "mean or last value" : "the last value of 'level'",
+                        {data.empty() ? "median or last value" : "the last value of 'level'",
                          "worst board", "no better than the trivial answer"}) == "");
     CHECK(scene.figures().at("quality").at("trivial_loss").get<double>() == last_value);
   }

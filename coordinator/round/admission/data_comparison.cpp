@@ -132,14 +132,13 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
     member.outlying = outlying_text(job, member.data, entries);
     if (notes.size() >= kOutlyingLogged) continue;
     const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
-    notes.push_back(
-        {NoteLevel::Warning,
-         "agent " + member.name + ": " + member.outlying +
-             (left_out ? "; these values are left out of the normalisation statistics"
-                       : "; half of the boards differ from the other half, so the "
-                         "normalisation may be wrong for all boards") +
-             ". Check the sensor and the unit of measurement, then begin a new run with --fresh. "
-             "If the values are correct, set data.normalise = \"board\""});
+    notes.push_back({NoteLevel::Warning,
+                     "agent " + member.name + ": " + member.outlying +
+                         (left_out ? "; these values are left out of the normalisation statistics"
+                                   : "; half of the boards differ from the other half, so the "
+                                     "normalisation may be wrong for all boards") +
+                         ". Check the sensor and the unit of measurement, then begin a new run. "
+                         "If the values are correct, set data.normalise = \"board\""});
   }
   compare_spellings(members, notes);
   return parts;

@@ -77,6 +77,10 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
     return false;
   }
   const std::uint64_t told = member.data.held_out.value_or(0);
+  if (holdout.adapted && run_.phase == RunPhase::Finishing && holdout.run == run_.id &&
+      holdout.round == round_to_keep() && holdout.digest == kept_.digest && told > 0 &&
+      kept_.boards.contains(member.name))
+    kept_.adapted.try_emplace(member.name, BoardHoldout{told, holdout.sums});
   const bool wanted = open_ && holdout.run == run_.id && holdout.round == open_->round &&
                       holdout.digest == open_->digest;
   if (!wanted || told == 0) return false;  // too late
@@ -106,21 +110,69 @@ void Evaluations::add_adapted(Member& member, const BoardHoldout& result) {
     member.judged->adapted = score_of(run_.job.model.loss, result.sums);
 }
 
-bool Evaluations::close() {
-  if (!open_) return false;
-  const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
-  if (closed.boards.empty()) return false;
+void Evaluations::show(const BoardEvaluation& closed) {
   held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
   recalls_ = recalls_of(closed.boards);
   held_out_round_ = closed.round;
   worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
-  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing)
+  if (run_.job.training.adapt && run_.phase != RunPhase::Voting)
     adapted_ = adapted_results(run_.job.model.loss, closed.boards, closed.adapted);
+}
+
+/// The boards of the run that could have evaluated the model. After a restart, that is assumed of
+/// those that have not come back.
+std::vector<std::string> Evaluations::absent_from(const BoardEvaluation& closed) const {
+  std::vector<std::string> absent;
+  for (const auto& [name, member] : run_.roster.members()) {
+    const bool can =
+        member.peer.empty() ? member.known : member.votes > 0 && member.data.held_out > 0U;
+    if (can && !closed.boards.contains(name) && (member.live || !revoked_.contains(name)))
+      absent.push_back(name);
+  }
+  return absent;
+}
+
+void Evaluations::forget(const std::string& name) {
+  if (open_) open_->missing.erase(name);
+  revoked_.insert(name);
+}
+
+void Evaluations::keep(RoundId round) {
+  kept_ = last_.round == round ? last_ : BoardEvaluation();
+  kept_.round = round;
+}
+
+AdaptedResults Evaluations::kept_adapted() const {
+  return kept_.adapted.empty() ? AdaptedResults()
+                               : adapted_results(run_.job.model.loss, kept_.boards, kept_.adapted);
+}
+
+void Evaluations::show_kept() {
+  held_out_.reset();
+  adapted_ = {};
+  for (const auto& [name, member] : run_.roster.members())
+    run_.roster.find_name(name)->judged.reset();
+  if (kept_.boards.empty()) return;
+  show(kept_);
+  for (const auto& row : adapted_results(run_.job.model.loss, kept_.boards, kept_.adapted).boards)
+    if (Member* member = run_.roster.find_name(row.board))
+      member->judged = {kept_.round, row.samples, row.shared, row.adapted};
+}
+
+bool Evaluations::close() {
+  if (!open_) return false;
+  const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
+  if (closed.boards.empty()) return false;
+  show(closed);
+  last_ = closed;
+  last_.snapshot.reset();
+  if (kept_.round == closed.round) kept_ = last_;  // The test data were faster.
   BoardsJudged judged{closed.round, closed.snapshot, held_out_->score};
   const std::size_t usual = std::max(closed.expected, run_.job.round.agents);
   const bool enough =
       closed.boards.size() >= run_.job.round.quorum && 2 * closed.boards.size() >= usual;
   judged.enough = enough;
+  judged.absent = absent_from(closed);
   if (!enough)
     run_.out.note(NoteLevel::Info,
                   "after round " + std::to_string(closed.round.value) + ", only " +
@@ -149,11 +201,15 @@ bool Evaluations::compare(const BoardEvaluation& closed) {
 void Evaluations::rename(const std::string& from, const std::string& to) {
   holdout_best_.rename(from, to);
   if (worst_board_.name == from) worst_board_.name = to;
-  if (!open_) return;
-  if (open_->missing.erase(from) > 0) open_->missing.insert(to);
-  for (BoardHoldouts* results : {&open_->boards, &open_->adapted})
-    if (auto board = results->extract(from))
-      results->insert_or_assign(to, std::move(board.mapped()));
+  const auto rename_in = [&](BoardEvaluation& evaluation) {
+    if (evaluation.missing.erase(from) > 0) evaluation.missing.insert(to);
+    for (BoardHoldouts* results : {&evaluation.boards, &evaluation.adapted})
+      if (auto board = results->extract(from))
+        results->insert_or_assign(to, std::move(board.mapped()));
+  };
+  if (open_) rename_in(*open_);
+  rename_in(last_);
+  rename_in(kept_);
 }
 
 }  // namespace signet

@@ -33,10 +33,18 @@ class Evaluations {
   bool close();
   bool is_open() const { return open_.has_value(); }
   Instant due() const { return open_ ? open_->due : kNever; }
-  void forget(const std::string& name) {
-    if (open_) open_->missing.erase(name);
-  }
+  /// For a revoked board: no evaluation waits for it, or is incomplete without it.
+  void forget(const std::string& name);
   void rename(const std::string& from, const std::string& to);
+
+  /// Keeps the boards' results of this round, whose model is the best so far.
+  void keep(RoundId round);
+  /// For Update::best.
+  RoundId round_to_keep() const { return run_.job.training.adapt ? kept_.round : RoundId(); }
+  AdaptedResults kept_adapted() const;
+  /// The functions below and Member::judged describe the kept model from now on. They know nothing
+  /// of one that was evaluated before a restart.
+  void show_kept();
 
   const BestEvaluation& best() const { return best_; }
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
@@ -46,7 +54,7 @@ class Evaluations {
   const AdaptedResults& adapted() const { return adapted_; }
 
  private:
-  /// An evaluation by boards that is in progress.
+  /// An evaluation by boards.
   struct BoardEvaluation {
     RoundId round;
     std::uint64_t digest = 0;
@@ -58,6 +66,8 @@ class Evaluations {
   };
 
   void add_adapted(Member& member, const BoardHoldout& result);
+  void show(const BoardEvaluation& closed);
+  std::vector<std::string> absent_from(const BoardEvaluation& closed) const;
   bool compare(const BoardEvaluation& closed);
 
   RunContext run_;
@@ -65,6 +75,8 @@ class Evaluations {
   bool boards_decide_;
   bool testing_ = false;
   std::optional<BoardEvaluation> open_;
+  BoardEvaluation last_, kept_;  // without snapshots
+  std::set<std::string> revoked_;
   std::optional<HoldoutResult> held_out_;
   std::vector<ClassRecall> recalls_;
   RoundId held_out_round_;

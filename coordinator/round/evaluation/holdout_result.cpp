@@ -1,12 +1,14 @@
 #include "coordinator/round/evaluation/holdout_result.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "coordinator/round/evaluation/best_evaluation.hpp"
 #include "core/base/check.hpp"
 #include "core/base/median.hpp"
 #include "core/model/spec.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 
@@ -84,6 +86,30 @@ void find_mistakes(HoldoutResult& result) {
   }
 }
 
+/// 0 for a classifier, and if it is not known.
+double trivial_error(LossKind loss, const HoldoutSums& sums) {
+  return has_accuracy(loss)
+             ? 0
+             : sums.trivial.mean_error.value_or(std::sqrt(sums.trivial.loss.value_or(0)));
+}
+
+void add_verdict(LossKind loss, const HoldoutSums& sums, BoardVerdicts& verdicts) {
+  Quality own;
+  own.score = score_of(loss, sums);
+  own.samples = sums.samples;
+  own.is_earlier = true;  // One of several boards is as often lucky as one of several rounds.
+  if (!has_accuracy(loss)) own.trivial = sums.trivial;
+  std::vector<ClassCounts> classes(sums.class_samples.size());
+  for (std::size_t i = 0; i < classes.size(); ++i)
+    classes[i] = {sums.class_samples[i], 0, sums.class_correct[i]};
+  add_classes(classes, {}, own);
+  const Verdict verdict = verdict_of(own);
+  if (verdict == Verdict::Unknown) return;
+  ++verdicts.judged;
+  verdicts.better += verdict == Verdict::Better ? 1 : 0;
+  verdicts.unclear += sums.lead_is_unclear ? 1 : 0;
+}
+
 }  // namespace
 
 ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
@@ -120,9 +146,24 @@ HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> 
 }
 
 HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards) {
-  std::vector<const BoardHoldout*> all;
-  for (const auto& [name, board] : boards) all.push_back(&board);
-  return pool_holdouts(loss, all);
+  constexpr std::size_t kNamedMax = 10;
+  std::vector<double> errors;
+  for (const auto& [name, board] : boards) errors.push_back(trivial_error(loss, board.sums));
+  const double most = kHoldoutTrivialMost * median_of(std::move(errors), Middle::Lower);
+  std::vector<const BoardHoldout*> usual;
+  std::vector<std::string> far;
+  for (const auto& [name, board] : boards) {
+    if (most == 0 || trivial_error(loss, board.sums) <= most) {
+      usual.push_back(&board);
+    } else if (far.size() < kNamedMax) {
+      far.push_back(name);
+    }
+  }
+  HoldoutResult result = pool_holdouts(loss, usual);
+  result.boards = boards.size();
+  result.far_boards = std::move(far);
+  for (const auto& [name, board] : boards) add_verdict(loss, board.sums, result.by_board);
+  return result;
 }
 
 AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
@@ -143,7 +184,10 @@ AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
   }
   results.adapted_boards = adapted.size();
   results.all.shared = pool_holdouts(loss, shared).score;
-  if (!adapted.empty()) results.all.adapted = pool_holdouts(loss, in_use).score;
+  if (adapted.empty()) return results;
+  const HoldoutResult own = pool_holdouts(loss, in_use);
+  results.all.adapted = own.score;
+  results.by_board = own.by_board;
   return results;
 }
 

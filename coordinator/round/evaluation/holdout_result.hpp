@@ -10,6 +10,7 @@
 
 #include "core/data/holdout/holdout.hpp"
 #include "core/model/spec.hpp"
+#include "core/predict/evaluation/quality.hpp"
 
 namespace signet {
 
@@ -44,6 +45,10 @@ struct HoldoutResult {
   std::vector<double> error_counts;  ///< of a reconstruction; weighted like the boards
   /// [true class, predicted class], weighted like the boards; empty if there are too many classes.
   std::vector<double> confusion = {};
+  BoardVerdicts by_board = {};
+  /// Some of the boards that the figures leave out, because their trivial error is over
+  /// kHoldoutTrivialMost times that of the median board.
+  std::vector<std::string> far_boards = {};
 };
 
 /// `boards` must not be empty, and must have counts for the same classes.
@@ -63,6 +68,7 @@ struct AdaptedResults {
   /// Combined as by pool_holdouts(). A board without an adapted result counts with the shared one.
   Row all;
   std::uint64_t adapted_boards = 0;
+  BoardVerdicts by_board = {};
 };
 /// `shared` must not be empty, and must have all boards of `adapted`.
 AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,

@@ -21,7 +21,7 @@ namespace signet {
 namespace {
 
 // Mixed into digests, so that these choices do not depend on others that use the same digests.
-constexpr std::uint64_t kHoldoutCoin = 0x686f6c646f7574, kStretchCoin = 0x73747265746368;
+constexpr std::uint64_t kHoldoutCoin = 0x686f6c646f7574, kSectionCoin = 0x73747265746368;
 
 /// Converts a share to a limit for 64-bit hashes.
 std::uint64_t bound_of(double share) {
@@ -102,11 +102,11 @@ std::size_t section_rows(std::size_t length) {
 /// begins at a row selected by its hash, and the same hash decides whether it is held out.
 /// Therefore, adding rows at the end or deleting rows at the beginning does not change the choice.
 /// Rows before the first section are used for training.
-std::vector<bool> held_stretches(const Dataset& rows, std::uint64_t bound, std::size_t length) {
+std::vector<bool> held_sections(const Dataset& rows, std::uint64_t bound, std::size_t length) {
   std::vector<bool> held;
   bool side = false;
   for (const std::uint64_t hash : recent_hashes(rows)) {
-    if (held.size() >= 15 && mix(hash, kStretchCoin) % section_rows(length) == 0)
+    if (held.size() >= 15 && mix(hash, kSectionCoin) % section_rows(length) == 0)
       side = hash < bound;
     held.push_back(side);
   }
@@ -132,6 +132,9 @@ HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
 
 /// Why the share of held-out samples is far from the one requested, and what may help.
 std::string cause_of_odd_share(const Dataset& data) {
+  if (has_stretches(data))
+    return "whole stretches of " + time_span_text(data.origins().stretch_ms) +
+           " are held out, and the log has few of them; collect more data, reduce data.stretch";
   if (data.derive() == Derive::Statistics)
     return std::string("the first windows") + (data.labels().empty() ? "" : " of each class") +
            " and all windows that overlap them are reserved for training; collect more data, "
@@ -166,9 +169,10 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
   if (data.derive() == Derive::Statistics) return split_windows(data, share);
   if (!data.periods().empty()) return newest_held(data.periods(), share);
   const Dataset* rows = data.window_rows();
-  const std::vector<bool> held = rows == nullptr
+  const std::vector<bool> held = has_stretches(data) ? held_by_stretches(data, share)
+                                 : rows == nullptr
                                      ? held_rows(data, bound_of(share))
-                                     : held_stretches(*rows, bound_of(share), length_of(data));
+                                     : held_sections(*rows, bound_of(share), length_of(data));
   std::vector<std::uint32_t> section(held.size());
   for (std::size_t row = 1; row < held.size(); ++row)
     section[row] = section[row - 1] + (held[row] != held[row - 1] ? 1U : 0U);
@@ -185,6 +189,9 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
 }
 
 std::string holdout_warning(const Dataset& data, double share) {
+  if (share > 0 && data.origins().stretch_ms > 0 && !has_stretches(data))
+    return "data.stretch has no effect, because the rows have no dates, so the result may look too "
+           "good; name the time column in data.time_column";
   const std::size_t held = split_holdout(data, share).held.size();
   const double wanted = share * static_cast<double>(data.size());
   if (2 * static_cast<double>(held) >= wanted && static_cast<double>(held) <= 2 * wanted) return "";
@@ -219,6 +226,11 @@ void HoldoutSums::add(const HoldoutSums& other) {
   add_each(other.recall_correct, recall_correct);
   add_each(other.confusion, confusion);
   if (!trivial.loss) trivial = other.trivial;
+  for (const auto& [number, more] : other.stretches) {
+    StretchErrors& one = stretches[number];
+    one = {one.samples + more.samples, one.model + more.model, one.trivial + more.trivial};
+  }
+  lead_is_unclear = is_lead_unclear(stretches);
   if (other.error_sum) error_sum = error_sum.value_or(0) + *other.error_sum;
   error_counts.resize(std::max(error_counts.size(), other.error_counts.size()));
   for (std::size_t i = 0; i < other.error_counts.size(); ++i)

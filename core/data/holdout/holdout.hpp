@@ -8,6 +8,7 @@
 
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
+#include "core/data/holdout/stretches.hpp"
 
 namespace signet {
 
@@ -24,7 +25,8 @@ struct HoldoutSplit {
 /// The choice does not change after restarts, in other runs or when rows are added, and equal
 /// samples are treated equally on all boards. Of consecutive rows, whole sections are held out. Of
 /// a forecast, the newest samples are: new rows move the limit forwards, so that no sample is held
-/// out after it was used for training. If all samples would be held out, none is.
+/// out after it was used for training. With data.stretch, see held_by_stretches(). If all samples
+/// would be held out, none is.
 HoldoutSplit split_holdout(const Dataset& data, double share);
 
 /// If split_holdout() holds out less than half or more than twice `share` of the samples: their
@@ -55,6 +57,9 @@ struct HoldoutSums {
   /// [classes]: samples from all rows of each class, trained or not, and how many of them the model
   /// has recognised. Empty from earlier versions.
   std::vector<std::uint32_t> recall_samples = {}, recall_correct = {};
+  /// The errors of single stretches stay on the board, which only sends is_lead_unclear() of them.
+  ErrorsByStretch stretches = {};
+  bool lead_is_unclear = false;
 
   /// Allocates the counts for `classes`; 0 for a loss without classes.
   void count_classes(std::size_t classes);

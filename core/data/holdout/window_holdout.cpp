@@ -107,14 +107,15 @@ class WindowChoice {
 HoldoutSplit split_windows(const Dataset& windows, double share) {
   using namespace window_holdout_detail;
   if (windows.periods().empty()) return {};  // These are test data.
-  const std::vector<bool> held = WindowChoice(windows, share).choose();
+  const std::vector<bool> held = has_stretches(windows) ? held_by_stretches(windows, share)
+                                                        : WindowChoice(windows, share).choose();
   const std::vector<bool> reveals = overlapping(windows.periods(), held);
   HoldoutSplit split;
   for (std::uint32_t i = 0; i < held.size(); ++i) {
     if (held[i]) split.held.push_back(i);
     if (!reveals[i]) split.training.push_back(i);
   }
-  return split.held.empty() ? HoldoutSplit() : split;
+  return split.held.empty() || split.training.empty() ? HoldoutSplit() : split;
 }
 
 }  // namespace signet

@@ -226,6 +226,14 @@ std::vector<DataKey> make_keys() {
                "default, a column with a common name such as value or state is used.",
        .example = R"("measured")"},
 
+      {.path = "data.stretch",
+       .type = TimeSpan{&SeriesSpec::stretch_ms},
+       .formats = {"csv"},
+       .since = 5,
+       .help =
+           "Length of the stretches of time that evaluate.holdout holds out as a whole. Without "
+           "this key, single rows are held out, which makes the result of a log look too good.",
+       .example = R"("24h")"},
       {.path = "data.sound",
        .type = Table{},
        .formats = {"audio"},

@@ -12,7 +12,7 @@
 namespace signet {
 
 /// Which number of a date such as 05/06 is the day.
-enum class DateOrder { Unknown, DayFirst, MonthFirst };
+enum class DateOrder { Unknown, DayFirst, MonthFirst, YearFirst };
 
 enum class TimeFeature { Hour, Weekday };
 
@@ -38,6 +38,8 @@ struct SeriesSpec {
   /// The other steps of a curve, ascending, in the unit of the last one; see steps.hpp.
   std::vector<std::int64_t> earlier_steps = {};
   std::vector<std::string> known_columns = {};  ///< their values at the steps are inputs
+  std::int64_t stretch_ms = 0;  ///< CSV: whole stretches of this length are held out; 0: none
+  std::string known_file = {};  ///< a table beside the log that has the known columns; "": none
 
   bool windows() const { return rows > 0; }
   bool derives() const { return derive != Derive::None; }
@@ -89,6 +91,7 @@ struct TableSpec {
   /// Long tables: the columns with a reading's sensor and value; empty: detected by their names.
   std::vector<std::string> sensor_columns = {};
   std::string value_column = {};
+  bool resamples = false;  ///< the rows of `interval_ms` are means over time
 
   bool operator==(const TableSpec&) const = default;
 };

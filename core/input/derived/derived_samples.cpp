@@ -125,13 +125,19 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   if (!features) return features.error();
 
   std::vector<std::int32_t> labels;
+  SampleOrigins origins{spec.series.stretch_ms};
   for (const std::size_t row : *last_rows) {
     if (!loaded.rows.labels().empty()) labels.push_back(loaded.rows.labels()[row]);
     if (!loaded.futures.periods.empty()) periods.push_back(loaded.futures.periods[row]);
+    if (!loaded.rows.origins().ms.empty()) origins.ms.push_back(loaded.rows.origins().ms[row]);
+    if (spec.series.derive != Derive::Running) continue;
+    origins.series.push_back(loaded.places[row].series);
+    origins.series_rows.push_back(loaded.places[row].rows);
   }
   notes.columns = deriver->names();
   Dataset samples({width}, *std::move(features), std::move(labels), std::move(targets),
                   std::move(notes));
+  samples.set_origins(std::move(origins));
   return DerivedSamples{
       Dataset::derived(std::move(samples), spec.series.derive, std::move(periods)),
       *std::move(last_rows)};

@@ -156,8 +156,11 @@ class ColumnFinder {
   }
 
   Status take_named() {
+    // A model can do without the times that have only chosen its held-out rows.
+    const bool are_optional = spec_.series.stretch_ms > 0 && !is_series();
     for (const std::string& name : spec_.series.time_columns)
-      columns_.times.push_back(take(name, "time", ColumnRole::Unused));
+      if (!are_optional || std::ranges::count(names_, name) > 0)
+        columns_.times.push_back(take(name, "time", ColumnRole::Unused));
     if (!spec_.series.group_column.empty())
       columns_.group = take(spec_.series.group_column, "group", ColumnRole::Unused);
     if (reading_.has_labels() && spec_.table.label_from == LabelSource::Column)

@@ -288,6 +288,13 @@ void read_held_out_errors(CardReader& reader, ModelCard& card) {
     if (!ms.is_number_integer()) return reader.malformed("trained_until_ms", "is not an integer");
     card.trained_until_ms = ms.get<std::int64_t>();
   }
+  if (reader.find("trained_period_ms") != nullptr) {
+    const Json ms = reader.json("trained_period_ms");
+    if (!ms.is_array() || ms.size() != 2 || !ms[0].is_number_integer() ||
+        !ms[1].is_number_integer())
+      return reader.malformed("trained_period_ms", "is not a list of two integers");
+    card.trained_period = {ms[0].get<std::int64_t>(), ms[1].get<std::int64_t>()};
+  }
   if (reader.find(kErrors) == nullptr) return;
   auto errors = parse_past_errors(reader.text(kErrors), card.errors_count());
   if (!errors) return reader.malformed(kErrors, "does not fit the model's outputs");
@@ -385,6 +392,9 @@ Metadata to_metadata(const ModelCard& card) {
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
   add_baseline(metadata, card.baseline);
   if (card.holdout > 0) metadata.emplace_back("holdout", print_json(Json(card.holdout)));
+  if (const auto& period = card.trained_period)
+    metadata.emplace_back("trained_period_ms",
+                          print_json(Json::array({period->first, period->second})));
   if (card.trained_until_ms)
     metadata.emplace_back("trained_until_ms", std::to_string(*card.trained_until_ms));
   if (!card.held_out_errors.empty())

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/result.hpp"
@@ -64,6 +65,11 @@ struct ModelCard {
   /// changes the time of the newest true value in its data.
   PastErrors held_out_errors = {};
   std::optional<std::int64_t> trained_until_ms = {};
+  /// The times of the oldest and the newest answer in the training data, if they are known.
+  std::optional<std::pair<std::int64_t, std::int64_t>> trained_period = {};
+  /// For each target of a forecast: it often rests at 0, and is never predicted below. May be
+  /// empty.
+  std::vector<bool> rests_at_zero = {};
 
   std::string job;          ///< name of the training job
   std::string run = {};     ///< 16 hexadecimal digits; empty: not stated

@@ -65,9 +65,9 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
     Group& group = groups_[places[i].group];
     if (places[i].begins_series) group = {};
     const double score = predictions.errors[i];
-    const auto rows = static_cast<double>(std::max<std::size_t>(1, places[i].series_rows));
     AlarmState& state = predictions.alarms.emplace_back();
-    state.threshold = (follows_ ? follow(group, score) : *least_) * std::max(1.0, span_ / rows);
+    state.threshold =
+        (follows_ ? follow(group, score) : *least_) * early_factor(places[i].series_rows);
     state.is_anomaly = !(score <= state.threshold);  // also if the score is no number
     state.phase = advance(group, state.is_anomaly);
     if (state.phase == AlarmPhase::Start) group.blame.clear();
@@ -77,6 +77,10 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
       add_blame(group, std::span(predictions.column_parts).subspan(i * width, width));
     if (state.phase != AlarmPhase::Off) state.causes = causes(group);
   }
+}
+
+double Alarms::early_factor(std::size_t series_rows) const {
+  return std::max(1.0, span_ / static_cast<double>(std::max<std::size_t>(1, series_rows)));
 }
 
 double Alarms::follow(Group& group, double score) {

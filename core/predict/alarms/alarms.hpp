@@ -20,6 +20,8 @@ namespace signet {
 /// more. Unless it is fixed, it also rises with the median of the recent scores.
 class Alarms {
  public:
+  /// The share of normal samples above the base score, unless the user gives another.
+  static constexpr double kFalseAlarms = 0.01;
   /// The threshold follows this number of scores. An alarm ends after kQuietSamples normal ones.
   static constexpr std::size_t kRecentScores = 250, kQuietSamples = 30;
 
@@ -30,6 +32,10 @@ class Alarms {
   /// The number of recent rows that the threshold for a row depends on; 0 without running inputs.
   static std::uint64_t rows_remembered(const SeriesSpec& series);
 
+  /// The threshold before it has followed any score, for this row of a series.
+  double starting_threshold(std::size_t series_rows) const {
+    return least_.value_or(0) * early_factor(series_rows);
+  }
   /// Takes the next predictions of a stream, and sets their `alarms`.
   void apply(Predictions& predictions, std::span<const SamplePlace> places);
 
@@ -41,6 +47,7 @@ class Alarms {
     std::vector<double> blame;          ///< of each of names_, during an alarm
   };
 
+  double early_factor(std::size_t series_rows) const;
   /// The threshold for the group's next score, which is then remembered.
   double follow(Group& group, double score);
   static AlarmPhase advance(Group& group, bool is_anomaly);

@@ -7,6 +7,7 @@
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/stream.hpp"
+#include "core/predict/alarms/alarms.hpp"
 #include "core/predict/alarms/board_baseline.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/data_figures.hpp"
@@ -54,7 +55,7 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
             ": is the model that all boards share, so it has no baseline (statistics of one "
             "board's normal data) and finds fewer anomalies; " +
             remedy);
-  const double share = options.false_alarms.value_or(0.01);
+  const double share = options.false_alarms.value_or(Alarms::kFalseAlarms);
   if (share < quantiles.back().share_above)
     io.warn("there are too few normal samples (only about " +
             std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +

@@ -31,7 +31,7 @@ struct TargetErrors {
 /// The mean absolute errors of one output of a regression, and of its best trivial answer.
 struct OutputErrors {
   double mean = 0, trivial_mean = 0;
-  TrivialRule::Kind trivial = TrivialRule::Kind::Mean;
+  TrivialRule::Kind trivial = TrivialRule::Kind::Constant;
 };
 
 /// Counts the true values that had an interval, and those within it.
@@ -48,6 +48,12 @@ struct WorstPart {
   ModelScore score;
 };
 
+/// The samples from the period that the model was trained on, and the result without them.
+struct TrainedPart {
+  std::uint64_t samples = 0;
+  Quality others = {};
+};
+
 struct Evaluation {
   std::vector<ClassCounts> classes;
   std::map<std::pair<std::size_t, std::size_t>, std::uint64_t> confusion;  ///< (label, predicted)
@@ -59,6 +65,7 @@ struct Evaluation {
   std::optional<WorstPart> worst;           ///< see find_worst_part(); evaluate() does not set it
   std::optional<AlarmCounts> alarms;        ///< see count_alarms(); evaluate() does not set them
   std::optional<IntervalCounts> intervals;  ///< see count_inside(); the same
+  std::optional<TrainedPart> trained;       ///< see add_trained_part(); the same
 };
 
 /// Evaluates a model on data with labels or targets. Fails with Mismatch if the data have none that

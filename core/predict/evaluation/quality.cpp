@@ -21,7 +21,7 @@ std::string column_name(const Dataset& data, std::size_t column) {
 
 std::string words_for(const TrivialRule& rule, const Dataset& data) {
   switch (rule.kind) {
-    case TrivialRule::Kind::Mean: return "the mean";
+    case TrivialRule::Kind::Constant: return "the median";
     case TrivialRule::Kind::LastValue: return "the last value of " + column_name(data, rule.column);
     case TrivialRule::Kind::Yesterday: return "the value at the same time yesterday";
     case TrivialRule::Kind::LastWeek: return "the value at the same time last week";
@@ -30,6 +30,20 @@ std::string words_for(const TrivialRule& rule, const Dataset& data) {
 }
 
 }  // namespace quality_detail
+
+Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelScore& score) {
+  Quality quality;
+  quality.round = round;
+  quality.score = score;
+  quality.samples = last.samples;
+  quality.boards = last.boards;
+  quality.targets = last.targets;
+  quality.trivial_answer = last.trivial_answer;
+  quality.trivial = last.trivial;
+  quality.classes = last.classes;
+  quality.is_earlier = true;
+  return quality;
+}
 
 std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data) {
   std::vector<std::string> names;
@@ -78,8 +92,8 @@ std::optional<TrivialRegression> add_trivial_regression(const Dataset& data, Los
       data.derive() == Derive::Changes && best->rules.size() > data.notes().targets.size();
   quality.trivial_answer =
       same       ? quality_detail::words_for(first, data)
-      : is_curve ? "the mean or an earlier value, whichever is best for each forecast step"
-                 : "the mean or an earlier value, whichever is best for each target";
+      : is_curve ? "the median or an earlier value, whichever is best for each forecast step"
+                 : "the median or an earlier value, whichever is best for each target";
   return best;
 }
 

@@ -44,6 +44,15 @@ struct RareClass {
   std::optional<double> precision;  ///< none if it was never predicted, or if that is not known
 };
 
+/// The verdicts of the boards, each against its own trivial answer.
+struct BoardVerdicts {
+  std::uint64_t judged = 0;   ///< boards whose trivial answer has an error
+  std::uint64_t better = 0;   ///< of those
+  std::uint64_t unclear = 0;  ///< see is_lead_unclear()
+
+  bool half_are_better() const { return better > 0 && 2 * better >= judged; }
+};
+
 /// The result of a model, and the figures that show whether it is any good. docs/formats.md has the
 /// keys of its JSON object; nullopt and "" mean unknown. Texts are printable.
 struct Quality {
@@ -65,7 +74,13 @@ struct Quality {
   ModelScore start;                        ///< of model.start, on the test data
   std::optional<double> start_train_loss;  ///< of the first round
   std::vector<std::string> warnings;       ///< sentences with a remedy
+  BoardVerdicts by_board, adapted_by_board;
+  std::vector<std::string> far_boards;  ///< see HoldoutResult
+  bool is_earlier = false;              ///< the model is not the last one, but the best of its run
 };
+
+/// The result of an earlier model of the same run, of which only the score is known.
+Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelScore& score);
 
 /// The names of the targets of a regression; else empty.
 std::vector<std::string> error_units(const ModelSpec& model, const DataSpec& data);

@@ -4,6 +4,9 @@
 #include <cmath>
 #include <string>
 
+#include "core/base/text.hpp"
+#include "core/data/names.hpp"
+
 namespace signet {
 namespace verdict_detail {
 
@@ -25,8 +28,9 @@ Verdict of_classifier(const Quality& q, double accuracy, double trivial) {
   // State files of earlier versions lack the number of samples.
   if (finds_rare || q.samples == 0) return Verdict::Better;
   const double standard_error = std::sqrt(trivial * (1 - trivial) / static_cast<double>(q.samples));
-  return accuracy > trivial + kStandardErrors * standard_error ? Verdict::Better
-                                                               : Verdict::HardlyBetter;
+  // The best of many guesses is often lucky.
+  const double chance = (q.is_earlier ? 2 : 1) * kStandardErrors * standard_error;
+  return accuracy > trivial + chance ? Verdict::Better : Verdict::HardlyBetter;
 }
 
 /// NaN is no better.
@@ -39,6 +43,7 @@ Verdict of_error(double error, double trivial) {
 /// The trivial answer must be that of the same samples, and not of test data.
 bool adapted_are_better(Quality q) {
   q.score = q.adapted;
+  q.by_board = q.adapted_by_board;
   q.rare_classes.clear();  // these are figures of the shared model
   return q.boards > 0 && verdict_of(q) == Verdict::Better;
 }
@@ -52,7 +57,8 @@ std::string advice(const Quality& q, const LossCurve& curve) {
   if (trend == LossCurve::Trend::Rising)
     return "The model's loss on the evaluated samples has risen since round " +
            std::to_string(curve.lowest_round()) +
-           ": train for fewer rounds, or with more data or a smaller model.";
+           (q.is_earlier ? ": train" : ": train for fewer rounds, or") +
+           " with more data or a smaller model.";
   if (q.score.accuracy) return "Check that the inputs determine the label.";
   if (q.targets.empty())
     return "If the evaluated data contain no anomalies, try a wider bottleneck layer.";
@@ -77,6 +83,21 @@ std::string against_trivial(const Quality& q, const LossCurve& curve) {
   return "";
 }
 
+/// For a useful model, as the boards would use it.
+std::string doubt_of_boards(const Quality& q) {
+  const BoardVerdicts& boards = q.adapted_boards > 0 ? q.adapted_by_board : q.by_board;
+  const std::string of_all = " of " + counted(boards.judged, "board");
+  if (boards.unclear > 0 && 2 * boards.unclear >= boards.judged)
+    return "The model may be no better than the trivial answer: on " +
+           std::to_string(boards.unclear) + of_all +
+           ", its lead is within the scatter between the held-out stretches of time. Check it on "
+           "later rows with `signet evaluate`, or collect a longer log.";
+  // A board with mostly one class can hardly beat its trivial answer.
+  if (boards.judged == 0 || boards.half_are_better() || q.score.accuracy) return "";
+  return "The model beats the trivial answer on only " + std::to_string(boards.better) + of_all +
+         "; `signet agents` has the result of each.";
+}
+
 bool is_worse_than_start(const ModelScore& score, const ModelScore& start) {
   if (score.accuracy && start.accuracy) return *score.accuracy < *start.accuracy - kAccuracyNoise;
   return score.loss && start.loss && !(*score.loss <= kLossNoise * *start.loss);
@@ -85,6 +106,7 @@ bool is_worse_than_start(const ModelScore& score, const ModelScore& start) {
 }  // namespace verdict_detail
 
 Verdict verdict_of(const Quality& quality) {
+  if (quality.by_board.half_are_better()) return Verdict::Better;
   const ModelScore &score = quality.score, &trivial = quality.trivial;
   if (score.accuracy && trivial.accuracy)
     return verdict_detail::of_classifier(quality, *score.accuracy, *trivial.accuracy);
@@ -94,15 +116,10 @@ Verdict verdict_of(const Quality& quality) {
   return Verdict::Unknown;
 }
 
-bool is_useful(const Quality& quality, const ModelScore& best) {
+bool is_useful(const Quality& quality) {
   const Verdict verdict = verdict_of(quality);
-  if (verdict != Verdict::NoBetter && verdict != Verdict::HardlyBetter) return true;
-  Quality earlier = quality;
-  earlier.score = best;
-  earlier.rare_classes.clear();
-  // The best of many guesses is often lucky, so that it has to be further from the trivial answer.
-  earlier.samples = (quality.samples + 3) / 4;
-  return verdict_of(earlier) == Verdict::Better || verdict_detail::adapted_are_better(quality);
+  return (verdict != Verdict::NoBetter && verdict != Verdict::HardlyBetter) ||
+         verdict_detail::adapted_are_better(quality);
 }
 
 const char* to_string(Verdict verdict) {
@@ -146,6 +163,13 @@ std::uint64_t LossCurve::lowest_round() const {
 void add_warnings(Quality& quality, const LossCurve& curve) {
   if (std::string text = verdict_detail::against_trivial(quality, curve); !text.empty())
     quality.warnings.push_back(std::move(text));
+  if (std::string text = verdict_detail::doubt_of_boards(quality);
+      !text.empty() && is_useful(quality))
+    quality.warnings.push_back(std::move(text));
+  if (!quality.far_boards.empty())
+    quality.warnings.push_back("The result leaves out " + names_text(quality.far_boards) +
+                               ", whose values vary far more than those of the other boards. Check "
+                               "the sensor and its unit.");
   if (verdict_detail::is_worse_than_start(quality.score, quality.start))
     quality.warnings.emplace_back(
         "The model is worse than before training. Keep the starting model, or train again with a "

@@ -17,11 +17,12 @@ enum class Verdict {
   NoBetter,
 };
 
-/// Compares the accuracy, or else the mean error, or else the loss.
+/// Compares the accuracy, or else the mean error, or else the loss. A model is also better if it is
+/// so on half of the boards, so that one large or wrong board vetoes nothing.
 Verdict verdict_of(const Quality& quality);
 /// True unless a run's model is known to be no better, or hardly better, than the trivial answer.
-/// The boards' adapted models count as well, and so does `best`, an earlier model of the run.
-bool is_useful(const Quality& quality, const ModelScore& best = {});
+/// The boards' adapted models count as well.
+bool is_useful(const Quality& quality);
 /// The word in JSON, such as "no_better"; "" for Unknown.
 const char* to_string(Verdict verdict);
 

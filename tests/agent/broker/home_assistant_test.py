@@ -45,6 +45,7 @@ class HomeAssistant(BrokerScene):
         service = self.start("signet-agent", "predict", "m.safetensors", "--follow", "office.csv", "--name", "office",
                              *options, SIGNET_MQTT=self.url)
         self.wait_for_words(service, "reporting predictions")
+        self.wait_for_words(service, "waiting for new samples")
         with log.open("a") as file:
             file.write(rows[-1])
         self.wait_for(lambda: self.retained(TOPIC))

@@ -32,6 +32,7 @@ class Predictions(BrokerScene):
     def serve(self, model: str = "m.safetensors", options: str = "--follow boards/a.csv --name pi") -> Program:
         service = self.start("signet-agent", "predict", model, *options.split(), SIGNET_MQTT=self.url)
         self.wait_for_words(service, "reporting predictions")
+        self.wait_for_words(service, "waiting for")
         return service
 
     def wait_for_availability(self, text: str) -> None:

@@ -101,10 +101,12 @@ class Fleet(unittest.TestCase):
         os.rmdir("hold")
         self.assertEqual([process.wait(60) for process in (self.start(*run), *agents)], [0] * 3)
         with open("report.json", encoding="utf-8") as report:
-            reported = json.load(report)["test_loss"]
+            result = json.load(report)
+        reported = result["test_loss"]
         self.assertLess(reported, 0.3)
-        for path in "mine.safetensors", "0/model.safetensors", "1/model.safetensors":
-            self.assertAlmostEqual(self.loss_of_file(path), reported, 4)
+        self.assertAlmostEqual(self.loss_of_file("mine.safetensors"), reported, 4)
+        for path in "0/model.safetensors", "1/model.safetensors":
+            self.assertAlmostEqual(self.loss_of_file(path), result["quality"]["loss"], 4)
 
         os.replace("mine.safetensors", "start.safetensors")
         simulation = self.start("signet", "simulate", "job.toml", "--agents", "2", "--rounds", "2", "--rate", "1e-9",

@@ -57,7 +57,11 @@ TEST_CASE("the agent finds the live error of either name of a model", "[agent][f
   service.record.save(Instant());
   CHECK(read_live_error(own, "kw") == first);
   service.record.save(Instant() + std::chrono::hours(1));
-  CHECK(read_live_error(own, "kw")->count == 20);
+  // The difference between two figures would reveal the one new reading.
+  CHECK(read_live_error(own, "kw")->count == 18);
+  service.add(12, 21, 0.5);
+  service.record.save(Instant() + std::chrono::hours(2));
+  CHECK(read_live_error(own, "kw")->count == 38);
 }
 
 TEST_CASE("each true value counts once, and none that a model was trained on", "[agent][follow]") {

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "core/base/random.hpp"
+#include "agent/model/decision.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "tests/support/catch.hpp"
@@ -31,13 +31,6 @@ SampleErrors errors_of(const ModelCard& card, const std::vector<float>& paramete
   return *std::move(errors);
 }
 
-SampleErrors wrong_classes(std::size_t samples, double share, Rng& rng) {
-  SampleErrors result{{}, {.accuracy = 1 - share}};
-  for (std::size_t i = 0; i < samples; ++i)
-    result.errors.push_back(static_cast<double>(rng.below(1000)) < 1000 * share ? 1 : 0);
-  return result;
-}
-
 TEST_CASE("columns and classes are matched by name, and a missing class is wrong",
           "[agent][comparison]") {
   ModelCard card = card_of(LossKind::SoftmaxCrossEntropy);
@@ -48,10 +41,6 @@ TEST_CASE("columns and classes are matched by name, and a missing class is wrong
   const SampleErrors plain = errors_of(card, identity, data, {card});
   CHECK(plain.errors == std::vector<double>{0, 0, 0, 1});
   CHECK(plain.score.accuracy == 0.75);
-  // The probabilities are 0.731 and 0.269.
-  CHECK(plain.brier_scores.front() == Approx(2 * 0.26894 * 0.26894).epsilon(1e-3));
-  CHECK(plain.brier_scores.back() ==
-        Approx(1 + 0.73106 * 0.73106 + 0.26894 * 0.26894).epsilon(1e-3));
   CHECK(errors_of(card, identity, data, {card, true}).mean() == Approx(1.0 / 3));
 
   card.feature_names = {"u", "w"};
@@ -71,58 +60,64 @@ TEST_CASE("errors of models with different normalisations have one unit", "[agen
   }
 }
 
-TEST_CASE("one in twenty equal models is worse by chance, and clearly worse ones are found",
-          "[agent][comparison]") {
-  const bool paired = GENERATE(false, true);
-  Rng rng(1);
-  int equal = 0, worse = 0;
-  for (int trial = 0; trial < 1000; ++trial) {
-    const SampleErrors in_use = wrong_classes(300, 0.1, rng);
-    equal += standing_of(wrong_classes(300, 0.1, rng), in_use, paired) == Standing::Worse ? 1 : 0;
-    worse += standing_of(wrong_classes(300, 0.25, rng), in_use, paired) == Standing::Worse ? 1 : 0;
-  }
-  CHECK((equal > 30 && equal < 75));
-  CHECK(worse > 990);
+TEST_CASE("a model is not blamed for a class that the other one lacks", "[agent][comparison]") {
+  ModelCard card = card_of(LossKind::SoftmaxCrossEntropy), other = card;
+  card.class_names = {"normal", "clog"};
+  other.class_names = {"clog", "normal"};
+  CHECK_FALSE(common_classes(card, other));
+  other.class_names = {"dry", "normal"};
+  const ComparedClasses common = common_classes(card, other);
+  CHECK(common == ComparedClasses(std::vector<std::string>{"normal"}));
+  const Dataset data({2}, std::vector<float>{0, 1}, {0}, {},
+                     {.columns = {"u", "v"}, .classes = {"normal"}});
+  const std::vector<float> identity{1, 0, 0, 1, 0, 0};
+  CHECK(errors_of(card, identity, data, {card}).mean() == 1);
+  CHECK(errors_of(card, identity, data, {card, false, common}).mean() == 0);
 }
 
-TEST_CASE("worse probabilities count only together with more wrong classes",
-          "[agent][comparison]") {
-  SampleErrors in_use{std::vector<double>(100), {.accuracy = 1}, std::vector<double>(100, 0.1)};
-  SampleErrors offered{in_use.errors, in_use.score, std::vector<double>(100, 0.3)};
-  CHECK(standing_of(offered, in_use, true) == Standing::Alike);
-  offered.errors[0] = 1;
-  CHECK(standing_of(offered, in_use, true) == Standing::Worse);
-  in_use.brier_scores = offered.brier_scores;
-  CHECK(standing_of(offered, in_use, true) == Standing::Alike);
+TEST_CASE("a board takes a model unless its error is over a tenth higher", "[agent][decision]") {
+  const auto with = [](double error, bool classifies) {
+    return decide({.has_rival = true,
+                   .classifies = classifies,
+                   .compared = 100,
+                   .error = error,
+                   .old_error = 0.2,
+                   .samples = 1,
+                   .old_samples = 1000});
+  };
+  CHECK(with(0.219, false) == Decision::Take);
+  CHECK(with(0.221, false) == Decision::DeclineWorse);
+  CHECK(with(0.24, true) == Decision::Take);
+  CHECK(with(0.25, true) == Decision::DeclineWorse);
+  CHECK(with(HUGE_VAL, false) == Decision::DeclineWorse);
 }
 
-TEST_CASE("broken samples do not hide that a regression is worse on the others",
-          "[agent][comparison]") {
-  const SampleErrors in_use{std::vector<double>(100, 1), {.mean_error = 1}};
-  SampleErrors offered = in_use;
-  for (std::size_t i = 0; i < 30; ++i) offered.errors[i] = i % 2 == 0 ? 0 : 2;
-  CHECK(standing_of(offered, in_use, true) == Standing::Alike);
-  std::fill(offered.errors.begin() + 30, offered.errors.end(), 1.05);
-  CHECK(standing_of(offered, in_use, true) == Standing::Worse);
-  CHECK(standing_of(offered, in_use, false) == Standing::Alike);
+TEST_CASE("without a comparison, a model needs half of the old one's samples",
+          "[agent][decision]") {
+  Evidence evidence{.has_rival = true,
+                    .compared = 19,
+                    .error = 9,
+                    .old_error = 1,
+                    .samples = 500,
+                    .old_samples = 1000};
+  CHECK(decide(evidence) == Decision::Take);
+  evidence.samples = 499;
+  CHECK(decide(evidence) == Decision::DeclineFewSamples);
+  (GENERATE(false, true) ? evidence.samples : evidence.old_samples).reset();
+  CHECK(decide(evidence) == Decision::Take);
 }
 
-TEST_CASE("a single huge error makes a regression worse", "[agent][comparison]") {
-  const SampleErrors in_use{std::vector<double>(100, 1), {.mean_error = 1}};
-  SampleErrors offered = in_use;
-  CHECK(standing_of(offered, in_use, true) == Standing::Alike);
-  for (const double error : {1000.0, HUGE_VAL}) {
-    offered.errors[7] = error;
-    CHECK(standing_of(offered, in_use, true) == Standing::Worse);
-  }
-}
-
-TEST_CASE("the results of runs differ by a fifth of the error", "[agent][comparison]") {
-  CHECK(standing_of(ModelScore{0.88}, ModelScore{0.9}) == Standing::Alike);
-  CHECK(standing_of(ModelScore{0.86}, ModelScore{0.9}) == Standing::Worse);
-  CHECK(standing_of(ModelScore{0.91}, ModelScore{0.9}) == Standing::Better);
-  CHECK(standing_of(ModelScore{.mean_error = 1.3}, ModelScore{.mean_error = 1}) == Standing::Worse);
-  CHECK(standing_of(ModelScore{0.1}, ModelScore()) == Standing::Alike);
+TEST_CASE("the first rule that applies decides", "[agent][decision]") {
+  Evidence evidence{.has_rival = true, .compared = 20, .error = 9, .old_error = 1};
+  CHECK(decide(evidence) == Decision::DeclineWorse);
+  evidence.has_rival = false;
+  CHECK(decide(evidence) == Decision::Take);
+  evidence.needs_data = true;
+  CHECK(decide(evidence) == Decision::Wait);
+  evidence.may_be_noise = true;
+  CHECK(decide(evidence) == Decision::DeclineNoise);
+  evidence.forced = true;
+  CHECK(decide(evidence) == Decision::Take);
 }
 
 TEST_CASE("models are compared on whole groups of samples that neither job trains on",

@@ -25,7 +25,7 @@ FinalReport sample_report() {
   report.rounds = 20;
   report.rounds_since_start = 10;
   report.seconds_since_start = 2;
-  report.quality.score = {0.875, 0.5};
+  report.last = report.quality.score = {0.875, 0.5};
   report.model_path = "m.safetensors";
   return report;
 }
@@ -87,7 +87,7 @@ TEST_CASE("a regression ends with errors in the unit of its target", "[coordinat
   Quality& quality = report.quality;
   quality.targets = {"co2"};
   quality.boards = 3;
-  quality.score = {.loss = 46'900, .mean_error = 150.25};
+  report.last = quality.score = {.loss = 46'900, .mean_error = 150.25};
   quality.trivial = {.loss = 90'000, .mean_error = 12'345.6};
   quality.trivial_answer = "the mean";
   report.best = {"m.best.safetensors", 15, {.loss = 40'000, .mean_error = 151}};
@@ -114,6 +114,7 @@ TEST_CASE("a reconstruction ends with its test loss, and has no accuracy",
   report.has_accuracy = false;
   report.quality.score.accuracy.reset();
   report.quality.score.loss = 0.25;
+  report.last = report.quality.score;
   const std::string table = report_table(report);
   CHECK(table.find("test loss                    0.2500\n") != std::string::npos);
   CHECK(table.find("accuracy") == std::string::npos);

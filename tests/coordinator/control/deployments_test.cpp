@@ -186,8 +186,8 @@ TEST_CASE("a model is useful if it is clearly better than the trivial answer", "
   CHECK(is_useful(quality));
   quality.score.accuracy = 0.53;
   CHECK_FALSE(is_useful(quality));
-  CHECK_FALSE(is_useful(quality, {0.57}));
-  CHECK(is_useful(quality, {0.6}));
+  CHECK_FALSE(is_useful(earlier_quality(quality, 1, {0.57})));
+  CHECK(is_useful(earlier_quality(quality, 1, {0.6})));
 }
 
 }  // namespace signet::deployments_test

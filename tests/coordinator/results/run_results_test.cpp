@@ -250,8 +250,9 @@ std::optional<std::uint64_t> best_round(
 TEST_CASE("a model that one board has not evaluated is not the best one",
           "[coordinator][results]") {
   CHECK(best_round({{15, 15, 15}, {20, 20}, {18, 18, 18}, {17, 17, 17}}) == 3U);
-  CHECK(best_round({{20, 20}, {18, 18}}) == 1U);
-  CHECK_FALSE(best_round({{20, 20}, {18, 18, 18}}));
+  CHECK(best_round({{15, 15, 15}, {20, 20}}) == 1U);
+  CHECK_FALSE(best_round({{20, 20}, {18, 18}}));
+  CHECK(best_round({{20, 20}, {18, 18, 18}}) == 2U);
 }
 
 }  // namespace run_results_test

@@ -33,6 +33,26 @@ TEST_CASE("a model that fits only one of two boards does not look good", "[coord
   CHECK(pooled(1e30) == Approx(50.0005));
 }
 
+TEST_CASE("each board has its own verdict, and one with another unit is left out",
+          "[coordinator][round]") {
+  const auto regression = [](double error, double trivial) {
+    BoardHoldout one = holdout_result_test::board(10, 0, error);
+    one.sums.error_sum = 10 * error;
+    one.sums.trivial = {.loss = trivial, .mean_error = trivial};
+    return one;
+  };
+  const double size = GENERATE(90.0, 1000.0);
+  const HoldoutResult result =
+      pool_holdouts(LossKind::MeanAbsoluteError, BoardHoldouts{{"a", regression(0.4, 1)},
+                                                               {"b", regression(0.6, 1)},
+                                                               {"works", regression(size, size)}});
+  CHECK(result.by_board.judged == 3);
+  CHECK(result.by_board.better == 2);
+  CHECK(result.by_board.half_are_better());
+  CHECK(result.far_boards == std::vector<std::string>(size > 100 ? 1 : 0, "works"));
+  CHECK(result.score.mean_error.value_or(0) == Approx(size > 100 ? 0.5 : 91.0 / 3));
+}
+
 TEST_CASE("boards have a mean error only if all of them send one", "[coordinator][round]") {
   const auto regression = [](double loss, std::optional<double> error) {
     BoardHoldout one = holdout_result_test::board(10, 0, loss);

@@ -1,0 +1,32 @@
+#pragma once
+
+// The rules by which a board takes or declines a model; docs/retraining.md shows them as a table.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+namespace signet {
+
+/// A comparison on fewer held-out samples than this shows next to nothing.
+inline constexpr std::size_t kComparedSamplesMin = 20;
+
+/// All that a board knows about a new model and the old one.
+struct Evidence {
+  bool forced = false;
+  bool may_be_noise = false;  ///< see doubt_of_learning()
+  bool has_rival = false;     ///< a checked model of the same task is in use
+  /// The board cannot read its data, and would lose its own model or one that fits its columns.
+  bool needs_data = false;
+  bool classifies = false;
+  std::size_t compared = 0;         ///< held-out samples that neither model has trained on
+  double error = 0, old_error = 0;  ///< means on those; of a classifier, the shares of mistakes
+  /// The board's samples now, and when it took the old model.
+  std::optional<std::uint64_t> samples = {}, old_samples = {};
+};
+
+enum class Decision { Take, Wait, DeclineNoise, DeclineWorse, DeclineFewSamples };
+
+Decision decide(const Evidence& evidence);
+
+}  // namespace signet

@@ -1,0 +1,112 @@
+#include "agent/model/measurement.hpp"
+
+#include <algorithm>
+
+#include "agent/model/board_labels.hpp"
+#include "agent/model/comparison.hpp"
+#include "agent/model/private_model.hpp"
+#include "core/data/dataset.hpp"
+#include "core/platform/log.hpp"
+#include "core/predict/predictor.hpp"
+
+namespace signet {
+
+namespace {
+
+/// None with too few samples, or if the model cannot read them.
+std::optional<SampleErrors> held_out_errors(const ModelCard& card,
+                                            std::span<const float> parameters, const Dataset* data,
+                                            double share, const ErrorScale& scale) {
+  if (data == nullptr || share == 0) return std::nullopt;
+  const auto samples = samples_to_compare(*data, share, scale.classes);
+  if (samples.size() < kComparedSamplesMin) return std::nullopt;
+  auto errors = sample_errors(card, parameters, *data, samples, scale);
+  return errors ? std::optional(*std::move(errors)) : std::nullopt;
+}
+
+/// The board's data as the old model reads them; null if it cannot.
+std::shared_ptr<const Dataset> data_for(const ModelCard& old, const Contest& contest) {
+  if (have_same_inputs(contest.own.model.card, old)) return contest.own.data;
+  Job job = contest.candidate.job;
+  const DataSpec& labels = contest.candidate.job.data;
+  job.model = old.model;
+  job.data = input_settings(old);
+  job.data.classes = labels.classes;
+  job.data.class_names = labels.class_names;
+  job.data.gathers_classes = labels.gathers_classes;
+  auto data = load_samples(contest.load, job);
+  if (!data) log_info("the old model cannot read the board's data: {}", data.error().message);
+  return data ? *std::move(data) : nullptr;
+}
+
+void compare_models(const Contest& contest, const StoredModel& old, Measurement& found) {
+  const OwnCandidate& own = contest.own;
+  const Job& job = contest.candidate.job;
+  const ModelCard &card = own.model.card, &old_card = old.model.card;
+  // The old model has trained on the rows that another rule holds out.
+  if (old_card.data.series.stretch_ms != card.data.series.stretch_ms) return;
+  const double share =
+      std::min(job.evaluate.holdout.value_or(0), holdout_of(old.labels).value_or(1));
+  const auto reference = old_card.adapted_from.empty() ? std::optional(old.model.parameters)
+                                                       : contest.files.read_reference(old.model);
+  const ErrorScale scale{card, job.training.balance_classes, common_classes(card, old_card)};
+  const auto errors =
+      held_out_errors(card, own.untrained_on_held_out(), own.data.get(), share, scale);
+  if (!errors || !reference) return;
+  const auto data = data_for(old_card, contest);
+  const auto old_errors = held_out_errors(old_card, *reference, data.get(), share, scale);
+  if (!old_errors) return;
+  found.evidence.compared = errors->errors.size();
+  found.evidence.error = errors->mean();
+  found.evidence.old_error = old_errors->mean();
+  found.compared = errors->score;
+  found.old_compared = old_errors->score;
+  if (scale.classes) return;
+  found.score = errors->score;
+  found.old_score = old_errors->score;
+}
+
+void add_old_model(const Contest& contest, const StoredModel& old, Measurement& found) {
+  const Candidate& candidate = contest.candidate;
+  const ModelCard &card = contest.own.model.card, &old_card = old.model.card;
+  if (candidate.forced || is_unchecked(old.labels, card.run)) return;
+  const bool same_task = have_same_task(card, old_card);
+  const bool is_own = !old_card.adapted_from.empty() || !old_card.baseline.empty();
+  const bool can_predict =
+      contest.fit != InputFit::Unknown || (same_task && have_same_inputs(card, old_card));
+  // An unchecked model yields to a good run, but not to an unfinished one.
+  const bool yields =
+      old.labels.text(kOfferedKey).empty() && candidate.origin == Candidate::Origin::Offer;
+  Evidence& evidence = found.evidence;
+  evidence.needs_data = contest.own.data == nullptr && (is_own || !can_predict);
+  evidence.has_rival = same_task && !yields;
+  evidence.old_samples = samples_of(old.labels);
+  found.why_not_compared =
+      std::string("it was not compared with the old model, ") +
+      (!same_task ? "which was trained for another task (for example, other targets or labels)"
+       : yields   ? "which was unchecked"
+                  : "because too few samples are held out from both");
+  if (evidence.has_rival) compare_models(contest, old, found);
+}
+
+}  // namespace
+
+Measurement measure_models(const Contest& contest) {
+  const OwnCandidate& own = contest.own;
+  const Job& job = contest.candidate.job;
+  Measurement found;
+  found.doubt = doubt_of_learning(contest.candidate, own);
+  found.evidence = {.forced = contest.candidate.forced,
+                    .may_be_noise = !found.doubt.empty(),
+                    .classifies = has_accuracy(job.model.loss)};
+  if (own.data != nullptr) found.evidence.samples = own.data->size();
+  if (contest.in_use) add_old_model(contest, *contest.in_use, found);
+  if (found.score == ModelScore())
+    if (const auto errors =
+            held_out_errors(own.model.card, own.untrained_on_held_out(), own.data.get(),
+                            job.evaluate.holdout.value_or(0), {own.model.card}))
+      found.score = errors->score;
+  return found;
+}
+
+}  // namespace signet

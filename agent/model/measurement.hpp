@@ -1,0 +1,35 @@
+#pragma once
+
+// Gathers the evidence for a decision between two models.
+
+#include <optional>
+#include <string>
+
+#include "agent/model/decision.hpp"
+#include "agent/model/own_candidate.hpp"
+#include "agent/model/stored_model.hpp"
+
+namespace signet {
+
+struct Contest {
+  const Candidate& candidate;
+  const OwnCandidate& own;
+  const std::optional<StoredModel>& in_use;
+  const BoardModels& files;
+  const LoadSamples& load;
+  InputFit fit = InputFit::Unknown;  ///< of the candidate, if the board cannot train on its data
+};
+
+/// The evidence, and what explains it to a user. Scores are empty with too few held-out samples.
+struct Measurement {
+  Evidence evidence;
+  ModelScore compared, old_compared;  ///< on the classes that both models have
+  ModelScore score, old_score;        ///< on all classes
+  std::string doubt;                  ///< see doubt_of_learning()
+  std::string why_not_compared;       ///< "" if nobody would expect a comparison
+};
+
+/// Measures both models, or the reference copies of adapted ones, on held-out samples.
+Measurement measure_models(const Contest& contest);
+
+}  // namespace signet

@@ -1,0 +1,94 @@
+#include "agent/model/normal_rows.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/cause.hpp"
+#include "core/base/error.hpp"
+#include "core/data/dataset.hpp"
+#include "core/platform/log.hpp"
+#include "core/predict/alarms/alarms.hpp"
+#include "core/predict/alarms/episodes.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
+#include "core/predict/predictor.hpp"
+
+namespace signet {
+
+namespace {
+
+/// Fails with Mismatch if the model has other columns.
+Result<std::vector<RowLevel>> levels_of(Predictor& predictor, const Dataset& data,
+                                        std::span<const std::size_t> series) {
+  const ModelCard& card = predictor.card();
+  const Normalisation order = normalisation_of(card);
+  Alarms alarms;
+  alarms.use(card, threshold_for(card.normal_errors, Alarms::kFalseAlarms), false);
+  std::vector<RowLevel> levels;
+  while (levels.size() < series.size()) {
+    Dataset batch = data.pick(series.subspan(
+        levels.size(), std::min(predictor.samples_at_once(), series.size() - levels.size())));
+    if (auto aligned = batch.align(order); !aligned) return aligned.error();
+    Predictions found = predictor.predict(batch, 0, batch.size());
+    std::vector<SamplePlace> places(batch.size());
+    for (std::size_t i = 0; i < places.size(); ++i)
+      places[i].series_rows = batch.origins().series_rows[i];
+    alarms.apply(found, places);
+    for (std::size_t i = 0; i < places.size(); ++i) {
+      const bool is_raised = found.errors[i] > alarms.starting_threshold(places[i].series_rows);
+      levels.push_back(found.alarms[i].is_anomaly ? RowLevel::Anomaly
+                       : is_raised                ? RowLevel::Raised
+                                                  : RowLevel::Normal);
+    }
+  }
+  return levels;
+}
+
+}  // namespace
+
+bool can_find_episodes(const ModelCard& model, const Job& job) {
+  const SeriesSpec &own = model.data.series, &wanted = job.data.series;
+  return !model.baseline.empty() && !model.normal_errors.empty() &&
+         wanted.derive == Derive::Running && own.rows == wanted.rows &&
+         own.row_interval_ms == wanted.row_interval_ms;
+}
+
+Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out) {
+  constexpr std::size_t kTooFewRows = 200;
+  std::map<std::uint32_t, std::vector<std::size_t>> all_series;
+  for (std::size_t i = 0; i < data.origins().series.size(); ++i)
+    all_series[data.origins().series[i]].push_back(i);
+  Predictor predictor(std::move(model));
+  std::vector<bool> is_left_out(data.size());
+  left_out = {};
+  for (const auto& [number, series] : all_series) {
+    const auto levels = levels_of(predictor, data, series);
+    if (!levels) {
+      log_warning(
+          "the model in use cannot find the faults in the log, so all rows count as normal: {}",
+          levels.error().message);
+      return data;
+    }
+    // Groups take turns, but a series of an earlier file is over.
+    const bool is_current =
+        series.back() + Alarms::kQuietSamples * all_series.size() >= data.size();
+    for (const auto [first, end] : find_episodes(*levels)) {
+      for (std::size_t row = first; row < end; ++row) is_left_out[series[row]] = true;
+      if (is_current && end == series.size() && end - first >= Alarms::kRecentScores)
+        left_out.lasts = true;
+    }
+  }
+  std::vector<std::size_t> kept;
+  for (std::size_t i = 0; i < data.size(); ++i)
+    if (!is_left_out[i]) kept.push_back(i);
+  if (kept.size() == data.size()) return data;
+  left_out.percent =
+      static_cast<std::uint32_t>(100 - std::uint64_t{100} * kept.size() / data.size());
+  if (kept.size() > kTooFewRows) return data.pick(kept);
+  return make_error(ErrorKind::Mismatch,
+                    "only " + std::to_string(kept.size()) + " of " + std::to_string(data.size()) +
+                        " rows are normal for the model in use",
+                    "if the others are normal now, run `signet deploy RUN BOARD --new-normal`",
+                    Cause::NoNormalRows);
+}
+
+}  // namespace signet

@@ -1,0 +1,122 @@
+#!/usr/bin/python3
+"""The printed result is that of the offered model, and an anomaly model learns no fault.
+
+    tests/lifecycle/figures_test.py build/dev"""
+
+import datetime
+import json
+import os
+import random
+import sys
+
+from retrained_fleet import content, labels, write
+from retraining_test import FAILED, FleetCase, main, rows
+from year_world import START, World, job_of, write_log
+
+
+class Figures(FleetCase):
+    command = ("serve",)
+
+    def init(self, kind, *options):
+        job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", *options).stdout
+        write(self.fleet.path("job.toml"), job_of(kind, job).replace("agents = 3", "agents = 1"))
+        return job
+
+    def start(self, *options, code=0):
+        self.fleet.await_boards()
+        done = self.fleet.signet("start", "job.toml", "--wait", *options)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
+
+    def simulate(self, boards):
+        done = self.fleet.signet("simulate", "job.toml", "--boards", boards, "--json", "report.json")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(content(self.fleet.path("report.json")))["quality"]
+
+    def test_all_figures_are_those_of_the_offered_model(self):
+        self.open(keys=True)
+        world, dice = World("regression", 1), random.Random(1)
+        log = [row[:4] + [row[4] + dice.gauss(0, 0.7)] for week in range(5) for row in world.rows("small", week)]
+        write_log(self.fleet.log("a"), log[:672])
+        self.assertIn('stretch = "24h"', self.init("regression", "--target", "y"))
+        self.fleet.switch_on("a")
+        printed = self.start("--rounds", "1500")
+        offered, in_use = labels(self.fleet.path("runs/1/offered")), self.fleet.decisions()["a"]
+        error = float(offered["test_mean_error"])
+        self.assertLess(int(offered["round"]), 1500)
+        self.assertIn(f"mean error {error:.4g}", printed)
+        for _ in "before", "after a restart":
+            status, run = self.fleet.ask("status"), self.fleet.ask("runs", "1")["runs"][0]
+            self.assertEqual(status["quality"]["evaluated_round"], int(offered["round"]))
+            for figure in status["test_mean_error"], run["mean_error"], run["boards"][0]["mean_error"]:
+                self.assertAlmostEqual(figure, error)
+            self.assertAlmostEqual(status["quality"]["adapted_mean_error"], in_use["mean_error"], places=4)
+            self.fleet.coordinator.stop()
+            self.fleet.serve()
+
+        write_log(self.fleet.path("all.csv"), log)
+        write_log(self.fleet.path("later.csv"), log[672:])
+        whole, later = (self.fleet.ask("evaluate", self.fleet.model("a"), name) for name in ("all.csv", "later.csv"))
+        self.assertEqual((whole["trained_samples"], later["trained_samples"], later["warnings"]), (672, 0, []))
+        self.assertIn("672 of 840 samples are from the time that the model was trained on", whole["warnings"][0])
+        self.assertAlmostEqual(whole["new_samples"]["mean_error"], later["mean_error"], places=5)
+
+    def test_unrelated_slow_sensors_get_a_warning(self):
+        self.open()
+        dice, values, log = random.Random(1), [0] * 4, []
+        for row in range(4032):
+            values = [0.99 * value + dice.gauss(0, 0.14) for value in values]
+            log.append([START + datetime.timedelta(minutes=5 * row), *values])
+        write_log(self.fleet.log("a"), log)
+        self.assertIn('stretch = "12h"', self.init("regression", "--target", "y"))
+        self.assertIn("no better than the trivial answer", " ".join(self.simulate("a/data")["warnings"]))
+
+    def test_a_simulation_of_small_boards_has_a_result(self):
+        self.open()
+        os.mkdir(self.fleet.path("boards"))
+        for board in "abc":
+            write(self.fleet.path("boards", board + ".csv"), rows(50, board))
+        self.write_job({"evaluate.holdout": "0.1"})
+        quality = self.simulate("boards")
+        self.assertGreater(quality["accuracy"], 0.7)
+        self.assertIn("The result is rough", quality["warnings"][-1])
+
+    def test_a_fault_is_left_out_and_a_lasting_change_needs_the_user(self):
+        self.open(keys=True)
+        world = World("anomalies", 1)
+        log = [row for week in range(3) for row in world.rows("a", week, faults=False)]
+
+        def flagged(of_fault):
+            later = world.rows("a", 20)
+            write_log(self.fleet.path("later.csv"), later)
+            lines = self.fleet.signet("predict", self.fleet.model("a"), "later.csv", "--json").stdout.splitlines()
+            found = [json.loads(line)["anomaly"] for line, row in zip(lines, later) if row[5] == of_fault]
+            return sum(found) / len(found)
+
+        write_log(self.fleet.log("a"), log)
+        self.init("anomalies", "--anomalies")
+        self.fleet.switch_on("a")
+        self.start()
+        write_log(self.fleet.log("a"), log + world.rows("a", 3))
+        self.assertRegex(self.start(), "a: [4-7] % of its rows are anomalies")
+        self.assertRegex(self.fleet.agents["a"].text(), "the training leaves out [4-7] % of the rows")
+        self.fleet.ask("deploy", "2", "--force")
+        self.assertEqual(self.states(), {"a": ("current", "2")})
+        self.assertEqual(flagged(1), 1)
+
+        world.drift(True)
+        changed = world.rows("a", 3, faults=False) + world.rows("a", 4, faults=False)
+        write_log(self.fleet.log("a"), log + changed)
+        self.assertIn("a lasting anomaly (see `signet deploy --new-normal`): 'a'", self.start())
+        self.assertGreater(flagged(0), 0.15)
+        write_log(self.fleet.log("a"), changed)
+        self.assertIn("--new-normal", self.start(code=FAILED))
+        self.fleet.ask("deploy", "3", "a", "--new-normal")
+        self.assertEqual(self.fleet.decisions()["a"]["left_out_percent"], 0)
+        self.assertNotIn("anomal", self.start())
+        self.assertEqual(flagged(1), 1)
+        self.assertLess(flagged(0), 0.1)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
