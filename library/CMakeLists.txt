@@ -33,7 +33,7 @@ signet_add_library(model
   MODULES data model_file model json base LINK xxhash)
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
-  SOURCES input.cpp ../core/platform/files/data_files.cpp ${file_sources}
+  SOURCES input.cpp ../core/predict/trained_inputs.cpp ../core/platform/files/data_files.cpp ${file_sources}
   MODULES input backbone pictures sound version LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp

@@ -4,6 +4,7 @@
 
 #include "core/input/stream.hpp"
 #include "core/platform/files/data_files.hpp"
+#include "core/predict/trained_inputs.hpp"
 #include "library/model_state.hpp"
 
 namespace signet {
@@ -11,8 +12,9 @@ namespace signet {
 inline namespace v1 {
 
 std::vector<float> read_samples(const Model& model, const std::string& path) {
-  auto features =
-      read_features(input_settings(model.state_->predictor.card()), path, plain_files());
+  const auto trained = trained_inputs(model.state_->predictor.card());
+  auto features = read_features(input_settings(model.state_->predictor.card()), path, plain_files(),
+                                trained ? &*trained : nullptr);
   if (!features) throw SignetError(features.error().message);
   return *std::move(features);
 }

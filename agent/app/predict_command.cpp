@@ -14,6 +14,7 @@
 #include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 namespace {
@@ -21,9 +22,12 @@ namespace {
 constexpr const char* kServiceState = "/var/lib/signet-agent";
 
 PredictIo machine_io() {
-  return {machine_files(), write_to_reader,
+  return {machine_files(),
+          write_to_reader,
           [](const std::string& text) { log_warning("{}", text); },
-          [](const std::string& text) { log_error_lines(text); }};
+          [](const std::string& text) { log_error_lines(text); },
+          wall_clock().utc_ms,
+          wall_clock().offset_ms};
 }
 
 Result<AgentConfig> config_of(const FollowOptions& options) {

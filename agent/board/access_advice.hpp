@@ -2,12 +2,13 @@
 
 #include <string>
 
+#include "core/base/shell_word.hpp"
+
 namespace signet {
 
 /// The command that lets the services read the data at `path`.
 inline std::string allow_command(const std::string& path) {
-  const char* quote = path.find_first_of(" *?[") == std::string::npos ? "" : "'";
-  return "sudo signet-agent allow " + (quote + path + quote);
+  return "sudo signet-agent allow " + shell_word(path);
 }
 
 /// The remedy for data at `path` that this user may not read.

@@ -153,6 +153,8 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
     return std::move(*options);
   }
   follow.once = !arguments.data.empty();
+  if (options->last && !follow.once)
+    return wrong("--last needs DATA, because a followed log has no last row");
   if (follow.once && (follow.path || follow.mqtt || follow.name))
     return wrong(follow.path
                      ? "a DATA argument cannot be combined with --follow; give only one path, "

@@ -10,6 +10,7 @@
 #include "core/data/settings/spec.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
+#include "core/input/log_order.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/model/file/model_card.hpp"
@@ -269,6 +270,7 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
   } else if (auto selected = retention_->select(sources.files, selection); !selected) {
     return selected.error();
   }
+  if (retention_) order_by_rows(spec_, machine_, sources.files);
   auto data = logs.read(std::move(sources), [&](const Sources& chosen) {
     file_.reset();
     Reading reading{.spec = spec_, .files = files, .selection = selection};

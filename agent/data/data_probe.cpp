@@ -38,8 +38,9 @@ InputFit probe_inputs(const AgentConfig& config, const std::string& job, const D
   if (path.empty()) return InputFit::NoData;
   DataFiles files = machine_files();
   files.renamed = config.renamed;
-  auto sources = find_unlabelled(inputs, {path}, files.list);
+  auto sources = find_unlabelled(inputs, {path}, files);
   if (sources && sources->files.empty()) return InputFit::NoData;
+  if (sources) std::erase_if(sources->files, [](const Source& file) { return file.is_rotated; });
   if (sources) sources->files = {last_changed(sources->files)};
   FirstSampleSink sink;
   const Status read = sources ? stream_samples(inputs, *sources, files, sink) : sources.error();

@@ -6,11 +6,11 @@
 #include <limits>
 #include <set>
 
-#include "agent/board/wall_clock.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 namespace {

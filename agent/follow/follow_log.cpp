@@ -43,18 +43,18 @@ class FollowedTable final : public SampleSink {
 
   Status add(const std::string& /*file*/, std::vector<float> features,
              std::span<const SamplePlace> places) override {
-    if (has_other_model_) return {};
+    // The end of the service does not complete an interval.
+    if (has_other_model_ || (has_ended_ && !service_.runs())) return {};
     has_samples_ = true;
     const std::size_t width = features.size() / places.size();
     for (std::size_t first = 0, end = 0; first < places.size(); first = end) {
       const Section& section = section_of(places[first].line);
-      std::vector<SamplePlace> own;
+      std::vector<SamplePlace> old, own;
       for (; end < places.size() && &section_of(places[end].line) == &section; ++end)
-        if (places[end].line > old_lines_)
-          own.emplace_back(places[end]).line = section.line_in_file(places[end].line);
-      const std::size_t old = end - first - own.size();
-      const auto old_values = std::span(features).subspan(first * width, old * width);
-      service_.recall({old_values.begin(), old_values.end()}, places.subspan(first, old));
+        (is_old(places[end].line) ? old : own).emplace_back(places[end]).line =
+            section.line_in_file(places[end].line);
+      service_.recall(section.file, std::span(features).subspan(first * width, old.size() * width),
+                      old);
       const auto values =
           std::span(features).subspan((end - own.size()) * width, own.size() * width);
       service_.answer(section.file, {values.begin(), values.end()}, std::move(own));
@@ -147,7 +147,8 @@ class FollowedTable final : public SampleSink {
     lines_ += piece.lines;
     if (piece.is_old) {
       old_lines_ = lines_;
-    } else if (has_samples_ && service_.spec().table.interval_ms > 0) {
+    } else if (has_samples_ && service_.spec().table.interval_ms > 0 &&
+               !service_.spec().table.resamples) {
       old_lines_ = 0;  // An interval with old readings is new if a new reading completes it.
     }
   }

@@ -71,7 +71,8 @@ void ForecastRecord::load(const ModelCard& card) {
 
 void ForecastRecord::add(Predictions& predictions, std::span<const SamplePlace> places,
                          bool are_old) {
-  are_old ? intervals_.learn(predictions, places) : intervals_.apply(predictions, places);
+  are_old&& places.size() > 1 ? intervals_.learn(predictions, places)
+                              : intervals_.apply(predictions, places);
   reported_.later_rows += recent_.add(predictions, places, are_old, wall_clock());
   if (subject_.empty() || are_old) return;
   error_file_.has_changed = true;

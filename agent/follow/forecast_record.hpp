@@ -23,7 +23,7 @@ class ForecastRecord {
   ForecastRecord(const PredictOptions& options, Warn warn);
 
   void use(const ModelCard& card);
-  /// Takes the next answers, and gives them their intervals unless they are old.
+  /// Takes the next answers, and gives them their intervals unless they are old and several.
   void add(Predictions& predictions, std::span<const SamplePlace> places, bool are_old);
   const RecentErrors& recent() const { return recent_; }
 

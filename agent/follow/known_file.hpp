@@ -14,7 +14,8 @@ class KnownFile {
  public:
   /// Reads the file if it has changed. After an error, which is returned once, the previous values
   /// stay.
-  Status renew(const std::string& path, const ModelCard& card, const DataFiles& files);
+  Status renew(const std::string& path, const ModelCard& card, const DataFiles& files,
+               const std::function<void(const std::string&)>& warn);
   /// Null until the file was read.
   const KnownTable* table() const { return table_ ? &*table_ : nullptr; }
 

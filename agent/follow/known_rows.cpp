@@ -106,7 +106,12 @@ KnownPart KnownRows::find_in(const std::string& path, const DataSpec& spec, cons
                     .gap_s = spec.series.gap_s,
                     .time_features = spec.series.time_features,
                     .dates = spec.series.dates,
-                    .time_columns = spec.series.time_columns};
+                    .time_columns = spec.series.time_columns,
+                    .row_interval_ms = spec.series.row_interval_ms};
+  if (!spec.series.known_file.empty()) {
+    of_rows.series.known_columns = spec.series.known_columns;
+    of_rows.series.known_file = spec.series.known_file;
+  }
   known_rows_detail::Finder finder(marks_, goes_on);
   // The rows before an error count, and the error is reported when the file is followed.
   const bool is_whole = bool{stream_samples(of_rows, {{{path}}}, files, finder)};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/input/sources.hpp"
 #include "core/platform/files/access.hpp"
 
@@ -21,10 +22,10 @@ std::string without_numbers(const std::string& path) {
   return name;
 }
 
-std::vector<LogFile> files_at(const FollowedPath& followed, bool rotated) {
+std::vector<LogFile> files_at(const FollowedPath& followed) {
   std::vector<LogFile> files;
   const auto sources =
-      find_sources(followed.spec, {followed.path}, Part::Train, followed.files.list, rotated);
+      find_sources(followed.spec, {followed.path}, Part::Train, followed.files.list);
   if (!sources) return files;
   for (const Source& source : sources->files)
     if (const auto state = file_state(source.path)) files.push_back({source.path, *state});
@@ -39,7 +40,7 @@ bool is_same_log(const std::string& a, const std::string& b) {
 }
 
 std::vector<LogFile> LogFiles::list() const {
-  std::vector<LogFile> files = files_at(followed_, false);
+  std::vector<LogFile> files = files_at(followed_);
   std::set<std::string> originals{followed_.path};
   for (const LogFile& file : files) originals.insert(file.path);
   const bool is_pattern = followed_.path.find_first_of("*?[") != std::string::npos;
@@ -101,16 +102,41 @@ void LogFiles::mark_copy(const FileId& id) {
     if (file.state.id == id) file = {file.path, file.state, file.state.size, true};
 }
 
+std::vector<Source> LogFiles::log_of(const LogFile& file) const {
+  auto all = find_log(followed_.spec, followed_.path, Part::Train, followed_.files);
+  if (!all) return {};
+  const auto own = std::ranges::find(all->files, file.path, &Source::path);
+  const std::uint32_t log = own == all->files.end() ? 0 : own->log;
+  std::erase_if(all->files, [&](const Source& other) {
+    return log > 0 ? other.log != log : !is_same_log(other.path, file.path);
+  });
+  if (log == 0)  // The rows have no dates.
+    std::ranges::stable_sort(all->files, {}, [](const Source& one) {
+      const auto state = file_state(one.path);
+      return state ? state->written_ns : 0;
+    });
+  return std::move(all->files);
+}
+
+const LogFile& LogFiles::newest() const {
+  const std::vector<Source> log = log_of(files_.back());
+  for (auto each = log.rbegin(); each != log.rend() && each->log > 0; ++each)
+    if (const auto found = std::ranges::find(files_, each->path, &LogFile::path);
+        found != files_.end())
+      return *found;
+  return files_.back();
+}
+
 std::vector<std::string> LogFiles::earlier_than(const LogFile& file, std::uint64_t bytes) const {
   std::vector<std::string> paths;
   std::uint64_t sum = file.state.size;
-  std::vector<LogFile> all = files_at(followed_, true);
-  const auto own =
-      std::ranges::find(all, file.state.id, [](const LogFile& f) { return f.state.id; });
-  for (auto each = own; each != all.begin() && sum < bytes && paths.size() < kEarlierFilesMax;) {
-    if (!is_same_log((--each)->path, file.path)) continue;
+  const std::vector<Source> log = log_of(file);
+  for (auto each = std::ranges::find(log, file.path, &Source::path);
+       each != log.begin() && sum < bytes && paths.size() < kEarlierFilesMax;) {
+    const auto state = file_state((--each)->path);
+    if (!state || state->id == file.state.id) continue;
     paths.push_back(each->path);
-    sum += each->state.size;
+    sum += state->size;
   }
   std::ranges::reverse(paths);
   return paths;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "agent/follow/followed_path.hpp"
+#include "core/input/sources.hpp"
 
 namespace signet {
 
@@ -27,6 +28,8 @@ class LogFiles {
   /// read. The result is valid until the next call.
   const std::vector<LogFile>& scan(const std::optional<LogFile>& current);
 
+  /// The file with the newest rows, in the log that was written last. scan() must have found files.
+  const LogFile& newest() const;
   /// Notes that all of a listed file repeats known lines.
   void mark_copy(const FileId& id);
 
@@ -38,6 +41,7 @@ class LogFiles {
 
  private:
   std::vector<LogFile> list() const;
+  std::vector<Source> log_of(const LogFile& file) const;
   void carry_over(std::vector<LogFile>& found, const std::optional<LogFile>& current) const;
 
   const FollowedPath& followed_;

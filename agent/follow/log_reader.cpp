@@ -25,10 +25,10 @@ constexpr Duration kQuietAfterLines = std::chrono::milliseconds(50),
 }  // namespace
 
 LogReader::LogReader(FollowedPath followed) : followed_(std::move(followed)) {
-  const std::vector<LogFile>& files = files_.scan({});
-  if (files.empty()) return;
-  if (auto held = HeldFile::open(files.back().path)) {
-    open(files.back(), std::move(*held));
+  if (files_.scan({}).empty()) return;
+  const LogFile& newest = files_.newest();
+  if (auto held = HeldFile::open(newest.path)) {
+    open(newest, std::move(*held));
   } else {
     warn_once(held.error().message);
   }

@@ -6,6 +6,7 @@
 #include "core/base/json.hpp"
 #include "core/base/name.hpp"
 #include "core/base/version.hpp"
+#include "core/input/known_table.hpp"
 
 namespace signet {
 namespace {
@@ -23,6 +24,14 @@ std::string group_in_topic(const std::string& topic) {
   for (auto at = object.find('_'); at != std::string::npos; at = object.find('_', at + 2))
     if (object[at + 1] == '-') return object.substr(0, at + 2);
   return "";
+}
+
+/// That of the target's cells, or else of a name such as "power (kW)"; "" if it is not known.
+std::string unit_of(const ModelCard& card, const std::string& target) {
+  const auto found = card.rows.units.find(target);
+  if (found == card.rows.units.end()) return split_column_unit(target).second;
+  const std::string& unit = found->second;
+  return unit.ends_with('=') ? "" : unit.starts_with('*') ? "°" + unit.substr(1) : unit;
 }
 
 }  // namespace
@@ -44,14 +53,16 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
     case LossKind::MeanAbsoluteError:
     case LossKind::MeanSquaredError:
       for (std::size_t i = 0; i < card.model.outputs / card.data.series.steps_count(); ++i) {
-        sensors.push_back({name_or_number(card.data.target_columns, i), Kind::Number});
+        const std::string target = name_or_number(card.data.target_columns, i),
+                          unit = unit_of(card, target);
+        sensors.push_back({target, Kind::Number, true, unit});
         std::vector<const char*> suffixes;
         if (format.intervals) suffixes = {"_low", "_high"};
         if (card.forecasts_changes())
           suffixes.insert(suffixes.end(), {kErrorSuffix, kTrivialErrorSuffix});
         // Home Assistant would store a curve again for each of them.
         for (const char* suffix : suffixes)
-          sensors.push_back({name_beside(card, i, suffix), Kind::Number, false});
+          sensors.push_back({name_beside(card, i, suffix), Kind::Number, false, unit});
       }
       break;
     case LossKind::Reconstruction:
@@ -66,6 +77,9 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
   const bool has_groups = !card.data.series.group_column.empty();
   changed_ = changed_ || sensors != sensors_ || has_groups != has_groups_;
   if (std::exchange(has_groups_, has_groups) != has_groups) groups_.clear();
+  // Configurations with another unit are sent again.
+  if (std::ranges::equal(sensors, sensors_, {}, &Sensor::key, &Sensor::key) && sensors != sensors_)
+    retained_.merge(std::exchange(announced_, {}));
   sensors_ = std::move(sensors);
   if (!has_groups) groups_.insert("");
 }
@@ -110,6 +124,7 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
                  {"origin", {{"name", "Signet"}, {"sw_version", kVersion}}}};
   if (!sensor.has_attributes) config.erase("json_attributes_topic");
   if (sensor.kind == Kind::Number) config["state_class"] = "measurement";
+  if (!sensor.unit.empty()) config["unit_of_measurement"] = sensor.unit;
   if (sensor.is_binary())
     config.update({{"device_class", "problem"}, {"payload_on", "1"}, {"payload_off", "0"}});
   return {configuration_topic(sensor, object), print_json(config)};

@@ -44,6 +44,7 @@ class PredictionSensors {
     std::string key;
     Kind kind;
     bool has_attributes = true;
+    std::string unit = {};
 
     bool is_binary() const { return kind == Kind::Problem || kind == Kind::Alarm; }
     bool operator==(const Sensor&) const = default;

@@ -8,13 +8,16 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include "agent/board/wall_clock.hpp"
 #include "agent/model/board_labels.hpp"
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
+#include "core/input/bytes/file_names.hpp"
+#include "core/input/series_clock.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/wall_clock.hpp"
+#include "core/predict/forecasts/forecast_doubts.hpp"
 #include "core/predict/forecasts/lacking_known.hpp"
 #include "core/predict/trained_inputs.hpp"
 
@@ -74,8 +77,8 @@ bool PredictionService::wait_for_model() {
   }
   const std::string& job = model->predictor.card().job;
   if (setup_.broker)
-    publisher_.emplace(*setup_.broker,
-                       PredictionSensors(setup_.board, job.empty() ? "model" : job));
+    publisher_.emplace(*setup_.broker, PredictionSensors(setup_.board, job.empty() ? "model" : job),
+                       !model->predictor.card().data.series.forecasts());
   started_ms_ = wall_clock().utc_ms;
   use(std::move(*model));
   return true;
@@ -89,6 +92,11 @@ void PredictionService::use(ServedModel model) {
   fallback_ = ForecastFallback(spec_.series);
   record_.use(card());
   known_file_ = {};
+  recalled_.clear();
+  const std::string& data = setup_.options.data;
+  const std::string folder = setup_.io.files.list(data) ? as_folder(data) : folder_part(data);
+  known_path_ = setup_.options.known.value_or(
+      spec_.series.known_file.empty() ? "" : folder + spec_.series.known_file);
   alarms_.use(card(), model_->threshold, setup_.options.fixed_threshold);
   if (publisher_) publisher_->set_model(card(), format_);
   log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
@@ -124,8 +132,10 @@ bool PredictionService::renew_model(bool may_restart) {
 }
 
 const KnownTable* PredictionService::known_table() {
-  if (!setup_.options.known) return nullptr;
-  if (const Status read = known_file_.renew(*setup_.options.known, card(), setup_.io.files); !read)
+  if (known_path_.empty()) return nullptr;
+  if (const Status read = known_file_.renew(known_path_, card(), setup_.io.files,
+                                            [this](const std::string& text) { warn(text); });
+      !read)
     warn(read.error().message +
          (known_file_.table() != nullptr ? "; its previous values stay in use" : ""));
   return known_file_.table();
@@ -174,6 +184,7 @@ std::string PredictionService::status_text() const {
 
 void PredictionService::wait(Instant due, int input) {
   const Instant now = steady_now();
+  if (due > now) publish_recalled();
   report_blindness(now);
   record_.save(now);
   if (model_ && manager_.listens(now)) manager_.say(now, status_text());
@@ -198,6 +209,8 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
   if (format_.file) format_.file = file;
+  for (const SamplePlace& place : places) recalled_.erase(place.group);
+  note_doubts(features, places);
   const Predictions predictions = predict(std::move(features), places, false);
   note_last_values(predictions, places);
   note_lacks(predictions, places);
@@ -209,9 +222,61 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   report_blindness(steady_now());
 }
 
-void PredictionService::recall(std::vector<float> features, std::span<const SamplePlace> places) {
+void PredictionService::recall(const std::string& file, std::span<const float> features,
+                               std::span<const SamplePlace> places) {
   remember(places);
-  if (!places.empty() && rows_recalled(spec_) > 0) predict(std::move(features), places, true);
+  const bool keeps = publisher_ && spec_.series.forecasts();
+  if (places.empty() || (!keeps && rows_recalled(spec_) == 0)) return;
+  std::map<std::string_view, std::size_t> newest;
+  for (std::size_t i = 0; keeps && i < places.size(); ++i) newest[places[i].group] = i;
+  const auto part = [&, width = features.size() / places.size()](std::size_t first,
+                                                                 std::size_t end) {
+    const auto values = features.subspan(first * width, (end - first) * width);
+    return std::vector<float>(values.begin(), values.end());
+  };
+  std::size_t first = 0;
+  for (std::size_t i = 0; i <= places.size(); ++i) {
+    if (i < places.size() && (!keeps || newest[places[i].group] != i)) continue;
+    if (first < i) predict(part(first, i), places.subspan(first, i - first), true);
+    first = i + 1;
+    if (i < places.size())
+      recalled_.insert_or_assign(places[i].group,
+                                 Recalled{file, part(i, first), places[i],
+                                          predict(part(i, first), places.subspan(i, 1), true)});
+  }
+}
+
+/// A forecast is a state, so the broker need not wait for the next row.
+void PredictionService::publish_recalled() {
+  for (const auto& [group, old] : std::exchange(recalled_, {})) {
+    if (!old.place.time || !SeriesClock::is_dated(*old.place.time)) continue;
+    const WallClock clock = wall_clock();
+    if (const std::string doubt =
+            doubt_of_age(spec_.series, old.place, clock.utc_ms, clock.offset_ms);
+        !doubt.empty()) {
+      if (!has_forecast_) warn("the newest forecast is not published, because it " + doubt);
+      continue;
+    }
+    note_doubts(old.features, {&old.place, 1});
+    note_lacks(old.predictions, {&old.place, 1});
+    if (format_.file) format_.file = old.file;
+    publish(old.predictions, {old.place});
+  }
+}
+
+/// Looks at the last sample.
+void PredictionService::note_doubts(std::span<const float> features,
+                                    std::span<const SamplePlace> places) {
+  const SamplePlace& place = places.back();
+  const std::string doubt =
+      doubt_of_history(card(), features.last(features.size() / places.size()));
+  if (doubt.empty()) short_of_history_.erase(place.group);
+  if (!doubt.empty() && short_of_history_.insert(place.group).second)
+    warn("the forecast " + (place.group.empty() ? "" : "for " + quoted_text(place.group) + " ") +
+         doubt);
+  if (const KnownTable* table = known_file_.table();
+      table != nullptr && place.time && !std::exchange(told_clock_, true))
+    if (const std::string text = table->doubt_of_clock(*place.time); !text.empty()) warn(text);
 }
 
 Predictions PredictionService::predict(std::vector<float> features,
@@ -279,6 +344,7 @@ void PredictionService::publish(const Predictions& predictions,
           message.size(), kAttributeBytesMax));
     publisher_->publish(place.group, std::move(message));
   }
+  has_forecast_ = true;
 }
 
 /// A new header precedes lines whose columns have changed with the model.
@@ -301,8 +367,9 @@ void PredictionService::remember(std::span<const SamplePlace> places) {
 void PredictionService::report_blindness(Instant now) {
   const std::string why = blindness_.reason(now);
   const bool changed = why.empty() != std::exchange(blind_, why).empty();
+  if (publisher_)
+    publisher_->set_available(why.empty() && (has_forecast_ || !spec_.series.forecasts()));
   if (!changed) return;
-  if (publisher_) publisher_->set_available(why.empty());
   if (why.empty()) return log_info("{}: predictions continue", setup_.options.data);
   // A flood of bad lines must not hide this warning.
   setup_.io.warn(setup_.options.data + ": there are no predictions, because " + why);

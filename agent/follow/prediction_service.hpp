@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -57,13 +58,22 @@ class PredictionService {
   void answer(const std::string& file, std::vector<float> features, std::vector<SamplePlace> places,
               std::optional<std::int64_t> time_ms = {});
   /// Takes samples from before the start, which later answers may depend on.
-  void recall(std::vector<float> features, std::span<const SamplePlace> places);
+  void recall(const std::string& file, std::span<const float> features,
+              std::span<const SamplePlace> places);
   /// Learns of rows that give no prediction.
   Blindness& blindness() { return blindness_; }
   /// Logs a warning; of a flood, one a minute.
   void warn(const std::string& text);
 
  private:
+  /// The forecast from a group's last old row.
+  struct Recalled {
+    std::string file;
+    std::vector<float> features;
+    SamplePlace place;
+    Predictions predictions;
+  };
+
   const ModelCard& card() const { return model_->predictor.card(); }
   void use(ServedModel model);
   Predictions predict(std::vector<float> features, std::span<const SamplePlace> places,
@@ -73,6 +83,8 @@ class PredictionService {
   std::string status_text() const;
   void print(const std::string& text);
   void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
+  void publish_recalled();
+  void note_doubts(std::span<const float> features, std::span<const SamplePlace> places);
   void remember(std::span<const SamplePlace> places);
   void report_blindness(Instant now);
 
@@ -95,6 +107,11 @@ class PredictionService {
   Alarms alarms_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
   std::set<std::string> lacking_;      // those whose last answer lacked known inputs
+  std::set<std::string> short_of_history_;
+  std::map<std::string, Recalled> recalled_;  // until all old rows have been read
+  bool has_forecast_ = false;                 // the broker has got a current one
+  std::string known_path_;
+  bool told_clock_ = false;
   bool told_unbounded_ = false, told_long_ = false;
   std::string header_;  // the last one that was printed
   std::int64_t started_ms_;

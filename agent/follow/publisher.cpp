@@ -1,5 +1,6 @@
 #include "agent/follow/publisher.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -7,18 +8,32 @@
 
 namespace signet {
 
-Publisher::Publisher(const BrokerAddress& broker, PredictionSensors sensors)
+Publisher::Publisher(const BrokerAddress& broker, PredictionSensors sensors, bool available)
     : sensors_(std::move(sensors)),
       link_({broker,
              sensors_.availability_topic(),
              [this](bool all) { return take_messages(all); },
              "reporting predictions (topic " + sensors_.topic() + ") to Home Assistant",
              {sensors_.configurations_filter()},
-             [this](const MqttMessage& message) { receive(message); }}) {}
+             [this](const MqttMessage& message) { receive(message); },
+             available}) {}
+
+// The link asks for all messages again when it closes.
+Publisher::~Publisher() {
+  const std::lock_guard lock(mutex_);
+  newest_.clear();
+}
+
+void Publisher::set_available(bool available) {
+  link_.set_available(available);
+  const std::lock_guard lock(mutex_);
+  if (!available) newest_.clear();
+}
 
 void Publisher::set_model(const ModelCard& card, const PredictionFormat& format) {
   const std::lock_guard lock(mutex_);
   sensors_.set_model(card, format);
+  forecasts_ = card.data.series.forecasts();
   link_.wake();
 }
 
@@ -27,7 +42,9 @@ void Publisher::publish(const std::string& group, std::string json) {
   if (!stalled_)
     stalled_ = !taken_.wait_for(lock, std::chrono::seconds(2),
                                 [this] { return !backlog_.is_half_full(); });
-  backlog_.add(sensors_.prediction(group, std::move(json)));
+  MqttMessage message = sensors_.prediction(group, std::move(json));
+  if (forecasts_ && message.retained) newest_.insert_or_assign(message.topic, message);
+  backlog_.add(std::move(message));
   link_.wake();
 }
 
@@ -45,6 +62,9 @@ std::vector<MqttMessage> Publisher::take_messages(bool all) {
     log_warning(
         "the oldest {} predictions were not published, because the broker was unreachable or slow",
         dropped);
+  for (const auto& [topic, message] : newest_)
+    if (all && std::ranges::count(messages, topic, &MqttMessage::topic) == 0)
+      messages.push_back(message);
   stalled_ = false;
   taken_.notify_all();
   return messages;

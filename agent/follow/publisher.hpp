@@ -1,6 +1,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <map>
 #include <mutex>
 #include <string>
 #include <vector>
@@ -14,14 +15,17 @@ namespace signet {
 /// Publishes predictions at an MQTT broker, and keeps the newest ones while it is away.
 class Publisher {
  public:
-  Publisher(const BrokerAddress& broker, PredictionSensors sensors);
+  Publisher(const BrokerAddress& broker, PredictionSensors sensors, bool available);
+  ~Publisher();
+  Publisher(const Publisher&) = delete;
+  Publisher& operator=(const Publisher&) = delete;
 
   void set_model(const ModelCard& card, const PredictionFormat& format);
   /// In a burst it waits for the broker, but only once for one that takes no messages.
   void publish(const std::string& group, std::string json);
-  /// Makes the sensors available or unavailable, also after a reconnection; at first they are
-  /// available. Call it after publish(), so that no outdated value is shown in between.
-  void set_available(bool available) { link_.set_available(available); }
+  /// Makes the sensors available or unavailable, also after a reconnection. Call it after
+  /// publish(), so that no outdated value is shown in between.
+  void set_available(bool available);
 
  private:
   std::vector<MqttMessage> take_messages(bool all);
@@ -29,9 +33,11 @@ class Publisher {
 
   std::mutex mutex_;
   std::condition_variable taken_;
-  PredictionSensors sensors_;  // this and the next two: under the mutex
+  PredictionSensors sensors_;  // this and all but the last: under the mutex
   Backlog backlog_;
-  bool stalled_ = false;
+  bool stalled_ = false, forecasts_ = false;
+  std::map<std::string, MqttMessage>
+      newest_;     // current forecasts by topic, for each new connection
   MqttLink link_;  // last, because its thread uses the members above
 };
 

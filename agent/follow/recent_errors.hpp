@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "agent/board/wall_clock.hpp"
 #include "agent/follow/live_error.hpp"
+#include "core/platform/wall_clock.hpp"
 #include "core/predict/forecasts/forecast_steps.hpp"
 #include "core/predict/predictor.hpp"
 

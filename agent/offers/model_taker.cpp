@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <utility>
 
-#include "agent/board/wall_clock.hpp"
 #include "agent/follow/live_error.hpp"
 #include "agent/model/board_labels.hpp"
 #include "core/base/digest.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 namespace model_taker_detail {

@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
-#include "agent/board/wall_clock.hpp"
 #include "core/base/result.hpp"
 #include "core/mqtt/mqtt_message.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 

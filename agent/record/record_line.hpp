@@ -3,8 +3,8 @@
 #include <cstddef>
 #include <string>
 
-#include "agent/board/wall_clock.hpp"
 #include "core/mqtt/mqtt_message.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 

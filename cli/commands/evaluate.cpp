@@ -6,6 +6,7 @@
 #include "core/base/error.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -75,7 +76,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   if (const Status writable = command.plot ? check_writable(*command.plot) : Status(); !writable)
     return failed_with(ExitCode::Configuration, writable.error());
   const auto sources =
-      find_sources(input_settings(model->card), {command.data}, Part::Any, machine_files().list);
+      find_log(input_settings(model->card), command.data, Part::Any, machine_files());
   const auto data = sources ? load_checked(model->card, *sources) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);

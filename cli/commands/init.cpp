@@ -76,6 +76,8 @@ struct InitOptions {
     if (forecasts != ahead.has_value())
       append_line(errors,
                   "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
+    if (command.known_file && command.known.empty())
+      append_line(errors, "--known-file needs --known COLUMN for each column to take from it");
     if (!command.known.empty() && !forecasts)
       append_line(errors, "--known is for forecasts: add --forecast COLUMN --ahead 24h");
     if (forecasts) command.targets = forecast;
@@ -115,6 +117,9 @@ void add_init_command(CommandLine& line) {
   command.option("--ahead", options->ahead, "TIME",
                  "Forecast horizon: a duration such as 24h, a number of rows, or several durations "
                  "such as 1h..24h or 1h,6h");
+  command.option(
+      "--known-file", into.known_file, "FILE",
+      "Table beside the log that has the columns of --known, such as a download of weather");
   command.repeated("--known", into.known, "COLUMN",
                    "Column whose future values are known in advance and used as forecast inputs; "
                    "may be repeated");

@@ -2,6 +2,7 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/pipe.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/wall_clock.hpp"
 #include "core/predict/predict_options.hpp"
 
 namespace signet {
@@ -11,7 +12,8 @@ namespace {
 ExitCode run_predict(const PredictOptions& options) {
   return predict(options, {machine_files(), write_to_reader,
                            [](const std::string& text) { log_warning("{}", text); },
-                           [](const std::string& text) { log_error_lines(text); }});
+                           [](const std::string& text) { log_error_lines(text); },
+                           wall_clock().utc_ms, wall_clock().offset_ms});
 }
 
 }  // namespace

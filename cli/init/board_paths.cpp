@@ -79,6 +79,7 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
   using namespace board_paths_detail;
   const std::string folder = as_folder(command.data);
   Paths paths = entries_of(folder, files);
+  std::erase(paths, name_part(command.known_file.value_or("")));
   if (!command.boards && has_training_part(paths)) return {};
   if (format != nullptr && format->file_is_sample) std::erase_if(paths, std::not_fn(is_folder));
   for (std::string& path : paths) path = folder + path;

@@ -19,6 +19,8 @@ struct InitCommand {
   std::vector<std::string> targets, ignored;
   SeriesSpec forecast;  ///< has only the steps, if the targets are a forecast
   std::vector<std::string> known;
+  std::optional<std::string> known_file;
+  std::vector<std::string> known_in_file;  ///< see with_known_file()
   bool anomalies = false;
   std::size_t window = 0;        ///< rows of a sample; 0: as the task needs
   std::size_t agents = 0;        ///< 0: the number of boards in the data, or the default of jobs

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/text.hpp"
+
 namespace signet {
 
 bool only_rises(const TableSurvey& survey, const TableTimes& times, const SurveyedColumn& column) {
@@ -33,6 +35,37 @@ bool only_rises(const TableSurvey& survey, const TableTimes& times, const Survey
   }
   // A meter may report 0 for a moment after a restart.
   return records >= kRisesMin && 10 * records >= 9 * changes;
+}
+
+void find_meter_zeros(TableSurvey& survey, const TableTimes& times, std::size_t column) {
+  const auto is_meter = [&](const SurveyedColumn& one) {
+    SurveyedColumn rest;
+    rest.values = one.values;
+    std::ranges::replace(rest.values, 0.0, double{NAN});
+    return only_rises(survey, times, rest);
+  };
+  const SurveyedColumn& meter = survey.columns[column];
+  std::size_t falls = 0;
+  for (std::size_t row = 1; row < survey.rows; ++row)
+    falls += meter.values[row] == 0 && meter.values[row - 1] > 0 &&
+                     !std::ranges::binary_search(survey.board_starts, row)
+                 ? 1
+                 : 0;
+  if (!meter.has_numbers() || falls == 0 || !is_meter(meter)) return;
+  const auto other = std::ranges::find_if(survey.columns, [&](const SurveyedColumn& one) {
+    return one.has_numbers() && std::ranges::count(one.values, 0.0) > 0 && !is_meter(one);
+  });
+  survey.warnings.push_back(
+      quoted_text(meter.name) + " only rises like a meter, but falls to 0 in " +
+      counted(falls, "place") +
+      (other == survey.columns.end()
+           ? "; the job reads 0 as a missing value"
+           : "; set data.missing = [0], and remove columns with real zeros, such as " +
+                 quoted_text(other->name) + ", from data.features"));
+  if (other != survey.columns.end()) return;
+  survey.missing_codes.emplace_back("0");
+  for (SurveyedColumn& one : survey.columns)
+    if (one.has_numbers()) std::ranges::replace(one.values, 0.0, double{NAN});
 }
 
 bool restarts_in_groups(const TableSurvey& survey, const SurveyedColumn& column,

@@ -14,4 +14,8 @@ bool only_rises(const TableSurvey& survey, const TableTimes& times, const Survey
 bool restarts_in_groups(const TableSurvey& survey, const SurveyedColumn& column,
                         const SurveyedColumn* answer);
 
+/// Warns if a meter that otherwise only rises falls to 0, as after a failed reading. 0 then means
+/// "missing", unless another column has real zeros.
+void find_meter_zeros(TableSurvey& survey, const TableTimes& times, std::size_t column);
+
 }  // namespace signet

@@ -15,12 +15,16 @@
 #include "cli/init/media_job.hpp"
 #include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
+#include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/settings/media_words.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/known_table.hpp"
 #include "core/input/load.hpp"
+#include "core/input/log_order.hpp"
 #include "core/input/sizes.hpp"
 #include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
@@ -41,7 +45,10 @@ Result<Sources> sources_of(const InitCommand& command, const Format& format,
   DataSpec spec;
   spec.format = format.name;
   if (format.has_columns()) spec.table.label_from = command.label_from;
-  return find_sources(spec, {command.data}, Part::Train, files.list);
+  spec.series.known_file = name_part(command.known_file.value_or(""));
+  auto sources = find_sources(spec, {command.data}, Part::Train, files.list);
+  if (sources) order_by_rows(spec, files, sources->files);
+  return sources;
 }
 
 /// The format with the most files in a folder; a table if the command names its columns.
@@ -159,6 +166,11 @@ void note_rare_class(const Dataset& data, Findings& findings) {
   std::map<std::int32_t, std::size_t> counts;
   for (const std::int32_t label : data.labels()) ++counts[label];
   if (counts.empty()) return;
+  for (std::size_t label = 0; data.notes().classes_gathered && label < data.notes().classes.size();
+       ++label)
+    if (!counts.contains(static_cast<std::int32_t>(label)))
+      findings.warnings.push_back("the class " + quoted_text(data.notes().classes[label]) +
+                                  " has no sample, so this board cannot teach it; lower --window");
   const auto [rare, usual] =
       std::ranges::minmax_element(counts, {}, [](auto& c) { return c.second; });
   if (rare->second * kRareBelow >= usual->second) return;
@@ -240,6 +252,24 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   return {};
 }
 
+/// Moves the columns of --known to `known_in_file`, as the file names them.
+Result<InitCommand> with_known_file(InitCommand command, const DataFiles& files) {
+  if (!command.known_file) return command;
+  const auto columns = known_table_columns(*command.known_file, files);
+  if (!columns) return with_prefix("--known-file: ", columns.error());
+  for (const std::string& name : std::exchange(command.known, {})) {
+    const auto found = std::ranges::find_if(*columns, [&](const std::string& column) {
+      return column == name || split_column_unit(column).first == name;
+    });
+    if (found == columns->end())
+      return Error{ErrorKind::Mismatch, "--known: " + *command.known_file + " has no column " +
+                                            quoted_text(name) + "; its columns are " +
+                                            names_text(*columns)};
+    command.known_in_file.push_back(*found);
+  }
+  return command;
+}
+
 ExitCode tell(const Findings& findings, ExitCode code, const std::string& error = "") {
   std::string text;
   for (const std::string& line : findings.lines) text += line + "\n";
@@ -251,8 +281,11 @@ ExitCode tell(const Findings& findings, ExitCode code, const std::string& error 
 
 }  // namespace init_detail
 
-ExitCode run_init(const InitCommand& command) {
+ExitCode run_init(const InitCommand& given) {
   using namespace init_detail;
+  const auto completed = with_known_file(given, machine_files());
+  if (!completed) return tell({}, ExitCode::Data, completed.error().message);
+  const InitCommand& command = *completed;
   const DataFiles& files = machine_files();
   Findings findings, of_boards;
   const auto found = find_boards(command, files, of_boards);

@@ -13,6 +13,8 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/derived/statistics.hpp"
 #include "core/data/settings/steps.hpp"
+#include "core/input/bytes/file_names.hpp"
+#include "core/input/table/date_order.hpp"
 
 namespace signet {
 namespace table_job_detail {
@@ -131,9 +133,11 @@ class TableDrafter {
         forecast.is_curve() ? counted(forecast.steps_count(), "step") + (in_rows ? ", in rows" : "")
         : in_rows           ? "rows"
                             : "");
-    std::vector<std::string> known;
+    std::vector<std::string> known = command_.known_in_file;
     for (const std::size_t i : uses_.known) known.push_back(survey_.columns[i].name);
     if (!known.empty()) add("known", toml_list(known), "their later values are inputs");
+    if (command_.known_file)
+      add("known_file", config::toml_text(name_part(*command_.known_file)), "beside each log");
   }
 
   /// A list of features also fits boards with further columns.
@@ -144,7 +148,8 @@ class TableDrafter {
       listed.insert(listed.begin(), targets.begin(), targets.end());
     }
     // Sensors come and go, so they are always listed.
-    if (!listed.empty() && (listed.size() <= kListedMax || survey_.table.interval_ms > 0)) {
+    if (!listed.empty() &&
+        (listed.size() <= kListedMax || survey_.table.interval_ms > 0 || command_.known_file)) {
       add("features", toml_list(listed));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);
@@ -181,6 +186,8 @@ class TableDrafter {
     if (ms == 0 || (combined && !command_.forecasts())) return;
     add("row_interval", config::toml_text(time_span_text(ms)),
         command_.forecasts() ? "locates the same time on earlier days" : "the same on all boards");
+    if (command_.forecasts() && times_.has_days)
+      add("resample", R"("yes")", "faster or uneven rows become means over time");
   }
 
   /// Only for targets, and for periods that the data cover several times.
@@ -204,7 +211,7 @@ class TableDrafter {
     if (times_.is_guess && survey_.table.interval_ms == 0)
       add("time_column", toml_list(names(ColumnUse::Time)));
     if (times_.dates != DateOrder::Unknown)
-      add("dates", times_.dates == DateOrder::DayFirst ? R"("day_first")" : R"("month_first")");
+      add("dates", config::toml_text(to_string(times_.dates)));
   }
 
   void add_network() {
@@ -251,13 +258,20 @@ Status check_steps(const InitCommand& command, const TableSurvey& survey, const 
                                           " apart; log more often, or use longer steps, such as " +
                                           interval + ".." + time_span_text(last_ms)};
   }
-  if (command.known.empty() || regular_ms > 0) return {};
+  if ((command.known.empty() && !command.known_file) || regular_ms > 0) return {};
   return Error{
       ErrorKind::Mismatch,
       "--known needs rows at a regular interval; add --interval, such as --interval 15min"};
 }
 
-Status check_inputs(const InitCommand& command, const ColumnUses& uses) {
+Status check_inputs(const InitCommand& command, const TableSurvey& survey, const ColumnUses& uses) {
+  for (const SurveyedColumn& column : survey.columns)
+    if (command.forecast.ahead_ms > 0 && uses.times.columns.empty() &&
+        column.content.kind == CellKind::Times)
+      return Error{ErrorKind::Mismatch,
+                   "the times of " + quoted_text(column.name) + " cannot be read, such as " +
+                       quoted_text(column.cells.back()) +
+                       "; write them as 2025-05-31 18:00:00, or give --ahead as a number of rows"};
   if (command.forecast.ahead_ms > 0 && uses.times.columns.empty())
     return Error{ErrorKind::Mismatch,
                  "--ahead was given as a duration, but the table has no time column; give --ahead "
@@ -282,9 +296,9 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   findings.lines = describe_uses(*survey, *uses);
   findings.lines.insert(findings.lines.begin(), summary_of(*survey, boards));
   findings.lines.insert(findings.lines.end(), survey->notes.begin(), survey->notes.end());
-  if (auto usable = check_inputs(command, *uses); !usable) return usable.error();
+  if (auto usable = check_inputs(command, *survey, *uses); !usable) return usable.error();
   if (auto usable = check_steps(command, *survey, uses->times); !usable) return usable.error();
-  if (!uses->known.empty())
+  if (!uses->known.empty() || command.known_file)
     findings.lines.emplace_back(
         "if the --known columns hold measured values in training but estimated values at "
         "prediction time, the model's errors will be larger than those reported during training");

@@ -7,9 +7,11 @@
 
 #include <fmt/format.h>
 
+#include "cli/init/counters.hpp"
 #include "cli/init/table_times.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
+#include "core/input/table/date_order.hpp"
 #include "core/input/table/reading_times.hpp"
 
 namespace signet {
@@ -62,6 +64,24 @@ std::int64_t dividing(std::int64_t ahead_ms, std::int64_t ms) {
   return best;
 }
 
+/// `ms`, unless a forecast that far ahead has no use for so many rows: then about a twelfth of its
+/// horizon.
+std::int64_t interval_for_horizon(const InitCommand& command, std::int64_t ms) {
+  constexpr std::int64_t kMinuteMs = 60'000;
+  const std::int64_t ahead_ms = command.forecast.ahead_ms;
+  if (ahead_ms / ms <= (ms < kMinuteMs ? 60 : 576)) return ms;
+  for (const std::int64_t longer : kRoundIntervalsMs)
+    if (longer > ms && 12 * longer <= ahead_ms && command.steps_divisor_ms() % longer == 0)
+      ms = longer;
+  return ms;
+}
+
+bool needs_means(const InitCommand& command, const TableTimes& times) {
+  const std::int64_t ms = times.regular_interval_ms;
+  return command.forecast.ahead_ms > 0 && times.has_days && times.interval_ms > 0 &&
+         (ms == 0 || interval_for_horizon(command, ms) > ms);
+}
+
 /// True if two columns of numbers take turns: one has its values in rows where the other has none.
 bool sensors_take_turns(const TableSurvey& survey) {
   constexpr std::size_t kTurnsMin = 10, kComparedMax = 32;
@@ -90,10 +110,12 @@ bool sensors_take_turns(const TableSurvey& survey) {
 class LayoutFinder {
  public:
   LayoutFinder(const InitCommand& command, std::span<const Sources> boards, const DataFiles& files)
-      : command_(command), boards_(boards), files_(files) {}
+      : command_(command), boards_(boards), files_(files), named_(command.targets) {
+    if (command.label) named_.push_back(*command.label);
+  }
 
   Result<TableSurvey> survey() && {
-    if (auto found = find_header(boards_[0].files.at(0), files_, spec_); !found)
+    if (auto found = find_header(boards_[0].files.at(0), files_, named_, spec_); !found)
       return found.error();
     spec_.series.group_column = command_.group.value_or("");
     if (spec_.table.header.empty()) {
@@ -102,9 +124,18 @@ class LayoutFinder {
       if (times->is_long) return in_intervals(*times);
     }
     spec_.series = {};
-    auto plain = survey_tables(boards_, spec_, command_.label.value_or(""), files_);
-    if (!plain || (command_.interval_ms == 0 && !sensors_take_turns(*plain))) return plain;
-    take_times(*plain);
+    auto plain = survey_tables(boards_, spec_, command_.label.value_or(""), named_, files_);
+    if (!plain) return plain;
+    const bool combines = command_.interval_ms > 0 || sensors_take_turns(*plain);
+    if (!combines && !command_.forecasts()) return plain;
+    const TableTimes of_rows = take_times(*plain);
+    for (const std::string& target : command_.targets)
+      if (const auto place = find_name(plain->names(), target))
+        find_meter_zeros(*plain, of_rows, *place);
+    if (!combines && !needs_means(command_, of_rows)) return plain;
+    // The means would hide these values.
+    spec_.missing_codes = plain->missing_codes;
+    if (command_.forecasts()) warnings_ = plain->warnings;
     const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Any);
     if (!times) return times.error();
     if (times->times_ms.empty() && command_.interval_ms == 0) return plain;
@@ -116,16 +147,17 @@ class LayoutFinder {
 
  private:
   /// Passes the columns of times and the group of a plain table on to its readings.
-  void take_times(const TableSurvey& plain) {
+  TableTimes take_times(const TableSurvey& plain) {
     const auto place = [&](const std::optional<std::string>& name) {
       return name ? find_name(plain.names(), *name) : std::nullopt;
     };
     const auto answer = command_.targets.empty() ? command_.label : command_.targets[0];
-    const TableTimes times = find_times(plain, std::vector<bool>(plain.columns.size()),
-                                        place(command_.group), true, place(answer));
+    TableTimes times = find_times(plain, std::vector<bool>(plain.columns.size()),
+                                  place(command_.group), true, place(answer));
     if (times.group) spec_.series.group_column = plain.columns[*times.group].name;
     for (const std::size_t column : times.columns)
       if (times.is_guess) spec_.series.time_columns.push_back(plain.columns[column].name);
+    return times;
   }
 
   /// The longest of the intervals that fit the boards.
@@ -137,7 +169,7 @@ class LayoutFinder {
       if (!times) return times.error();
       if (!times->times_ms.empty()) longest = std::max(longest, fitting_interval(command_, *times));
     }
-    return dividing(command_.steps_divisor_ms(), longest);
+    return dividing(command_.steps_divisor_ms(), interval_for_horizon(command_, longest));
   }
 
   Result<TableSurvey> in_intervals(const ReadingTimes& times) {
@@ -153,8 +185,9 @@ class LayoutFinder {
     if (fill.rows - fill.fresh > kRepeatedRowsMax && *interval >= times.resolution_ms)
       return Error{ErrorKind::Mismatch, repeated};
     if (command_.label) spec_.label_column = sensor_named(times, *command_.label);
-    auto survey = survey_tables(boards_, spec_, spec_.label_column, files_);
+    auto survey = survey_tables(boards_, spec_, spec_.label_column, named_, files_);
     if (!survey) return survey;
+    survey->warnings.insert(survey->warnings.end(), warnings_.begin(), warnings_.end());
     if (!mostly_fresh(fill)) survey->warnings.push_back(repeated);
     if (times.dates_are_guessed)
       survey->warnings.emplace_back(
@@ -171,6 +204,7 @@ class LayoutFinder {
   const InitCommand& command_;
   std::span<const Sources> boards_;
   const DataFiles& files_;
+  std::vector<std::string> named_, warnings_;
   DataSpec spec_;
 };
 
@@ -191,7 +225,7 @@ std::vector<DraftKey> layout_keys(const TableSurvey& survey) {
   if (!survey.series.time_columns.empty())
     keys.push_back({"time_column", toml_list(survey.series.time_columns)});
   if (const DateOrder order = survey.series.dates; order != DateOrder::Unknown)
-    keys.push_back({"dates", order == DateOrder::DayFirst ? R"("day_first")" : R"("month_first")"});
+    keys.push_back({"dates", config::toml_text(to_string(order))});
   if (!survey.missing_codes.empty())
     keys.push_back({"missing", toml_list(survey.missing_codes), "values that mean missing"});
   return keys;

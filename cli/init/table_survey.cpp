@@ -27,10 +27,11 @@ Status idle() {
   return {};
 }
 
-Status check_start(const Source& source, const DataSpec& spec, const DataFiles& files) {
+Status check_start(const Source& source, const DataSpec& spec, const Cells& named,
+                   const DataFiles& files) {
   auto bytes = ByteStream::open(source.path, files);
   if (!bytes) return bytes.error();
-  Reading reading{.spec = spec, .files = files, .several = true};
+  Reading reading{.spec = spec, .files = files, .several = true, .named_columns = named};
   const auto start = open_table(reading, *bytes)->read_start();
   return start ? Status() : start.error();
 }
@@ -315,25 +316,28 @@ std::optional<std::size_t> find_name(const std::vector<std::string>& names,
   return static_cast<std::size_t>(at - names.begin());
 }
 
-Status find_header(const Source& source, const DataFiles& files, DataSpec& spec) {
+Status find_header(const Source& source, const DataFiles& files, const Cells& named,
+                   DataSpec& spec) {
   using namespace table_survey_detail;
-  Status plain = check_start(source, spec, files);
+  Status plain = check_start(source, spec, named, files);
   const auto bytes = ByteStream::open(source.path, files);
   if (plain || !bytes) return plain;
   std::size_t width = width_with(find_separator(bytes->start()), bytes->start());
   if (width == 1) width = width_with(' ', bytes->start());
   for (std::size_t i = 1; i <= width; ++i)
     spec.table.header.push_back("column" + std::to_string(i));
-  return check_start(source, spec, files) ? Status() : plain;
+  return check_start(source, spec, named, files) ? Status() : plain;
 }
 
 Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpec& spec,
-                                  const std::string& label, const DataFiles& files) {
+                                  const std::string& label, const Cells& named,
+                                  const DataFiles& files) {
   using namespace table_survey_detail;
   TableSurvey survey;
   survey.table = spec.table;
   survey.series = spec.series;
-  Reading reading{.spec = spec, .files = files};
+  survey.missing_codes = spec.missing_codes;
+  Reading reading{.spec = spec, .files = files, .named_columns = named};
   Collector collector(survey, boards.size());
   for (const Sources& board : boards) {
     reading.several = board.files.size() > 1;
@@ -349,6 +353,9 @@ Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpe
   if (labels != nullptr) parse_labels(*labels);
   find_missing_numbers(survey, labels);
   find_missing_words(survey, labels);
+  std::set<std::string> codes;
+  std::erase_if(survey.missing_codes,
+                [&](const std::string& code) { return !codes.insert(code).second; });
   if (labels != nullptr) keep_classes(survey, *labels);
   return survey;
 }

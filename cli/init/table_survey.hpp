@@ -62,11 +62,13 @@ std::optional<std::size_t> find_name(const std::vector<std::string>& names,
                                      const std::string& text);
 
 /// Numbers the columns in `spec` if the file is readable only with given names. Fails like Table.
-Status find_header(const Source& source, const DataFiles& files, DataSpec& spec);
+Status find_header(const Source& source, const DataFiles& files,
+                   const std::vector<std::string>& named, DataSpec& spec);
 
-/// Reads the tables with `spec`. All cells of the column `label` are classes. Fails like Table, and
-/// with Mismatch without rows.
+/// Reads the tables with `spec`. All cells of the column `label` are classes, and `named` are those
+/// of the command line. Fails like Table, and with Mismatch without rows.
 Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpec& spec,
-                                  const std::string& label, const DataFiles& files);
+                                  const std::string& label, const std::vector<std::string>& named,
+                                  const DataFiles& files);
 
 }  // namespace signet

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/input/row_intervals.hpp"
+#include "core/input/table/date_order.hpp"
 
 namespace signet {
 namespace table_times_detail {
@@ -34,13 +35,18 @@ bool any_time(const RowTimes& times, Test test) {
 }
 
 DateOrder find_order(const TableSurvey& survey, const std::vector<std::size_t>& columns) {
-  const auto refutes = [&](DateOrder order) {
-    return any_time(read_times(survey, columns, order),
-                    [](const WrittenTime& time) { return time.against_order; });
-  };
-  const bool day_first = refutes(DateOrder::MonthFirst);
-  if (day_first == refutes(DateOrder::DayFirst)) return DateOrder::Unknown;
-  return day_first ? DateOrder::DayFirst : DateOrder::MonthFirst;
+  const DateChoice choice = choose_date_order([&](DateOrder order) {
+    DateReading reading;
+    for (const auto& time : read_times(survey, columns, order)) {
+      if (time && !time->against_order) {
+        reading.ms.push_back(time->latest_utc_ms(0));
+      } else {
+        ++reading.refuted;
+      }
+    }
+    return reading;
+  });
+  return choice.is_guess ? DateOrder::Unknown : choice.order;
 }
 
 /// The times between successive rows of each series, in ascending order. `group` may be null.

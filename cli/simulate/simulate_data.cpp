@@ -176,8 +176,14 @@ Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, co
     return std::vector<BoardPath>{{"", *folder}};
   }
   std::vector<std::string> remarks;
-  auto boards =
-      find_boards(*command.boards_folder, job.data.format, command.test_path, list_folder, remarks);
+  auto boards = find_boards(
+      *command.boards_folder, job.data.format, command.test_path,
+      [&](const std::string& folder) {
+        auto entries = list_folder(folder);
+        if (entries) std::erase(*entries, job.data.series.known_file);
+        return entries;
+      },
+      remarks);
   for (const std::string& line : remarks) log_warning("{}", line);
   return boards;
 }

@@ -36,6 +36,7 @@ std::string board_path(const std::string& path, const std::string& board) {
 
 /// Adds the inputs of one more board, which has `share` of all samples so far.
 void merge_inputs(const ModelCard& board, float share, ModelCard& all) {
+  if (board.rests_at_zero != all.rests_at_zero) all.rests_at_zero.clear();
   if (board.seen.low.empty()) return;
   if (all.seen.low.empty()) {
     all.seen = board.seen;

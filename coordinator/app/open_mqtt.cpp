@@ -9,6 +9,7 @@
 #include "coordinator/mqtt/home_assistant.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -31,7 +32,7 @@ void warn_if_readable(const std::string& file) {
   if (!failed && (mode & std::filesystem::perms::others_read) != std::filesystem::perms::none)
     log_warning(
         "{}: every user of this machine can read the MQTT broker's password; run `chmod o-r {}`",
-        file, file);
+        file, shell_word(file));
 }
 
 }  // namespace

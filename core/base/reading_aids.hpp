@@ -38,6 +38,8 @@ class ReadingAids {
   virtual std::unique_ptr<FeatureCache> open_cache(std::string_view settings, std::size_t width,
                                                    std::span<const std::string> paths) = 0;
   virtual Progress show_progress(std::string_view items, std::size_t total) = 0;
+  /// True if `path` can be read only once.
+  virtual bool is_pipe(const std::string& path) const = 0;
 };
 
 }  // namespace signet

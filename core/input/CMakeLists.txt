@@ -1,5 +1,6 @@
 add_library(signet_input STATIC
-  description.cpp forecast_targets.cpp known_table.cpp load.cpp outliers.cpp reading.cpp rotated_logs.cpp
+  description.cpp forecast_targets.cpp known_table.cpp load.cpp log_order.cpp trained_inputs.cpp
+  outliers.cpp reading.cpp rotated_logs.cpp
   row_intervals.cpp sizes.cpp sources.cpp stream.cpp survey.cpp
   arrays/feature_array.cpp arrays/idx_file.cpp arrays/npy_file.cpp arrays/npy_header.cpp
   bytes/byte_stream.cpp bytes/composed_text.cpp bytes/file_names.cpp bytes/file_text.cpp bytes/gunzip.cpp bytes/zip.cpp
@@ -7,10 +8,13 @@ add_library(signet_input STATIC
   derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
+  features/known_columns.cpp features/resample.cpp resampling/interval_means.cpp resampling/log_pace.cpp
+  resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp
   formats/audio.cpp formats/csv.cpp formats/format.cpp formats/idx.cpp formats/images.cpp formats/npy.cpp
   media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp
-  table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp table/header.cpp
+  table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp table/date_order.cpp
+  table/header.cpp
   table/interval_rows.cpp table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp
   table/reading_times.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
 add_library(signet::core_input ALIAS signet_input)

@@ -11,6 +11,7 @@
 #include "core/base/median.hpp"
 #include "core/input/reading.hpp"
 #include "core/input/series_clock.hpp"
+#include "core/input/table/csv_table.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
@@ -67,19 +68,48 @@ class KnownTable::Collector final : public RowSink {
   RowLayout layout_;
 };
 
+Result<std::vector<std::string>> known_table_columns(const std::string& path,
+                                                     const DataFiles& files) {
+  auto bytes = ByteStream::open(path, files);
+  if (!bytes) return bytes.error();
+  const DataSpec any;
+  Reading reading{.spec = any, .files = files};
+  const auto start = CsvTable(reading, *bytes).read_start();
+  if (!start) return start.error();
+  return column_names(start->header, {});
+}
+
+std::pair<std::string, std::string> split_column_unit(const std::string& column) {
+  const std::size_t open = column.rfind(" (");
+  if (open == std::string::npos || !column.ends_with(')')) return {column, ""};
+  return {column.substr(0, open), column.substr(open + 2, column.size() - open - 3)};
+}
+
 Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& trained,
                                     const std::string& path, const DataFiles& files) {
+  DataFiles named = files;
   const auto read_with = [&](const std::string& group_column) -> Result<KnownTable> {
     DataSpec own = known_table_detail::spec_of_known(spec);
     own.series.group_column = group_column;
-    Reading reading{.spec = own, .files = files, .answers = false, .wants_times = true};
+    Reading reading{.spec = own, .files = named, .answers = false, .wants_times = true};
     reading.units = trained.units;
     Collector rows;
     if (auto done = read_rows(reading, {{{path}}}, rows); !done) return done.error();
     rows.table.has_groups_ = !group_column.empty();
+    rows.table.units_ = reading.units;
+    rows.table.offset_ms_ = reading.stated_offset_ms;
     return std::move(rows.table);
   };
   auto table = read_with(spec.series.group_column);
+  // The log may name a column without its unit.
+  if (!table && table.error().kind == ErrorKind::Mismatch)
+    if (const auto columns = known_table_columns(path, files)) {
+      for (const std::string& column : *columns)
+        if (const std::string name = split_column_unit(column).first;
+            std::ranges::count(spec.series.known_columns, name) > 0)
+          named.renamed.try_emplace(column, name);
+      table = read_with(spec.series.group_column);
+    }
   if (!table && table.error().kind == ErrorKind::Mismatch && !spec.series.group_column.empty())
     table = read_with("");
   if (!table) return table;
@@ -95,17 +125,45 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
   return table;
 }
 
+bool KnownTable::shares_clock(const WrittenTime& time) const {
+  return !newest_->has_clock || time.has_offset == newest_->has_offset ||
+         (time.has_offset && offset_ms_);
+}
+
+std::string KnownTable::doubt_of_clock(const WrittenTime& time) const {
+  if (offset_ms_ != 0 || time.has_offset) return "";
+  return path_ +
+         " is in UTC, and the times of the log have no UTC offset; if they are local times, "
+         "download the file with timezone=auto";
+}
+
+std::string KnownTable::doubt_of_values(const std::string& column,
+                                        const TrainedRange& range) const {
+  std::uint64_t count = 0;
+  float example = 0;
+  for (const auto& [group, columns] : groups_) {
+    const auto found = columns.find(column);
+    if (found == columns.end()) continue;
+    for (const auto& [ms, value] : found->second.values)
+      if (range.excludes(value) && ++count == 1) example = value;
+  }
+  return count == 0 ? "" : path_ + ": " + range.warning(column, count, example);
+}
+
 float KnownTable::at(const std::string& group, const std::string& column, const WrittenTime& time,
                      std::int64_t ahead_ms, std::int64_t near_ms) const {
   constexpr std::int64_t kGapIntervals = 3;
   // Plain dates are days of the log's clock.
   const bool are_days = !newest_->has_clock;
-  if (!SeriesClock::is_dated(time) || (!are_days && time.has_offset != newest_->has_offset))
-    return NAN;
+  if (!SeriesClock::is_dated(time) || !shares_clock(time)) return NAN;
   const auto columns = groups_.find(has_groups_ ? group : "");
   if (columns == groups_.end() || !columns->second.contains(column)) return NAN;
   const auto& [values, usual_ms] = columns->second.at(column);
-  const std::int64_t ms = time.latest_utc_ms(0) + (are_days ? time.offset_ms : 0) + ahead_ms;
+  const std::int64_t ms = time.latest_utc_ms(0) +
+                          (are_days                                  ? time.offset_ms
+                           : time.has_offset && !newest_->has_offset ? offset_ms_.value_or(0)
+                                                                     : 0) +
+                          ahead_ms;
   // A table with shorter intervals than the log has a nearer value.
   const auto next = values.upper_bound(ms + std::min(near_ms, usual_ms / 2));
   if (next == values.begin()) return NAN;
@@ -115,7 +173,7 @@ float KnownTable::at(const std::string& group, const std::string& column, const 
 }
 
 std::string KnownTable::shortfall(const WrittenTime& time, const WrittenTime& end) const {
-  if (newest_->has_clock && time.has_offset != newest_->has_offset)
+  if (!shares_clock(time))
     return "the times of " + path_ + (time.has_offset ? " have no" : " have a") +
            " UTC offset, unlike those of the log; use the same time format in both";
   if (newest_->latest_utc_ms(0) < end.latest_utc_ms(0))

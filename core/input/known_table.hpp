@@ -11,6 +11,7 @@
 #include "core/data/notes.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/table/written_time.hpp"
+#include "core/input/trained_inputs.hpp"
 
 namespace signet {
 
@@ -32,7 +33,14 @@ class KnownTable {
   /// Why a forecast from `time` to `end` may lack values, with the remedy.
   std::string shortfall(const WrittenTime& time, const WrittenTime& end) const;
 
+  /// A warning if the table is in UTC, and `time`, of the log, does not say its zone; else "".
+  std::string doubt_of_clock(const WrittenTime& time) const;
+  /// TrainedRange::warning(), or "".
+  std::string doubt_of_values(const std::string& column, const TrainedRange& range) const;
+  const std::map<std::string, std::string>& units() const { return units_; }
+
  private:
+  bool shares_clock(const WrittenTime& time) const;
   class Collector;
   struct Column {
     std::map<std::int64_t, float> values;
@@ -42,7 +50,15 @@ class KnownTable {
   std::string path_;
   std::map<std::string, std::map<std::string, Column>> groups_;
   bool has_groups_ = false;
+  std::map<std::string, std::string> units_;
+  std::optional<std::int32_t> offset_ms_;  // of times without one, if the file states it
   std::optional<WrittenTime> newest_;
 };
+
+/// The names of a table's columns. Fails like Table::read_start().
+Result<std::vector<std::string>> known_table_columns(const std::string& path,
+                                                     const DataFiles& files);
+/// "temperature_2m" and "°C" of "temperature_2m (°C)". The second part is "" for other names.
+std::pair<std::string, std::string> split_column_unit(const std::string& column);
 
 }  // namespace signet

@@ -49,7 +49,8 @@ class DatasetBuilder final : public RowSink {
 
   Status add(InputRow& row) override {
     ++notes_.lines;
-    if (row.problem) leave_out(row);
+    if (row.problem && !reading_.source.is_history) leave_out(row);
+    row.ends_sample = row.ends_sample && !reading_.source.is_history;
     const bool usable = !row.problem && !row.is_blank && (forecasts_ || reading_.is_answered(row));
     unanswered_ += !row.problem && !row.is_blank && !usable ? 1 : 0;
     const bool windows = spec_.series.windows();

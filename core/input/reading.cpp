@@ -10,8 +10,10 @@
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/data/settings/spec.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/known_table.hpp"
 #include "core/input/media/aided_pass.hpp"
 
 namespace signet {
@@ -84,6 +86,19 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
 
 }  // namespace
 
+std::string Reading::logger() const {
+  return source.log > 0 ? std::to_string(source.log) : logger_of_name(source.path);
+}
+
+float Reading::known_value(const std::string& group, const std::string& column,
+                           const WrittenTime& time, std::int64_t ahead_ms) const {
+  float value = NAN;
+  for (const KnownTable* table : {given_known(), known_beside.get()})
+    if (table != nullptr && std::isnan(value))
+      value = table->at(group, column, time, ahead_ms, (spec.series.row_interval_ms - 1) / 2);
+  return value;
+}
+
 bool Reading::is_answered(const InputRow& row) const {
   if (has_labels()) return row.label >= 0;
   return std::ranges::none_of(row.targets, [](float target) { return std::isnan(target); });
@@ -119,10 +134,13 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   AidedPass pass(reading, **format, sources);
   std::vector<Error> failures;
   for (const Source& source : sources.files) {
+    reading.source = source;
     try {
       const auto cached = pass.begin(source, *first);
       if (auto read = cached ? *cached : read_source(reading, **format, source, *first); !read) {
-        if (!has_independent_rows(reading.spec) || !is_of_contents(read.error())) return read;
+        if (!(has_independent_rows(reading.spec) || source.is_rotated) ||
+            !is_of_contents(read.error()))
+          return read;
         reading.remark("the rest of a file is left out: " + read.error().message);
         failures.push_back(read.error());
       }

@@ -33,6 +33,7 @@ struct RowSelection {
 };
 
 struct IntervalState;
+class KnownTable;
 
 /// The settings and findings of one pass over data files, shared by formats and feature steps.
 struct Reading {
@@ -54,6 +55,13 @@ struct Reading {
       [](std::uint64_t /*line*/, const std::string& /*why*/) { return Status(); };
   std::function<void(const std::string& text)> warner = {};
 
+  std::function<const KnownTable*()> given_known = [] { return nullptr; };
+  /// Columns that show which line is the header, if `spec` names none.
+  std::vector<std::string> named_columns = {};
+
+  Source source = {};                                   ///< the current one
+  std::shared_ptr<const KnownTable> known_beside = {};  ///< data.known_file
+  std::optional<std::int32_t> stated_offset_ms = {};    ///< from UTC, in the lines above the header
   DataNotes notes = {};
   /// For each table without a header, the rotated file that has it.
   std::map<std::string, std::string> header_files = {};
@@ -66,6 +74,11 @@ struct Reading {
   std::map<std::string, bool> sensors = {};
   FeatureCache* cache = nullptr;  ///< for the features of a backbone; may be null
 
+  /// The same for the files of one log.
+  std::string logger() const;
+  /// KnownTable::at() of the given table, or else of the one beside the log.
+  float known_value(const std::string& group, const std::string& column, const WrittenTime& time,
+                    std::int64_t ahead_ms) const;
   bool has_labels() const { return answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.
   bool is_answered(const InputRow& row) const;

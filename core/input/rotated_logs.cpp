@@ -11,7 +11,7 @@
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
-#include "core/input/series_clock.hpp"
+#include "core/input/log_order.hpp"
 #include "core/input/survey.hpp"
 
 namespace signet {
@@ -42,19 +42,6 @@ bool begins_with_file(const std::string& whole, const std::string& part, const D
     ahead.erase(ahead.begin(), ahead.begin() + static_cast<std::ptrdiff_t>(piece->size()));
   }
 }
-
-/// Takes the date of the first row, and ends the reading.
-class FirstDate final : public RowSink {
- public:
-  std::optional<std::int64_t> ms;
-
-  Status begin(const RowLayout& /*layout*/) override { return {}; }
-  Status add(InputRow& row) override {
-    if (row.problem) return {};
-    if (row.time && SeriesClock::is_dated(*row.time)) ms = row.time->latest_utc_ms(0);
-    return Error{ErrorKind::Unavailable, "no further row is needed"};
-  }
-};
 
 /// Why a rotated file cannot be read together with files of these columns; "" if it can.
 std::string misfit_of(const Result<FileSurvey>& survey, const std::vector<std::string>& columns,
@@ -119,27 +106,12 @@ void RotatedLogs::remove_copies(Sources& sources) const {
   std::erase_if(sources.files, [&](const Source& file) { return copies.contains(file.path); });
 }
 
-/// True if the dates of the rows show that a higher count is newer, unlike with logrotate.
-bool RotatedLogs::counts_upwards(const Paths& log) const {
-  if (!spec_.series.windows() || log.size() < 3) return false;
-  Reading reading{.spec = spec_, .files = files_, .several = true, .wants_times = true};
-  std::optional<std::int64_t> before;
-  for (std::size_t i = 0; i + 1 < log.size(); ++i) {
-    rotated_logs_detail::FirstDate first;
-    const bool has_row = !read_rows(reading, {{Source{log[i]}}}, first);
-    if (!has_row || !first.ms || (before && *first.ms >= *before)) return false;
-    before = first.ms;
-  }
-  return true;
-}
-
 void RotatedLogs::put_in_order(Sources& sources) const {
   std::map<std::string, Source> unplaced;
   for (const Source& file : sources.files)
     if (is_version(file)) unplaced.emplace(file.path, file);
   std::map<std::string, Paths> by_newest;
   for (Paths log : logs_) {
-    if (counts_upwards(log)) std::reverse(log.begin(), log.end() - 1);
     const std::string newest = log.back();
     by_newest[newest] = std::move(log);
   }
@@ -151,6 +123,7 @@ void RotatedLogs::put_in_order(Sources& sources) const {
           sources.files.push_back(version->second);
     sources.files.push_back(std::move(file));
   }
+  order_by_rows(spec_, files_, sources.files);
 }
 
 bool RotatedLogs::remove_misfits(Sources& sources) {
@@ -185,6 +158,30 @@ bool RotatedLogs::remove_versions(Sources& sources, const Error& error) {
                             error.message);
   has_left_out_ = true;
   return true;
+}
+
+Result<Sources> find_log(const DataSpec& spec, const std::string& path, Part part,
+                         const DataFiles& files) {
+  auto named = find_sources(spec, {path}, part, files.list);
+  if (!named || !format_named(spec.format).has_columns() ||
+      spec.table.label_from != LabelSource::Column)
+    return named;
+  const bool is_one_file = part != Part::Train && named->files.front().path == path;
+  if (is_one_file && !spec.series.windows()) return named;
+  auto all = find_sources(spec, {path}, part, files.list, true);
+  if (!all) return all;
+  std::set<std::string> asked;
+  for (const Source& file : named->files) asked.insert(file.path);
+  for (Source& file : all->files) {
+    file.is_rotated = !asked.contains(file.path);
+    file.is_history = file.is_rotated && is_one_file;
+  }
+  const RotatedLogs logs(spec, files, path, *all);
+  logs.remove_copies(*all);
+  logs.put_in_order(*all);
+  // Without dates, nothing shows that the rows of one file continue those of another.
+  while (all->files.size() > 1 && all->files.back().is_history) all->files.pop_back();
+  return is_one_file && all->files.back().log == 0 ? named : all;
 }
 
 }  // namespace signet

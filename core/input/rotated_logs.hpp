@@ -21,7 +21,8 @@ class RotatedLogs {
   /// Removes the versions with which a newer one begins, as between logrotate's copy and its
   /// truncation.
   void remove_copies(Sources& sources) const;
-  /// Puts the files of each log together, the oldest first.
+  /// Puts the files of each log together, the oldest first: by order_by_rows(), or else by their
+  /// names.
   void put_in_order(Sources& sources) const;
 
   /// Returns reader(sources), a Result. If that fails, it tries again without the versions that do
@@ -40,7 +41,6 @@ class RotatedLogs {
   using Paths = std::vector<std::string>;
 
   bool is_version(const Source& file) const { return versions_.contains(file.path); }
-  bool counts_upwards(const Paths& log) const;
   bool remove_misfits(Sources& sources);
   bool remove_versions(Sources& sources, const Error& error);
 
@@ -51,12 +51,19 @@ class RotatedLogs {
   bool has_left_out_ = false;
 };
 
+/// The files at `path` with their rotated versions, without copies, and the oldest first. If `path`
+/// is one file that a model is applied to, its versions only supply history. Fails like
+/// find_sources().
+Result<Sources> find_log(const DataSpec& spec, const std::string& path, Part part,
+                         const DataFiles& files);
+
 /// Finds the files of `part` at `path`, and returns reader(sources). Training data include rotated
 /// versions; see RotatedLogs. Fails like find_sources().
 template <typename Reader>
 auto read_part(const DataSpec& spec, const std::string& path, Part part, const DataFiles& files,
                const Reader& reader) -> decltype(reader(Sources())) {
-  auto sources = find_sources(spec, {path}, part, files.list, part == Part::Train);
+  auto sources = part == Part::Train ? find_sources(spec, {path}, part, files.list, true)
+                                     : find_log(spec, path, part, files);
   if (!sources) return sources.error();
   if (part != Part::Train) return reader(*sources);
   RotatedLogs logs(spec, files, path, *sources);

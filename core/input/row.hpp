@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <span>
 #include <string>
@@ -28,8 +29,12 @@ struct RowLayout {
   bool has_times = false;
   /// The one row has the bytes of the file, for the step of the backbone to decode.
   bool is_photo_file = false;
-  bool has_words = false;  ///< rows have a cell for each category
+  bool has_words = false;     ///< rows have a cell for each category
+  bool has_readings = false;  ///< with data.resample: a row has only the sensors that reported then
 };
+
+/// In the rows that the resampler takes, this value ends the state of a sensor.
+inline constexpr float kUnavailable = std::numeric_limits<float>::infinity();
 
 /// A line of a table, an entry of an array, or a picture. Views are valid during RowSink::add().
 struct InputRow {
@@ -51,6 +56,8 @@ struct InputRow {
   std::optional<WrittenTime> forecast_time = {};  ///< of the last step
   std::int64_t step_unit_ms = 1;                  ///< the usual interval, if the steps are rows
   bool is_future = false;                         ///< it has values of data.known, but of no target
+  bool is_filled = false;   ///< it stands for a missing row of a regular log, and ends no sample
+  bool is_reading = false;  ///< it is unreadable, and would only have been part of a mean
   // Only if a model is applied:
   bool is_blank = false;     ///< no input has a value, so the row ends no sample
   std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time

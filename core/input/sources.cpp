@@ -270,7 +270,14 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
                                 spec.table.label_from != LabelSource::Column);
   for (const std::string& path : paths)
     if (auto added = finder.add(path, part); !added) return added.error();
-  return std::move(finder).finish();
+  Sources found = std::move(finder).finish();
+  if (found.files.size() > 1 && !spec.series.known_file.empty()) {
+    const auto is_known = [&](const Source& file) {
+      return unrotated(name_part(file.path)) == unrotated(spec.series.known_file);
+    };
+    if (!std::ranges::all_of(found.files, is_known)) std::erase_if(found.files, is_known);
+  }
+  return found;
 }
 
 bool stands_for_files(const std::string& path, const ListFolder& list) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,10 @@ struct Source {
   std::string path;
   std::string label = {};  ///< name of the folder of its class, if the format has such folders
   Part part = Part::Any;   ///< for archives
+  /// Files with the same number continue each other in time; 0 if their rows do not show that.
+  std::uint32_t log = 0;
+  bool is_rotated = false;  ///< nobody asked for it, so it is left out if it does not fit
+  bool is_history = false;  ///< its rows give no samples, but later ones may need them
 
   bool operator==(const Source&) const = default;
 };

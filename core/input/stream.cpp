@@ -4,12 +4,15 @@
 #include <cmath>
 #include <deque>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "core/input/derived/deriver.hpp"
 #include "core/input/derived/known_inputs.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/log_order.hpp"
+#include "core/input/rotated_logs.hpp"
 
 namespace signet {
 namespace {
@@ -24,8 +27,8 @@ class LaterRows {
     SamplePlace place;
   };
 
-  LaterRows(const DataSpec& spec, const std::vector<std::string>& columns, SampleSink& sink)
-      : known_(spec, columns), ahead_ms_(spec.series.ahead_ms), sink_(sink) {}
+  LaterRows(const Reading& reading, const std::vector<std::string>& columns)
+      : known_(reading.spec, columns), ahead_ms_(reading.spec.series.ahead_ms), reading_(reading) {}
 
   std::size_t ready_count() const { return ready_.size(); }
 
@@ -64,9 +67,9 @@ class LaterRows {
     waiting.pop_front();
     SamplePlace& place = sample.place;
     KnownInputs::Other other;
-    if (const KnownTable* table = sink_.known_table(); table != nullptr && place.time)
-      other = [&, table](const std::string& column, std::int64_t ahead_ms) {
-        return table->at(place.group, column, *place.time, ahead_ms, known_.near_ms());
+    if (place.time)
+      other = [&](const std::string& column, std::int64_t ahead_ms) {
+        return reading_.known_value(place.group, column, *place.time, ahead_ms);
       };
     const std::size_t found = known_.fill(series, place.series_ms, sample.inputs, other);
     place.known = found == known_.count() ? KnownShare::Complete
@@ -77,7 +80,7 @@ class LaterRows {
 
   KnownInputs known_;
   std::int64_t ahead_ms_;
-  SampleSink& sink_;
+  const Reading& reading_;
   std::map<std::uint32_t, std::deque<Sample>> waiting_;
   std::vector<Sample> ready_;
   std::uint64_t count_ = 0;
@@ -90,12 +93,12 @@ class SampleBatcher final : public RowSink {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     const SeriesSpec& series = reading_.spec.series;
-    if (!series.forecasts()) rings_.clear();
+    if (reading_.source.is_history) history_.insert(file_);
     if (!series.derives() || deriver_ || layout.shape.empty()) return {};
     auto deriver = Deriver::create(reading_.spec, layout.columns, file_);
     if (!deriver) return deriver.error();
     deriver_ = *std::move(deriver);
-    if (!series.known_columns.empty()) later_.emplace(reading_.spec, layout.columns, sink_);
+    if (!series.known_columns.empty()) later_.emplace(reading_, layout.columns);
     return {};
   }
 
@@ -104,7 +107,8 @@ class SampleBatcher final : public RowSink {
     const bool windows = reading_.spec.series.windows();
     if (row.problem) {
       if (auto passed = pass_on(); !passed) return passed;
-      if (auto told = sink_.add_unreadable(file_, *row.problem); !told) return told;
+      if (!reading_.source.is_history)
+        if (auto told = sink_.add_unreadable(file_, *row.problem); !told) return told;
       if (!windows || !row.has_features()) return {};
     }
     Group& group = group_of(row);
@@ -182,13 +186,16 @@ class SampleBatcher final : public RowSink {
 
   Status pass_batch(const std::string& file) {
     if (places_.empty()) return {};
-    return sink_.add(file, std::exchange(features_, {}), std::exchange(places_, {}));
+    if (!history_.contains(file))
+      return sink_.add(file, std::exchange(features_, {}), std::exchange(places_, {}));
+    sink_.add_history(std::exchange(features_, {}), std::exchange(places_, {}));
+    return {};
   }
 
   /// Null if the row ends a sample, lies between two that data.window's step selects, or only has
   /// known values.
   const char* why_unusable(const InputRow& row, bool was_complete) const {
-    if (row.ends_sample || row.is_future) return nullptr;
+    if (row.ends_sample || row.is_future || row.is_filled) return nullptr;
     if (row.is_blank) return "no input of the model has a value; check the sensors and their names";
     if (was_complete) return "a target of the forecast has no value; check its sensor and its name";
     if (row.series_rows >= reading_.spec.series.rows_needed()) return nullptr;
@@ -204,6 +211,7 @@ class SampleBatcher final : public RowSink {
   Group& group_of(const InputRow& row) {
     Group& group = groups_.try_emplace(std::string(row.group), Group{row.series}).first->second;
     if (group.series == row.series) return group;
+    rings_.erase(group.series);
     if (deriver_) deriver_->end_series(group.series);
     return group = {row.series};
   }
@@ -236,6 +244,7 @@ class SampleBatcher final : public RowSink {
   Reading& reading_;
   SampleSink& sink_;
   std::string file_;
+  std::set<std::string> history_;
   std::map<std::uint32_t, Ring> rings_;
   std::map<std::string, Group> groups_;
   std::optional<Deriver> deriver_;
@@ -248,6 +257,15 @@ class SampleBatcher final : public RowSink {
 
 struct AllFeatures final : SampleSink {
   std::vector<float> values;
+  const TrainedInputs* checks = nullptr;
+  bool has_windows = false;
+
+  const TrainedInputs* trained() const override { return checks; }
+  /// A missing sample would shift all later ones against their rows.
+  Status add_unusable(const std::string& file, const std::string& why) override {
+    return has_windows ? Status()
+                       : Error{ErrorKind::Mismatch, file + ": a row has no sample: " + why};
+  }
 
   Status add(const std::string& /*file*/, std::vector<float> features,
              std::span<const SamplePlace> /*places*/) override {
@@ -262,11 +280,15 @@ struct AllFeatures final : SampleSink {
 }  // namespace
 
 Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,
-                                const ListFolder& list) {
-  auto sources = find_sources(spec, paths, Part::Unlabelled, list);
+                                const DataFiles& files) {
+  auto sources = paths.size() == 1 ? find_log(spec, paths[0], Part::Unlabelled, files)
+                                   : find_sources(spec, paths, Part::Unlabelled, files.list);
+  // Predictions of single rows keep the order of the command line.
+  if (sources && paths.size() > 1 && spec.series.windows())
+    order_by_rows(spec, files, sources->files);
   if (sources || sources.error().kind != ErrorKind::Missing) return sources;
   for (const Format& other : formats())
-    if (auto found = find_sources(std::string(other.name), paths, Part::Unlabelled, list))
+    if (auto found = find_sources(std::string(other.name), paths, Part::Unlabelled, files.list))
       return found;
   return sources;
 }
@@ -277,7 +299,10 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
   reading.origin_of = [&sink](const FilePlace& place) { return sink.origin_of(place); };
   reading.trained = sink.trained();
   reading.is_followed = sink.follows();
-  reading.is_old = [&sink](std::uint64_t line) { return sink.is_old(line); };
+  reading.is_old = [&](std::uint64_t line) {
+    return reading.source.is_history || sink.is_old(line);
+  };
+  reading.given_known = [&sink] { return sink.known_table(); };
   reading.warner = [&sink](const std::string& text) { sink.warn(text); };
   SampleBatcher batcher(reading, sink);
   reading.skip = [&batcher](std::uint64_t line, const std::string& why) {
@@ -288,10 +313,12 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
 }
 
 Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
-                                         const DataFiles& files) {
-  const auto sources = find_unlabelled(spec, {path}, files.list);
+                                         const DataFiles& files, const TrainedInputs* trained) {
+  const auto sources = find_unlabelled(spec, {path}, files);
   if (!sources) return sources.error();
   AllFeatures all;
+  all.checks = trained;
+  all.has_windows = spec.series.windows();
   if (auto read = stream_samples(spec, *sources, files, all); !read) return read.error();
   return std::move(all.values);
 }

@@ -45,6 +45,9 @@ class SampleSink {
   /// `features` is [places.size(), inputs] in raw units; NaN is a missing value.
   virtual Status add(const std::string& file, std::vector<float> features,
                      std::span<const SamplePlace> places) = 0;
+  /// Takes the samples of files that only supply history.
+  virtual void add_history(std::vector<float>&& /*features*/,
+                           std::span<const SamplePlace> /*places*/) {}
   virtual Status add_unreadable(const std::string& file, const Error& problem) = 0;
   /// Reports a guess or an omission.
   virtual void remark(const std::string& /*text*/) {}
@@ -68,9 +71,10 @@ class SampleSink {
   virtual bool follows() const { return false; }
 };
 
-/// Finds data for predictions. Folders may have files of another format than that of `spec`.
+/// Finds data for predictions, as find_log() does. Folders may have files of another format than
+/// that of `spec`.
 Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,
-                                const ListFolder& list);
+                                const DataFiles& files);
 
 /// Passes the samples on while the files are read, in batches of about 1 MiB, and whenever a pipe
 /// has no more data. Forecasts with data.known wait for the later rows of their series, and in a
@@ -78,8 +82,10 @@ Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::str
 Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
                       SampleSink& sink);
 
-/// The features of all samples at `path`, [samples, inputs]. Also fails at an unreadable row.
+/// The features of all samples at `path`, [samples, inputs]. Also fails at an unreadable row, and
+/// with `trained` at an empty one or a wrong unit.
 Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
-                                         const DataFiles& files);
+                                         const DataFiles& files,
+                                         const TrainedInputs* trained = nullptr);
 
 }  // namespace signet

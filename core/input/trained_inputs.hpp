@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cmath>
+#include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/data/notes.hpp"
@@ -13,6 +15,10 @@ struct TrainedRange {
   /// The range is that of the previous row's value minus this row's. A forecast of changes works at
   /// any level of its targets.
   bool of_steps = false;
+
+  bool excludes(float value) const;
+  /// For `count` values that it excludes.
+  std::string warning(const std::string& column, std::uint64_t count, float example) const;
 };
 
 /// Describes a model's training inputs, so that later data can be compared with them.

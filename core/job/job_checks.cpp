@@ -244,6 +244,14 @@ void check_series(const Job& job, Rules& rules) {
   check_derive(job, rules);
   check_curve(series, rules);
   check_known(job.data, rules);
+  rules.need(
+      !job.data.table.resamples || (series.derive == Derive::Changes && series.row_interval_ms > 0),
+      {"data.resample", "data.derive", "data.row_interval"},
+      "needs data.derive = \"changes\" and data.row_interval");
+  rules.need(series.known_file.empty() ||
+                 (!series.known_columns.empty() && !job.data.feature_columns.empty()),
+             {"data.known_file", "data.known", "data.features"},
+             "needs data.known and data.features");
   rules.need(series.stretch_ms == 0 || !series.windows() || series.derive == Derive::Statistics,
              {"data.stretch", "data.window"},
              "is for single rows and for data.derive = \"statistics\": remove this key");

@@ -51,7 +51,7 @@ struct MqttLink::Shared {
   std::condition_variable changed;
   bool closing = false, stay_online = false, closed = false;  // under the mutex
   Waker waker;
-  std::atomic<bool> requested = false, available = true;
+  std::atomic<bool> requested = false, available = setup.available;
 
   bool has_availability() const { return !setup.availability_topic.empty(); }
   bool is_closing() {

@@ -27,6 +27,7 @@ class MqttLink {
     std::vector<std::string> filters = {};  ///< subscribed to in each connection
     /// Takes a message of a subscription. Called on the thread of the link, and not after close().
     std::function<void(const MqttMessage& message)> receive = {};
+    bool available = true;  ///< until set_available()
   };
   explicit MqttLink(Setup setup);
   ~MqttLink() { close(false); }

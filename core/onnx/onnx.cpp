@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <initializer_list>
+#include <limits>
 #include <span>
 #include <string>
 #include <string_view>
@@ -144,7 +145,12 @@ void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& i
     return graph.add("Softmax", {}, {{"axis", {1}, false}}, "probabilities");
   if (!last_values.empty()) {
     add_scale(graph, "target", card.target_normalisation, "changes");
-    return graph.add("Add", {last_values}, {}, "targets");
+    if (card.rests_at_zero.empty()) return graph.add("Add", {last_values}, {}, "targets");
+    graph.add("Add", {last_values});
+    std::vector<float> floors(card.model.outputs, std::numeric_limits<float>::lowest());
+    for (std::size_t i = 0; i < floors.size(); ++i)
+      if (card.rests_at_zero[i % card.rests_at_zero.size()]) floors[i] = 0;
+    return graph.add("Max", {graph.constant("floors", {1, floors.size()}, floors)}, {}, "targets");
   }
   if (is_regression(card.model.loss))
     return add_scale(graph, "target", card.target_normalisation, "targets");

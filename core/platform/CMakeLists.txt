@@ -1,6 +1,6 @@
 # The only module of core/ that accesses the machine.
 add_library(signet_platform STATIC
-  board.cpp log.cpp system_error.cpp terminal.cpp
+  board.cpp log.cpp system_error.cpp terminal.cpp wall_clock.cpp
   files/access.cpp files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/feature_cache.cpp files/files.cpp
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp
   net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/metered.cpp net/own_addresses.cpp

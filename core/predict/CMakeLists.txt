@@ -8,7 +8,8 @@ add_library(signet_predict STATIC
   alarms/alarms.cpp alarms/board_baseline.cpp alarms/episodes.cpp alarms/normal_errors.cpp alarms/threshold.cpp
   evaluation/alarm_counts.cpp evaluation/evaluation.cpp evaluation/past_forecasts.cpp evaluation/trained_part.cpp
   evaluation/worst_part.cpp
-  forecasts/forecast_fallback.cpp forecasts/forecast_steps.cpp forecasts/lacking_known.cpp
+  forecasts/forecast_doubts.cpp forecasts/forecast_fallback.cpp
+  forecasts/forecast_steps.cpp forecasts/lacking_known.cpp
   intervals/held_out_errors.cpp intervals/intervals.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict

@@ -57,6 +57,30 @@ void describe_inputs(ModelCard& card, const FeatureRows& rows) {
     *each = for_windows(*each, card.data.series.rows);
 }
 
+/// True for each target that is never negative, and within a hundredth of its maximum in a
+/// twentieth of the samples. Empty if there is none.
+std::vector<bool> resting_targets(const Dataset& data, std::size_t targets) {
+  std::vector<std::vector<float>> truths(targets);
+  RowBuffer buffer;
+  for (std::size_t i = 0; i < data.size(); i += data.size() / kSamplesMax + 1) {
+    const auto row = data.rows().read(i, 1, buffer);
+    if (!row) return {};
+    // The samples take turns with the steps, which also reach into filled gaps.
+    const auto changes = data.targets().subspan(i * data.targets_count() +
+                                                truths[0].size() * targets % data.targets_count());
+    for (std::size_t t = 0; t < targets; ++t)
+      truths[t].push_back(std::get<std::span<const float>>(*row)[t] + changes[t]);
+  }
+  std::vector<bool> rests;
+  for (const std::vector<float>& values : truths) {
+    const float high = std::ranges::max(values);
+    const auto zeros =
+        std::ranges::count_if(values, [&](float value) { return value <= high / 100; });
+    rests.push_back(std::ranges::min(values) >= -1e-6F * high && 20 * zeros >= std::ssize(values));
+  }
+  return std::count(rests.begin(), rests.end(), true) > 0 ? rests : std::vector<bool>();
+}
+
 }  // namespace data_figures_detail
 
 void add_data_figures(ModelCard& card, std::span<const float> parameters, const Dataset& data) {
@@ -64,6 +88,8 @@ void add_data_figures(ModelCard& card, std::span<const float> parameters, const 
   SIGNET_CHECK(data.features_count() == card.inputs_count(), "the features of the model");
   if (data.size() == 0) return;
   card.rows = data.notes().rows;
+  if (card.data.table.resamples && data.targets_count() > 0)
+    card.rests_at_zero = resting_targets(data, card.data.target_columns.size());
   const Dataset& rows = data.window_rows() == nullptr ? data : *data.window_rows();
   if (!rows.rows().are_bytes()) describe_inputs(card, rows.rows());
   if (card.model.loss != LossKind::Reconstruction) return;

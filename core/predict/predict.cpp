@@ -6,20 +6,36 @@
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms/alarms.hpp"
 #include "core/predict/alarms/threshold.hpp"
+#include "core/predict/forecasts/forecast_doubts.hpp"
 #include "core/predict/forecasts/forecast_fallback.hpp"
 #include "core/predict/forecasts/lacking_known.hpp"
+#include "core/predict/intervals/held_out_errors.hpp"
 #include "core/predict/intervals/intervals.hpp"
 #include "core/predict/prediction_text.hpp"
+#include "core/predict/recent_samples.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace predict_detail {
+
+/// The number of samples that the threshold, fallback and intervals of the last one depend on.
+std::size_t samples_for_last(const SeriesSpec& series, bool has_intervals) {
+  std::uint64_t count =
+      1 + ForecastFallback::rows_remembered(series) + Alarms::rows_remembered(series);
+  if (has_intervals && series.derive == Derive::Changes)
+    count += kErrorRowsMax *
+             static_cast<std::uint64_t>(1 + error_period_ms(series) /
+                                                std::max<std::int64_t>(1, series.row_interval_ms));
+  return static_cast<std::size_t>(count);
+}
 
 /// One execution of the command.
 class Run final : public SampleSink {
@@ -40,18 +56,24 @@ class Run final : public SampleSink {
     if (!threshold) return fail(ExitCode::Data, threshold.error());
     format_.threshold = *threshold;
     alarms_.use(card(), *threshold, options_.fixed_threshold);
-    if (options_.known) {
-      auto table = KnownTable::read(card().data, card().rows, *options_.known, io_.files);
-      if (!table) return fail(ExitCode::Data, table.error());
-      known_ = *std::move(table);
-    }
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
-    const auto sources = find_unlabelled(spec_, named, io_.files.list);
+    const auto sources = find_unlabelled(spec_, named, io_.files);
     if (!sources) return fail(ExitCode::Data, sources.error());
+    if (options_.known || !spec_.series.known_file.empty()) {
+      const std::string beside = folder_part(sources->files.back().path) + spec_.series.known_file;
+      auto table =
+          KnownTable::read(card().data, card().rows, options_.known.value_or(beside), io_.files);
+      if (!table) return fail(ExitCode::Data, table.error());
+      for (const std::string& doubt : doubts_of_known(card(), *table)) io_.warn(doubt);
+      known_ = *std::move(table);
+    }
     const Format* first = format_of(sources->files[0].path, "");
-    if (sources->files.size() > 1 || (first != nullptr && first->file_is_sample)) format_.file = "";
+    if (std::ranges::count(sources->files, false, &Source::is_history) > 1 ||
+        (first != nullptr && first->file_is_sample))
+      format_.file = "";
     Status done = stream_samples(spec_, *sources, io_.files, *this);
+    if (done && options_.last) done = answer_last();
     if (done) done = write("");
     if (!output_ended_) sum_up();  // otherwise the counts cover only a part of the data
     return done || output_ended_ ? code_ : fail(ExitCode::Data, done.error());
@@ -59,6 +81,44 @@ class Run final : public SampleSink {
 
   Status add(const std::string& file, std::vector<float> features,
              std::span<const SamplePlace> places) override {
+    unusable_.clear();
+    if (options_.last || spec_.series.forecasts()) recent_.add(file, features, places);
+    return options_.last ? Status() : answer(file, std::move(features), places);
+  }
+
+  void add_history(std::vector<float>&& features, std::span<const SamplePlace> places) override {
+    options_.last ? recent_.add("", features, places) : learn(std::move(features), places);
+  }
+
+  Status add_unreadable(const std::string& file, const Error& problem) override {
+    ++unreadable_;
+    // A broken sensor affects all lines, so later warnings come at powers of two only.
+    if (unreadable_ < 16 || (unreadable_ & (unreadable_ - 1)) == 0) io_.warn(problem.message);
+    code_ = ExitCode::Data;
+    if (format_.file) format_.file = file;
+    // Rows of a window have no output lines of their own.
+    return spec_.series.windows() || options_.last
+               ? Status()
+               : write(unreadable_line(card(), format_, problem.message));
+  }
+
+  /// Without windows, each row has its line of output.
+  Status add_unusable(const std::string& file, const std::string& why) override {
+    unusable_ = why;
+    if (format_.file) format_.file = file;
+    return spec_.series.windows() || options_.last ? Status()
+                                                   : write(unreadable_line(card(), format_, why));
+  }
+
+  void remark(const std::string& text) override { io_.warn(text); }
+  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
+  const KnownTable* known_table() override { return known_ ? &*known_ : nullptr; }
+
+ private:
+  const ModelCard& card() const { return predictor_.card(); }
+
+  Status answer(const std::string& file, std::vector<float> features,
+                std::span<const SamplePlace> places) {
     const Dataset data({card().inputs_count()}, std::move(features), {}, {});
     Predictions found = predictor_.predict(data, 0, data.size());
     last_values_ += fallback_.apply(found, places);
@@ -69,29 +129,23 @@ class Run final : public SampleSink {
     return write(prediction_lines(card(), format_, found, places));
   }
 
-  Status add_unreadable(const std::string& file, const Error& problem) override {
-    ++unreadable_;
-    // A broken sensor affects all lines, so later warnings come at powers of two only.
-    if (unreadable_ < 16 || (unreadable_ & (unreadable_ - 1)) == 0) io_.warn(problem.message);
-    code_ = ExitCode::Data;
-    if (format_.file) format_.file = file;
-    // Rows of a window have no output lines of their own.
-    return spec_.series.windows() ? Status()
-                                  : write(unreadable_line(card(), format_, problem.message));
+  void learn(std::vector<float> features, std::span<const SamplePlace> places) {
+    const Dataset data({card().inputs_count()}, std::move(features), {}, {});
+    Predictions found = predictor_.predict(data, 0, data.size());
+    fallback_.apply(found, places);
+    intervals_.learn(found, places);
+    alarms_.apply(found, places);
   }
 
-  /// Without windows, each row has its line of output.
-  Status add_unusable(const std::string& file, const std::string& why) override {
-    if (format_.file) format_.file = file;
-    return spec_.series.windows() ? Status() : write(unreadable_line(card(), format_, why));
+  Status answer_last() {
+    for (const auto& [group, samples] : recent_.groups()) {
+      for (std::size_t i = 0; i + 1 < samples.size(); ++i)
+        learn(samples[i].features, {&samples[i].place, 1});
+      const auto& [file, features, place] = samples.back();
+      if (auto done = answer(file, features, {&place, 1}); !done) return done;
+    }
+    return {};
   }
-
-  void remark(const std::string& text) override { io_.warn(text); }
-  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
-  const KnownTable* known_table() override { return known_ ? &*known_ : nullptr; }
-
- private:
-  const ModelCard& card() const { return predictor_.card(); }
 
   ExitCode fail(ExitCode code, const Error& error) {
     io_.fail(error.message);
@@ -123,7 +177,26 @@ class Run final : public SampleSink {
     }
   }
 
+  void doubt_newest() {
+    if (!unusable_.empty() && (options_.last || spec_.series.forecasts()))
+      io_.warn("the newest rows have no prediction, because " + unusable_);
+    for (const auto& [group, samples] : recent_.groups()) {
+      const RecentSamples::Sample& newest = samples.back();
+      for (const std::string& doubt :
+           {doubt_of_history(card(), newest.features),
+            doubt_of_age(spec_.series, newest.place, io_.now_ms, io_.local_offset_ms)})
+        if (!doubt.empty())
+          io_.warn("the newest forecast " +
+                   (group.empty() ? "" : "for " + quoted_text(group) + " ") + doubt);
+    }
+    if (!known_ || recent_.groups().empty()) return;
+    const auto time = recent_.groups().begin()->second.back().place.time;
+    if (const std::string doubt = time ? known_->doubt_of_clock(*time) : ""; !doubt.empty())
+      io_.warn(doubt);
+  }
+
   void sum_up() {
+    doubt_newest();
     const auto share = [&](std::uint64_t count) {
       return std::to_string(count) + " of " + std::to_string(samples_) + " forecasts ";
     };
@@ -154,6 +227,8 @@ class Run final : public SampleSink {
   Alarms alarms_;
   std::optional<KnownTable> known_;
   SamplePlace last_lacking_;
+  RecentSamples recent_{options_.last ? samples_for_last(spec_.series, format_.intervals) : 1};
+  std::string unusable_;  // why the rows after the last sample give none
   std::uint64_t samples_ = 0, last_values_ = 0, lacking_ = 0, unbounded_ = 0;
   std::uint64_t unreadable_ = 0;
   bool begun_ = false, output_ended_ = false, ends_unbounded_ = false;

@@ -26,6 +26,7 @@ struct PredictOptions {
   bool fixed_threshold = false;           ///< it does not follow the recent scores
   std::optional<double> coverage = {};    ///< the share of true values that intervals should hold
   std::optional<std::string> known = {};  ///< a file with the columns of data.known
+  bool last = false;                      ///< only the newest prediction of each group is printed
 };
 
 /// Input and output of the command.
@@ -34,6 +35,9 @@ struct PredictIo {
   /// Returns false if the reader has closed the output; the command then ends without an error.
   std::function<Result<bool>(std::string_view text)> write;
   std::function<void(const std::string&text)> warn, fail;
+  /// The present since 1970, and the offset of the local time. With 0, no forecast counts as old.
+  std::int64_t now_ms = 0;
+  std::int32_t local_offset_ms = 0;
 };
 
 /// Reads a model file and, if it is given, its job file. Errors name the file.

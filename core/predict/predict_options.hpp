@@ -36,6 +36,7 @@ inline CommandOptions add_predict(CommandParser& parser, PredictArguments& into)
   predict.list("data", into.data, "DATA",
                "Files, folders or patterns, as for training; default: - (standard input)");
   predict.flag("--json", options.json, "Print JSON Lines instead of CSV");
+  predict.flag("--last", options.last, "Print only the newest prediction of each group");
   predict.flag("--probabilities", options.all_probabilities,
                "Print the probability of every class");
   predict.option("--coverage", into.coverage, "SHARE", kCoverageHelp);

@@ -272,22 +272,29 @@ std::string short_list(const Series& series, std::size_t steps) {
 }
 
 /// The form depends only on the model, so that it is the same in all messages.
-Field curve_field(const ModelCard& card, std::span<const Series> all, const SamplePlace& end) {
-  constexpr std::size_t kOtherBytes = 1000, kTimeBytes = 41, kValueBytes = 17;
+std::vector<Field> curve_fields(const ModelCard& card, std::span<const Series> all,
+                                const SamplePlace& end) {
+  constexpr std::size_t kOtherBytes = 1000, kTimeBytes = 41, kValueBytes = 17, kQuarterHours = 96;
   const std::vector<std::int64_t> steps = steps_of(card.data.series);
   std::size_t bytes = kTimeBytes;
   for (const Series& series : all) bytes += series.name.size() + kValueBytes;
   const auto is_uneven = [&](std::int64_t a, std::int64_t b) {
     return b - a != steps[1] - steps[0];
   };
-  if (kOtherBytes + steps.size() * bytes <= kAttributeBytesMax ||
+  const bool is_short = steps.size() <= kQuarterHours;
+  if ((is_short && card.data.table.resamples) ||
+      kOtherBytes + steps.size() * bytes <= kAttributeBytesMax ||
       std::ranges::adjacent_find(steps, is_uneven) != steps.end())
-    return timed_list(card, all, end);
+    return {timed_list(card, all, end)};
   std::vector<Field> lists;
   for (const Series& series : all) lists.push_back({series.name, short_list(series, steps.size())});
   const auto step_ms = static_cast<double>((steps[1] - steps[0]) * end.step_unit_ms);
   const Field distance{"step_s", step_ms > 0 ? value_text(step_ms / 1000, 2 * kDigits) : ""};
-  return {unused_name(card, "forecast_values"), json_object(joined({distance}, std::move(lists)))};
+  std::vector<Field> fields{
+      {unused_name(card, "forecast_values"), json_object(joined({distance}, std::move(lists)))}};
+  // Templates for older models may read either form.
+  if (is_short) fields.push_back(timed_list(card, all, end));
+  return fields;
 }
 
 }  // namespace prediction_text_detail
@@ -343,7 +350,8 @@ std::string prediction_message(const ModelCard& card, const PredictionFormat& fo
   std::vector<Field> values = fields_of(card, as_json, predictions, sample);
   for (const auto& [name, value] : more) values.push_back(number_field(name, value));
   if (card.data.series.is_curve())
-    values.push_back(curve_field(card, series_of(card, format, predictions, sample), end));
+    values = joined(std::move(values),
+                    curve_fields(card, series_of(card, format, predictions, sample), end));
   return json_object(line_fields(card, as_json, &end, 0, std::move(values)));
 }
 

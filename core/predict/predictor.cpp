@@ -86,6 +86,7 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
       }
       for (std::size_t i = 0; i < predictions_.last_values.size(); ++i)
         predictions_.outputs[i] += predictions_.last_values[i];
+      keep_above_zero(card().rests_at_zero, predictions_.outputs);
       predictions_.is_last_value.assign(predictions_.last_values.size(), false);
       break;
     }
@@ -181,6 +182,11 @@ std::size_t most_likely(const Predictions& predictions, std::size_t sample) {
   const std::size_t width = predictions.outputs.size() / predictions.samples;
   const auto row = std::span(predictions.outputs).subspan(sample * width, width);
   return static_cast<std::size_t>(std::max_element(row.begin(), row.end()) - row.begin());
+}
+
+void keep_above_zero(const std::vector<bool>& rests_at_zero, std::span<float> values) {
+  for (std::size_t i = 0; !rests_at_zero.empty() && i < values.size(); ++i)
+    if (values[i] < 0 && rests_at_zero[i % rests_at_zero.size()]) values[i] = 0;
 }
 
 DataSpec input_settings(const ModelCard& card) {

@@ -88,6 +88,9 @@ class Predictor {
 /// The settings with which data are read for a model: its columns and classes, in its order.
 DataSpec input_settings(const ModelCard& card);
 
+/// Raises negative `values`, [..., targets], to 0 for the targets of ModelCard::rests_at_zero.
+void keep_above_zero(const std::vector<bool>& rests_at_zero, std::span<float> values);
+
 /// Errors of a reconstruction on all samples of `data`.
 std::vector<double> errors_on(Predictor& predictor, const Dataset& data);
 

@@ -12,7 +12,8 @@ if(NOT CMAKE_CROSSCOMPILING)
     endforeach()
   endfunction()
   signet_add_cli_tests("" plot simulate)
-  signet_add_cli_tests(SLOW adapt checks curve events forecast init init_logs init_pages init_property stability verdict)
+  signet_add_cli_tests(SLOW adapt checks curve events forecast init init_logs init_pages init_property stability
+    time_axis verdict)
   signet_add_cli_tests(LONG examples privacy)
   signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>
     $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW TIMEOUT 600)

@@ -159,7 +159,7 @@ class Anomalies(Workbench):
         self.write_log("rest.csv", rows[80:])
         whole, rest = (self.scores("m.a.safetensors", name) for name in ("whole.csv", "rest.csv"))
         for name, lost, expected in (("log-2.csv", 10, whole), ("log-2.csv", 20, whole[:80] + rest),
-                                     ("other.csv", 0, whole[:80] + rest)):
+                                     ("other.csv", 0, whole), ("other.csv", -40, whole[:80] + rest)):
             self.write_log("log-1.csv", rows[:80])
             self.write_log(name, rows[80:], 80 + lost)
             self.assertEqual(self.scores("m.a.safetensors", "log-1.csv", name), expected)

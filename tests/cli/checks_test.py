@@ -52,7 +52,9 @@ class Checks(Workbench):
         self.write_wave("fast.csv", 60, 3000)
         self.write_wave("slow.csv", 900)
         self.train("--forecast", "t", "--ahead", "1h")
-        with_key = (self.folder / "job.toml").read_text()
+        self.assertLess(self.error("fast.csv"), 0.6)
+        self.signet("predict", "m.safetensors", "slow.csv", code=4)
+        with_key = (self.folder / "job.toml").read_text().replace("resample", "# resample")
         self.assertIn('row_interval = "5min"', with_key)
         for job in (with_key, with_key.replace("row_interval", "# row_interval")):
             self.write("job.toml", job)
@@ -67,7 +69,8 @@ class Checks(Workbench):
         self.write_wave("boards/a.csv", 300)
         self.write_wave("boards/b.csv", 60, 7500)
         self.train("--forecast", "t", "--ahead", "1h", rounds="5")
-        self.write("job.toml", (self.folder / "job.toml").read_text().replace("row_interval", "# row_interval"))
+        job = (self.folder / "job.toml").read_text()
+        self.write("job.toml", job.replace("row_interval", "# row_interval").replace("resample", "# resample"))
         refused = self.signet("simulate", "job.toml", "--boards", "boards", code=4)
         self.assertIn('add row_interval = "5min"', refused.stderr)
 

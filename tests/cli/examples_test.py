@@ -11,13 +11,13 @@ from workbench import ROOT, Workbench, main
 
 
 class Examples(Workbench):
-    def run_example(self, name: str, header: list[str] | None = None) -> list[dict[str, str]]:
+    def run_example(self, name: str) -> list[dict[str, str]]:
         example = ROOT / "examples" / name
         shutil.copy(example / "make_data.py", self.folder)
         commands = "".join(re.findall(r"```sh\n(.*?)```", (example / "README.md").read_text(), re.S)).splitlines()
         self.assertLessEqual(len(commands), 5)
         outputs = [self.run_command(["bash", "-o", "pipefail", "-c", command]).stdout for command in commands]
-        return list(csv.DictReader(io.StringIO(outputs[-1]), header))
+        return list(csv.DictReader(io.StringIO(outputs[-1])))
 
     def check_classes(self, name: str) -> None:
         rows = self.run_example(name)
@@ -26,7 +26,8 @@ class Examples(Workbench):
 
     def test_forecast(self) -> None:
         [header] = re.findall(r"`(line,.*?)`", (ROOT / "examples/forecast/README.md").read_text())
-        rows = self.run_example("forecast", header.split(","))
+        rows = self.run_example("forecast")
+        self.assertEqual(list(rows[0]), header.split(","))
         self.assertEqual([row["forecast_time"] for row in rows], [f"2024-08-16T{hour:02}:00:00" for hour in range(24)])
         self.assertTrue(all(float(row["kw_low"]) < float(row["kw"]) < float(row["kw_high"]) for row in rows))
         week, errors = Picture(self.folder / "forecast.svg").panels

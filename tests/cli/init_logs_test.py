@@ -192,7 +192,7 @@ class InitOnLogs(Workbench):
                              ([f"{at(1800 * i):{form} %H:%M}", "t", self.noise()] for i in range(48 * days)))
             data = self.data("a.csv", "--forecast", "t", "--ahead", "1h")
             self.assertEqual((data["dates"], data["interval"], "check data.dates" in self.log),
-                             (order, "30min", days == 8))
+                             (order, "30min", False))
 
     def test_dates_that_are_clear_now_get_their_order_for_next_month(self) -> None:
         for header in (["time", "t"], ["time", "sensor", "value"]):

@@ -129,6 +129,14 @@ void fuzz_csv(ByteView input) {
   readings.table.interval_ms = 60'000;
   readings.series.gap_s = 600;
   readings.unreadable_max = 1;
+  DataSpec resampled = changes;
+  resampled.table.resamples = true;
+  resampled.series.row_interval_ms = resampled.series.ahead_ms = resampled.table.interval_ms =
+      3'600'000;
+  resampled.series.dates = DateOrder::YearFirst;
+  const DataFiles halves = files_of(
+      {{"d/a.csv", to_bytes(input)}, {"d/b.csv", to_bytes(input.first(input.size() / 2))}});
+  static_cast<void>(bool{load_dataset(resampled, "d", Part::Train, halves)});
   DataSpec groups = readings;
   groups.series.group_column = "g";
   static_cast<void>(bool{interval_of_long_table({"t"}, files_of({{"t", to_bytes(input)}}))});
@@ -160,6 +168,10 @@ std::vector<Bytes> csv_seeds() {
           bytes_of("Online\na/b {\"Time\":\"2025-05-01T10:00:00\",\"y\":{\"z\":1}}\n"),
           bytes_of("Entity Id,State,Last Changed,temperature\nc,heat,04/03/2025 10:00,21\ny,"
                    "\"1\r\n\",Tue Mar 04 2025 10:01:00 GMT+0100 (CET)\n"),
+          bytes_of("time,y\n2025050110,T=1\n2025-05-01_11-00-00,T=2\n25-05-01 12:0:0,T=3\n13:00:00 "
+                   "2025/5/1,T=4\n20250501190000,unknown\n"),
+          bytes_of("latitude,utc_offset_seconds\n52,7200\n\ntime,y\n2025-05-01T10:00,1\n2025-05-"
+                   "01T11:00,2\n\ntime,z\n2025-05-01,3\n"),
           bytes_of("a\tclass\ty\n1\t0\tinf\n"),
           bytes_of("May;;;\n;x;class;\n1;1.234,5;on;\n2;#N/A;off;\n3;-200;\"on\";\n")};
 }

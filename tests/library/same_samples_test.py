@@ -53,7 +53,7 @@ class Case:
         self.path = getattr(self, "write_" + self.format)()
         gaps = self.rows.copy()
         gaps[:, :4][missing] = np.nan
-        each = ROWS // self.files
+        each = ROWS if self.format == "csv" else ROWS // self.files  # Dated tables are one log.
         ends = [row for row in range(ROWS) if row % each >= self.window - 1]
         self.raw, self.samples = (np.array([rows[end + 1 - self.window:end + 1].T.ravel() for end in ends])
                                   for rows in (self.rows, gaps))

@@ -177,6 +177,7 @@ Findings check_time_of_day(const SourceFile& file) {
   Findings findings;
   // The coordinator shows when a run was trained, and tells Home Assistant the last vote's time.
   if (!is_cpp(file.path) || file.path == "coordinator/daemon/calendar.hpp") return findings;
+  if (file.path == "core/platform/wall_clock.cpp") return findings;  // for the age of rows
   for (const std::string_view folder : {"tests", "agent/doctor", "agent/board"})
     if (starts_with(file.path, folder)) return findings;
   const std::string code = code_only(file.text);

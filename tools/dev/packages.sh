@@ -48,6 +48,7 @@ pip   python3-venv             virtual environments for the test of pip
 pip   python3-wheel-whl        builds the Python package there without PyPI
 pip   git                      installs it from a URL
 readers python3-numpy          compares what other programs make of exported models
+readers python3-pandas         resamples logs for comparison
 readers python3-onnx           checks exported models
 readers python3-opencv         applies exported models
 readers libopencv-dnn-dev      the same in C++

@@ -38,6 +38,8 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
   if (job_version < 4 &&
       std::ranges::count(job.model.layers, LayerKind::Ramps, &LayerSpec::kind) > 0)
     return "a layer of the type ramps";
+  if (job_version < 5 && job.data.series.dates == DateOrder::YearFirst)
+    return "data.dates = \"year_first\"";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

@@ -173,9 +173,11 @@ std::vector<DataKey> make_keys() {
       // Other formats than csv ignore this key, and jobs that have it there must stay valid.
       {.path = "data.dates",
        .type = Word{&SeriesSpec::dates,
-                    {{"day_first", DateOrder::DayFirst}, {"month_first", DateOrder::MonthFirst}}},
+                    {{"day_first", DateOrder::DayFirst},
+                     {"month_first", DateOrder::MonthFirst},
+                     {"year_first", DateOrder::YearFirst}}},
        .help = "Order of day and month in dates such as 05/06/2024 in csv files. It is required to "
-               "derive the weekday from such dates.",
+               "derive the weekday from such dates. \"year_first\" is for 25-05-20 and 2025052023.",
        .example = R"("day_first")"},
 
       {.path = "data.categories",
@@ -234,6 +236,28 @@ std::vector<DataKey> make_keys() {
            "Length of the stretches of time that evaluate.holdout holds out as a whole. Without "
            "this key, single rows are held out, which makes the result of a log look too good.",
        .example = R"("24h")"},
+      {.path = "data.resample",
+       .type = Word{&TableSpec::resamples, {{"no", false}, {"yes", true}}},
+       .formats = {"csv"},
+       .since = 5,
+       .changes_inputs = true,
+       .help = "For forecasts: turn a fast or uneven log into means over data.row_interval, fill "
+               "gaps that recur, "
+               "and follow the log's clock.",
+       .example = R"("yes")"},
+      {.path = "data.known_file",
+       .type = Text{&SeriesSpec::known_file,
+                    {"a file's name without a folder",
+                     [](std::string_view text) {
+                       return !text.empty() && text.size() <= 255 && text[0] != '.' &&
+                              text != "-" && text.find('/') == std::string_view::npos;
+                     }}},
+       .formats = {"csv"},
+       .since = 5,
+       .changes_inputs = true,
+       .help = "Table in the folder of each board's log that has the columns of data.known, such "
+               "as a download of weather.",
+       .example = R"("weather.csv")"},
       {.path = "data.sound",
        .type = Table{},
        .formats = {"audio"},

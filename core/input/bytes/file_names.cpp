@@ -110,6 +110,10 @@ std::string series_of_name(const std::string& path) {
   return name;
 }
 
+std::string logger_of_name(const std::string& path) {
+  return series_of_name(folder_part(path) + with_rotation_last(name_part(path)));
+}
+
 void sort_oldest_first(std::vector<std::string>& names, bool of_one_log) {
   std::multimap<decltype(age_key("")), std::string> sorted;
   for (const std::string& name : names)

@@ -32,4 +32,7 @@ std::string series_of_name(const std::string& path);
 /// `of_one_log`: names such as "log.1.csv" are rotated versions, too.
 void sort_oldest_first(std::vector<std::string>& names, bool of_one_log = false);
 
+/// series_of_name(), which is also the same for log.1.csv and log.csv.
+std::string logger_of_name(const std::string& path);
+
 }  // namespace signet

@@ -65,7 +65,8 @@ class Changes final : public DerivedInputs {
       : inputs_(change_inputs(spec, columns)),
         targets_(std::min(spec.target_columns.size(), columns.size())),
         length_(spec.series.rows),
-        interval_ms_(rows_per_day(spec.series) > 0 ? spec.series.row_interval_ms : 0) {
+        interval_ms_(rows_per_day(spec.series) > 0 ? spec.series.row_interval_ms : 0),
+        follows_clock_(spec.table.resamples) {
     for (std::size_t target = 0; target < targets_ && interval_ms_ > 0; ++target)
       weeks_.try_emplace(inputs_[target].column, interval_ms_);
   }
@@ -74,7 +75,7 @@ class Changes final : public DerivedInputs {
     rows_.insert(rows_.end(), row.begin(), row.end());
     while (rows_.size() > std::min<std::size_t>(place.rows, length_) * row.size())
       rows_.pop_front();
-    ms_ = place.ms.value_or(ms_ + interval_ms_);
+    ms_ = place.ms ? *place.ms + (follows_clock_ ? place.offset_ms : 0) : ms_ + interval_ms_;
     for (auto& [column, week] : weeks_) week.add(ms_, row[column]);
     if (!place.ends_sample) return false;
     for (std::size_t i = 0; i < inputs_.size(); ++i) {
@@ -98,6 +99,7 @@ class Changes final : public DerivedInputs {
   std::vector<ChangeInput> inputs_;
   std::size_t targets_, length_;
   std::int64_t interval_ms_, ms_ = 0;
+  bool follows_clock_;
   std::deque<float> rows_;             // of the window, since the last gap
   std::map<std::size_t, Week> weeks_;  // by column
 };

@@ -21,9 +21,11 @@ struct SeriesPlace {
   std::uint32_t rows = 0;  ///< since the last gap, with this one
   std::optional<std::int64_t> ms = {};
   bool ends_sample = false;
+  std::int32_t offset_ms = 0;  ///< of the log's clock from `ms`
 
   static SeriesPlace of(const InputRow& row, bool ends_sample) {
-    return {row.series, static_cast<std::uint32_t>(row.series_rows), row.series_ms, ends_sample};
+    return {row.series, static_cast<std::uint32_t>(row.series_rows), row.series_ms, ends_sample,
+            row.time ? row.time->offset_ms : 0};
   }
 };
 

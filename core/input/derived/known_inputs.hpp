@@ -24,7 +24,6 @@ class KnownInputs {
   KnownInputs(const DataSpec& spec, const std::vector<std::string>& columns);
 
   std::size_t count() const { return inputs_.size(); }
-  std::int64_t near_ms() const { return near_ms_; }
 
   void add_row(const SeriesPlace& place, std::span<const float> row);
   /// Sets these inputs of a sample that ends at `ms`, and returns how many have a value. `other`

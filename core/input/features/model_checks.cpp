@@ -30,7 +30,7 @@ class ModelCheckStep final : public RowFilter {
   Status add(InputRow& row) override {
     const auto* values = std::get_if<std::span<const float>>(&row.features);
     if (values == nullptr || values->size() != width_ || columns_.empty() || row.problem ||
-        row.is_future)
+        row.is_future || row.is_filled)
       return RowFilter::add(row);
     measured_.clear();
     for (const Column& column : columns_) measured_.push_back((*values)[column.place]);
@@ -87,8 +87,6 @@ class ModelCheckStep final : public RowFilter {
  private:
   static constexpr std::uint64_t kDeadAfterRows = 10, kQuietRows = 1000;
   static constexpr std::size_t kNamedMax = 5;
-  /// A share of the range's width. The range comes from a sample, so good rows exceed it slightly.
-  static constexpr float kRangeMargin = 0.1F;
 
   struct Column {
     std::string name;
@@ -134,8 +132,7 @@ class ModelCheckStep final : public RowFilter {
       const TrainedRange& range = ranges[column.place];
       if (range.of_steps && previous.empty()) continue;
       const float value = range.of_steps ? previous[i] - measured_[i] : measured_[i];
-      const float margin = kRangeMargin * (range.high - range.low);
-      if (!(value < range.low - margin || value > range.high + margin)) continue;
+      if (!range.excludes(value)) continue;
       ++column.outside;
       column.example = value;
       column.range = range;
@@ -143,16 +140,7 @@ class ModelCheckStep final : public RowFilter {
   }
 
   static std::string outside_text(const Column& column) {
-    const auto& [low, high, of_steps] = column.range;
-    const auto text = [sign = of_steps ? -1.0 : 1.0](float value) {
-      return value_text(sign * double{value} + 0.0);
-    };
-    return counted(column.outside, of_steps ? "change" : "value") + " of " +
-           quoted_text(column.name) + (column.outside == 1 ? " (" : " (such as ") +
-           text(column.example) + (column.outside == 1 ? ") is" : ") are") +
-           " outside the model's training range of " + text(of_steps ? high : low) + " to " +
-           text(of_steps ? low : high) +
-           ", so predictions may be wrong; check the sensor and its unit, or train again";
+    return column.range.warning(column.name, column.outside, column.example);
   }
 
   static std::string listed(const std::vector<std::string>& parts) {

@@ -8,7 +8,7 @@
 namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
-MakeStep make_backbone, make_row_interval, make_model_checks;
+MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast;
 
@@ -22,7 +22,9 @@ std::span<const FeatureStep> feature_steps() {
       {"time_features", make_time_features},
       {"column_order", make_column_order},
       {"row_order", make_row_order},
+      {"resample", make_resample},
       {"row_interval", make_row_interval},
+      {"known_columns", make_known_columns},
       {"windows", make_windows},
       {"forecast", make_forecast},
       {"model_checks", make_model_checks},

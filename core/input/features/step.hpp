@@ -57,6 +57,10 @@ class HeldRow {
 /// Appends the features of a row as floats.
 void append_floats(const FeatureView& features, std::vector<float>& values);
 
+/// Appends the values for time_feature_names(); NaN for those that `time` does not give.
+void append_time_features(const SeriesSpec& series, const std::optional<WrittenTime>& time,
+                          std::vector<float>& values);
+
 /// Shape of one row: spec.input without the rows of a window. Empty if that is empty, or
 /// the number of derived inputs.
 std::vector<std::size_t> row_shape(const DataSpec& spec);

@@ -1,4 +1,5 @@
 // Appends the features of data.time: the place of a row's time in the day or week, on a circle.
+#include <algorithm>
 #include <cmath>
 #include <memory>
 #include <numbers>
@@ -32,31 +33,33 @@ class TimeFeatureStep final : public RowFilter {
     if (!layout_.has_times || (row.problem && !row.has_features())) return RowFilter::add(row);
     values_.clear();
     append_floats(row.features, values_);
-    for (const TimeFeature feature : spec().series.time_features) {
-      const auto turn = row.time ? turn_of(feature, row) : std::nullopt;
-      values_.push_back(turn ? static_cast<float>(std::sin(2 * std::numbers::pi * *turn)) : NAN);
-      values_.push_back(turn ? static_cast<float>(std::cos(2 * std::numbers::pi * *turn)) : NAN);
-    }
+    append_time_features(spec().series, row.time, values_);
+    if (row.time && row.time->is_ambiguous() &&
+        std::ranges::count(spec().series.time_features, TimeFeature::Weekday) > 0)
+      row.problem = with_place({layout_.file, row.line}, ambiguous_date(row.time_text));
     row.features = std::span<const float>(values_);
     return RowFilter::add(row);
   }
 
  private:
-  std::optional<double> turn_of(TimeFeature feature, InputRow& row) const {
-    constexpr double day_ms = 86'400'000, week = 7;
-    if (feature == TimeFeature::Hour)
-      return row.time->has_clock ? std::optional(row.time->clock_ms / day_ms) : std::nullopt;
-    if (!row.time->has_date) return std::nullopt;
-    if (!row.time->is_ambiguous()) return row.time->weekday() / week;
-    row.problem = with_place({layout_.file, row.line}, ambiguous_date(row.time_text));
-    return std::nullopt;
-  }
-
   RowLayout layout_;
   std::vector<float> values_;
 };
 
 }  // namespace
+
+void append_time_features(const SeriesSpec& series, const std::optional<WrittenTime>& time,
+                          std::vector<float>& values) {
+  constexpr double day_ms = 86'400'000, week = 7;
+  for (const TimeFeature feature : series.time_features) {
+    std::optional<double> turn;
+    if (time && feature == TimeFeature::Hour && time->has_clock) turn = time->clock_ms / day_ms;
+    if (time && feature == TimeFeature::Weekday && time->has_date && !time->is_ambiguous())
+      turn = time->weekday() / week;
+    values.push_back(turn ? static_cast<float>(std::sin(2 * std::numbers::pi * *turn)) : NAN);
+    values.push_back(turn ? static_cast<float>(std::cos(2 * std::numbers::pi * *turn)) : NAN);
+  }
+}
 
 std::unique_ptr<RowSink> make_time_features(Reading& reading, RowSink& next) {
   return reading.spec.series.time_features.empty()

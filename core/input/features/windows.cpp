@@ -1,6 +1,5 @@
-// Marks the rows that end a sample of data.window: consecutive rows of one file and one group,
-// without a gap in time. Those of a forecast and of running inputs continue in the next file of the
-// same logger.
+// Marks the rows that end a sample of data.window: consecutive rows of one log and one group,
+// without a gap in time.
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -14,7 +13,6 @@
 #include "core/base/text.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/array.hpp"
-#include "core/input/bytes/file_names.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/series_clock.hpp"
 
@@ -32,11 +30,9 @@ class WindowStep final : public RowFilter {
     file_ = layout.file;
     blank_.assign(layout.shape.empty() ? 0 : element_count(layout.shape).value_or(0), NAN);
     unreadable_ = 0;
-    const std::string logger =
-        series_.joins_files() && layout.has_times
-            ? series_of_name(folder_part(file_) + with_rotation_last(name_part(file_)))
-            : "";
-    if (series_.joins_files() && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
+    const bool joins = series_.joins_files() || reading().source.log > 0;
+    const std::string logger = joins && layout.has_times ? reading().logger() : "";
+    if (joins && (layout.shape.empty() || (!logger.empty() && logger == logger_))) {
       for (auto& [name, group] : groups_) group.in_new_file = true;
       holds_ = estimates_;
       return RowFilter::begin(layout);
@@ -48,10 +44,17 @@ class WindowStep final : public RowFilter {
     holds_ = estimates_ = layout.has_times && (series_.gap_s == 0 || series_.forecasts());
     if (!layout.shape.empty())
       gap_s_ = series_.gap_s > 0 ? static_cast<float>(series_.gap_s) : kNoGap;
+    if (spec().table.resamples && layout.has_times) {
+      holds_ = estimates_ = false;
+      reading().usual_interval_ms = series_.row_interval_ms;
+      if (series_.gap_s == 0)
+        gap_s_ = gap_intervals_ * static_cast<float>(series_.row_interval_ms) / 1000;
+    }
     return RowFilter::begin(layout);
   }
 
   Status add(InputRow& row) override {
+    if (row.is_reading) return place(row, nullptr, 0);
     // An unreadable line is a row without values, so that the other rows keep their distances. Its
     // group is unknown.
     const bool after_break = unreadable_ >= series_.rows;
@@ -185,7 +188,8 @@ class WindowStep final : public RowFilter {
     row.series = group->number;
     row.series_ms = group->clock.advance(row.time);
     row.series_rows = group->rows;
-    row.ends_sample = group->rows >= needed_ && (group->rows - needed_) % series_.step == 0;
+    row.ends_sample =
+        !row.is_filled && group->rows >= needed_ && (group->rows - needed_) % series_.step == 0;
     return RowFilter::add(row);
   }
 

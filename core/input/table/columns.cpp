@@ -174,7 +174,8 @@ class ColumnFinder {
     for (std::size_t slot = 0; slot < spec_.table.categories.size(); ++slot)
       take(spec_.table.categories[slot].column, "category", ColumnRole::Category, slot);
     for (const std::string& name : numeric_features(spec_)) {
-      take(name, "feature", ColumnRole::Feature, columns_.features.size());
+      if (!is_in_known_file(spec_, name) || std::ranges::count(names_, name) > 0)
+        take(name, "feature", ColumnRole::Feature, columns_.features.size());
       columns_.features.push_back(name);
     }
     return taken_;
@@ -300,7 +301,7 @@ class ColumnFinder {
     columns_.needs_times = !columns_.times.empty() || is_series() || reading_.selection.any() ||
                            spec_.table.interval_ms > 0;
     // A sensor may report times, too, but the start of the interval comes first.
-    if (columns_.times.empty() && spec_.table.interval_ms > 0) columns_.times = {0};
+    if (columns_.times.empty() && start_.is_combined) columns_.times = {0};
     if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times)) return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {

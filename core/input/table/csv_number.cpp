@@ -173,6 +173,12 @@ std::string plain_word(const std::string& text) {
 
 std::optional<Quantity> split_unit(std::string_view text) {
   constexpr std::size_t unit_bytes_max = 12;
+  // The name in Temp=17.1 stands for the unit, so that a column cannot mix two quantities.
+  if (const std::size_t equals = text.rfind('=');
+      equals < unit_bytes_max && lower(text[0]) >= 'a' && lower(text[0]) <= 'z') {
+    const std::string_view rest = trimmed(text.substr(equals + 1));
+    return parse_number(rest) ? Quantity{rest, text.substr(0, equals + 1)} : split_unit(rest);
+  }
   // Only the end of a unit may be a digit, as in m3.
   const std::size_t letter = text.find_last_not_of("23");
   if (letter == std::string_view::npos || text.starts_with("0x")) return std::nullopt;
@@ -185,7 +191,7 @@ std::optional<Quantity> split_unit(std::string_view text) {
   const bool begins =
       (first >= 'a' && first <= 'z') || first == '%' || static_cast<unsigned char>(first) > 127;
   const bool is_exponent = equals_any_case(unit, "e") || (first == 'e' && parse_plain(text));
-  if (!begins || is_exponent || unit.find(' ') != std::string_view::npos ||
+  if (!begins || is_exponent || (first != '%' && unit.find(' ') != std::string_view::npos) ||
       !parse_number(quantity.number))
     return std::nullopt;
   return quantity;

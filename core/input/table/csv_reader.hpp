@@ -26,6 +26,7 @@ struct CsvRecord {
   std::optional<Error> problem;  ///< why it cannot be split, without a place; it then has no fields
   bool quoted = false;           ///< it begins with a quote
   bool unfinished = false;       ///< the text ends without a line break
+  bool is_retained = false;      ///< a message that the broker or the recorder has repeated
 };
 
 /// The separator of a table that begins with `text`: that of a line "sep=;", or the one that occurs

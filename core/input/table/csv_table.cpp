@@ -1,6 +1,7 @@
 #include "core/input/table/csv_table.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 #include <utility>
 
@@ -38,7 +39,11 @@ std::optional<OtherKind> other_kind_of_file(std::string_view text) {
   if (brace == std::string_view::npos || text[brace] != '{') return std::nullopt;
   const std::size_t quote = text.find_first_not_of(" \t\r\n", brace + 1);
   if (quote == std::string_view::npos || text[quote] != '"') return std::nullopt;
-  return OtherKind{"JSON, but not one object per line", "convert it, as with jq -c '.[]'"};
+  return OtherKind{
+      "JSON, but not one object per line",
+      text.find('[') < brace
+          ? "convert it, as with jq -c '.[]'"
+          : "convert its longest list, as with jq -c '[.. | arrays] | max_by(length)[]'"};
 }
 
 /// True for a single column with cells such as "20.5 47.1".
@@ -61,7 +66,7 @@ CsvTable::CsvTable(Reading& reading, ByteStream& bytes)
 CsvTable::CsvTable(Reading& reading, ByteStream& bytes, Cells wanted)
     : reading_(reading),
       bytes_(bytes),
-      wanted_(std::move(wanted)),
+      wanted_(wanted.empty() ? reading.named_columns : std::move(wanted)),
       growing_(reading.selection.is_growing && !bytes.is_compressed() &&
                reading.selection.is_growing(bytes.name())) {}
 
@@ -136,7 +141,22 @@ Result<bool> CsvTable::split_first_lines() {
   return enough && usual_width(lines_) == 1 ? try_spaces(*enough) : enough;
 }
 
+/// Open-Meteo describes the place in a table of one row. Tables of current, hourly and daily values
+/// follow.
+std::optional<std::int32_t> CsvTable::stated_offset_ms() const {
+  if (lines_.size() < 3 || lines_[0].cells.size() != lines_[1].cells.size() ||
+      lines_[2].cells[0] != "time")
+    return std::nullopt;
+  const auto name = std::ranges::find(lines_[0].cells, "utc_offset_seconds");
+  if (name == lines_[0].cells.end()) return std::nullopt;
+  const double seconds =
+      parse_number(lines_[1].cells.begin()[name - lines_[0].cells.begin()]).value_or(NAN);
+  return std::abs(seconds) < 86'400 ? std::optional(static_cast<std::int32_t>(1000 * seconds))
+                                    : std::nullopt;
+}
+
 std::size_t CsvTable::header_index() const {
+  if (stated_offset_ms()) return lines_.size() > 4 && lines_[4].cells[0] == "time" ? 4 : 2;
   const auto named = line_with(wanted_, lines_);
   const std::size_t likely = likely_header(lines_);
   if (!named || *named <= likely) return named.value_or(likely);
@@ -350,6 +370,8 @@ Result<TableStart> CsvTable::read_start() {
         start.place(), ErrorKind::Malformed,
         "the line holds values (" + names_text(header->cells) + ") instead of column names",
         "add a header line above it, or list the names in data.header", Cause::NoHeader);
+  reading_.stated_offset_ms = stated_offset_ms();
+  has_sections_ = reading_.stated_offset_ms.has_value();
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
   lines_.erase(lines_.begin(), header + 1);
@@ -376,9 +398,15 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   if (ended_) splitter.finish();
   CsvRecord record;
   auto more = splitter.next(record);
-  for (; more && *more; more = splitter.next(record))
-    if (record.line > header_line_ && !(growing_ && record.unfinished))
-      if (auto visited = visit(record); !visited) return visited.error();
+  for (; more && *more; more = splitter.next(record)) {
+    if (record.line <= header_line_ || (growing_ && record.unfinished)) continue;
+    if (has_sections_ && !reading_.is_followed && !record.fields.empty() &&
+        record.fields[0] == "time") {
+      reading_.remark({bytes_.name(), record.line}, "another table begins here, and is ignored");
+      return false;
+    }
+    if (auto visited = visit(record); !visited) return visited.error();
+  }
   if (!more) return more;
   if (json_ && !json_->other_key().empty() && reading_.spec.feature_columns.empty())
     reading_.remark("keys such as " + quoted_text(json_->other_key()) +

@@ -39,6 +39,7 @@ class CsvTable final : public Table {
   Cells absent_keys() const;
   bool has_header_and_row() const;
   std::size_t header_index() const;
+  std::optional<std::int32_t> stated_offset_ms() const;
   bool lacks_header() const;
   bool borrow_header(TableStart& start);
   Status take_given_header(TableStart& start);
@@ -56,6 +57,7 @@ class CsvTable final : public Table {
   std::optional<Error> first_problem_;  // of the first lines
   char separator_ = ',';
   std::size_t header_line_ = 0;
+  bool has_sections_ = false;
   std::uint64_t rows_expected_ = 0;
   bool ended_ = false, is_whole_ = false, is_json_ = false, joins_times_ = false, growing_;
 };

@@ -43,6 +43,11 @@ bool is_value(std::string_view cell) {
   return !is_missing(cell) && (parse_number(cell) || looks_like_time(cell) || parse_time(cell));
 }
 
+bool is_in_known_file(const DataSpec& spec, const std::string& column) {
+  return !spec.series.known_file.empty() &&
+         std::ranges::count(spec.series.known_columns, column) > 0;
+}
+
 Cells wanted_columns(const Reading& reading) {
   const DataSpec& spec = reading.spec;
   Cells wanted = spec.series.time_columns;
@@ -55,7 +60,9 @@ Cells wanted_columns(const Reading& reading) {
   for (const Category& category : spec.table.categories) wanted.push_back(category.column);
   for (std::string& name : numeric_features(spec)) wanted.push_back(std::move(name));
   std::set<std::string> seen;
-  std::erase_if(wanted, [&](const std::string& name) { return !seen.insert(name).second; });
+  std::erase_if(wanted, [&](const std::string& name) {
+    return !seen.insert(name).second || is_in_known_file(spec, name);
+  });
   return wanted;
 }
 
@@ -124,8 +131,15 @@ std::size_t likely_header(std::span<const TableLine> lines) {
     const bool full = 2 * texts_in(line) > most_texts;
     if (!is_comment(line) && std::ranges::any_of(line.cells, is_value)) {
       const bool has_header = std::get<0>(best_rank);
+      // Rows may end with a separator that their header lacks.
+      if (i == 0 && line.cells.size() + 1 == width && texts_in(line) == most_texts) return 0;
       if (line.cells.size() == width && (has_header || texts_in(line) == most_texts))
         return has_header ? best : i;
+      // Those names were the header of a small table above the data.
+      if (i == best + 1 && line.cells.size() == lines[best].cells.size() && i + 1 < lines.size() &&
+          lines[i + 1].number > line.number + 1 &&
+          std::ranges::none_of(lines[i + 1].cells, is_value))
+        best_rank = {};
       continue;
     }
     // The header of an index and one column has one name.

@@ -29,7 +29,8 @@ struct TableStart {
   std::size_t header_line = 0;  ///< 0 if the header is that of another file
   std::vector<TableLine> above = {}, below = {};
   std::uint64_t rows_expected = 0;
-  bool is_whole = false;  ///< there are no more lines than these
+  bool is_whole = false;     ///< there are no more lines than these
+  bool is_combined = false;  ///< its lines are made from readings, and begin with their time
 
   /// The place of the header, for errors.
   FilePlace place() const;
@@ -59,5 +60,8 @@ bool begins_with_row(std::span<const TableLine> lines);
 
 /// The number of cells in most of the lines; 0 without lines.
 std::size_t usual_width(std::span<const TableLine> lines);
+
+/// True for a column that the log may lack, because data.known_file has it.
+bool is_in_known_file(const DataSpec& spec, const std::string& column);
 
 }  // namespace signet

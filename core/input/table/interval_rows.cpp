@@ -6,6 +6,7 @@
 #include <cmath>
 #include <span>
 #include <tuple>
+#include <utility>
 
 namespace signet {
 namespace {
@@ -48,7 +49,7 @@ IntervalRows::IntervalRows(const DataSpec& spec)
                                         : usual_silence_ms(spec.table.interval_ms)) {}
 
 std::int64_t IntervalRows::interval_of(const SensorReading& reading) const {
-  const std::int64_t length = spec_.table.interval_ms;
+  const std::int64_t length = spec_.table.resamples ? 1 : spec_.table.interval_ms;
   return reading.ms / length - (reading.ms % length < 0 ? 1 : 0);
 }
 
@@ -56,6 +57,7 @@ void IntervalRows::add(const SensorReading& reading) {
   const auto [newest, first] = newest_.try_emplace(reading.sensor);
   const std::int64_t interval = interval_of(reading);
   open_ = !first && reading.ms >= newest->second.ms ? std::optional(interval) : std::nullopt;
+  if (open_ && spec_.table.resamples) ++*open_;
   newest->second.ms = reading.ms;
   std::size_t& place = newest->second.place;
   if (place < readings_.size() && readings_[place].sensor == reading.sensor &&
@@ -84,10 +86,33 @@ void IntervalRows::drop() {
   selected_ = 0;
 }
 
+Status IntervalRows::write_readings(const std::vector<SensorColumn>& sensors,
+                                    const std::string& group, IntervalEnd& end,
+                                    const VisitRecord& visit) const {
+  CsvRecord record;
+  for (const SensorReading& reading : std::span(readings_).first(selected_)) {
+    const SensorColumn& sensor = sensors[reading.sensor];
+    std::string cell = reading.word != nullptr ? *reading.word : reading_text(reading.last, sensor);
+    if (cell.empty() && !sensor.is_word) cell = "unavailable";
+    // A repeated message shows that time has passed, but not that its sensor lives.
+    if (std::exchange(end.held[sensor.name], cell) == cell && reading.is_retained) cell.clear();
+    const std::string time = start_text(reading.ms, reading);
+    record.fields.assign(std::max<std::size_t>(1, spec_.series.time_columns.size()), time);
+    if (!spec_.series.group_column.empty()) record.fields.emplace_back(group);
+    const std::size_t first = record.fields.size();
+    record.fields.resize(first + sensors.size(), "");
+    record.fields[first + reading.sensor] = cell;
+    record.line = reading.line;
+    if (auto visited = visit(record); !visited) return visited;
+  }
+  return {};
+}
+
 Status IntervalRows::write(const std::vector<SensorColumn>& sensors, const std::string& group,
                            IntervalEnd& end, const VisitRecord& visit) const {
   std::span<const SensorReading> rest(readings_.data(), selected_);
   if (rest.empty()) return {};
+  if (spec_.table.resamples) return write_readings(sensors, group, end, visit);
   // A file that goes back in time does not continue the previous one.
   if (!begun_ && end.interval > interval_of(rest[0])) end = {};
   std::vector<std::string*> held;

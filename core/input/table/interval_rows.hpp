@@ -27,7 +27,7 @@ struct SensorReading {
   std::uint32_t numbers = 0;  ///< in the sum
   std::uint32_t sensor = 0, line = 0;
   std::int32_t offset_ms = 0;
-  bool has_offset = false;
+  bool has_offset = false, is_retained = false;
   const std::string* word = nullptr;  ///< the last one as text; null if it is a number
 };
 
@@ -46,7 +46,8 @@ struct IntervalState {
 /// The longest time without any reading that is filled with rows, unless data.gap_s is set.
 std::int64_t usual_silence_ms(std::int64_t interval_ms);
 
-/// Combines the readings of one group to rows.
+/// Combines the readings of one group to rows. With data.resample, it only puts them in order, and
+/// each becomes a row with one value.
 class IntervalRows {
  public:
   explicit IntervalRows(const DataSpec& spec);
@@ -71,6 +72,8 @@ class IntervalRows {
     std::int64_t ms = 0;
     std::size_t place = 0;  ///< in readings_, unless they have been sorted since
   };
+  Status write_readings(const std::vector<SensorColumn>& sensors, const std::string& group,
+                        IntervalEnd& end, const VisitRecord& visit) const;
   std::int64_t interval_of(const SensorReading& reading) const;
 
   const DataSpec& spec_;

@@ -62,7 +62,10 @@ class IntervalTable final : public Table {
       : reading_(reading),
         spec_(reading.spec),
         bytes_(bytes),
-        lines_(reading, bytes, reading_columns_wanted(spec_)) {}
+        lines_(reading, bytes,
+               spec_.table.resamples && spec_.table.sensor_columns.empty()
+                   ? wanted_columns(reading)
+                   : reading_columns_wanted(spec_)) {}
 
   Result<TableStart> read_start() override {
     auto start = lines_.read_start();
@@ -71,6 +74,8 @@ class IntervalTable final : public Table {
     forms_ = NumberForms(start->separator);
     auto columns = find_reading_columns(*start, spec_, spec_.series.time_columns);
     if (!columns) return columns.error();
+    is_plain_ = spec_.table.resamples && !columns->is_long();
+    if (is_plain_) return start;
     for (const std::size_t column : columns->times) time_names_.push_back(columns->names[column]);
     if (auto taken = take(*std::move(columns)); !taken) return taken.error();
     if (auto continued = continue_series(); !continued) return continued.error();
@@ -82,6 +87,7 @@ class IntervalTable final : public Table {
   }
 
   Status read_records(const VisitRecord& visit, const std::function<Status()>& idle) override {
+    if (is_plain_) return lines_.read_records(visit, idle);
     while (true) {
       for (auto& [name, group] : groups_) {
         if (auto done = group.rows.write(sensors_, name, state_->groups[name], visit); !done)
@@ -89,7 +95,8 @@ class IntervalTable final : public Table {
         group.rows.drop();
       }
       if (ended_) return {};
-      if (auto told = idle(); !told) return told;
+      if (auto told = spec_.table.resamples && !bytes_.idle() ? Status() : idle(); !told)
+        return told;
       if (auto read = read_more(); !read) return read;
       select();
     }
@@ -104,7 +111,8 @@ class IntervalTable final : public Table {
 
   /// Sensors keep their values from the previous file of the same logger.
   Status continue_series() {
-    const std::string series = series_of_name(bytes_.name());
+    const std::string series =
+        reading_.source.log > 0 ? reading_.logger() : series_of_name(bytes_.name());
     if (!reading_.intervals || reading_.intervals->series != series)
       reading_.intervals = std::make_shared<IntervalState>(IntervalState{series});
     state_ = reading_.intervals;
@@ -189,13 +197,21 @@ class IntervalTable final : public Table {
     return place;
   }
 
+  /// The readings of a file that is in the order of time need not all be in memory.
+  bool has_enough() const {
+    return spec_.table.resamples && !has_jumped_back_ &&
+           std::ranges::any_of(groups_, [&](const auto& group) {
+             return group.second.rows.size() > kWaitingMax && has_all_sensors(group.second.rows);
+           });
+  }
+
   /// Reads until the file ends, or a pipe has no more data.
   Status read_more() {
     do {
       const auto more = lines_.read_some([&](const CsvRecord& record) { return add(record); });
       if (!more) return more.error();
       ended_ = !*more;
-    } while (!ended_ && !bytes_.idle());
+    } while (!ended_ && !bytes_.idle() && !has_enough());
     if (auto ambiguity = forms_.ambiguity(bytes_.name())) return *std::move(ambiguity);
     if (unreadable_ == 0) return {};
     const std::string count = std::to_string(unreadable_) + " of " + std::to_string(records_);
@@ -261,12 +277,15 @@ class IntervalTable final : public Table {
     return add_readings(record, {.ms = time->latest_utc_ms(0),
                                  .line = static_cast<std::uint32_t>(record.line),
                                  .offset_ms = time->offset_ms,
-                                 .has_offset = time->has_offset});
+                                 .has_offset = time->has_offset,
+                                 .is_retained = record.is_retained});
   }
 
   Status add_readings(const CsvRecord& record, const SensorReading& moment) {
     const std::string name(columns_.group ? record.fields[*columns_.group] : "");
     Group& group = groups_.try_emplace(name, Group{IntervalRows(spec_)}).first->second;
+    constexpr std::int64_t kHourMs = 3'600'000;
+    if (moment.ms + kHourMs < std::exchange(last_ms_, moment.ms)) has_jumped_back_ = true;
     std::optional<Error> problem;
     const auto add_cell = [&](std::size_t column, std::uint32_t sensor) {
       SensorReading reading = moment;
@@ -360,15 +379,25 @@ class IntervalTable final : public Table {
            });
   }
 
+  /// The first lines decide the kind and unit of each column, also of sensors that report later.
+  void show_units(std::span<std::string> cells) const {
+    for (std::size_t i = 0; i < cells.size(); ++i)
+      if (const auto& unit = sensors_[i].unit) cells[i] = unit->empty() ? "0" : "0 " + *unit;
+  }
+
   TableStart combined_start(std::size_t header_line) {
     is_begun_ = true;
-    TableStart start{
-        .file = bytes_.name(), .header = spec_.series.time_columns, .header_line = header_line};
+    TableStart start{.file = bytes_.name(),
+                     .header = spec_.series.time_columns,
+                     .header_line = header_line,
+                     .is_combined = true};
     if (start.header.empty()) start.header.push_back(time_names_[0]);
     if (columns_.group) start.header.push_back(spec_.series.group_column);
     for (const SensorColumn& sensor : sensors_) start.header.push_back(sensor.name);
     const auto keep = [&](const CsvRecord& record) -> Status {
       start.below.push_back({record.line, {record.fields.begin(), record.fields.end()}});
+      if (spec_.table.resamples)
+        show_units(std::span(start.below.back().cells).last(sensors_.size()));
       if (start.below.size() < kFirstLines) return {};
       return Error{ErrorKind::Full, "these are enough rows"};
     };
@@ -398,7 +427,9 @@ class IntervalTable final : public Table {
   Error first_problem_;
   std::string first_remark_;  // its message, with the place that remarks give
   std::uint64_t records_ = 0, unreadable_ = 0, others_ = 0;
-  bool ended_ = false, is_begun_ = false;
+  std::int64_t last_ms_ = 0;
+  bool ended_ = false, is_begun_ = false, has_jumped_back_ = false;
+  bool is_plain_ = false;  // the resampler takes the rows of a wide table as they are
 };
 
 }  // namespace

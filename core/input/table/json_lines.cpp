@@ -197,6 +197,7 @@ void JsonLines::feed(std::string_view text) {
 }
 
 bool JsonLines::store(const std::string& column, std::string_view value) {
+  if (column == "retain") is_retained_ = value == "1" || value == "true";
   if (const auto found = places_.find(column); found != places_.end()) {
     cells_[found->second] = value;
   } else if (learns_) {
@@ -283,6 +284,7 @@ std::optional<Error> JsonLines::split(std::string_view topic, std::string_view o
 
 std::optional<Error> JsonLines::split(std::string_view line) {
   if (line.size() > kRecordBytesMax) return too_long_line();
+  is_retained_ = false;
   const std::string_view topic =
       has_plain_ && !has_independent_lines ? "" : topic_before_object(line);
   line.remove_prefix(topic.size());
@@ -296,7 +298,10 @@ bool JsonLines::next_reading(CsvRecord& record) {
   const auto& [key, value] = message_.values[message_.next++];
   store("topic", message_.topic + key.substr(kPayload.size()));
   store(std::string(kPayload), value);
-  record = {.line = line_, .fields = {cells_.begin(), cells_.end()}, .problem = {}};
+  record = {.line = line_,
+            .fields = {cells_.begin(), cells_.end()},
+            .problem = {},
+            .is_retained = is_retained_};
   return true;
 }
 

@@ -75,6 +75,7 @@ class JsonLines final : public RecordSplitter {
   std::uint64_t dropped_ = 0;
   bool learns_, splits_messages_, finished_ = false, after_return_ = false;
   bool is_message_ = false;                        // the current line
+  bool is_retained_ = false;                       // the current line
   bool has_messages_ = false, has_plain_ = false;  // plain: an object without a topic before it
 };
 

@@ -8,6 +8,7 @@
 
 #include "core/data/names.hpp"
 #include "core/input/table/csv_table.hpp"
+#include "core/input/table/date_order.hpp"
 #include "core/input/table/interval_rows.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -71,12 +72,15 @@ class Scanner {
   void add_line(const ReadingColumns& columns, const std::vector<std::string_view>& fields,
                 std::string_view group) {
     const auto time = time_in(fields, columns.times, spec_.series.dates);
+    against_order += time ? 0 : 1;
     if (!time || !time->has_date) return;
     needs_order = needs_order || time->is_ambiguous();
     if (std::exchange(day_, time->day) != time->day)
-      for (const DateOrder order : {DateOrder::DayFirst, DateOrder::MonthFirst})
-        needs_order =
-            needs_order || time_in(fields, columns.times, order).value_or(*time).against_order;
+      for (const DateOrder order :
+           {DateOrder::DayFirst, DateOrder::MonthFirst, DateOrder::YearFirst}) {
+        const WrittenTime other = time_in(fields, columns.times, order).value_or(*time);
+        needs_order = needs_order || other.against_order || other.day != time->day;
+      }
     against_order += time->against_order ? 1 : 0;
     const std::int64_t ms = time->latest_utc_ms(0);
     if (found_.times_ms.empty() || found_.times_ms.back() != ms) found_.times_ms.push_back(ms);
@@ -153,20 +157,18 @@ Result<ReadingTimes> scan_readings(std::span<const Source> sources, DataSpec spe
   auto best = plain.scan(sources);
   if (best) best->dates = spec.series.dates;
   if (!best || !plain.needs_order) return best;
-  // The order that fewer dates contradict wins, and then the one that gives the shorter log.
-  std::optional<std::pair<std::uint64_t, std::int64_t>> least;
-  for (const DateOrder order : {DateOrder::DayFirst, DateOrder::MonthFirst}) {
+  std::map<DateOrder, Result<ReadingTimes>> scans;
+  const DateChoice choice = choose_date_order([&](DateOrder order) {
     spec.series.dates = order;
     Scanner ordered(spec, files, wanted);
-    auto times = ordered.scan(sources);
-    if (!times) return times;
-    times->dates = order;
-    const auto& all = times->times_ms;
-    const std::pair rank(ordered.against_order, all.empty() ? 0 : all.back() - all.front());
-    if (!least || rank < *least) best = std::move(times);
-    best->dates_are_guessed = least && least->first == rank.first;
-    least = rank;
-  }
+    const auto& times = scans.emplace(order, ordered.scan(sources)).first->second;
+    return DateReading{ordered.against_order,
+                       times ? times->times_ms : std::vector<std::int64_t>()};
+  });
+  if (choice.order != DateOrder::Unknown) best = std::move(scans.at(choice.order));
+  if (!best) return best;
+  best->dates = choice.order;
+  best->dates_are_guessed = choice.is_guess;
   return best;
 }
 

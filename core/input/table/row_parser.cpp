@@ -24,7 +24,7 @@ RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns col
       header_(start.header),
       missing_(reading.spec.missing_codes),
       forms_(start.separator),
-      features_(columns_.features.size()),
+      features_(columns_.features.size(), NAN),
       targets_(reading.answers && !reading.spec.series.forecasts()
                    ? reading.spec.target_columns.size()
                    : 0),
@@ -49,6 +49,7 @@ Status RowParser::begin() {
     layout.label_column_text = column_text(i);
   }
   layout.has_times = !columns_.times.empty();
+  layout.has_readings = start_.is_combined;
   layout.has_words = !words_.empty();
   return sink_.begin(layout);
 }
@@ -147,6 +148,10 @@ bool RowParser::parse_quantity(std::string_view text, std::size_t line, TableCol
 bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {
   value = NAN;
   const auto number = forms_.parse(text, line);
+  if (!number && reading_.spec.table.resamples && (text == "unavailable" || text == "unknown")) {
+    value = kUnavailable;
+    return true;
+  }
   if (!number) return is_missing(trimmed(text)) || missing_.has(text);
   if (std::abs(*number) > double{std::numeric_limits<float>::max()}) return missing_.has(*number);
   if (!std::isnan(*number)) value = static_cast<float>(*number);

@@ -98,6 +98,8 @@ bool read_date(TimeTokens tokens, DateOrder order, const TimeToken* late_year, W
   if (first.is_number(4, 4) && third.is_number(1, 2))
     return set_date(first.number, second.number, third.number, time);
   if (!first.is_number(1, 2) || !(third.is_number(2, 2) || third.is_number(4, 4))) return false;
+  if (order == DateOrder::YearFirst && third.is_number(2, 2) && !tokens[1].is('.'))
+    return set_date(full_year(first), second.number, third.number, time);
   // Countries that separate dates by points write the day first.
   return set_date(first, second, third, tokens[1].is('.') ? DateOrder::DayFirst : order, time);
 }
@@ -141,7 +143,7 @@ bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
   std::size_t next = 3;
   int second = 0;
   const auto has = [&](std::size_t count) { return tokens.size() >= next + count; };
-  if (has(2) && tokens[next].is(':') && tokens[next + 1].is_number(2, 2)) {
+  if (has(2) && tokens[next].text == tokens[1].text && tokens[next + 1].is_number(1, 2)) {
     second = tokens[next + 1].number;
     next += 2;
   }
@@ -158,24 +160,57 @@ bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
   }
   rest = tokens.subspan(next);
   if (!read_offset(rest, time)) return false;
-  if (rest.empty() || !rest[0].is_word()) return true;
-  // JavaScript writes local times with GMT+0100, and mosquitto_sub 2.0 with Z+0100.
-  const bool offset_may_follow = !time.has_offset && is_utc(rest[0]);
+  if (rest.empty() || !rest[0].is_word() || (rest.size() > 2 && month_of(rest[0]) > 0)) return true;
+  // JavaScript writes local times with GMT+0100, SolarEdge with CET+0100, and mosquitto_sub 2.0
+  // with Z+0100.
+  const bool offset_may_follow =
+      !time.has_offset && (is_utc(rest[0]) || (rest.size() > 2 && rest[2].is_number(4, 4)));
   time.has_offset = time.has_offset || is_utc(rest[0]);
   rest = rest.subspan(1);  // ignores the name of a time zone
   return !offset_may_follow || read_offset(rest, time);
 }
 
-/// 20240531T120000Z
+/// 20240531T120000Z, 20240531-1200, 20240531 120000, 2024-05-31_120000
 bool read_compact(TimeTokens tokens, WrittenTime& time) {
-  const bool whole = tokens.size() >= 3 && tokens[0].is_number(8, 8) && tokens[1].begins("t") &&
-                     (tokens[2].is_number(4, 4) || tokens[2].is_number(6, 6));
-  if (!whole) return false;
-  const int clock = tokens[2].number * (tokens[2].text.size() == 4 ? 100 : 1);
-  TimeTokens rest = tokens.subspan(3);
-  return read_date(tokens.first(1), DateOrder::Unknown, nullptr, time) &&
+  const std::size_t date = tokens.size() > 5 && tokens[0].is_number(4, 4) ? 5 : 1;
+  if (tokens.size() <= date) return false;
+  const TimeToken& mark = tokens[date];
+  // After a date with dashes, -0500 is an offset.
+  const std::size_t at =
+      date + (mark.begins("t") || mark.is('_') || (date == 1 && mark.is('-')) ? 1 : 0);
+  if (at == tokens.size() || !(tokens[at].is_number(4, 4) || tokens[at].is_number(6, 6)))
+    return false;
+  const int clock = tokens[at].number * (tokens[at].text.size() == 4 ? 100 : 1);
+  TimeTokens rest = tokens.subspan(at + 1);
+  return read_date(tokens.first(date), DateOrder::Unknown, nullptr, time) &&
          set_clock(clock / 10000, clock / 100 % 100, clock % 100, time) &&
          read_offset(rest, time) && (rest.empty() || (time.has_offset = is_utc(rest[0])));
+}
+
+/// 20240531120000 and 202405311200. Ten digits are also a Unix time, so they need the order.
+bool read_digits(std::string_view text, DateOrder order, WrittenTime& time) {
+  if (!(text.size() == 14 || text.size() == 12 ||
+        (text.size() == 10 && order == DateOrder::YearFirst)) ||
+      !(text.starts_with("19") || text.starts_with("20")))
+    return false;
+  const auto two = [&](std::size_t at) {
+    return at < text.size() ? 10 * (text[at] - '0') + text[at + 1] - '0' : 0;
+  };
+  return set_date(100 * two(0) + two(2), two(4), two(6), time) &&
+         set_clock(two(8), two(10), two(12), time);
+}
+
+/// The place of the hour; tokens.size() if there is none. Beside a date, minutes may have one
+/// digit, and after one, dashes or points may stand for the colons, as in the names of files.
+std::size_t find_clock(TimeTokens tokens) {
+  constexpr std::size_t kOfDate = 5;
+  for (const std::string_view marks : {":", "-._"})
+    for (std::size_t at = marks == ":" ? 0 : kOfDate; at + 2 < tokens.size(); ++at)
+      if (tokens[at].is_number(1, 2) &&
+          marks.find(tokens[at + 1].text[0]) != std::string_view::npos &&
+          tokens[at + 2].is_number(marks == ":" && tokens.size() >= kOfDate + 3 ? 1 : 2, 2))
+        return at;
+  return tokens.size();
 }
 
 /// 18.00.00, as written in Italy. Not a date, because there is no month 0.
@@ -186,19 +221,20 @@ bool read_pointed_clock(TimeTokens tokens, WrittenTime& time) {
 }
 
 bool read_time(TimeTokens tokens, DateOrder order, WrittenTime& time) {
+  if (tokens.size() == 1 && tokens[0].is_digits() && read_digits(tokens[0].text, order, time))
+    return true;
   if (read_compact(tokens, time)) return true;
-  std::size_t clock = 0;
-  while (clock + 2 < tokens.size() &&
-         !(tokens[clock].is_number(1, 2) && tokens[clock + 1].is(':') &&
-           tokens[clock + 2].is_number(2, 2)))
-    ++clock;
-  if (clock + 2 >= tokens.size())
+  time = {};
+  const std::size_t clock = find_clock(tokens);
+  if (clock == tokens.size())
     return read_date(tokens, order, nullptr, time) || read_pointed_clock(tokens, time);
   TimeTokens date = tokens.first(clock), rest;
   if (!read_clock(tokens.subspan(clock), rest, time)) return false;
-  while (!date.empty() &&
-         (date.back().is(',') || date.back().is('_') || date.back().is('T') || date.back().is('t')))
+  while (!date.empty() && (date.back().is(',') || date.back().is('-') || date.back().is('_') ||
+                           date.back().is('T') || date.back().is('t')))
     date = date.first(date.size() - 1);
+  if (clock == 0 && rest.size() > 1) return read_date(rest, order, nullptr, time);
+  if (clock > 0 && date.empty() && tokens[0].is('-')) return false;  // a negative duration
   const TimeToken* late_year = rest.size() == 1 && rest[0].is_number(4, 4) ? rest.data() : nullptr;
   if (!rest.empty() && late_year == nullptr) return false;
   return date.empty() ? late_year == nullptr : read_date(date, order, late_year, time);
@@ -221,6 +257,7 @@ std::string hours_and_minutes(std::int32_t ms) {
 
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
   constexpr std::size_t length_max = 48;
+  text = text.substr(0, text.find(" to "));  // A period has the time of its start.
   // JavaScript appends the name of the time zone, in the user's language.
   if (text.ends_with(')') && text.find("GMT") < text.find(" ("))
     text = text.substr(0, text.find(" ("));

@@ -295,6 +295,13 @@ void read_held_out_errors(CardReader& reader, ModelCard& card) {
       return reader.malformed("trained_period_ms", "is not a list of two integers");
     card.trained_period = {ms[0].get<std::int64_t>(), ms[1].get<std::int64_t>()};
   }
+  if (reader.find("rests_at_zero") != nullptr) {
+    const Json rests = reader.json("rests_at_zero");
+    if (!rests.is_array() || !card.forecasts_changes() ||
+        rests.size() != card.data.target_columns.size())
+      return reader.malformed("rests_at_zero", "is not a list with an entry for each target");
+    for (const Json& one : rests) card.rests_at_zero.push_back(one == true);
+  }
   if (reader.find(kErrors) == nullptr) return;
   auto errors = parse_past_errors(reader.text(kErrors), card.errors_count());
   if (!errors) return reader.malformed(kErrors, "does not fit the model's outputs");
@@ -395,6 +402,8 @@ Metadata to_metadata(const ModelCard& card) {
   if (const auto& period = card.trained_period)
     metadata.emplace_back("trained_period_ms",
                           print_json(Json::array({period->first, period->second})));
+  if (!card.rests_at_zero.empty())
+    metadata.emplace_back("rests_at_zero", print_json(Json(card.rests_at_zero)));
   if (card.trained_until_ms)
     metadata.emplace_back("trained_until_ms", std::to_string(*card.trained_until_ms));
   if (!card.held_out_errors.empty())

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <utility>
@@ -56,6 +57,11 @@ class ReadingProgress {
 
 class MachineAids final : public ReadingAids {
  public:
+  bool is_pipe(const std::string& path) const override {
+    std::error_code absent;
+    return std::filesystem::is_other(path, absent);
+  }
+
   std::size_t threads() const override { return threads_; }
 
   void run(std::size_t count, const Task& task) override {

@@ -14,6 +14,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_error.hpp"
 
@@ -37,8 +38,9 @@ Status check_is_private(const std::string& path) {
   if (::stat(path.c_str(), &about) != 0) return system_error(errno, path, "cannot be accessed");
   if (!S_ISREG(about.st_mode)) return error_in({path}, ErrorKind::Denied, "is not a regular file");
   if ((about.st_mode & 077U) != 0)
-    return error_in({path}, ErrorKind::Denied, "this secret key is accessible to other users",
-                    "run chmod 600 " + path + ". If the key may have leaked, " + kNewKeyRemedy);
+    return error_in(
+        {path}, ErrorKind::Denied, "this secret key is accessible to other users",
+        "run chmod 600 " + shell_word(path) + ". If the key may have leaked, " + kNewKeyRemedy);
   if (::geteuid() != 0 && about.st_uid != ::geteuid())
     return error_in({path}, ErrorKind::Denied, "belongs to another user",
                     "run Signet as the file's owner, or change the owner with chown");

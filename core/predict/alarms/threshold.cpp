@@ -17,7 +17,7 @@ namespace signet {
 // The data are loaded like test data, with the same limit of unreadable lines.
 Status learn_normal(const std::string& path, const PredictIo& io, Predictor& predictor) {
   const DataSpec spec = input_settings(predictor.card());
-  auto sources = find_unlabelled(spec, {path}, io.files.list);
+  auto sources = find_unlabelled(spec, {path}, io.files);
   if (!sources) return sources.error();
   Reading reading{.spec = spec, .files = io.files, .answers = false};
   const auto data = load_dataset(reading, *std::move(sources), Part::Any, {});

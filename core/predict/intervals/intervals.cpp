@@ -100,6 +100,7 @@ void Intervals::use(const ModelCard& card, std::optional<double> coverage) {
   series_ = card.data.series;
   main_ = main_outputs(series_, card.model.outputs);
   trained_until_ms_ = card.trained_until_ms;
+  rests_at_zero_ = card.rests_at_zero;
   rows_max_ = intervals_detail::rows_kept(series_, *coverage_);
   add_rows(card.held_out_errors);
   add_rows(earlier);
@@ -216,6 +217,8 @@ void Intervals::apply(Predictions& predictions, std::span<const SamplePlace> pla
       bounds = bounds_of(add_sample(predictions, sample, places[sample]), dated_ms(places[sample]));
     set_bounds(bounds, sample, predictions);
   }
+  keep_above_zero(rests_at_zero_, predictions.low);
+  keep_above_zero(rests_at_zero_, predictions.high);
 }
 
 void Intervals::learn(const Predictions& predictions, std::span<const SamplePlace> places) {

@@ -71,6 +71,7 @@ class Intervals {
   std::string outputs_;  // see outputs_key()
   std::vector<MainOutput> main_;
   std::optional<std::int64_t> trained_until_ms_;
+  std::vector<bool> rests_at_zero_;
   std::size_t rows_max_ = 0;
   std::int64_t undated_ = INT64_MIN / 2;  // the last key of a row without a date
   std::map<std::uint32_t, Group> groups_;

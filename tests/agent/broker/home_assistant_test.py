@@ -88,8 +88,11 @@ class HomeAssistant(BrokerScene):
         first = datetime(2025, 7, 11, 2 if zone else 0)
         finder = automations["automation forecast"][0]
         self.assertEqual(render(finder["conditions"][0]["value_template"]), "True")
-        lowest = min(range(24), key=lambda step: float(curve[step]["kw"]))
-        self.assertEqual(render(finder["actions"][0]["data"]["datetime"]), str(first + timedelta(hours=lowest)))
+        for past in 0, 8:
+            now = as_local(first + timedelta(hours=past - 0.5))
+            lowest = min(range(past, 24), key=lambda step: float(curve[step]["kw"]))
+            self.assertEqual(render(finder["actions"][0]["data"]["datetime"], now=lambda: now),
+                             str(first + timedelta(hours=lowest)))
 
         watts = json.loads(render(emhass["rest_command"]["emhass_plan"]["payload"]))["load_power_forecast"]
         self.assertEqual(watts, {f"{first + timedelta(hours=step):%Y-%m-%dT%H:%M:%S}+02:00":

@@ -85,7 +85,7 @@ struct Streamed final : SampleSink {
   std::string error;
 
   Streamed(const DataSpec& spec, const std::string& path, const DataFiles& files) {
-    const auto sources = find_unlabelled(spec, {path}, files.list);
+    const auto sources = find_unlabelled(spec, {path}, files);
     const Status read = sources ? stream_samples(spec, *sources, files, *this) : sources.error();
     if (!read) error = read.error().message;
   }

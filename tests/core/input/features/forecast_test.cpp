@@ -109,16 +109,16 @@ TEST_CASE("a forecast continues across the files of one logger", "[input][foreca
     disk["d/day-" + std::to_string(hour) + ".csv"] = kHeader + hours(hour, hour);
   disk["d/other.csv"] = kHeader + hours(6, 7);
   for (const DataSpec& spec : {forecast(2), forecast(0, 2)}) {
-    CHECK(targets(load(spec, disk)) == Floats{3, 4, 5});
+    CHECK(targets(load(spec, disk)) == Floats{3, 4, 5, 6, 7});
     CHECK(Streamed(spec, "d", text_files(disk)).values ==
-          Floats{0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 6, 7});
+          Floats{0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7});
   }
 }
 
-TEST_CASE("a file does not continue one with later times, or without times", "[input][forecast]") {
+TEST_CASE("a file does not continue one that it overlaps, or without times", "[input][forecast]") {
   const Dataset data =
-      load(forecast(1), {{"d/m1.csv", kHeader + hours(4, 6)}, {"d/m2.csv", kHeader + hours(1, 3)}});
-  CHECK(targets(data) == Floats{6, 3});
+      load(forecast(1), {{"d/m1.csv", kHeader + hours(4, 6)}, {"d/m2.csv", kHeader + hours(3, 5)}});
+  CHECK(targets(data) == Floats{6, 5});
   CHECK(data.notes().remarks.empty());
   CHECK(targets(load(forecast(0, 1), {{"d/1.csv", "load\n1\n2\n3\n"},
                                       {"d/2.csv", "load\n4\n5\n6\n"}})) == Floats{3, 6});

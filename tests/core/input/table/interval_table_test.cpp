@@ -126,9 +126,9 @@ TEST_CASE("a long silence is a gap, and is not filled with rows", "[input][inter
 
 TEST_CASE("sensors keep their values in the next file of the logger", "[input][interval]") {
   const std::string header = "time,sensor,value\n";
-  DataFiles files = text_files({{"d/log1.csv", dated(header + "@00:00,a,1\n@00:00,B_volts,9\n")},
+  DataFiles files = text_files({{"d/log1.csv", dated(header + "@00:00,a,1\n@00:30,B_volts,9\n")},
                                 {"d/log2.csv", dated(header + "@02:00,a,2\n")},
-                                {"d/log3.csv", dated(header + "@00:00,a,3\n")},
+                                {"d/log3.csv", dated(header + "@00:10,a,3\n")},
                                 {"d/log4.csv", header}});
   files.renamed = {{"B_volts", "b"}};
   const auto data = load_dataset(each_minute({"a", "b"}), "d", Part::Train, files);

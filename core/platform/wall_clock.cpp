@@ -1,4 +1,4 @@
-#include "agent/board/wall_clock.hpp"
+#include "core/platform/wall_clock.hpp"
 
 #include <chrono>
 #include <ctime>

@@ -1,0 +1,82 @@
+// Gives the rows of a log the values of data.known_file at their times.
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/error.hpp"
+#include "core/data/derived/changes.hpp"
+#include "core/input/bytes/file_names.hpp"
+#include "core/input/features/step.hpp"
+#include "core/input/known_table.hpp"
+
+namespace signet {
+
+namespace {
+
+class KnownColumnsStep final : public RowFilter {
+ public:
+  using RowFilter::RowFilter;
+
+  Status begin(const RowLayout& layout) override {
+    columns_ = layout.columns;
+    const std::string path = folder_part(layout.file) + spec().series.known_file;
+    if (std::exchange(path_, path) == path) return RowFilter::begin(layout);
+    auto table = KnownTable::read(spec(), {.units = reading().units}, path, reading().files);
+    if (!table && reading().given_known() == nullptr && !reading().is_followed)
+      return with_prefix("data.known_file: ", table.error());
+    reading().known_beside =
+        table ? std::make_shared<const KnownTable>(*std::move(table)) : nullptr;
+    if (const auto& known = reading().known_beside)
+      reading().units.insert(known->units().begin(), known->units().end());
+    return RowFilter::begin(layout);
+  }
+
+  Status add(InputRow& row) override {
+    if (!row.has_features() || !row.time) return RowFilter::add(row);
+    values_.clear();
+    append_floats(row.features, values_);
+    bool lacks = false;
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      if (!std::isnan(values_[i]) || !is_known_column(spec(), columns_[i])) continue;
+      values_[i] = reading().known_value(std::string(row.group), columns_[i], *row.time, 0);
+      lacks = lacks || std::isnan(values_[i]);
+    }
+    ++rows_;
+    if (lacks && ++lacking_ == 1) first_lacking_ = *row.time;
+    if (lacks) last_lacking_ = *row.time;
+    last_ = *row.time;
+    row.features = std::span<const float>(values_);
+    return RowFilter::add(row);
+  }
+
+  Status finish() override {
+    const auto& known = reading().known_beside;
+    if (auto finished = RowFilter::finish(); !finished || !reading().answers || !known)
+      return finished;
+    if (const std::string doubt = known->doubt_of_clock(last_); !doubt.empty())
+      reading().remark(doubt);
+    if (lacking_ == 0) return {};
+    const std::string text =
+        std::to_string(lacking_) + " of " + std::to_string(rows_) +
+        " rows lack known values: " + known->shortfall(first_lacking_, last_lacking_);
+    if (lacking_ == rows_) return Error{ErrorKind::Mismatch, text};
+    reading().remark(text);
+    return {};
+  }
+
+ private:
+  std::string path_;
+  std::vector<std::string> columns_;
+  std::vector<float> values_;
+  std::uint64_t rows_ = 0, lacking_ = 0;
+  WrittenTime first_lacking_, last_lacking_, last_;
+};
+
+}  // namespace
+
+std::unique_ptr<RowSink> make_known_columns(Reading& reading, RowSink& next) {
+  return reading.spec.series.known_file.empty() ? nullptr
+                                                : std::make_unique<KnownColumnsStep>(reading, next);
+}
+
+}  // namespace signet

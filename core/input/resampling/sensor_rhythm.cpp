@@ -1,0 +1,77 @@
+#include "core/input/resampling/sensor_rhythm.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "core/base/median.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr std::int64_t kRhythmHourMs = 3'600'000, kRhythmDayMs = 24 * kRhythmHourMs;
+
+}  // namespace
+
+void SensorRhythm::add(std::int64_t ms, float value) {
+  constexpr std::size_t kPausesMax = 64;
+  value_ = value;
+  low_ = std::min(low_, value);
+  high_ = std::max(high_, value);
+  const bool is_late = steps_ > 0 && !is_in_time(ms);
+  const auto before = std::exchange(last_ms_, ms);
+  if (!before) since_ms_ = ms;
+  if (!before || ms == *before) return;
+  const Pause step{*before, ms - *before};
+  if (is_late && step.length_ms >= 3 * kRhythmHourMs) gaps_.push_back(step);
+  if (is_late && step.length_ms > 3 * usual_ms_) pauses_.push_back(step);
+  steps_ms_.at(steps_++ % steps_ms_.size()) = step.length_ms;
+  if (!is_late && steps_ > steps_ms_.size() && steps_ % steps_ms_.size() != 0) return;
+  usual_ms_ = median_of(
+      std::vector(steps_ms_.begin(), steps_ms_.begin() + std::min(steps_, steps_ms_.size())),
+      Middle::Lower);
+  const std::int64_t oldest_ms = ms - 15 * kRhythmDayMs;
+  since_ms_ = std::max(
+      {since_ms_, oldest_ms, pauses_.size() > kPausesMax ? pauses_[1].from_ms : since_ms_});
+  std::erase_if(pauses_, [&](const Pause& pause) { return pause.from_ms < since_ms_; });
+  std::erase_if(gaps_, [&](const Pause& gap) { return gap.from_ms < oldest_ms; });
+}
+
+/// A sensor is regular if most of its last steps are alike, and its pauses are few or short. The
+/// longest pause may be an outage.
+bool SensorRhythm::reports_changes() const {
+  const std::size_t count = std::min(steps_, steps_ms_.size());
+  const auto even =
+      std::count_if(steps_ms_.begin(), steps_ms_.begin() + count,
+                    [&](std::int64_t ms) { return 2 * std::abs(ms - usual_ms_) <= usual_ms_; });
+  if (count < steps_ms_.size() / 2 || 4 * static_cast<std::size_t>(even) < 3 * count) return true;
+  std::int64_t sum_ms = 0, longest_ms = 0;
+  for (const Pause& pause : pauses_) {
+    sum_ms += pause.length_ms;
+    longest_ms = std::max(longest_ms, pause.length_ms);
+  }
+  return pauses_.size() >= 3 &&
+         4 * (sum_ms - longest_ms) > 3 * (last_ms() - since_ms_ - longest_ms);
+}
+
+SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
+  Outlook outlook{last_ms() + usual_ms_, last_ms() + std::max(5 * usual_ms_, least_ms)};
+  for (const Pause& gap : gaps_)
+    for (const std::int64_t days : {1, 2, 7, 14}) {
+      if (std::abs(last_ms() - gap.from_ms - days * kRhythmDayMs) > 2 * kRhythmHourMs ||
+          gap.length_ms >= (days < 7 ? 1 : 7) * kRhythmDayMs)
+        continue;
+      outlook.until_ms = std::max(outlook.until_ms, last_ms() + gap.length_ms * 3 / 2);
+      outlook.recurs = true;
+      outlook.fades =
+          gap.length_ms < kRhythmDayMs && low_ >= 0 && 10 * low_ <= high_ && 4 * value_ <= high_;
+    }
+  if (reports_changes()) {
+    outlook.until_ms = kForEver;
+    outlook.fades = false;
+  }
+  return outlook;
+}
+
+}  // namespace signet
