@@ -93,7 +93,7 @@ Result<Normalisation> run_normalisation(const Job& job, const SimulatedBoards& b
     parts.push_back(*std::move(fitting));
   }
   leave_out(find_outlying(parts), parts);
-  Normalisation run = normalisation_for_run(pool_for_run(parts, known), known);
+  Normalisation run = normalisation_for_run(pool_for_run(parts, known), known, parts);
   keep_start_terms(start, job.model.outputs, run);
   return run;
 }

@@ -155,10 +155,17 @@ void Referee::saving(const SaveRound& action, const Replica& own) {
                     [&](const std::string& fault) { complain_(what + " " + fault); },
                     checks_sample_ ? kSampleStep : 1},
                    state);
-  if (rate.value_or(0) != update.rate || !std::ranges::equal(rate_state, rate_->state()))
+  if (rate.value_or(0) * static_cast<float>(early_end_.rate_share(update.round.value)) !=
+          update.rate ||
+      !std::ranges::equal(rate_state, rate_->state()))
     complain_(what + " has the rate " + std::to_string(update.rate) +
               ", a controller that never died says " + std::to_string(rate.value_or(0)));
   in_doubt_ = action;
+}
+
+void Referee::planned(ByteView state) {
+  early_end_ = {};
+  if (const Status read = early_end_.restore(state); !read) complain_(read.error().message);
 }
 
 // If no voter has a weight, all votes count equally.

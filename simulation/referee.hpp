@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/round/evaluation/early_end.hpp"
 #include "coordinator/round/events.hpp"
 #include "core/base/bytes.hpp"
 #include "core/base/ids.hpp"
@@ -53,6 +54,8 @@ class Referee {
   void saved();
   void not_saved();
   void snapshot_saved(RoundId next);
+  /// The coordinator has saved or restored this state of EarlyEnd.
+  void planned(ByteView state);
   /// The update of `round` is sent to somebody.
   void told(RoundId round);
   /// `who` has this replica.
@@ -93,6 +96,7 @@ class Referee {
   SharedUpdate last_;                           // last committed update
   std::optional<SaveRound> in_doubt_;
   std::unique_ptr<RateController> rate_;
+  EarlyEnd early_end_;
   std::unique_ptr<RuleCheck> rule_;
   std::map<RoundId, Memory> memories_;  // state before round k
 };

@@ -77,6 +77,7 @@ bool Simulation::recover_coordinator() {
     return false;
   }
   trace("coordinator starts at round " + std::to_string(machine_->replica().next_round().value));
+  if (const auto plan = store_->blob(Blob::EarlyEnd)) referee_->planned(*plan);
   referee_->restarted(machine_->replica(), std::exchange(power_was_cut_, false));
   return true;
 }
@@ -217,6 +218,7 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     referee_->snapshot_saved(snapshot->next_round);
     trace("coordinator saved a snapshot");
   } else if (const auto* holdout = std::get_if<SaveHoldout>(&action)) {
+    if (holdout->of_early_end) referee_->planned(holdout->state);
     return save_by([&] { return save(*store_, *holdout); });
   } else if (const auto* tensors = std::get_if<SaveTensors>(&action)) {
     return save_by([&] { return save(*store_, *tensors); });

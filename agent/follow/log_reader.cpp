@@ -63,7 +63,8 @@ void LogReader::begin_table(std::uint64_t old_bytes) {
   const std::uint64_t bytes =
       std::max(followed_.spec.series.windows() ? kWindowContextBytes : kRowContextBytes,
                rows_recalled(followed_.spec) * kLongLineBytes);
-  const auto earlier = files_.earlier_than(*current_, bytes);
+  const auto earlier =
+      files_.earlier_than(*current_, followed_.spec.series.whole_recordings ? 0 : bytes);
   earlier_.assign(earlier.begin(), earlier.end());
   earlier_bytes_.reset();
   old_bytes_ = old_bytes;
@@ -111,7 +112,8 @@ bool LogReader::consider(const LogFile& file, HeldFile held) {
 }
 
 void LogReader::open(const LogFile& file, HeldFile held) {
-  const bool continues = current_ && file.seen == 0 && is_same_log(current_->path, file.path);
+  const bool continues = current_ && file.seen == 0 && is_same_log(current_->path, file.path) &&
+                         !followed_.spec.series.whole_recordings;
   const auto before = held_ ? held_->state() : std::nullopt;
   const bool replaces = current_ && current_->path == file.path && (!before || before->deleted);
   if (!current_ || current_->path != file.path) log_info("following {}", file.path);

@@ -291,14 +291,15 @@ Predictions PredictionService::predict(std::vector<float> features,
 
 void PredictionService::note_last_values(const Predictions& predictions,
                                          std::span<const SamplePlace> places) {
-  const auto targets = std::ssize(predictions.is_last_value) / std::ssize(places);
-  auto first = predictions.is_last_value.begin();
+  const auto targets = std::ssize(predictions.sources) / std::ssize(places);
+  auto first = predictions.sources.begin();
   for (const SamplePlace& place : places) {
-    const bool falls_back = std::count(first, first + targets, true) > 0;
+    const bool falls_back = std::any_of(first, first + targets, is_trivial);
     first += targets;
     const std::string of = place.group.empty() ? "" : " for " + quoted_text(place.group);
     if (falls_back && fallen_back_.insert(place.group).second)
       warn("the forecast" + of + " is now the last value that was measured" +
+           (spec_.series.drifts ? ", or yesterday's" : "") +
            (spec_.series.is_curve() ? " (for some forecast steps)" : "") +
            ", because the model has recently been clearly less accurate than repeating that "
            "value; retrain the model with recent rows");

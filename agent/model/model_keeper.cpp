@@ -65,7 +65,7 @@ void ModelKeeper::begin(const Job& job, const std::string& agent_name) {
   card_ = model_card(job);
   privacy_ = privacy_plan(job);
   job_ = job;
-  normalised_ = false;
+  normalisation_.reset();
   written_.reset();
   due_ = kNever;
   if (rules_.every == Duration::zero()) {
@@ -97,7 +97,7 @@ void ModelKeeper::use(RunId run, const Normalisation& normalisation) {
   if (!card_) return;
   card_->run = to_hex(run.value);
   add_data(normalisation, *card_);
-  normalised_ = true;
+  normalisation_ = normalisation;
   if (files_) due_ = Instant();  // look() sets the first deadline
 }
 
@@ -133,13 +133,14 @@ void ModelKeeper::store(const Current& current, Worker& worker, bool is_final) {
 void ModelKeeper::enqueue(const Current& current, bool is_last, bool is_final, Worker& worker) {
   using Claim = WriteQueue::Claim;
   const Replica* replica = current.replica;
-  if (!files_ || !card_ || !normalised_ || replica == nullptr) return;
+  if (!files_ || !card_ || !normalisation_ || replica == nullptr) return;
   // Before the first round, the model is random and must not replace a trained one.
   if (replica->next_round() == RoundId{0} || (written_ == replica->next_round() && !is_final))
     return;
   written_ = replica->next_round();
   const auto x = replica->parameters();
-  WriteQueue::Order order{*files_, job_, *card_, {x.begin(), x.end()}, current.trainer};
+  WriteQueue::Order order{*files_, job_, *card_, fold_whitening(job_.model, *normalisation_, x),
+                          current.trainer};
   order.about.diverged = current.diverged;
   order.claim = is_final                             ? Claim::Final
                 : job_.rate.horizon == Horizon::Open ? Claim::Renewal

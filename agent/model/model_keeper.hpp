@@ -78,7 +78,7 @@ class ModelKeeper {
   std::optional<ModelCard> card_;
   Job job_;
   std::future<void> resumed_;  // valid if resume() has found a file
-  bool normalised_ = false;
+  std::optional<Normalisation> normalisation_;
   Instant due_ = kNever;
   std::optional<RoundId> written_;  // round of the stored model
   std::shared_ptr<WriteQueue> queue_;

@@ -168,6 +168,9 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
     DataSummary coarse = rounded(exact);
     sent.mean = std::move(coarse.mean);
     sent.variance = std::move(coarse.variance);
+    sent.directions = std::move(coarse.directions);
+    if (exact.samples >= kGroupMin && sent.mean.size() <= kMagnitudesMax / 2)
+      sent.empty_tenths = std::move(coarse.empty_tenths);
     if (coarse.magnitude.size() <= kMagnitudesMax) sent.magnitude = std::move(coarse.magnitude);
     sent.target_mean = std::move(coarse.target_mean);
     sent.target_variance = std::move(coarse.target_variance);

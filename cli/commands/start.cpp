@@ -24,7 +24,7 @@ struct StartCommand {
   std::string job_file;
   std::optional<std::string> data;  ///< see RunRequest::data
   JobOverrides overrides;
-  bool wait = false;
+  bool wait = false, fresh = false;
   Asked asked;
 };
 
@@ -40,7 +40,7 @@ struct Upload {
 
 /// Checks the job, and finds the files that it names.
 Result<RunRequest> request_of(const StartCommand& command, std::string& job_name) {
-  RunRequest request{{}, command.data, command.overrides};
+  RunRequest request{{}, command.data, command.overrides, command.fresh};
   const ReadFile noting = [&request](const std::string& path) {
     auto content = read_file(path);
     if (content && std::ranges::count(request.files, path) == 0) request.files.push_back(path);
@@ -207,6 +207,8 @@ void add_start_command(CommandLine& line) {
       "--wait", options->command.wait,
       "Wait for any active run to end, then start the new run and wait for it; exit with an "
       "error if it does not finish or its model is not clearly better than a trivial guess");
+  command.flag("--fresh", options->command.fresh,
+               "Train a new model, even if the job would continue its last one");
   options->overrides.add_to(command);
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet start job.toml --agents 3", "sudo signet start job.toml --wait"});

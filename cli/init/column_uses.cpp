@@ -154,6 +154,21 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   return "";
 }
 
+bool is_mostly_empty(const SurveyedColumn& column) {
+  return (column.has_numbers() || column.content.kind == CellKind::Empty) &&
+         2 * column.sorted_values().size() < column.cells.size();
+}
+
+/// As with beacons, of which each board hears only some.
+bool is_sparse(const InitCommand& command, const TableSurvey& survey) {
+  const auto is_rare = [](const SurveyedColumn& column) {
+    return column.has_numbers() && is_mostly_empty(column);
+  };
+  return !command.anomalies && !command.forecasts() && command.window == 0 &&
+         std::ranges::count_if(survey.columns, is_rare) > 2 &&
+         2 * std::ranges::count_if(survey.columns, is_mostly_empty) > std::ssize(survey.columns);
+}
+
 class Chooser {
  public:
   Chooser(const InitCommand& command, const TableSurvey& survey)
@@ -249,6 +264,7 @@ class Chooser {
   std::string objection(const SurveyedColumn& column, std::size_t rows) {
     if (is_of_flux(column, survey_)) return "InfluxDB numbers its results with it";
     if (column.boards < survey_.board_starts.size()) return "some boards lack it";
+    if (is_sparse_ && is_mostly_empty(column) && !has_unfit_name(column)) return "";
     const std::string reason = objection_to(column, command_, rows);
     return reason.empty() && column.has_numbers() ? objection_to_course(column) : reason;
   }
@@ -256,7 +272,9 @@ class Chooser {
   void add_use(std::size_t i, std::size_t rows) {
     const SurveyedColumn& column = survey_.columns[i];
     std::string reason;
-    ColumnUse use = column.has_numbers() ? ColumnUse::Feature : ColumnUse::Category;
+    ColumnUse use = column.has_numbers() || column.content.kind == CellKind::Empty
+                        ? ColumnUse::Feature
+                        : ColumnUse::Category;
     if (i == uses_.times.group) {
       use = ColumnUse::Group;
     } else if (std::ranges::count(uses_.times.columns, i) > 0) {
@@ -274,6 +292,7 @@ class Chooser {
 
   const InitCommand& command_;
   const TableSurvey& survey_;
+  bool is_sparse_ = is_sparse(command_, survey_);
   std::vector<std::optional<ColumnUse>> given_;  // by the command
   ColumnUses uses_;
 };

@@ -59,6 +59,7 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
   if (draft.loss == LossKind::Reconstruction)
     keys.push_back({"loss", R"("reconstruction")",
                     "a sample with a large reconstruction error is an anomaly"});
+  keys.push_back({"retrain", R"("continue")", "later runs train the last good model further"});
   std::string layers = "[\n";
   for (const std::string& line : draft.layers) layers += "  " + line + ",\n";
   keys.push_back(
@@ -73,10 +74,12 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
   return fmt::format(
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
              "{}  # number of boards that the first run waits for\nround.retrain_share = 0.5  # "
-             "later runs accept half of the job's boards\nstop.rounds = {}\nevaluate.holdout = {} "
+             "later runs accept half of the job's boards\nstop.rounds = {}\nstop.early = \"yes\"  "
+             "# end sooner if more rounds gain nothing\nevaluate.holdout = {} "
              " # fraction of each board's samples held out for evaluation\n",
              draft.given_name.value_or(name_of(draft)), agents > 0 ? agents : RoundSpec().agents,
-             draft.rounds, draft.samples < kFewSamples ? "0.2" : "0.1") +
+             draft.rounds,
+             draft.samples < kFewSamples && !draft.has_few_recordings ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +
          table_text("training", draft.training);
 }

@@ -99,6 +99,10 @@ Status add_backbone(const std::string& path, const DataFiles& files, JobDraft& d
                  {"backbone_pixels", config::toml_text(pixels),
                   R"(as in its training: "imagenet", "-1 to 1", "0 to 1" or "0 to 255")"}};
   draft.layers = draft.loss == LossKind::Reconstruction ? autoencoder(*features) : backbone_head();
+  if (draft.loss != LossKind::Reconstruction) {  // Stored features make large batches cheap.
+    draft.training = {{"batch", "160"}};
+    draft.rounds = 200;
+  }
   const bool scales =
       media.backbone_pixels == PixelScale::Raw || media.backbone_pixels == PixelScale::Unit;
   findings.lines.push_back(fmt::format(

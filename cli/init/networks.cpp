@@ -38,8 +38,7 @@ LayerLines curve_network() {
 
 LayerLines classifier_network(std::size_t inputs) {
   using networks_detail::hidden;
-  // Ramps multiply the weights of the first dense layer.
-  constexpr std::size_t kRampedMax = 256;
+
   if (inputs > kRampedMax) return dense_network();
   if (inputs > kFewInputs) return {R"({ type = "ramps", count = 4 })", hidden(64), hidden(32)};
   const std::string dropout = R"(, { type = "dropout", rate = 0.1 })";

@@ -15,6 +15,8 @@ LayerLines curve_network();
 LayerLines classifier_network(std::size_t inputs);
 /// A classifier with at most these inputs is cheap, so it gets more ramps and rounds, and dropout.
 inline constexpr std::size_t kFewInputs = 32;
+/// Ramps multiply the weights of the first dense layer, so a classifier with more inputs has none.
+inline constexpr std::size_t kRampedMax = 256;
 /// An autoencoder whose narrowest layer has fewer units than `inputs`, if there are two or more.
 LayerLines autoencoder(std::size_t inputs);
 /// Convolutions over the `length` frames of a sound. It ends with

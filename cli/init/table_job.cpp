@@ -6,6 +6,7 @@
 #include "cli/init/column_uses.hpp"
 #include "cli/init/giveaways.hpp"
 #include "cli/init/networks.hpp"
+#include "cli/init/recordings.hpp"
 #include "cli/init/table_layout.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
@@ -13,6 +14,7 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/derived/statistics.hpp"
 #include "core/data/settings/steps.hpp"
+#include "core/data/whitening.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/table/date_order.hpp"
 
@@ -88,12 +90,17 @@ class TableDrafter {
     return command_.window > 0 && !command_.forecasts() && !command_.anomalies;
   }
 
+  bool has_whole_recordings() const {
+    return has_statistics() && recording_rows_ > 0 && 2 * recording_rows_ <= 3 * window();
+  }
+
   /// Those of a classifier, without its words.
   std::size_t inputs() const {
     if (!has_statistics()) return features();
     DataSpec spec;
     spec.series.rows = window();
     spec.series.derive = Derive::Statistics;
+    spec.series.whole_recordings = has_whole_recordings();
     return input_names(spec, names(ColumnUse::Feature)).size();
   }
 
@@ -168,12 +175,18 @@ class TableDrafter {
   void add_series() {
     const std::size_t rows = window();
     draft_.samples = has_statistics() ? survey_.rows / training_step(rows) : survey_.rows;
+    if (has_whole_recordings()) draft_.samples = survey_.rows / recording_rows_;
+    draft_.has_few_recordings =
+        has_whole_recordings() && survey_.rows_per_board() < 75 * recording_rows_;
     if (rows == 0) return;
     add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
     if (command_.forecasts())
       add("derive", R"("changes")", "predict the change from the last value");
+    if (command_.forecasts())
+      add("drift", R"("yes")", "ignore the levels of other columns; blend with the trivial answer");
     add_row_interval();
     if (has_statistics()) add("derive", R"("statistics")", "the inputs of a window");
+    if (has_whole_recordings()) add("recordings", R"("whole")", "each is one sample");
     if (command_.anomalies)
       add("derive", R"("running")", "each column's last value, running mean and steps");
     if (const auto group = names(ColumnUse::Group); !group.empty())
@@ -190,9 +203,12 @@ class TableDrafter {
       add("resample", R"("yes")", "faster or uneven rows become means over time");
   }
 
-  /// Only for targets, and for periods that the data cover several times.
+  /// Only for targets and anomalies, and for periods that the data cover several times.
   std::vector<std::string> time_features() const {
     std::vector<std::string> periods;
+    if (command_.anomalies && times_.has_clock && times_.has_days &&
+        times_.interval_ms <= kDayMs / 4 && times_.span_ms >= 14 * kDayMs)
+      return {"hour", "weekday"};
     if (command_.targets.empty() || times_.interval_ms == 0) return periods;
     if (times_.has_clock && times_.interval_ms <= kDayMs / 4 && times_.span_ms >= 3 * kDayMs)
       periods.emplace_back("hour");
@@ -214,12 +230,30 @@ class TableDrafter {
       add("dates", config::toml_text(to_string(times_.dates)));
   }
 
+  /// Many complete columns, such as pixels or spectra. Ramps would keep the whitening from being
+  /// folded.
+  bool gains_by_whitening() const {
+    const auto is_complete = [&](std::size_t i) {
+      return 10 * survey_.columns[i].sorted_values().size() > 9 * survey_.rows;
+    };
+    return window() == 0 && features() > kRampedMax && 2 * features() <= kWhitenedMax &&
+           (!survey_.is_whole || survey_.rows_per_board() >= 5 * kDirectionSamplesMin) &&
+           std::ranges::all_of(uses_.with(ColumnUse::Feature), is_complete);
+  }
+
+  void add_whitened_inputs() {
+    add("normalise", R"("whiten")", "saves rounds; each board sends its main directions");
+    draft_.training.push_back({"batch", "320"});
+    draft_.rounds /= 5;
+  }
+
   void add_network() {
     if (draft_.loss == LossKind::Reconstruction) {
-      draft_.layers = autoencoder(3 * features());
+      draft_.layers = autoencoder(3 * (features() + 2 * time_features().size()));
     } else if (command_.classifies()) {
       draft_.layers = classifier_network(inputs());
       if (inputs() <= kFewInputs) draft_.rounds = kSmallClassifierRounds;
+      if (gains_by_whitening()) add_whitened_inputs();
     } else {
       draft_.layers = command_.forecast.is_curve() ? curve_network() : dense_network();
     }
@@ -229,6 +263,7 @@ class TableDrafter {
   const TableSurvey& survey_;
   const ColumnUses& uses_;
   const TableTimes& times_;
+  std::size_t recording_rows_ = usual_recording_rows(survey_, uses_);
   JobDraft draft_;
 };
 
@@ -302,6 +337,10 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
     findings.lines.emplace_back(
         "if the --known columns hold measured values in training but estimated values at "
         "prediction time, the model's errors will be larger than those reported during training");
+  if (const std::size_t rows = usual_recording_rows(*survey, *uses);
+      rows > 1 && command.window == 0 && command.label_from != LabelSource::Column)
+    findings.lines.push_back("each row is a sample; to classify whole recordings, add --window " +
+                             std::to_string(rows));
   TableDrafter drafter(command, *survey, *uses);
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})

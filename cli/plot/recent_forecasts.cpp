@@ -39,9 +39,9 @@ class Collector {
       log.made.push_back(
           {at, count_, truth_of(batch, i), part_of(batch.answers.outputs, i, outputs),
            part_of(batch.answers.low, i, outputs), part_of(batch.answers.high, i, outputs)});
-      const std::vector<bool>& is_last = batch.answers.is_last_value;
-      for (std::size_t output = 0; !is_last.empty() && output < outputs; ++output)
-        if (is_last[i * outputs + output]) log.made.back().has_last_value = true;
+      const std::vector<ForecastSource>& sources = batch.answers.sources;
+      for (std::size_t output = 0; !sources.empty() && output < outputs; ++output)
+        if (is_trivial(sources[i * outputs + output])) log.made.back().has_last_value = true;
       forget(log, 0, kSamplesMin);
     }
   }

@@ -13,10 +13,12 @@
 #include "cli/simulate/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/model/given_model.hpp"
+#include "coordinator/results/model_file.hpp"
 #include "coordinator/results/quality_watch.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/holdout/holdout.hpp"
+#include "core/job/job_card.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
 #include "core/model/spec.hpp"
@@ -66,7 +68,7 @@ class Watcher {
     report.voters = report.live = static_cast<std::uint32_t>(agents_);
     figures_.agents_wanted = agents_;
     display_.show(steady_now(), figures_);
-    if (row.round + 1 == rounds_) memory_ = memory_now();
+    if (row.round + 1 == rounds_ || row.test.loss) memory_ = memory_now();
   }
 
   void warn(const std::string& text) {
@@ -187,6 +189,15 @@ ExitCode finish_run(const SimulateCommand& command, const Job& job, const Simula
   return plotted ? told : ExitCode::Other;
 }
 
+/// Files, pictures and comparisons use the models as boards get them.
+Trace with_folded_models(Trace trace, const Job& job) {
+  FinalModel& model = trace.model;
+  if (trace.best) trace.best = folded(*trace.best, job, model.normalisation);
+  model.parameters = fold_whitening(job.model, model.normalisation, model.parameters);
+  model.normalisation.whitening = {};
+  return trace;
+}
+
 ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job& job,
                   const Network& network) {
   auto start = read_start(command, job, network);
@@ -207,7 +218,7 @@ ExitCode train_on(SimulationData data, const SimulateCommand& command, const Job
   if (!trace) return end_with(ExitCode::Data, trace.error());
 
   SimulateReport report;
-  report.trace = std::move(*trace);
+  report.trace = with_folded_models(*std::move(trace), job);
   report.held_out = held_out;
   report.privacy = privacy_plan(job);
   report.method = command.method;

@@ -95,8 +95,9 @@ class Exporter {
         trace_(trace),
         run_{mix(hash_text(canonical_text(job)), trace.digest)},
         onnx_(path.ends_with(".onnx")),
-        final_{RoundId{trace.rounds}, trace.digest,        trace.model.parameters, trace.last,
-               trace.model.tensors,   trace.model.diverged},
+        final_{RoundId{trace.rounds},  digest(std::span(trace.model.parameters)),
+               trace.model.parameters, trace.last,
+               trace.model.tensors,    trace.model.diverged},
         complete_(!card_of(final_).shared_layers_only),
         path_(model_path(path)),
         files_(path_, {.onnx = onnx_ && complete_}) {}

@@ -110,7 +110,9 @@ Status begin_anew(const std::string& state) {
 /// Reads the initial model of a new run, once.
 Status read_given(Run& run) {
   if (run.job.start.empty() || run.given) return {};
-  auto model = load_given_model(run.job, run.options.job_file, *run.network, run.read_file);
+  const bool is_copy = run.job.start == kContinuedModel && exists(run.folder + "/" + run.job.start);
+  auto model = load_given_model(run.job, is_copy ? run.folder + "/" : run.options.job_file,
+                                *run.network, is_copy ? ReadFile(read_file) : run.read_file);
   if (!model) return model.error();
   for (const std::string& line : model->about) log_info("{}", line);
   for (const std::string& line : model->reservations) log_warning("{}", line);
@@ -163,6 +165,16 @@ std::optional<Failure> prepare_sizing(Run& run) {
     if (const auto file = run.read_file(start_path(run.job, run.options.job_file)); !file)
       return Failure{ExitCode::Configuration, with_prefix("model.start: ", file.error())};
   return check_places(run);
+}
+
+void continue_if_possible(Run& run) {
+  const auto origin = std::exchange(run.origin, std::nullopt);
+  if (!origin) return;
+  if (!can_continue(run.folder, run.job, run.gathered_classes))
+    return log_info("the run trains a new model: the inputs or classes have changed");
+  run.job = continuing(run.job, *origin, run.options.overrides);
+  log_info("the run continues the model of run {}; `signet start --fresh` trains a new one",
+           origin->run);
 }
 
 RunPlan plan_of(Run& run, const Job& job) {
@@ -286,10 +298,15 @@ std::optional<Failure> read_run(Run& run) {
                    {ErrorKind::Mismatch,
                     "export: an external model cannot be saved as .onnx, because its structure is "
                     "unknown; use a file name that ends in .safetensors"}};
-  if (!has_open_sizes(run.job)) return std::nullopt;
+  if (!run.folder.empty() && run.job.continues) run.origin = read_origin(run.folder);
+  if (run.origin && run.origin->run == 0) run.origin.reset();
+  if (!has_open_sizes(run.job) && !run.origin) return std::nullopt;
   const auto saved = saved_job(run);
   if (!saved) return Failure{ExitCode::State, saved.error()};
   if (!*saved) return std::nullopt;
+  if (const auto origin = std::exchange(run.origin, std::nullopt);
+      origin && !(*saved)->start.empty())
+    run.job = continuing(run.job, *origin, run.options.overrides);
   Job complete = continued(run.job, **saved);
   if (check_same_job(**saved, complete)) run.job = std::move(complete);
   return has_open_sizes(run.job) ? check_saved_run(run) : std::nullopt;
@@ -310,6 +327,7 @@ std::optional<Failure> prepare_run(Run& run) {
   if (const auto enough = OpenFiles::of_process().check(run.job.round.agents); !enough)
     return Failure{ExitCode::Configuration, enough.error()};
   if (has_open_sizes(run.job)) return prepare_sizing(run);
+  continue_if_possible(run);
   auto network = Network::create(run.job.model);
   if (!network)
     return Failure{ExitCode::Configuration,

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/app/continuation.hpp"
 #include "coordinator/config/config.hpp"
 #include "coordinator/config/options.hpp"
 #include "coordinator/model/evaluator.hpp"
@@ -32,6 +33,8 @@ struct Run {
   std::optional<Network> network;      // none while the job has open sizes
   std::optional<Evaluator> evaluator;  // none without test data
   std::optional<GivenModel> given;     // from model.start, until the run is opened
+  std::optional<RunOrigin> origin;  // of a model to continue, until the sizes show whether it fits
+  std::set<std::string> gathered_classes;  // with the sizes
   std::unique_ptr<Store> store;
   std::unique_ptr<RoundMachine> machine;
 

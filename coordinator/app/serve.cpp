@@ -77,6 +77,7 @@ class Server final : public RunSource {
   RunRequest request_, ordered_request_;  // of run_, and of the last order
   std::unique_ptr<RunArchive::Reservation> reserved_;
   std::uint64_t uploads_ = 0, upload_ = 0;  // their count, and the current one or 0
+  EarlierRuns earlier_;                     // for the worker, while a new run opens
   std::string waiting_job_;                 // of the current upload
   Instant next_look_{};
   EventLoop loop_;  // after run_, which its threads use
@@ -141,6 +142,7 @@ void Server::open(const OpenRun& action) {
     if (const RunResult* listed = runs_.find(action.number)) starting.job = listed->job;
     loop_.view().set_starting(std::move(starting));
   }
+  if (action.number == 0) earlier_ = earlier_runs(runs_.all(), service_.models());
   Run& run = run_.emplace();
   run.options.job_file = request_.files.front();
   run.options.overrides = request_.overrides;
@@ -168,6 +170,8 @@ std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t p
                                           std::uint64_t& number) {
   const bool is_new = number == 0;
   point_to(is_new ? folders_.incoming() : folders_.folder(number));
+  if (auto planned = is_new ? plan_origin(request_, earlier_, folders_) : Status(); !planned)
+    return Failure{ExitCode::State, planned.error()};
   if (auto failed = read_run(*run_)) return failed;
   if (auto failed = prepare_run(*run_)) return failed;
   if (is_new) {

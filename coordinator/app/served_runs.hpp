@@ -17,6 +17,7 @@ class ServedRuns {
 
   /// Null if the run is not listed.
   const RunResult* find(std::uint64_t number) const;
+  const std::vector<RunResult>& all() const { return runs_; }
   void list(RunResult run);
   /// Lists a run as it is saved, and shows it as the last one.
   void show_saved(std::uint64_t number, bool has_problem = false);

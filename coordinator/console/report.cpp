@@ -58,6 +58,7 @@ std::string report_table(const FinalReport& r) {
                    against_float32(r.bytes_up_per_agent, r.float32_bytes_per_agent())) +
          table_row("each agent received",
                    against_float32(r.bytes_down_per_agent, r.float32_bytes_per_agent())) +
+         table_row("float32 means", "whole gradients in each round; FedAvg needs fewer rounds") +
          table_row("all replicas equal", replicas_equal_text(r)) +
          table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r)) +
          best_row(r.best, r.quality) + board_table(r.adapted, r.quality);

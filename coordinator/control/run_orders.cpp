@@ -16,6 +16,7 @@ void each_request_field(Request& r, Visit&& visit) {
   visit.later("agents", r.overrides.agents);
   visit.later("seed", r.overrides.seed);
   visit.later("rounds", r.overrides.rounds);
+  visit.later("fresh", r.fresh);
 }
 
 Json head(const char* ask) {

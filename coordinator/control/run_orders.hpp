@@ -17,7 +17,8 @@ namespace signet {
 //   {"version": 1, "ask": "upload", "waiting_job": ""}  answered with {"number": UPLOAD}
 //   {"version": 1, "ask": "file", "upload": 1, "name": "job.toml", "offset": 0}, a zero byte, bytes
 //   {"version": 1, "ask": "start", "upload": 1, "files": ["/home/me/job.toml"], "data": null,
-//    "agents": null, "seed": null, "rounds": null}      answered with {"number": RUN}
+//    "agents": null, "seed": null, "rounds": null, "fresh": false}      answered with {"number":
+//    RUN}
 //   {"version": 1, "ask": "stop"}                       answered with {} when the run has stopped
 //   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
 //   {"version": 1, "ask": "deploy", "number": 3, "boards": [], "force": false}   answered with {}
@@ -29,6 +30,7 @@ struct RunRequest {
   /// File or folder of the test data; "": none. Without a value, the configuration decides.
   std::optional<std::string> data = {};
   JobOverrides overrides = {};
+  bool fresh = false;  ///< overrides model.retrain
 
   /// Names of the copies in the run's folder.
   std::string copy_of_file(std::size_t index) const;

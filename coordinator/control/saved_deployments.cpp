@@ -147,6 +147,7 @@ std::string deployments_text(const DeploymentRecord& record) {
   for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
   return print_json(Json{{"version", saved_deployments_detail::kVersion},
                          {"last_id", record.last_id},
+                         {"revocations", record.revocations},
                          {"offers", std::move(offers)},
                          {"boards", std::move(boards)},
                          {"jobs", std::move(jobs)}}) +
@@ -163,6 +164,7 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
   if (version > saved_deployments_detail::kVersion)
     return Error{ErrorKind::Mismatch, "was written by a later release; update Signet"};
   reader("last_id", record.last_id);
+  reader.later("revocations", record.revocations);
   const bool whole =
       reader.wrong.empty() &&
       read_each(json, "offers",

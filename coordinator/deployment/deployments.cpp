@@ -223,6 +223,7 @@ void Deployments::rename(const std::string& from, const std::string& to) {
 }
 
 void Deployments::forget(const std::string& board) {
+  ++record_.revocations;
   release(board, "");
   drop_board(board);
 }

@@ -80,6 +80,7 @@ struct DeploymentRecord {
   std::map<std::string, BoardRecord> boards = {};
   std::uint64_t last_id = 0;
   std::map<std::string, JobRecord> jobs = {};
+  std::uint64_t revocations = 0;  ///< no model from before the last one is trained further
 
   bool operator==(const DeploymentRecord&) const = default;
 };

@@ -23,6 +23,7 @@ struct BeginSizing {};
 /// Open the run with this job. Answer with completed() or fail().
 struct CompleteRun {
   Job job;
+  std::set<std::string> classes = {};  ///< the gathered ones
 };
 /// Start the round machine, and pass it the events that Lifecycle::receive() leaves to it. Answer
 /// with ended() when its results are saved.

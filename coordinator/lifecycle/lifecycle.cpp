@@ -202,8 +202,9 @@ void Lifecycle::step_sizing(const CoordinatorEvent& event, const std::string& se
   Result<Job> job = *sizing_->result();
   if (!job) return fail(job.error());
   invited_ = sizing_->respondents();
+  CompleteRun complete{*std::move(job), sizing_->classes()};
   dismiss_agents();
-  add(CompleteRun{*std::move(job)});
+  add(std::move(complete));
 }
 
 void Lifecycle::completed(const RoundMachine& machine) {

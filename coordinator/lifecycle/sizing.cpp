@@ -202,4 +202,11 @@ void Sizing::note_other_shapes(const DataSizes& usual) {
                                     "list the columns in data.features");
 }
 
+std::set<std::string> Sizing::classes() const {
+  std::set<std::string> names(test_.classes.begin(), test_.classes.end());
+  for (const auto& [name, sizes] : boards_)
+    if (sizes) names.insert(sizes->classes.begin(), sizes->classes.end());
+  return names;
+}
+
 }  // namespace signet

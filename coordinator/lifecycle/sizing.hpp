@@ -39,6 +39,8 @@ class Sizing {
   const std::optional<Result<Job>>& result() const { return result_; }
   /// The boards that have the job, with their sizes once they have read their data.
   const std::map<std::string, std::optional<DataSizes>>& boards() const { return boards_; }
+  /// The gathered classes of the boards and the test data.
+  std::set<std::string> classes() const;
   /// The boards that have sent their sizes or declined the job.
   std::set<std::string> respondents() const;
   /// The error with which each agent has left the job, by its name, until it says hello again.

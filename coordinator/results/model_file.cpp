@@ -10,6 +10,16 @@
 
 namespace signet {
 
+ExportedModel folded(ExportedModel model, const Job& job, const Normalisation& normalisation) {
+  if (normalisation.whitening.units.empty()) return model;
+  std::vector<float> parameters = fold_whitening(job.model, normalisation, model.parameters);
+  model.digest = digest(std::span<const float>(parameters));
+  model.owner = std::make_shared<const SnapshotRecord>(
+      SnapshotRecord{model.round, model.digest, std::move(parameters)});
+  model.parameters = model.owner->parameters;
+  return model;
+}
+
 ModelCard shared_card(const Job& job, RunId run, const ExportedModel& model,
                       const Normalisation& normalisation) {
   ModelCard card = model_card(job);
@@ -32,8 +42,9 @@ std::optional<KeptModel> ModelFile::best() const {
   return KeptModel{labels->path, labels->round(), labels->score()};
 }
 
-Status ModelFile::write(const ExportedModel& model, const Normalisation& normalisation,
+Status ModelFile::write(const ExportedModel& of_run, const Normalisation& normalisation,
                         const Dataset* test) const {
+  const ExportedModel model = folded(of_run, job_, normalisation);
   ModelCard card = shared_card(job_, run_, model, normalisation);
   if (card.model.loss == LossKind::Reconstruction)
     card.normal_errors = quantiles_of_counts(model.error_counts);

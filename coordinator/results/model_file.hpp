@@ -11,6 +11,9 @@
 
 namespace signet {
 
+/// See fold_whitening().
+ExportedModel folded(ExportedModel model, const Job& job, const Normalisation& normalisation);
+
 /// The card of a model of `run`, with the parts that all boards share.
 ModelCard shared_card(const Job& job, RunId run, const ExportedModel& model,
                       const Normalisation& normalisation);
@@ -26,7 +29,7 @@ class ModelFile {
   std::optional<KeptModel> best() const;
   /// `test` are the test data, which the file describes (see add_data_figures()); null if there are
   /// none. Fails like ModelFiles::write().
-  Status write(const ExportedModel& model, const Normalisation& normalisation,
+  Status write(const ExportedModel& of_run, const Normalisation& normalisation,
                const Dataset* test) const;
 
  private:

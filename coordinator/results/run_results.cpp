@@ -287,8 +287,11 @@ void RunResults::choose_offer() {
     run_results_detail::add_adapted(machine_.kept_adapted(), best_quality_);
   }
   best_quality_.is_earlier = true;
+  // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
+  const bool is_chance =
+      last_.absent.empty() && 2 * best_quality_.by_board.unclear > best_quality_.by_board.judged;
   prefers_last_ =
-      (current_score().known() && is_useful(last) && !is_useful(best_quality_)) ||
+      (current_score().known() && is_useful(last) && (is_chance || !is_useful(best_quality_))) ||
       (best_.round == best->round && !lost_classes(last_.classes, best_.classes).empty());
   best_quality_.is_earlier = !prefers_last_;
   if (prefers_last_) return;

@@ -4,7 +4,8 @@ add_library(signet_round STATIC
   tensor_merger.cpp
   admission/admission.cpp admission/agents_job.cpp admission/awaited_boards.cpp admission/data_comparison.cpp
   admission/data_terms.cpp admission/ready_data.cpp admission/start_terms.cpp
-  evaluation/class_recall.cpp evaluation/evaluations.cpp evaluation/holdout_best.cpp evaluation/holdout_result.cpp)
+  evaluation/class_recall.cpp evaluation/early_end.cpp
+  evaluation/evaluations.cpp evaluation/holdout_best.cpp evaluation/holdout_result.cpp)
 add_library(signet::round ALIAS signet_round)
 target_link_libraries(signet_round
   PUBLIC signet::quality signet::job signet::optim signet::roster signet::rules signet::wire PRIVATE signet::warnings)

@@ -167,6 +167,7 @@ struct BoardsJudged {
 /// State for comparisons with later evaluations by boards; see HoldoutBest.
 struct SaveHoldout {
   Bytes state;
+  bool of_early_end = false;  ///< it is that of EarlyEnd instead
 };
 struct SaveTensors {
   SharedTensors tensors;

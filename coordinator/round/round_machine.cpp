@@ -4,6 +4,7 @@
 #include <cstring>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/model/network.hpp"
 #include "core/rules/table.hpp"
 #include "core/wire/codec.hpp"
@@ -19,7 +20,7 @@ static_assert(kAgentsMax == kMembersMax, "a run takes as many agents as a job ma
 Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string job_text,
                                                            RunState state,
                                                            std::uint16_t update_port, Instant now) {
-  const Bytes controller = state.controller, holdout = state.holdout;
+  const Bytes controller = state.controller, holdout = state.holdout, early_end = state.early_end;
   std::unique_ptr<RoundMachine> machine(
       new RoundMachine(std::move(job), std::move(job_text), std::move(state), update_port, now));
   if (!controller.empty()) {
@@ -27,7 +28,8 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
     if (!rate) return rate.error();
     if (auto restored = machine->controller_->restore(*rate); !restored) return restored.error();
   }
-  if (auto restored = machine->evaluations_.restore(holdout); !restored) return restored.error();
+  if (auto restored = machine->evaluations_.restore(holdout, early_end); !restored)
+    return restored.error();
   return machine;
 }
 
@@ -197,6 +199,10 @@ bool RoundMachine::rounds_can_close(Instant now) const {
 }
 
 void RoundMachine::check_stop(Instant now) {
+  if (const std::uint64_t rounds = evaluations_.early_end().rounds(job_.stop.rounds);
+      std::exchange(job_.stop.rounds, rounds) != rounds)
+    out_.note(NoteLevel::Info, "the held-out result has stopped improving, so the run ends after " +
+                                   counted(rounds, "round"));
   if (phase_ != Phase::Voting || !end_.begin_if_due(now, evaluations_.best())) return;
   phase_ = Phase::Finishing;
   save_snapshot();

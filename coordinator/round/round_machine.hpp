@@ -49,6 +49,7 @@ struct RunState {
   std::string unequal_job_text = {};
   SharedTensors tensors = {};  ///< of an external model; null if none were given or saved
   StartTerms start = {};       ///< of a given model, until the run has begun
+  Bytes early_end = {};        ///< see SaveHoldout
 };
 
 /// The coordinator's side of the protocol for one run: it gathers agents, collects their votes,

@@ -205,6 +205,9 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   auto holdout = store.blob(Blob::Holdout);
   if (!holdout) return holdout.error();
   state.holdout = *std::move(holdout);
+  auto early_end = plan.job.stop.early ? store.blob(Blob::EarlyEnd) : Result(Bytes());
+  if (!early_end) return early_end.error();
+  state.early_end = *std::move(early_end);
   if (auto restored = restore_tensors(store, state); !restored) return restored.error();
   return state;
 }
@@ -253,7 +256,7 @@ Status save(Store& store, const SaveSnapshot& action) {
 }
 
 Status save(Store& store, const SaveHoldout& action) {
-  return store.save_blob(Blob::Holdout, action.state);
+  return store.save_blob(action.of_early_end ? Blob::EarlyEnd : Blob::Holdout, action.state);
 }
 
 Status save(Store& store, const SaveTensors& action) {

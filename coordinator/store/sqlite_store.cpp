@@ -31,6 +31,7 @@ const char* table_of(Blob blob) {
     case Blob::Holdout: return "holdout";
     case Blob::Tensors: return "tensors";
     case Blob::Quality: return "quality";
+    case Blob::EarlyEnd: return "early_end";
     case Blob::Results: break;
   }
   return "results";

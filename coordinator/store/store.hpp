@@ -72,10 +72,11 @@ struct StoredEnding {
 
 /// Parts of a run's state that the store keeps as bytes, without reading them.
 enum class Blob {
-  Holdout,  ///< the state of HoldoutBest
-  Tensors,  ///< the names and buffers of an external model
-  Quality,  ///< from saved_quality()
-  Results,  ///< from pack_results()
+  Holdout,   ///< the state of HoldoutBest
+  Tensors,   ///< the names and buffers of an external model
+  Quality,   ///< from saved_quality()
+  Results,   ///< from pack_results()
+  EarlyEnd,  ///< the state of EarlyEnd
 };
 
 /// Initial content of a state file.

@@ -1,15 +1,15 @@
 add_library(signet_data STATIC
   array.cpp batch.cpp dataset.cpp dataset_windows.cpp feature_rows.cpp names.cpp outlying_boards.cpp sampler.cpp
-  saved_dataset.cpp summary.cpp trivial_answer.cpp
-  anomaly/baseline.cpp anomaly/error_counts.cpp anomaly/running.cpp
-  derived/changes.cpp derived/derived_names.cpp derived/spectrum.cpp derived/statistics.cpp
+  saved_dataset.cpp summary.cpp trivial_answer.cpp whitening.cpp
+  anomaly/baseline.cpp anomaly/error_counts.cpp anomaly/running.cpp anomaly/usual_day.cpp
+  derived/changes.cpp derived/derived_names.cpp derived/patterns.cpp derived/spectrum.cpp derived/statistics.cpp
   holdout/holdout.cpp holdout/stretches.cpp holdout/window_holdout.cpp
   settings/keys.cpp settings/spec.cpp settings/steps.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
-# Sounds and vibrations spend their time in this file.
-set_source_files_properties(derived/spectrum.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
-# Every round copies its batch with functions of this file.
-set_source_files_properties(dataset.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")
+# Sounds and vibrations spend their time in these files.
+set_source_files_properties(derived/patterns.cpp derived/spectrum.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
+# Every round copies its batch with functions of these files.
+set_source_files_properties(dataset.cpp whitening.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")
 # Eigen takes as long to compile as all the rest.
 set_source_files_properties(anomaly/baseline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -11,6 +11,7 @@
 #include "core/data/array.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/data/names.hpp"
+#include "core/data/whitening.hpp"
 
 namespace signet {
 namespace {
@@ -256,6 +257,7 @@ void Dataset::gather(std::span<const std::size_t> indices, const Normalisation& 
   } else {
     gather_rows(indices, normalisation, batch);
   }
+  whiten(normalisation, batch.features);
   if (derive_ == Derive::Changes)
     hide_inputs(notes_->targets.size(), normalisation, features_count_, batch.features);
   copy_rows(labels_, labels_.empty() ? 0 : 1, indices, batch.labels);

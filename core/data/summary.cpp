@@ -14,6 +14,7 @@ namespace {
 
 constexpr double kNoValue = std::numeric_limits<double>::quiet_NaN();
 constexpr int kMagnitudeOfOne = 128, kMagnitudeBits = 4;
+constexpr int kMostlyEmpty = 6;  // tenths
 
 /// Mean and variance of `count` > 0 bytes from exact integer sums. Sums are centred on the nearest
 /// integer, to avoid a loss of precision. Unsigned overflow cancels out, because the result fits.
@@ -176,6 +177,40 @@ void add_scale(double mean, double variance, std::vector<float>& means,
   deviations.push_back(usable ? static_cast<float>(deviation) : 1.0F);
 }
 
+void add_input_scales(const DataSummary& summary, Normalisation& scales) {
+  // A column that no board has seen must not disturb a prediction when it appears.
+  constexpr float kDeviationsBelow = 2.5F, kIgnoring = 1e12F;
+  for (std::size_t e = 0; e < summary.mean.size(); ++e) {
+    add_scale(summary.mean[e], summary.variance[e], scales.mean, scales.deviation);
+    if (e >= summary.empty_tenths.size() || summary.empty_tenths[e] < kMostlyEmpty) continue;
+    const float below = scales.mean[e] - kDeviationsBelow * scales.deviation[e];
+    if (std::isfinite(below)) scales.mean[e] = below;
+    if (std::isnan(summary.mean[e])) scales.deviation[e] = kIgnoring;
+  }
+}
+
+std::vector<std::uint8_t> empty_tenths_of(const DataSummary& summary) {
+  std::vector<std::uint8_t> tenths(summary.values.size());
+  for (std::size_t e = 0; e < tenths.size(); ++e)
+    tenths[e] = static_cast<std::uint8_t>(
+        (10 * (summary.samples - summary.values[e]) + summary.samples / 2) / summary.samples);
+  if (!tenths.empty() && std::ranges::max(tenths) < kMostlyEmpty) tenths.clear();
+  return tenths;
+}
+
+void pool_empty_tenths(std::span<const DataSummary> parts, DataSummary& pooled) {
+  std::vector<double> sums;
+  for (const DataSummary& part : parts) {
+    if (part.empty_tenths.size() != pooled.mean.size()) continue;
+    sums.resize(pooled.mean.size());
+    for (std::size_t e = 0; e < sums.size(); ++e)
+      sums[e] += static_cast<double>(part.samples) * std::min(10, int{part.empty_tenths[e]});
+  }
+  for (const double sum : sums)
+    pooled.empty_tenths.push_back(
+        static_cast<std::uint8_t>(std::lround(sum / static_cast<double>(pooled.samples))));
+}
+
 /// Rounds `value` to a multiple of the first power of two above `step`. Exact on all machines.
 double round_to(double value, double step) {
   if (!(step > 0) || !std::isfinite(step)) return value;
@@ -283,6 +318,9 @@ DataSummary Dataset::summarise(std::size_t entries) const {
     summary.values = std::move(of_rows.values);
   } else if (entries > 0 && size_ > 0) {
     summarise_rows(features_, features_count_, summary);
+    if (entries == features_count_ && derive_ == Derive::None &&
+        !(labels_.empty() && targets_.empty()))
+      summary.empty_tenths = empty_tenths_of(summary);
   }
   summary.columns = names_for_summary(notes_->columns, entries);
   if (notes_->classes_gathered) summary.classes = notes_->classes;
@@ -328,6 +366,7 @@ Result<DataSummary> pool(std::span<const DataSummary> parts) {
       std::ranges::find_if(parts, [](const DataSummary& part) { return !part.columns.empty(); });
   if (named != parts.end()) pooled.columns = named->columns;
   pooled.classes = union_of_classes(parts);
+  pool_empty_tenths(parts, pooled);
   for (const DataSummary& part : parts) pooled.lines_left_out += part.lines_left_out;
   return pooled;
 }
@@ -335,8 +374,7 @@ Result<DataSummary> pool(std::span<const DataSummary> parts) {
 Normalisation normalisation_from(const DataSummary& pooled) {
   SIGNET_CHECK(pooled.mean.size() == pooled.variance.size(), "a variance for every mean");
   Normalisation result;
-  for (std::size_t e = 0; e < pooled.mean.size(); ++e)
-    add_scale(pooled.mean[e], pooled.variance[e], result.mean, result.deviation);
+  add_input_scales(pooled, result);
   bool far = false;
   for (std::size_t e = 0; e < pooled.target_mean.size(); ++e)
     far = far || !is_usual_size(pooled.target_mean[e], pooled.target_variance[e]);
@@ -352,8 +390,7 @@ Normalisation own_normalisation(const DataSummary& own, const Normalisation& run
   const auto ordered = in_order(own, run.columns);
   SIGNET_CHECK(ordered, "the columns were compared with those of the run");
   Normalisation result{.mean = {}, .deviation = {}, .columns = run.columns, .classes = run.classes};
-  for (std::size_t e = 0; e < ordered->mean.size(); ++e)
-    add_scale(ordered->mean[e], ordered->variance[e], result.mean, result.deviation);
+  add_input_scales(*ordered, result);
   for (std::size_t e = 0; e < own.target_mean.size(); ++e)
     add_scale(own.target_mean[e], own.target_variance[e], result.target_mean,
               result.target_deviation);
@@ -374,6 +411,11 @@ Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>
   reorder(summary.variance);
   reorder(summary.magnitude);
   reorder(summary.values);
+  reorder(summary.empty_tenths);
+  const std::vector<std::int8_t> before = summary.directions.entries;
+  for (std::size_t first = 0; first + order->size() <= before.size(); first += order->size())
+    for (std::size_t i = 0; i < order->size(); ++i)
+      summary.directions.entries[first + i] = before[first + (*order)[i]];
   summary.columns = columns;
   return summary;
 }
@@ -381,7 +423,7 @@ Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>
 Status check_normalisation(const DataSummary& summary, const Normalisation& normalisation,
                            std::size_t features, std::size_t targets) {
   const std::size_t entries = normalisation.mean.size();
-  if (entries > 1 && entries != features)
+  if ((entries > 1 || !normalisation.whitening.units.empty()) && entries != features)
     return Error{ErrorKind::Mismatch, "the normalisation is for " + std::to_string(entries) +
                                           " features, but the data have " +
                                           counted(features, "feature")};

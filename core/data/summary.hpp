@@ -13,6 +13,14 @@ namespace signet {
 /// A board sends no summary and no evaluation of fewer samples than this.
 inline constexpr std::size_t kGroupMin = 10;
 
+/// A few vectors in the space of the inputs, with 8 bits for each entry.
+struct Directions {
+  std::vector<std::int8_t> entries = {};  ///< [directions, inputs]
+  std::vector<float> units = {};          ///< of each direction's entries
+
+  bool operator==(const Directions&) const = default;
+};
+
 /// Number of samples, means and variances. Agents send parts of it (see Disclosure). It has
 /// one entry per feature ("feature"), or one for all features ("all").
 struct DataSummary {
@@ -41,6 +49,10 @@ struct DataSummary {
   std::vector<std::uint64_t> values = {};  ///< [entries], not missing; empty if none is missing
   std::uint64_t labels_digest = 0;
 
+  Directions directions = {};  ///< see main_directions()
+  /// For each entry, the tenths of the samples that lack it. Empty unless one is mostly missing.
+  std::vector<std::uint8_t> empty_tenths = {};
+
   bool operator==(const DataSummary&) const = default;
 };
 
@@ -67,11 +79,16 @@ struct Normalisation {
   std::vector<float> target_mean = {}, target_deviation = {};
   std::vector<std::string> columns = {};  ///< order of the features; empty: that of each file
   std::vector<std::string> classes = {};  ///< names of the labels 0, 1, ...; empty: not collected
+  /// Afterwards x -> gain (x - sum of v v'x) over these directions v. Model files never have it;
+  /// see fold_whitening().
+  Directions whitening = {};
+  float gain = 1;
 
   bool operator==(const Normalisation&) const = default;
 };
 /// Derives a normalisation with finite values. The deviation is the square root of the variance, or
 /// 1 if that is 0, not finite, or out of range for a float. A mean that is not finite becomes 0.
+/// A mostly empty column gets a "mean" below its values, which its empty cells then stand for.
 /// Targets are normalised if features are, and if one of them differs much from the outputs of a
 /// new network: with a deviation outside 0.1 to 10, or a mean beyond 10.
 Normalisation normalisation_from(const DataSummary& pooled);

@@ -198,7 +198,9 @@ class SampleBatcher final : public RowSink {
     if (row.ends_sample || row.is_future || row.is_filled) return nullptr;
     if (row.is_blank) return "no input of the model has a value; check the sensors and their names";
     if (was_complete) return "a target of the forecast has no value; check its sensor and its name";
-    if (row.series_rows >= reading_.spec.series.rows_needed()) return nullptr;
+    if (reading_.spec.series.whole_recordings ||
+        row.series_rows >= reading_.spec.series.rows_needed())
+      return nullptr;
     return "there are too few consecutive rows for a window; check the times of the rows for gaps";
   }
 

@@ -66,10 +66,12 @@ Key<Job> classes_key() {
 void add_normalise(Keys& keys) {
   keys.word<Normalise>(
       {.path = "data.normalise",
-       .description = "How to standardise the inputs. \"all\": all values share one mean and "
-                      "standard deviation. \"feature\": each feature has its own. Both use the "
-                      "data of all boards. \"board\": each board standardises inputs and "
-                      "targets with its own statistics. \"none\": no standardisation.",
+       .description =
+           "How to standardise the inputs. \"all\": all values share one mean and "
+           "standard deviation. \"feature\": each feature has its own. Both use the "
+           "data of all boards. \"board\": each board standardises inputs and "
+           "targets with its own statistics. \"whiten\": also shrinks the strongest directions of "
+           "the inputs, which saves rounds (docs/learning.md). \"none\": no standardisation.",
        .example = "\"feature\"",
        .default_text = "\"feature\" for csv and npy data if model.input has one dimension or if "
                        "data.window is set; otherwise \"all\"",
@@ -77,7 +79,8 @@ void add_normalise(Keys& keys) {
       {{"none", Normalise::None},
        {"all", Normalise::All},
        {"feature", Normalise::Feature},
-       {"board", Normalise::Board}},
+       {"board", Normalise::Board},
+       {"whiten", Normalise::Whiten}},
       [](auto& job) -> auto& { return job.normalise; });
 }
 

@@ -117,6 +117,7 @@ std::array<Override, 3> listed(const JobOverrides& overrides) {
 
 Status apply(Job& job, const JobOverrides& overrides) {
   if (overrides.agents) job.round.retrain_share.reset();
+  if (overrides.rounds) job.stop.early = false;
   std::string message;
   for (const auto& [option, path, value] : listed(overrides)) {
     if (!value) continue;
@@ -182,8 +183,8 @@ VotePlan vote_plan(const Job& job) {
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, distribution_follows, model,
                start, training, tie, weights, feedback, feedback_follows, local_rate_follows, rate,
-               round, stop, state, evaluate, privacy] = a;
-  return data == b.data && privacy == b.privacy &&
+               round, stop, state, evaluate, privacy, continues] = a;
+  return data == b.data && privacy == b.privacy && continues == b.continues &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
                   stop, state, evaluate) == std::tie(b.name, b.seed, b.normalise, b.distribution,
@@ -315,6 +316,10 @@ std::size_t normalised_count(const Job& job) {
       job.normalise == Normalise::Board ? job_detail::usual_normalisation(job) : job.normalise;
   if (kind == Normalise::None) return 0;
   return kind == Normalise::All ? 1 : columns_count(job);
+}
+
+bool has_common_scale(const Job& job) {
+  return job_detail::usual_normalisation(job) == Normalise::All;
 }
 
 std::string canonical_text(const Job& job) {

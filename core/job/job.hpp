@@ -24,7 +24,8 @@ enum class Normalise {
   None,
   All,
   Feature,
-  Board,  ///< like the default of the others, but by each board's own figures
+  Board,   ///< like the default of the others, but by each board's own figures
+  Whiten,  ///< like that default, and then core/data/whitening.hpp
 };
 enum class Distribution {
   Equal,    ///< all agents have samples of the same population
@@ -104,6 +105,7 @@ struct StopSpec {
   std::optional<double> target_accuracy;  ///< test accuracy in [0, 1]
   std::optional<std::uint64_t> patience;  ///< evaluations without an improvement
   std::optional<Duration> wall_time;      ///< of training time, over all restarts
+  bool early = false;                     ///< see EarlyEnd
 
   bool operator==(const StopSpec&) const = default;
 };
@@ -172,6 +174,7 @@ struct Job {
   StateSpec state;
   EvaluateSpec evaluate;
   PrivacySpec privacy = {};
+  bool continues = false;  ///< a retraining starts from the last good model
 };
 
 /// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version keep
@@ -192,6 +195,9 @@ Job decided(Job job, Distribution found);
 std::size_t columns_count(const Job& job);
 /// Number of means that normalise the inputs: 0, 1, or columns_count().
 std::size_t normalised_count(const Job& job);
+
+/// True if the inputs have one unit, as pixels do.
+bool has_common_scale(const Job& job);
 
 /// The vote settings of a job. Omitted keys have the defaults of its distribution.
 VotePlan vote_plan(const Job& job);

@@ -1,6 +1,9 @@
 #include "core/job/job_card.hpp"
 
+#include <algorithm>
 #include <string>
+
+#include "core/data/whitening.hpp"
 
 namespace signet {
 
@@ -57,6 +60,16 @@ Normalisation normalisation_of(const ModelCard& card) {
 void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card) {
   card.round = rounds;
   if (plan) card.privacy = {plan->epsilon_after(rounds), plan->delta};
+}
+
+std::vector<float> fold_whitening(const ModelSpec& model, const Normalisation& run,
+                                  std::span<const float> parameters) {
+  std::vector<float> folded(parameters.begin(), parameters.end());
+  const auto dense = std::ranges::find(model.layers, LayerKind::Dense, &LayerSpec::kind);
+  // The matrix is symmetric, so each row of weights is treated like a sample.
+  if (dense != model.layers.end() && dense->units * run.mean.size() <= folded.size())
+    whiten_exactly(run, std::span(folded).first(dense->units * run.mean.size()));
+  return folded;
 }
 
 }  // namespace signet

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <span>
+#include <vector>
+
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/model/file/model_card.hpp"
@@ -20,5 +23,10 @@ Normalisation normalisation_of(const ModelCard& card);
 
 /// Sets the rounds of training, and the epsilon that they have cost if there is a plan.
 void add_rounds(std::uint64_t rounds, const std::optional<PrivacyPlan>& plan, ModelCard& card);
+
+/// Moves the whitening into the first dense layer, so that the parameters of a run fit inputs that
+/// are only normalised.
+std::vector<float> fold_whitening(const ModelSpec& model, const Normalisation& run,
+                                  std::span<const float> parameters);
 
 }  // namespace signet

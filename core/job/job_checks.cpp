@@ -10,6 +10,7 @@
 #include "core/data/anomaly/running.hpp"
 #include "core/data/settings/keys.hpp"
 #include "core/data/settings/steps.hpp"
+#include "core/data/whitening.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/model/spec.hpp"
@@ -244,6 +245,13 @@ void check_series(const Job& job, Rules& rules) {
   check_derive(job, rules);
   check_curve(series, rules);
   check_known(job.data, rules);
+  rules.need(!series.drifts || (series.derive == Derive::Changes &&
+                                (job.normalise_follows || job.normalise == Normalise::Feature ||
+                                 job.normalise == Normalise::Board)),
+             {"data.drift", "data.derive", "data.normalise"},
+             "needs data.derive = \"changes\", and a normalisation of each feature");
+  rules.need(!series.whole_recordings || series.derive == Derive::Statistics,
+             {"data.recordings", "data.derive"}, "needs data.derive = \"statistics\"");
   rules.need(
       !job.data.table.resamples || (series.derive == Derive::Changes && series.row_interval_ms > 0),
       {"data.resample", "data.derive", "data.row_interval"},
@@ -270,7 +278,24 @@ void check_series(const Job& job, Rules& rules) {
              "does not fit windows of " + rows + " rows: give it as [features, " + rows + "]");
 }
 
+void check_whitening(const Job& job, Rules& rules) {
+  const auto first = std::ranges::find_if(job.model.layers, [](const LayerSpec& layer) {
+    return layer.kind != LayerKind::Flatten && layer.kind != LayerKind::Dropout;
+  });
+  rules.need(first != job.model.layers.end() && first->kind == LayerKind::Dense &&
+                 columns_count(job) <= kWhitenedMax,
+             {"data.normalise", "model.layers", "model.input"},
+             "is \"whiten\", which needs a model that begins with a dense layer of at most " +
+                 std::to_string(kWhitenedMax) + " inputs: remove the key");
+  rules.need(job.model.loss != LossKind::Reconstruction && !job.data.series.forecasts() &&
+                 !job.data.series.keeps_windows() && !has_local_layers(job.model),
+             {"data.normalise", "model.layers"},
+             "is \"whiten\", which is not for anomalies, forecasts, raw windows or local layers: "
+             "remove the key");
+}
+
 void check_model(const Job& job, Rules& rules) {
+  if (job.normalise == Normalise::Whiten) check_whitening(job, rules);
   const auto& layers = job.model.layers;
   const bool has_some = std::ranges::any_of(layers, has_parameters, &LayerSpec::kind);
   rules.need(has_some, {"model.layers"},

@@ -105,6 +105,15 @@ void add_model(Keys& keys) {
        .example = "\"last-month.safetensors\"",
        .omit_default = true},
       config::path_rule(), [](auto& job) -> auto& { return job.start; });
+  keys.word<bool>(
+          {.path = "model.retrain",
+           .description = "With \"continue\", `signet start` trains the job's last good model "
+                          "further, for a tenth of the rounds (docs/retraining.md).",
+           .example = "\"continue\"",
+           .default_text = "\"fresh\"",
+           .omit_default = true},
+          {{"fresh", false}, {"continue", true}}, [](auto& job) -> auto& { return job.continues; })
+      .may_change = true;
   add_data_keys(keys, "model");
 }
 
@@ -352,6 +361,15 @@ void add_stop(Keys& keys) {
   keys.integer(
           {"stop.rounds", "Stop after this number of rounds."}, {1, 1000000000000, "rounds"},
           [](auto& job) -> auto& { return job.stop.rounds; })
+      .may_change = true;
+  keys.word<bool>(
+          {.path = "stop.early",
+           .description = "Lower the rate and end the run when the result of evaluate.holdout has "
+                          "stopped improving. Not used with --rounds.",
+           .example = "\"yes\"",
+           .default_text = "\"no\"",
+           .omit_default = true},
+          {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.stop.early; })
       .may_change = true;
   keys.number(
           {"stop.target_accuracy", "Stop when the test accuracy reaches this.", "0.9"},

@@ -104,8 +104,8 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
                    "boards would send evaluation results without noise",
                    "remove the key. To evaluate the model, give the coordinator test data or run "
                    "`signet evaluate` on a board");
-  conflicts.refuse(job.normalise == Normalise::Board, "data.normalise",
-                   "one sample would affect how all other samples are normalised",
+  conflicts.refuse(job.normalise == Normalise::Board || job.normalise == Normalise::Whiten,
+                   "data.normalise", "one sample would affect how all other samples are normalised",
                    "remove the key");
   conflicts.refuse(job.data.outliers == OutlierRule::Replace, "data.outliers",
                    "one sample would affect the others",

@@ -1,6 +1,7 @@
 #include "core/onnx/anomaly_graph.hpp"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 #include <span>
 
@@ -69,6 +70,34 @@ std::string picked(GraphWriter& graph, const std::string& from,
   return Picker(graph).pick(places);
 }
 
+/// UsualDay::unusual() of the inputs and outputs in `both`.
+void subtract_day(GraphWriter& graph, const UsualDay& day, std::array<std::string, 2>& both) {
+  const std::size_t width = day.values.size() / (2 * kDaySlots), times = day.clock.inputs.size();
+  // A softmax of large scores is 1 for the largest, and 0 elsewhere.
+  const auto sharpened = [](std::vector<float> values) {
+    for (float& value : values) value *= 0x1p22F;
+    return values;
+  };
+  picked(graph, both[0], day.clock.inputs);
+  graph.add("Gemm",
+            {graph.constant("day_weights", {kDaySlots, times}, sharpened(day.clock.weights)),
+             graph.constant("day_offsets", {kDaySlots}, sharpened(day.clock.offsets))},
+            {{"transB", {1}, false}});
+  graph.add("Softmax", {}, {{"axis", {1}, false}}, "day_slot");
+  std::vector<float> kept(width, 1);
+  for (const std::size_t i : day.clock.inputs) kept[i] = 0;
+  for (std::size_t half = 0; half < both.size(); ++half) {
+    std::vector<float> usual(kDaySlots * width);
+    for (std::size_t slot = 0; slot < kDaySlots; ++slot)
+      std::copy_n(&day.values[(2 * slot + half) * width], width, &usual[slot * width]);
+    graph.add_node("MatMul", {"day_slot",
+                              graph.constant(both.at(half) + "_usual", {kDaySlots, width}, usual)});
+    graph.add_node("Sub", {both.at(half), graph.current()});
+    graph.add("Mul", {graph.constant(both.at(half) + "_kept", {width}, kept)});
+    both.at(half) = graph.current();
+  }
+}
+
 }  // namespace anomaly_graph_detail
 
 DerivedGraph add_running(GraphWriter& graph, const ModelCard& card,
@@ -109,11 +138,13 @@ DerivedGraph add_running(GraphWriter& graph, const ModelCard& card,
 void add_baseline_score(GraphWriter& graph, const Baseline& baseline, const std::string& inputs,
                         const std::string& outputs) {
   const std::size_t width = baseline.mean.size();
-  graph.add_node("Sub", {outputs, inputs});
+  std::array both{inputs, outputs};
+  if (!baseline.day.values.empty()) anomaly_graph_detail::subtract_day(graph, baseline.day, both);
+  graph.add_node("Sub", {both[1], both[0]});
   graph.add("Sub", {graph.constant("baseline_error_mean", {width}, baseline.error_mean)});
   graph.add("Mul", {graph.constant("baseline_error_scale", {width}, baseline.error_scale)});
   std::vector<std::string> terms{graph.current()};
-  graph.add_node("Sub", {inputs, graph.constant("baseline_mean", {width}, baseline.mean)});
+  graph.add_node("Sub", {both[0], graph.constant("baseline_mean", {width}, baseline.mean)});
   Picker picker(graph);
   std::span<const float> matrices = baseline.whitening;
   for (const std::vector<std::size_t>& block : baseline.blocks) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <initializer_list>
-#include <limits>
 #include <span>
 #include <string>
 #include <string_view>
@@ -136,6 +135,20 @@ void add_scale(GraphWriter& graph, const std::string& name, const Normalisation&
   graph.add("Add", {graph.constant(name + "_mean", shape, scale.mean)}, {}, output);
 }
 
+void add_targets(GraphWriter& graph, const ModelCard& card, const std::string& last_values) {
+  const std::string name = card.rests_at_zero.empty() ? "targets" : "unbounded";
+  add_scale(graph, "target", card.target_normalisation, last_values.empty() ? name : "changes");
+  if (!last_values.empty()) graph.add("Add", {last_values}, {}, name);
+  if (card.rests_at_zero.empty()) return;
+  // OpenCV has no Max with a constant.
+  std::vector<float> factors(card.model.outputs);
+  for (std::size_t i = 0; i < factors.size(); ++i)
+    factors[i] = card.rests_at_zero[i % card.rests_at_zero.size()] ? -1 : 0;
+  graph.add("Mul", {graph.constant("resting", {factors.size()}, factors)});
+  graph.add("Relu");
+  graph.add("Add", {name}, {}, "targets");
+}
+
 /// Adds the conversion of the last layer's outputs, which depends on the loss. `inputs` is the name
 /// of the normalised inputs; for `last_values`, see DerivedGraph.
 void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& inputs,
@@ -143,17 +156,7 @@ void add_outputs(GraphWriter& graph, const ModelCard& card, const std::string& i
   flatten(graph);
   if (card.model.loss == LossKind::SoftmaxCrossEntropy)
     return graph.add("Softmax", {}, {{"axis", {1}, false}}, "probabilities");
-  if (!last_values.empty()) {
-    add_scale(graph, "target", card.target_normalisation, "changes");
-    if (card.rests_at_zero.empty()) return graph.add("Add", {last_values}, {}, "targets");
-    graph.add("Add", {last_values});
-    std::vector<float> floors(card.model.outputs, std::numeric_limits<float>::lowest());
-    for (std::size_t i = 0; i < floors.size(); ++i)
-      if (card.rests_at_zero[i % card.rests_at_zero.size()]) floors[i] = 0;
-    return graph.add("Max", {graph.constant("floors", {1, floors.size()}, floors)}, {}, "targets");
-  }
-  if (is_regression(card.model.loss))
-    return add_scale(graph, "target", card.target_normalisation, "targets");
+  if (is_regression(card.model.loss)) return add_targets(graph, card, last_values);
   const std::string found = graph.current();
   add_scale(graph, "output", card.normalisation, "reconstruction");
   if (!card.baseline.empty()) return add_baseline_score(graph, card.baseline, inputs, found);

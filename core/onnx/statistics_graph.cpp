@@ -109,6 +109,33 @@ class StatisticsWriter {
     const Name powers = node("Add", {band_powers(centred), floors});
     add_inputs(node("Pow", {powers, scalar(kAmplitudeExponent / 2)}));
     if (!plan_.pairs.empty()) add_correlations(centred, node("Pow", {variance, scalar(0.5F)}));
+    for (std::size_t first = 0; first < plan_.patterns.size(); first += kPatternKernels)
+      add_patterns(centred, std::span(plan_.patterns).subspan(first, kPatternKernels));
+  }
+
+  /// They have one dilation. Their outputs take the place of the columns.
+  void add_patterns(const Name& centred, std::span<const Pattern> patterns) {
+    const std::size_t count = patterns.size(), columns = plan_.measured.size();
+    std::vector<float> weights(count * columns * kPatternTaps), levels(count * count);
+    for (std::size_t i = 0; i < count; ++i) {
+      std::ranges::copy(patterns[i].weights,
+                        &weights[(i * columns + patterns[i].column) * kPatternTaps]);
+      levels[i * count + i] = patterns[i].level;
+    }
+    const std::int64_t dilation = to_int(patterns[0].dilation);
+    const Name out = transposed(
+        node("Conv",
+             {centred, graph_.constant(new_name(), {count, 1, columns, kPatternTaps}, weights)},
+             {{"kernel_shape", {to_int(columns), to_int(kPatternTaps)}, true},
+              {"dilations", {1, dilation}, true},
+              {"pads", {0, 4 * dilation, 0, 4 * dilation}, true}}),
+        {0, 2, 1, 3});
+    const Name size = mean(node("Abs", {out}), plan_.rows);
+    const Name above = node(
+        "Sub", {out, in_each_row(transposed(convolved(size, 1, count, 1, levels), {0, 2, 1, 3}))});
+    node("Div", {above, in_each_row(node("Add", {size, scalar(kTiny)}))});
+    graph_.add_with_numbers("HardSigmoid", {{"alpha", kPatternSlope}, {"beta", 0.5F}});
+    add_inputs(mean(Name(graph_.current()), plan_.rows));
   }
 
   std::vector<float> part_weights() const {
@@ -170,6 +197,8 @@ class StatisticsWriter {
       own.push_back(to_int(plan_.measured[first]));
       other.push_back(to_int(plan_.measured[second]));
     }
+    for (const Pattern& pattern : plan_.patterns)
+      other.push_back(own.emplace_back(to_int(plan_.measured[pattern.column])));
     const Name zero_or_nan = flat(node("Div", {scalar(0), share}));
     const auto at = [&](const std::vector<std::int64_t>& columns) {
       return node("Gather", {zero_or_nan, graph_.integers(new_name(), columns)},

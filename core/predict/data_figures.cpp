@@ -69,14 +69,17 @@ std::vector<bool> resting_targets(const Dataset& data, std::size_t targets) {
     const auto changes = data.targets().subspan(i * data.targets_count() +
                                                 truths[0].size() * targets % data.targets_count());
     for (std::size_t t = 0; t < targets; ++t)
-      truths[t].push_back(std::get<std::span<const float>>(*row)[t] + changes[t]);
+      truths[t].push_back(changes[t] + (data.derive() == Derive::Changes
+                                            ? std::get<std::span<const float>>(*row)[t]
+                                            : 0));
   }
   std::vector<bool> rests;
   for (const std::vector<float>& values : truths) {
     const float high = std::ranges::max(values);
     const auto zeros =
         std::ranges::count_if(values, [&](float value) { return value <= high / 100; });
-    rests.push_back(std::ranges::min(values) >= -1e-6F * high && 20 * zeros >= std::ssize(values));
+    rests.push_back(std::ranges::min(values) >= -1e-6F * high && 20 * zeros >= std::ssize(values) &&
+                    zeros >= std::int64_t{kGroupMin});
   }
   return std::count(rests.begin(), rests.end(), true) > 0 ? rests : std::vector<bool>();
 }
@@ -88,7 +91,9 @@ void add_data_figures(ModelCard& card, std::span<const float> parameters, const 
   SIGNET_CHECK(data.features_count() == card.inputs_count(), "the features of the model");
   if (data.size() == 0) return;
   card.rows = data.notes().rows;
-  if (card.data.table.resamples && data.targets_count() > 0)
+  if ((card.data.table.resamples || !card.data.series.windows() ||
+       card.data.series.derive == Derive::Statistics) &&
+      data.targets_count() > 0 && !card.data.target_columns.empty())
     card.rests_at_zero = resting_targets(data, card.data.target_columns.size());
   const Dataset& rows = data.window_rows() == nullptr ? data : *data.window_rows();
   if (!rows.rows().are_bytes()) describe_inputs(card, rows.rows());

@@ -211,6 +211,7 @@ class Run final : public SampleSink {
       io_.warn(std::to_string(unreadable_) + " lines or files could not be read");
     if (last_values_ > 0)
       io_.warn(share(last_values_) + "just repeat the last measured value" +
+               (spec_.series.drifts ? " or yesterday's" : "") +
                (spec_.series.is_curve() ? " at some steps" : "") +
                ", because this was clearly more accurate than the model over the "
                "preceding week; train the model again with recent rows");

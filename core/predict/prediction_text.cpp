@@ -99,8 +99,9 @@ std::vector<Field> target_fields(const ModelCard& card, const PredictionFormat& 
   const std::size_t targets = card.data.target_columns.size();
   for (std::size_t i = 0; card.forecasts_changes() && i < targets; ++i) {
     const std::size_t at = (sample * card.data.series.steps_count() + step) * targets + i;
-    const bool is_last = at < found.is_last_value.size() && found.is_last_value[at];
-    fields.push_back({name_beside(card, i, "_source"), is_last ? "last_value" : "model", true});
+    constexpr std::array kSources{"model", "blend", "last_value", "yesterday"};
+    const auto source = at < found.sources.size() ? static_cast<std::size_t>(found.sources[at]) : 0;
+    fields.push_back({name_beside(card, i, "_source"), kSources.at(source), true});
   }
   return fields;
 }

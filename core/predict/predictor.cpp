@@ -87,7 +87,7 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
       for (std::size_t i = 0; i < predictions_.last_values.size(); ++i)
         predictions_.outputs[i] += predictions_.last_values[i];
       keep_above_zero(card().rests_at_zero, predictions_.outputs);
-      predictions_.is_last_value.assign(predictions_.last_values.size(), false);
+      predictions_.sources.assign(predictions_.last_values.size(), ForecastSource::Model);
       break;
     }
     case LossKind::Reconstruction: measure_errors(); break;

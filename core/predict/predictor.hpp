@@ -24,6 +24,12 @@ struct AlarmState {
   std::vector<std::string> causes = {};  ///< the user's columns, the most different one first
 };
 
+/// Where the value of a forecast comes from.
+enum class ForecastSource : std::uint8_t { Model, Blend, LastValue, Yesterday };
+inline bool is_trivial(ForecastSource source) {
+  return source >= ForecastSource::LastValue;
+}
+
 /// Predictions for some samples.
 struct Predictions {
   std::size_t samples = 0;
@@ -37,10 +43,10 @@ struct Predictions {
   std::vector<std::size_t> most_different;
   std::vector<float> column_parts;  ///< with running inputs: [samples, columns]
   std::vector<AlarmState> alarms;   ///< empty until Alarms sets them
-  /// For a forecast of changes, [samples, outputs]: the last values, and whether they have replaced
-  /// the model's outputs; see ForecastFallback.
+  /// For a forecast of changes, [samples, outputs]: the last values, and what the outputs come
+  /// from; see ForecastFallback.
   std::vector<float> last_values;
-  std::vector<bool> is_last_value;
+  std::vector<ForecastSource> sources;
   /// The same: the values at the same time on earlier days, or the last value if they are unknown.
   std::vector<float> yesterday, last_week;
   std::vector<float> low, high;  ///< [samples, outputs]; empty until Intervals sets them

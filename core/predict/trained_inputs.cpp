@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/input/formats/format.hpp"
 
@@ -30,7 +31,8 @@ TrainedRange range_of_derived(const ModelCard& card, const std::string& column) 
   };
   if (card.data.series.derive == Derive::Statistics)
     return {range_of("min").low, range_of("max").high};
-  if (std::ranges::count(card.data.target_columns, column) == 0) return range_of("last");
+  if (std::ranges::count(card.data.target_columns, column) == 0 && !has_no_level(card.data, column))
+    return range_of("last");
   // Single steps are more erratic than values, and a wrong unit is a large factor.
   const TrainedRange steps = range_of("-1");
   const float reach = 2 * std::max(-steps.low, steps.high);

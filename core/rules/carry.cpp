@@ -24,7 +24,9 @@ constexpr std::uint64_t kSamplesMost = 32;
 class CarryEncoder final : public VoteEncoder {
  public:
   CarryEncoder(const Job& job, std::unique_ptr<VoteEncoder> plain)
-      : momentum_(static_cast<float>(job.training.momentum)), plain_(std::move(plain)) {}
+      : momentum_(static_cast<float>(job.training.momentum)),
+        decays_(job.training.weight_decay > 0.0),
+        plain_(std::move(plain)) {}
 
   void use_terms(const VoteTerms& terms, AgentId agent) override {
     terms_ = terms;
@@ -35,7 +37,8 @@ class CarryEncoder final : public VoteEncoder {
     into.overflows.clear();
     into.pattern = 0;
     if (terms_.compare && !into.halves[1].empty())
-      into.agreement = own_.add(into.halves[0], into.halves[1], momentum_);
+      into.agreement =
+          own_.add(into.halves[0], into.halves[1], momentum_, decays_ || terms_.weight_decay > 0);
     if (into.far_off || terms_.units.size() != sign_words(vector.size()))
       return plain_->encode(vector, coin, into);
     if (terms_.carry) {
@@ -54,6 +57,7 @@ class CarryEncoder final : public VoteEncoder {
   }
 
   float momentum_;
+  bool decays_;
   std::unique_ptr<VoteEncoder> plain_;
   VoteTerms terms_;
   OwnAgreement own_;

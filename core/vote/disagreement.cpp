@@ -7,7 +7,8 @@
 
 namespace signet {
 
-float OwnAgreement::add(std::span<const float> even, std::span<const float> odd, float momentum) {
+float OwnAgreement::add(std::span<const float> even, std::span<const float> odd, float momentum,
+                        bool decays) {
   even_.resize(even.size());
   odd_.resize(odd.size());
   const auto sign = [](float value) { return (value > 0 ? 1 : 0) - (value < 0 ? 1 : 0); };
@@ -15,7 +16,7 @@ float OwnAgreement::add(std::span<const float> even, std::span<const float> odd,
   for (std::size_t i = 0; i < even_.size(); ++i) {
     even_[i] = momentum * even_[i] + (1 - momentum) * even[i];
     odd_[i] = momentum * odd_[i] + (1 - momentum) * odd[i];
-    products += sign(even_[i]) * sign(odd_[i]);
+    products += decays && even_[i] == 0 && odd_[i] == 0 ? 1 : sign(even_[i]) * sign(odd_[i]);
   }
   return static_cast<float>(products) / static_cast<float>(even_.size());
 }

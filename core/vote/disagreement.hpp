@@ -13,7 +13,10 @@ namespace signet {
 class OwnAgreement {
  public:
   /// `even`, `odd`: SignStatistics::halves() of a round. Returns the estimate, in [-1, 1].
-  float add(std::span<const float> even, std::span<const float> odd, float momentum);
+  /// If the vote `decays` the weights, it has a fixed sign where there is no gradient, as for the
+  /// empty columns of a table.
+  float add(std::span<const float> even, std::span<const float> odd, float momentum,
+            bool decays = false);
 
  private:
   std::vector<float> even_, odd_;

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "core/base/text.hpp"
+#include "core/data/whitening.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/aligned_header.hpp"
 #include "core/wire/tensors_codec.hpp"
@@ -72,12 +73,15 @@ Bytes header_of(const Hello& m) {
   const auto magnitude = vector_if_any(b, m.data.magnitude);
   const auto target_magnitude = vector_if_any(b, m.data.target_magnitude);
   const auto sizes = m.sizes ? table_of(b, *m.sizes) : 0;
+  const auto directions = vector_if_any(b, m.data.directions.entries);
+  const auto direction_units = vector_if_any(b, m.data.directions.units);
+  const auto empty_tenths = vector_if_any(b, m.data.empty_tenths);
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
       m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes,
-      m.data.row_interval_ms, m.takes_models);
+      m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -97,12 +101,15 @@ Bytes header_of(const Welcome& m) {
           ? 0
           : b.CreateVector(reinterpret_cast<const std::uint8_t*>(packed.data()), packed.size());
   const auto units = vector_if_any(b, m.terms.units);
+  const auto directions = vector_if_any(b, m.normalisation.whitening.entries);
+  const auto direction_units = vector_if_any(b, m.normalisation.whitening.units);
   const auto body = fb::CreateWelcome(
       b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, m.update_port, mean,
       deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
       m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
       m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
-      m.terms.samples_full, units, m.adapt, m.serving);
+      m.terms.samples_full, units, m.adapt, m.serving, directions, direction_units,
+      m.normalisation.gain);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -282,6 +289,16 @@ Result<DataSizes> sizes_of(const fb::Sizes& t) {
   return sizes;
 }
 
+template <typename Table>
+Status read_directions(const Table& t, std::size_t inputs, Directions& directions) {
+  directions = {numbers_of(t.directions()), numbers_of(t.direction_units())};
+  const std::size_t count = directions.units.size();
+  if (count <= std::min(kDirectionsMax, inputs) && directions.entries.size() == count * inputs &&
+      std::ranges::all_of(directions.units, [](float unit) { return std::isfinite(unit); }))
+    return {};
+  return malformed("the directions for the whitening do not fit the inputs");
+}
+
 Result<Message> read(const fb::Hello& t) {
   Hello m;
   m.protocol_min = t.protocol_min();
@@ -313,6 +330,9 @@ Result<Message> read(const fb::Hello& t) {
   m.data.class_samples = numbers_of(t.class_samples());
   m.data.magnitude = numbers_of(t.magnitude());
   m.data.target_magnitude = numbers_of(t.target_magnitude());
+  m.data.empty_tenths = numbers_of(t.empty_tenths());
+  if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
+    return sound.error();
   m.late = t.late();
   m.carries = t.carries();
   if (t.sizes() != nullptr) {
@@ -372,6 +392,11 @@ Result<Message> read(const fb::Welcome& t) {
     if (!inner) return inner.error();
     m.tensors = std::move(inner->tensors);
   }
+  if (auto sound = read_directions(t, m.normalisation.mean.size(), m.normalisation.whitening);
+      !sound)
+    return sound.error();
+  if (!std::isfinite(t.gain())) return malformed("the gain of the whitening is not finite");
+  m.normalisation.gain = t.gain();
   m.omit_moments = t.omit_moments();
   m.omit_class_samples = t.omit_class_samples();
   m.adapt = t.adapt();

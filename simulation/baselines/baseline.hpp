@@ -71,6 +71,7 @@ struct BaselineSpec {
   LiarSpec liars = {};  ///< not Boast
   PresenceSpec presence = {};
   std::vector<float> start = {};  ///< x_0 of the model; empty: from the job's seed
+  bool in_bytes = false;          ///< changes travel with 8 bits each way; not Scaffold
 };
 
 /// `method` with its usual settings.

@@ -6,6 +6,7 @@
 #include <numeric>
 #include <vector>
 
+#include "core/base/random.hpp"
 #include "simulation/baselines/changes.hpp"
 #include "simulation/baselines/methods.hpp"
 
@@ -13,10 +14,23 @@ namespace signet {
 
 namespace {
 
+/// Rounds at random to 8 bits, with a unit for each 1,024 values.
+void round_to_bytes(std::span<float> values, Rng rng) {
+  for (std::size_t first = 0; first < values.size(); first += 1024) {
+    const auto block = values.subspan(first, std::min<std::size_t>(1024, values.size() - first));
+    const auto [low, high] = std::ranges::minmax(block);
+    const float unit = std::max(-low, high) / 127;
+    if (!std::isnormal(unit)) continue;
+    for (float& value : block)
+      value = unit * std::floor(value / unit + static_cast<float>(rng.below(1024)) / 1024);
+  }
+}
+
 class LocalStepsMethod final : public BaselineMethod {
  public:
   LocalStepsMethod(const BaselineSpec& spec, Cohort& cohort, std::uint64_t seed)
       : cohort_(cohort),
+        in_bytes_(spec.in_bytes),
         steps_(spec.local_steps),
         momentum_(static_cast<float>(spec.momentum)),
         mu_(static_cast<float>(spec.mu)),
@@ -47,14 +61,15 @@ class LocalStepsMethod final : public BaselineMethod {
       Change& change = changes_[i];
       change.values.resize(x.size());
       losses_[i] = go(change.agent, round, eta, x, workers_[worker], worker, change.values);
+      if (in_bytes_) round_to_bytes(change.values, Rng(mix(round.value, change.agent)));
     });
     liars_.apply(round, changes_);
     combine(combine_, changes_, cohort_.pool(), mean_change_);
-    if (squares_.empty()) {
-      step_with_momentum(x);
-    } else {
-      step_with_adam(round, x);
-    }
+    std::vector<float> step(in_bytes_ ? x.size() : 0);
+    const std::span<float> moved = in_bytes_ ? std::span(step) : x;
+    squares_.empty() ? step_with_momentum(moved) : step_with_adam(round, moved);
+    round_to_bytes(step, Rng(round.value));
+    for (std::size_t i = 0; i < step.size(); ++i) x[i] += step[i];
     // c + W mean_j (c_j+ - c_j), where every c_j+ - c_j is (x - y_j) / (K eta) - c, and W is the
     // weight of the agents that are there.
     const float scale = 1 / (static_cast<float>(steps_) * eta);
@@ -145,6 +160,7 @@ class LocalStepsMethod final : public BaselineMethod {
   }
 
   Cohort& cohort_;
+  bool in_bytes_;
   std::uint64_t steps_;
   float momentum_, mu_;
   bool clips_;

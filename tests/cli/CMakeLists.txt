@@ -12,7 +12,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     endforeach()
   endfunction()
   signet_add_cli_tests("" plot simulate)
-  signet_add_cli_tests(SLOW adapt checks curve events forecast init init_logs init_pages init_property stability
+  signet_add_cli_tests(SLOW adapt checks curve defaults events forecast init init_logs init_pages init_property stability
     time_axis verdict)
   signet_add_cli_tests(LONG examples privacy)
   signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>

@@ -48,7 +48,7 @@ class Curves(Workbench):
         return self.signet("init", "boards/a.csv", "--forecast", "kw", "--name", "kw-forecast", *options, code=code)
 
     def train(self, *options, rounds=300):
-        self.write("job.toml", self.init(*options).stdout)
+        self.write("job.toml", self.init(*options).stdout.replace("drift", "# drift"))  # `evaluate` does not blend.
         return self.simulate("--boards", "boards", "--rounds", str(rounds), "--export", "m.safetensors")
 
     def evaluate(self, *arguments):

@@ -39,7 +39,8 @@ class Forecast(Workbench):
     def train(self, *logs, ahead="6h"):
         for number, values in enumerate(logs):
             self.write_log(f"boards/b{number}.csv", values)
-        self.write("job.toml", self.signet("init", "boards/b0.csv", "--forecast", "kw", "--ahead", ahead).stdout)
+        job = self.signet("init", "boards/b0.csv", "--forecast", "kw", "--ahead", ahead).stdout
+        self.write("job.toml", job.replace("drift", "# drift"))  # Without blending, all programs give the same values.
         return self.simulate("--boards", "boards", "--rounds", "500", "--export", "m.safetensors")
 
     def error(self, values, ahead=6, skipped=8 * DAY):
@@ -152,7 +153,10 @@ class Forecast(Workbench):
         net = cv2.dnn.readNetFromONNX(str(self.folder / "m.onnx"))
         net.setInput(numpy.array([table[end - 7 * DAY:end + 1].T[:, None, :] for end in ends]))
         predicted = self.predict("m.safetensors", "boards/a.csv")
-        numpy.testing.assert_allclose(net.forward("targets").ravel(), [float(predicted[end - 2]["kw"]) for end in ends],
+        unblended = numpy.array([predicted[end - 2]["kw_source"] == "model" for end in ends])
+        self.assertGreater(unblended.sum(), 3)
+        numpy.testing.assert_allclose(net.forward("targets").ravel()[unblended],
+                                      numpy.array([float(predicted[end - 2]["kw"]) for end in ends])[unblended],
                                       atol=1e-4)
 
 

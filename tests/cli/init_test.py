@@ -26,7 +26,7 @@ class Init(Workbench):
         done = self.signet("init", *arguments)
         self.log = done.stderr
         self.write("job.toml", done.stdout)
-        self.assertLessEqual(len(done.stdout.splitlines()), 30)
+        self.assertLessEqual(len(done.stdout.splitlines()), 34)
         return tomllib.loads(done.stdout)
 
     def refusal(self, *arguments: str, code: int) -> str:

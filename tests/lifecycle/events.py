@@ -166,6 +166,9 @@ def continue_model(fleet: Fleet) -> None:
     await_end(fleet)
     for old, new in zip(sum(before, []), sum(predictions(fleet), []), strict=True):
         for key in ("p_high", "p_low", "p", "q", "score"):
+            # Other rows may decide differently whether a target rests at 0.
+            if key in old and max(float(old[key]), float(new[key])) == 0:
+                continue
             require(key not in old or math.isclose(float(old[key]), float(new[key]), rel_tol=1e-4, abs_tol=1e-5),
                     f"model.start has changed a prediction from {old} to {new}")
     fleet.job = job

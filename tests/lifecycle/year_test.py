@@ -176,6 +176,7 @@ class Year:
         """Up to one fewer than the honest boards. They need a job without open sizes."""
         last = [run["id"] for run in self.fleet.ask("runs")["runs"] if run["round"] > 0][-1]
         job = self.fleet.signet("runs", last, "--job").stdout
+        job = re.sub(r"model.start = .*\n", "", job)
         write(self.fleet.path("complete.toml"), re.sub(r"stop.rounds = \d+", "stop.rounds = 400", job))
         return [Daemon([self.fleet.program("lying_agent"), "reverse", f"liar{number}", self.fleet.address,
                         self.fleet.log("large"), "0/1"], self.fleet.path("logs"),
@@ -242,7 +243,7 @@ def main():
     parser.add_argument("programs")
     parser.add_argument("--seeds", type=seed_range, help="N or FIRST-LAST")
     parser.add_argument("--weeks", type=int, default=12, help="at least 12")
-    parser.add_argument("--without-comparison", action="store_true", help="force each finished run's model on the boards")
+    parser.add_argument("--without-comparison", action="store_true", help="force each run's model on the boards")
     parser.add_argument("--jobs", type=int, default=4, help="seeds at a time")
     parser.add_argument("--keep", action="store_true", help="keep the folders of failed seeds")
     options = parser.parse_args()

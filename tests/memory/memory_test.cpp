@@ -67,6 +67,10 @@ Dataset data_of(const Job& job) {
 
 /// The largest one.
 std::size_t micro_batch_of(const Job& job) {
+  // Local steps of a dense network are not split.
+  if (vote_plan(job).local_steps > 1 &&
+      std::ranges::none_of(job.model.layers, is_convolution, &LayerSpec::kind))
+    return job.training.batch;
   return (job.training.batch + job.training.micro_batches - 1) / job.training.micro_batches;
 }
 
@@ -178,7 +182,7 @@ void coordinate(Job job, const std::function<void()>& begin) {
       hello.ready = ready;
       hello.job_version = kJobVersion;
       if (ready) hello.data = {1, {0.0}, {1.0}};
-      if (ready && job.normalise == Normalise::Feature)
+      if (ready && normalised_count(job) > 1)
         hello.data = {1, std::vector<double>(inputs_of(job), 0),
                       std::vector<double>(inputs_of(job), 1)};
       if (ready && (job.normalise == Normalise::None || job.privacy.enabled()))

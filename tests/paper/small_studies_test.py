@@ -28,10 +28,10 @@ import estimates  # noqa: E402
 import fig2  # noqa: E402
 import grid  # noqa: E402
 import liars  # noqa: E402
-import optimisers  # noqa: E402
 import runs  # noqa: E402
 import sets  # noqa: E402
 import smoothness  # noqa: E402
+import traffic  # noqa: E402
 import unequal  # noqa: E402
 from study import Arm  # noqa: E402
 
@@ -94,7 +94,7 @@ class SmallStudiesTest(unittest.TestCase):
         centres = [[coin.gauss(0, 0.8) for _ in range(FEATURES)] for _ in range(CLASSES)]
         write_blobs(os.path.join(root, "data", "train.csv"), TRAIN, centres, coin)
         write_blobs(os.path.join(root, "data", "test.csv"), TEST, centres, coin)
-        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, optimisers,
+        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, traffic,
                       smoothness, unequal):
             study.Runner = SmallRunner
 
@@ -169,15 +169,17 @@ class SmallStudiesTest(unittest.TestCase):
         self.assertEqual({run.result["samples"] for run in study.runs.values()}, {10 * 400 * 16})
         self.assertIn(f"{row['auto']:.4f}", distribution.table_of([row]))
 
-    def test_optimisers_have_the_same_samples_and_their_own_bytes(self):
-        with mock.patch.multiple(optimisers, STEPS=600):
-            rows = {row["method"]: row for row in optimisers.rows_of(optimisers.measure(self.options()))}
-        self.assertEqual({row["samples"] for row in rows.values()}, {10 * 600 * 25})
-        self.assertEqual(rows["FedAdam"]["bytes"], 60 * 8 * DIMENSION)
-        self.assertLess(rows["unequal"]["bytes"], rows["FedAdam"]["bytes"] / 8)
+    def test_traffic_has_the_same_samples_and_the_bytes_of_each_method(self):
+        job = JOB.replace("[model]", 'normalise = "whiten"\n[model]')
+        with mock.patch.multiple(traffic, JOB=job, SAMPLES=6400, VOTE_ROUNDS=[100], OTHER_ROUNDS=[20]):
+            found = traffic.rows_of(traffic.measure(self.options(only=["equal"]), SmallRunner.data))
+        rows = {row["method"]: row for row in found}
+        self.assertEqual({row["samples"] for row in found}, {10 * 6400})
+        self.assertEqual(rows["FedAdam"]["megabytes"], 20 * 8 * DIMENSION / 1e6)
+        self.assertEqual(rows["FedAdam, 8 bits"]["megabytes"], 20 * 2 * DIMENSION / 1e6)
         for name, row in rows.items():
-            self.assertGreater(row["by_seed"]["classes:1"][0], 0.8, name)
-        self.assertIn("FedAvgM", optimisers.table_of(list(rows.values())))
+            self.assertGreater(row["by_seed"][0], 0.8, name)
+        self.assertIn("FedAvgM, 8 bits", traffic.table_of(found))
 
     def test_sets_trains_a_model_with_a_process_for_each_board(self):
         with tempfile.TemporaryDirectory() as name:

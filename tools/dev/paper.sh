@@ -20,7 +20,9 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet-figure-1)
       need_packages build paper
       ;;
-    fig2 | unequal | combinations | batches | liars | absence | distribution | optimisers) need_packages build paper demo ;;
+    fig2 | unequal | combinations | batches | liars | absence | distribution | traffic | optimisers)
+      need_packages build paper demo
+      ;;
     sets)
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper digits
@@ -29,7 +31,7 @@ run_paper() { # STUDY [ARGUMENT...]
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, optimisers, sets, curves"
+        "smoothness, estimates, liars, absence, distribution, traffic, sets, curves"
       ;;
   esac
   build_preset release "${targets[@]}"

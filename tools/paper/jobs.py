@@ -5,9 +5,11 @@ import re
 
 
 def shipped(root, name):
-    """With the plain majority, which most studies are about."""
+    """With the plain majority and plain inputs, which most studies are about."""
     with open(os.path.join(root, "jobs", f"{name}.toml"), encoding="utf-8") as file:
-        return with_keys(file.read(), {"data.distribution": "equal"})
+        text = with_keys(file.read(), {"data.distribution": "equal"})
+    plain = {"data.normalise": "all", "training.batch": 64, "training.momentum": 0.9, "stop.rounds": 2000}
+    return with_keys(text, plain) if '"whiten"' in text else text
 
 
 def as_toml(value):

@@ -14,10 +14,10 @@ import fig1
 import fig2
 import grid
 import liars
-import optimisers
 import output
 import sets
 import smoothness
+import traffic
 import unequal
 
 STUDIES = {
@@ -26,7 +26,7 @@ STUDIES = {
     "grid": (grid, "The default controller against tuned rates, in many settings."),
     "unequal": (unequal, "Agents with unequal data, against FedAvg."),
     "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
-    "optimisers": (optimisers, "Votes against FedAvg with momentum and FedAdam, by samples and by bytes."),
+    "traffic": (traffic, "Votes against tuned FedAvgM and FedAdam, by bytes and by rounds."),
     "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
     "combinations": (combinations, "Measures against unequal data, alone and together."),
@@ -44,10 +44,12 @@ def parse():
     parser.add_argument("--binaries", help=argparse.SUPPRESS)
     studies = parser.add_subparsers(dest="study", required=True)
     for name, (module, text) in STUDIES.items():
-        study = studies.add_parser(name, help=text, description=text)
+        study = studies.add_parser(name, aliases=["optimisers"] if name == "traffic" else [],
+                                   help=text, description=text)
         study.add_argument("--json", metavar="FILE", help="write the figures there as well")
         study.add_argument("--processes", type=int, default=os.cpu_count() or 1,
                            help="runs at once (one for each processor)")
+        study.set_defaults(study=name)
         module.add_options(study)
     options = parser.parse_args()
     options.binaries = options.binaries or os.path.join(options.root, "build", "release")

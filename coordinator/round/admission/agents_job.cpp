@@ -10,13 +10,16 @@
 
 namespace signet {
 
-Job without_waiting_keys(Job job) {
+Job without_coordinator_keys(Job job) {
   job.round.wait = RoundSpec().wait;
   job.round.retrain_share.reset();
+  job.stop.early = job.continues = false;
   return job;
 }
 
 std::string text_for_agents(Job job) {
+  // A starting model is not whitened, so the boards keep their directions to themselves.
+  if (!job.start.empty() && job.normalise == Normalise::Whiten) job.normalise = Normalise::Feature;
   // The first release does not know model.start, and takes no patience without an accuracy.
   job.start.clear();
   if (!has_accuracy(job.model.loss)) job.stop.patience.reset();
@@ -29,7 +32,7 @@ std::string text_for_agents(Job job) {
   for (const VoteRuleType* type : vote_rule_types())
     if (type->hide_from_agents != nullptr && type->used_by(job)) type->hide_from_agents(job);
   job.training.error_feedback = error_feedback;
-  return canonical_text(without_waiting_keys(std::move(job)));
+  return canonical_text(without_coordinator_keys(std::move(job)));
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
@@ -40,6 +43,7 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
     return "a layer of the type ramps";
   if (job_version < 5 && job.data.series.dates == DateOrder::YearFirst)
     return "data.dates = \"year_first\"";
+  if (job_version < 5 && job.normalise == Normalise::Whiten) return "data.normalise = \"whiten\"";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

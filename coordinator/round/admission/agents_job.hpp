@@ -7,7 +7,7 @@
 namespace signet {
 
 /// Resets round.wait_s and round.retrain_share, which agents do not need and older ones refuse.
-Job without_waiting_keys(Job job);
+Job without_coordinator_keys(Job job);
 
 /// The text of the job for agents: without keys that only the coordinator needs, and without keys
 /// that agents with version 0.1.0 do not know. Newer agents receive those in other fields of the

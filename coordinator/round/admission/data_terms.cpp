@@ -7,6 +7,7 @@
 #include "core/base/text.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
+#include "core/data/whitening.hpp"
 #include "core/input/row_intervals.hpp"
 #include "core/job/privacy_plan.hpp"
 
@@ -99,12 +100,16 @@ DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job) {
   return *std::move(pooled);
 }
 
-Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job) {
+Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job,
+                                    std::span<const DataSummary> parts) {
   Normalisation run =
       job.privacy.enabled() ? private_normalisation(job) : normalisation_from(pooled);
   // The rate and the weight decay of an adaptation are made for targets with a deviation of 1.
   if (job.training.adapt && !pooled.mean.empty()) run = own_normalisation(pooled, run);
   if (job.data.gathers_classes) add_classes(job.data.class_names, run.classes);
+  if (job.normalise != Normalise::Whiten) return run;
+  if (has_common_scale(job)) use_common_deviation(pooled, run);
+  if (job.start.empty()) add_whitening(parts, has_common_scale(job), run);
   return run;
 }
 

@@ -40,6 +40,7 @@ DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job);
 
 /// The normalisation of a run that begins with this pooled summary. It includes classes that only
 /// occur in the coordinator's test data.
-Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job);
+Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job,
+                                    std::span<const DataSummary> parts = {});
 
 }  // namespace signet

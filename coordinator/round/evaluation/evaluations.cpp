@@ -23,7 +23,8 @@ bool fits_model(const HoldoutSums& sums, const ModelSpec& model) {
 
 }  // namespace
 
-Status Evaluations::restore(ByteView state) {
+Status Evaluations::restore(ByteView state, ByteView early_end) {
+  if (auto restored = early_end_.restore(early_end); !restored) return restored;
   if (!boards_decide_) return {};
   if (!state.empty())
     if (auto restored = holdout_best_.restore(state); !restored) return restored;
@@ -182,6 +183,14 @@ bool Evaluations::close() {
   const std::uint64_t every = run_.job.evaluate.every;
   const bool decides = enough && boards_decide_ && every > 0 && closed.round.value % every == 0;
   if (decides) judged.best = compare(closed);
+  // The loss of a classifier often rests for a while before it learns its rare classes.
+  const bool has_settled = !has_accuracy(run_.job.model.loss) || closed.round.value >= 300;
+  if (run_.job.stop.early && has_settled && run_.job.rate.horizon == Horizon::Rounds &&
+      run_.phase == RunPhase::Voting && judged.absent.empty()) {
+    early_end_.add(closed.round.value, judged.score.loss.value_or(NAN), closed.boards.size(),
+                   every);
+    run_.out.add(SaveHoldout{early_end_.state(), true});
+  }
   run_.out.add(std::move(judged));
   return decides;
 }

@@ -6,6 +6,7 @@
 
 #include "coordinator/round/catch_up_server.hpp"
 #include "coordinator/round/evaluation/class_recall.hpp"
+#include "coordinator/round/evaluation/early_end.hpp"
 #include "coordinator/round/evaluation/holdout_best.hpp"
 #include "coordinator/round/run_context.hpp"
 
@@ -19,7 +20,7 @@ class Evaluations {
   Evaluations(const RunContext& run, BestEvaluation best, bool boards_decide)
       : run_(run), best_(best), boards_decide_(boards_decide) {}
   /// Reads SaveHoldout::state, which may be empty. Fails with Corrupt.
-  Status restore(ByteView state);
+  Status restore(ByteView state, ByteView early_end);
 
   /// Asks for an evaluation on test data if one is due and none is in progress.
   void test_if_due(CatchUpServer& snapshots);
@@ -46,6 +47,7 @@ class Evaluations {
   /// of one that was evaluated before a restart.
   void show_kept();
 
+  const EarlyEnd& early_end() const { return early_end_; }
   const BestEvaluation& best() const { return best_; }
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
   const std::vector<ClassRecall>& recalls() const { return recalls_; }
@@ -73,6 +75,7 @@ class Evaluations {
   RunContext run_;
   BestEvaluation best_;
   bool boards_decide_;
+  EarlyEnd early_end_;
   bool testing_ = false;
   std::optional<BoardEvaluation> open_;
   BoardEvaluation last_, kept_;  // without snapshots

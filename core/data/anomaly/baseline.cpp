@@ -35,6 +35,9 @@ std::vector<float> weighted(const std::vector<double>& factors, double term_mean
 
 double Baseline::score(std::span<const float> inputs, std::span<const float> outputs,
                        std::span<double> parts) const {
+  const std::vector<float> unusual = day.unusual(inputs, outputs);
+  inputs = std::span(unusual).first(inputs.size());
+  outputs = std::span(unusual).last(outputs.size());
   double sum = 0;
   const auto away = [&](std::size_t i) { return double{inputs[i]} - double{mean[i]}; };
   std::ranges::fill(parts, 0);

@@ -4,6 +4,8 @@
 #include <span>
 #include <vector>
 
+#include "core/data/anomaly/usual_day.hpp"
+
 namespace signet {
 
 /// Groups of inputs, whose covariances with other groups are ignored to bound the cost. Each input
@@ -24,6 +26,7 @@ struct Baseline {
   InputBlocks blocks = {};
   std::vector<float> whitening = {};  ///< a square matrix for each block, row by row
   std::vector<float> mean = {}, error_mean = {}, error_scale = {};  ///< [inputs]
+  UsualDay day = {};  ///< is subtracted from x and the output first
 
   bool empty() const { return mean.empty(); }
   /// Also splits the first term into `parts`, one for each input; a part can be negative.

@@ -137,4 +137,10 @@ void hide_inputs(std::size_t targets, const Normalisation& normalisation, std::s
       for (std::size_t at = input; at < samples.size(); at += width) samples[at] = 0;
 }
 
+bool has_no_level(const DataSpec& spec, const std::string& column) {
+  return spec.series.drifts && !is_known_column(spec, column) &&
+         std::ranges::count(spec.target_columns, column) == 0 &&
+         std::ranges::count(derived_features(spec), column) == 0;
+}
+
 }  // namespace signet

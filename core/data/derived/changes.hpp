@@ -43,6 +43,10 @@ std::vector<ChangeInput> change_inputs(const DataSpec& spec,
 /// True for a column of data.known, and for the words of such a category.
 bool is_known_column(const DataSpec& spec, const std::string& column);
 
+/// True for a column whose last value is always 0 in a sample, because of data.drift. It is then a
+/// hidden input.
+bool has_no_level(const DataSpec& spec, const std::string& column);
+
 /// The places of the inputs with an output's value at the same time on earlier days.
 struct EarlierInputs {
   std::optional<std::size_t> yesterday, last_week;

@@ -16,11 +16,15 @@ constexpr std::size_t kFrameMax = 256, kRowsPerBand = 8, kColumnBandsMin = 4, kC
 /// Limits for all columns together. Each column keeps kColumnBandsMin bands and one pair.
 constexpr std::size_t kAllBandsMax = 512, kPairsMax = 132;
 
-/// Names such as "ax", "ay" and "az" are neighbours, and belong to one sensor.
-std::vector<std::pair<std::size_t, std::size_t>> pairs_of(const std::vector<std::string>& names) {
+std::vector<std::size_t> by_name(const std::vector<std::string>& names) {
   std::vector<std::size_t> order(names.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::sort(order, {}, [&](std::size_t i) -> const std::string& { return names[i]; });
+  return order;
+}
+
+/// Names such as "ax", "ay" and "az" are neighbours, and belong to one sensor.
+std::vector<std::pair<std::size_t, std::size_t>> pairs_of(const std::vector<std::size_t>& order) {
   std::vector<std::pair<std::size_t, std::size_t>> pairs;
   for (std::size_t i = 0; i < order.size(); ++i) {
     const std::size_t reach = std::max<std::size_t>(1, kPairsMax / order.size());
@@ -44,7 +48,8 @@ StatisticsPlan::StatisticsPlan(const DataSpec& spec, const std::vector<std::stri
     measured.push_back(column);
     names.push_back(column_names[column]);
   }
-  pairs = pairs_of(names);
+  pairs = pairs_of(by_name(names));
+  if (spec.series.whole_recordings) patterns = patterns_for(rows, by_name(names));
   const std::size_t share = kAllBandsMax / std::max<std::size_t>(1, measured.size());
   bands = std::clamp(std::min(rows / kRowsPerBand, share), kColumnBandsMin, kColumnBandsMax);
   frame = std::min(rows, kFrameMax);
@@ -86,6 +91,9 @@ std::vector<std::string> statistics_names(const DataSpec& spec,
   for (const auto& [first, second] : plan.pairs)
     names.push_back(derived_name(columns[plan.measured[first]],
                                  "correlation(" + columns[plan.measured[second]] + ")"));
+  for (std::size_t i = 0; i < plan.patterns.size(); ++i)
+    names.push_back(derived_name(columns[plan.measured[plan.patterns[i].column]],
+                                 "pattern" + std::to_string(i + 1)));
   return names;
 }
 

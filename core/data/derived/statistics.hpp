@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/data/derived/patterns.hpp"
 #include "core/data/settings/spec.hpp"
 
 namespace signet {
@@ -32,6 +33,7 @@ inline constexpr float kBandFloor = 1e-6F;
 ///                     part1 ... (the mean of each part of the window, minus that of the window),
 ///                     band1 ... (Welch's estimate of the power in equal bands of frequency)
 ///   pairs             correlation; 0 if a column is constant
+///   whole recordings  pattern1 ...
 ///
 /// A missing value counts as the mean of the others in its window. If a column has none, its inputs
 /// are missing. The values of the inputs do not depend on the order of the columns.
@@ -42,6 +44,7 @@ struct StatisticsPlan {
   std::vector<std::size_t> measured;  ///< the columns that are not derived_features()
   /// Positions in `measured`. Of many columns, only neighbours in the order of names are paired.
   std::vector<std::pair<std::size_t, std::size_t>> pairs;
+  std::vector<Pattern> patterns;  ///< their columns are positions in `measured`
   std::size_t bands = 0;
   std::size_t frame = 0, frame_step = 0, frames = 0;  ///< frames overlap by half or more
   std::size_t transform = 0;                          ///< a frame with zeros up to a power of two

@@ -258,6 +258,22 @@ std::vector<DataKey> make_keys() {
        .help = "Table in the folder of each board's log that has the columns of data.known, such "
                "as a download of weather.",
        .example = R"("weather.csv")"},
+      {.path = "data.drift",
+       .type = Word{&SeriesSpec::drifts, {{"no", false}, {"yes", true}}},
+       .formats = {"csv"},
+       .since = 5,
+       .changes_inputs = true,
+       .help = "For forecasts: other columns are inputs only as changes, and predictions are "
+               "blended with the trivial answer while the model is poor.",
+       .example = R"("yes")"},
+      {.path = "data.recordings",
+       .type = Word{&SeriesSpec::whole_recordings, {{"windows", false}, {"whole", true}}},
+       .formats = {"csv"},
+       .since = 5,
+       .changes_inputs = true,
+       .help = "With \"whole\", each file or group is one sample. It is brought to the length of "
+               "data.window, and its statistics include patterns.",
+       .example = R"("whole")"},
       {.path = "data.sound",
        .type = Table{},
        .formats = {"audio"},

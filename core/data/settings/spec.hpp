@@ -38,8 +38,10 @@ struct SeriesSpec {
   /// The other steps of a curve, ascending, in the unit of the last one; see steps.hpp.
   std::vector<std::int64_t> earlier_steps = {};
   std::vector<std::string> known_columns = {};  ///< their values at the steps are inputs
-  std::int64_t stretch_ms = 0;  ///< CSV: whole stretches of this length are held out; 0: none
-  std::string known_file = {};  ///< a table beside the log that has the known columns; "": none
+  std::int64_t stretch_ms = 0;    ///< CSV: whole stretches of this length are held out; 0: none
+  std::string known_file = {};    ///< a table beside the log that has the known columns; "": none
+  bool drifts = false;            ///< a forecast sees no level of other columns, and is blended
+  bool whole_recordings = false;  ///< each series is one sample
 
   bool windows() const { return rows > 0; }
   bool derives() const { return derive != Derive::None; }

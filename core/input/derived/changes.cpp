@@ -67,6 +67,8 @@ class Changes final : public DerivedInputs {
         length_(spec.series.rows),
         interval_ms_(rows_per_day(spec.series) > 0 ? spec.series.row_interval_ms : 0),
         follows_clock_(spec.table.resamples) {
+    for (std::size_t i = 0; i < columns.size(); ++i)
+      if (has_no_level(spec, columns[inputs_[i].column])) without_level_.push_back(i);
     for (std::size_t target = 0; target < targets_ && interval_ms_ > 0; ++target)
       weeks_.try_emplace(inputs_[target].column, interval_ms_);
   }
@@ -85,6 +87,7 @@ class Changes final : public DerivedInputs {
       inputs[i] = input.is_last() ? last : earlier(input, row.size()) - last;
       if (std::isinf(inputs[i])) inputs[i] = NAN;
     }
+    for (const std::size_t i : without_level_) inputs[i] = 0;
     return true;
   }
 
@@ -100,6 +103,7 @@ class Changes final : public DerivedInputs {
   std::size_t targets_, length_;
   std::int64_t interval_ms_, ms_ = 0;
   bool follows_clock_;
+  std::vector<std::size_t> without_level_;
   std::deque<float> rows_;             // of the window, since the last gap
   std::map<std::size_t, Week> weeks_;  // by column
 };

@@ -106,7 +106,9 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   const std::size_t width = deriver->names().size();
   const bool of_changes = spec.series.derive == Derive::Changes;
   std::vector<SamplePeriod> periods;
-  if (spec.series.derive == Derive::Statistics && loaded.for_training) {
+  // Whole recordings do not overlap, so they are held out like single rows.
+  const Derive kind = spec.series.whole_recordings ? Derive::None : spec.series.derive;
+  if (kind == Derive::Statistics && loaded.for_training) {
     auto chosen = choose_windows(loaded.rows, spec.series.rows, loaded.places);
     if (!chosen) return chosen.error();
     periods = *std::move(chosen);
@@ -138,9 +140,8 @@ Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& lo
   Dataset samples({width}, *std::move(features), std::move(labels), std::move(targets),
                   std::move(notes));
   samples.set_origins(std::move(origins));
-  return DerivedSamples{
-      Dataset::derived(std::move(samples), spec.series.derive, std::move(periods)),
-      *std::move(last_rows)};
+  return DerivedSamples{Dataset::derived(std::move(samples), kind, std::move(periods)),
+                        *std::move(last_rows)};
 }
 
 }  // namespace signet

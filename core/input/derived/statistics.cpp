@@ -108,10 +108,14 @@ class Statistics final : public DerivedInputs {
     const std::size_t measured = plan_.measured.size();
     for (std::size_t i = 0; i < measured; ++i)
       write_measured(columns[plan_.measured[i]], inputs.subspan(2 * plan_.columns + i), measured);
-    auto next = inputs.last(plan_.pairs.size()).begin();
+    auto next = inputs.last(plan_.pairs.size() + plan_.patterns.size()).begin();
     for (const auto& [first, second] : plan_.pairs)
       *next++ = static_cast<float>(
           correlation_of(columns[plan_.measured[first]], columns[plan_.measured[second]]));
+    for (const Pattern& pattern : plan_.patterns) {
+      const WindowColumn& column = columns[plan_.measured[pattern.column]];
+      *next++ = std::isnan(column.mean) ? NAN : pattern.share_in(column.standard);
+    }
   }
 
   /// The inputs of one column are `distance` apart.

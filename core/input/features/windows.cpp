@@ -224,7 +224,9 @@ class WindowStep final : public RowFilter {
 }  // namespace
 
 std::unique_ptr<RowSink> make_windows(Reading& reading, RowSink& next) {
-  return reading.spec.series.windows() ? std::make_unique<WindowStep>(reading, next) : nullptr;
+  return reading.spec.series.windows() && !reading.spec.series.whole_recordings
+             ? std::make_unique<WindowStep>(reading, next)
+             : nullptr;
 }
 
 }  // namespace signet

@@ -86,6 +86,7 @@ void add_baseline(Metadata& metadata, const Baseline& baseline) {
   add_numbers(metadata, "baseline_mean", baseline.mean);
   add_numbers(metadata, "baseline_error_mean", baseline.error_mean);
   add_numbers(metadata, "baseline_error_scale", baseline.error_scale);
+  add_numbers(metadata, "baseline_day", baseline.day.values);
 }
 
 // ---------------------------------------------------------------- reading
@@ -273,6 +274,11 @@ void read_baseline(CardReader& reader, ModelCard& card) {
   baseline.mean = numbers("baseline_mean", inputs);
   baseline.error_mean = numbers("baseline_error_mean", inputs);
   baseline.error_scale = numbers("baseline_error_scale", inputs);
+  if (reader.find("baseline_day") == nullptr) return;
+  baseline.day = {DayClock(card.feature_names, card.normalisation),
+                  numbers("baseline_day", 2 * kDaySlots * inputs)};
+  if (baseline.day.clock.inputs.empty())
+    reader.malformed("baseline_day", "needs the hour as an input");
 }
 
 void read_held_out_errors(CardReader& reader, ModelCard& card) {
@@ -297,7 +303,7 @@ void read_held_out_errors(CardReader& reader, ModelCard& card) {
   }
   if (reader.find("rests_at_zero") != nullptr) {
     const Json rests = reader.json("rests_at_zero");
-    if (!rests.is_array() || !card.forecasts_changes() ||
+    if (!rests.is_array() || !is_regression(card.model.loss) ||
         rests.size() != card.data.target_columns.size())
       return reader.malformed("rests_at_zero", "is not a list with an entry for each target");
     for (const Json& one : rests) card.rests_at_zero.push_back(one == true);

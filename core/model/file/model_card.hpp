@@ -67,7 +67,7 @@ struct ModelCard {
   std::optional<std::int64_t> trained_until_ms = {};
   /// The times of the oldest and the newest answer in the training data, if they are known.
   std::optional<std::pair<std::int64_t, std::int64_t>> trained_period = {};
-  /// For each target of a forecast: it often rests at 0, and is never predicted below. May be
+  /// For each target: it often rests at 0, and is never predicted below. May be
   /// empty.
   std::vector<bool> rests_at_zero = {};
 

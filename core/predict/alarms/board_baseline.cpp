@@ -56,19 +56,35 @@ std::vector<float> own_means(const ModelCard& card, const Dataset& data) {
 using Visit = std::function<void(std::size_t fold, std::span<const float> inputs,
                                  std::span<const float> outputs)>;
 
-/// A fold has successive samples, because neighbours resemble each other.
-void reconstruct(Predictor& predictor, const Dataset& data, const Visit& visit) {
+/// A fold has successive samples, because neighbours resemble each other. `days` has the day to
+/// subtract in each fold.
+void reconstruct(Predictor& predictor, const Dataset& data, const std::vector<UsualDay>& days,
+                 const Visit& visit) {
   const std::size_t step = (data.size() + kSamplesMax - 1) / kSamplesMax;
   const std::size_t most = predictor.samples_at_once(), width = data.features_count();
   std::vector<std::size_t> batch;
   for (std::size_t next = 0; next < data.size(); batch.clear()) {
     for (; next < data.size() && batch.size() < most; next += step) batch.push_back(next);
     const Predictions& found = predictor.predict(data.pick(batch), 0, batch.size());
-    for (std::size_t i = 0; i < batch.size(); ++i)
-      visit(batch[i] * kFolds / data.size(),
-            std::span(predictor.inputs()).subspan(i * width, width),
-            std::span(found.outputs).subspan(i * width, width));
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+      const std::size_t fold = batch[i] * kFolds / data.size();
+      const std::vector<float> both =
+          days[fold].unusual(std::span(predictor.inputs()).subspan(i * width, width),
+                             std::span(found.outputs).subspan(i * width, width));
+      visit(fold, std::span(both).first(width), std::span(both).last(width));
+    }
   }
+}
+
+/// See UsualDaySums::days(). They are empty if the model does not know the hour.
+std::vector<UsualDay> usual_days(Predictor& predictor, const Dataset& data) {
+  std::vector<UsualDay> none(kFolds + 1);
+  const DayClock hours(predictor.card().feature_names, predictor.card().normalisation);
+  if (hours.inputs.empty()) return none;
+  UsualDaySums sums(hours, data.features_count(), kFolds);
+  reconstruct(predictor, data, none,
+              [&](std::size_t fold, auto in, auto out) { sums.add(fold, in, out); });
+  return sums.days();
 }
 
 /// The threshold that half of the scores exceed, interpolated like the others; 0 without scores.
@@ -80,10 +96,11 @@ double usual_score(std::vector<double> scores) {
 /// New samples score higher than those that a baseline was computed from, by far in a short log of
 /// many columns. The scores are scaled to the median that each fold has by `others`, the baseline
 /// of the other folds.
-std::vector<double> normal_scores(Predictor& predictor, const Dataset& data, const Baseline& all,
+std::vector<double> normal_scores(Predictor& predictor, const Dataset& data,
+                                  const std::vector<UsualDay>& days, const Baseline& all,
                                   const std::vector<Baseline>& others) {
   std::vector<double> scores, unseen, parts(data.features_count());
-  reconstruct(predictor, data, [&](std::size_t fold, auto inputs, auto outputs) {
+  reconstruct(predictor, data, days, [&](std::size_t fold, auto inputs, auto outputs) {
     scores.push_back(all.score(inputs, outputs, parts));
     if (!others[fold].empty()) unseen.push_back(others[fold].score(inputs, outputs, parts));
   });
@@ -107,7 +124,8 @@ TrainedModel with_baseline(TrainedModel model, const Dataset& data) {
 
   Predictor predictor(std::move(model));
   std::vector<BaselineSums> folds(kFolds, none);
-  reconstruct(predictor, data,
+  const std::vector<UsualDay> days = usual_days(predictor, data);
+  reconstruct(predictor, data, days,
               [&](std::size_t fold, auto in, auto out) { folds[fold].add(in, out); });
   const auto without = [&](std::size_t left_out) {
     BaselineSums sums = none;
@@ -120,10 +138,11 @@ TrainedModel with_baseline(TrainedModel model, const Dataset& data) {
   std::vector<Baseline> others;
   others.reserve(kFolds);
   for (std::size_t fold = 0; fold < kFolds; ++fold) others.push_back(without(fold));
-  auto scores = normal_scores(predictor, data, all, others);
+  auto scores = normal_scores(predictor, data, days, all, others);
 
   model = std::move(predictor).release();
   model.card.baseline = std::move(all);
+  model.card.baseline.day = days.back();
   model.card.normal_errors = quantiles_of(std::move(scores));
   return model;
 }

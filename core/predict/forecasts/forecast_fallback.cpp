@@ -27,41 +27,49 @@ std::uint64_t ForecastFallback::rows_remembered(const SeriesSpec& series) {
   if (series.derive != Derive::Changes) return 0;
   const std::int64_t interval_ms = series.row_interval_ms > 0 ? series.row_interval_ms : 1000;
   const auto ahead = static_cast<std::size_t>(std::min<std::int64_t>(
-      AwaitedValues<Pair>::kWaitingMax,
+      AwaitedValues<Answers>::kWaitingMax,
       static_cast<std::int64_t>(series.ahead_rows) + series.ahead_ms / interval_ms));
   return kDays * (errors_of_a_day(rows_per_day(series), ahead) + rows_per_day(series)) + ahead +
          series.rows;
 }
 
-void ForecastFallback::Record::add(std::int64_t now, Pair answers, std::size_t day_rows) {
+void ForecastFallback::Record::add(std::int64_t now, Answers answers, std::size_t day_rows) {
   day_ = std::max(day_, forecast_fallback_detail::errors_of_a_day(day_rows, awaited_.size()));
-  awaited_.arrive(now, [&](const Pair& earlier) {
-    add_errors({std::abs(earlier.model - answers.last), std::abs(earlier.last - answers.last)});
+  awaited_.arrive(now, [&](Answers earlier) {
+    for (float& value : earlier) value = std::abs(value - answers[1]);
+    add_errors(earlier);
   });
   awaited_.expect(answers);
 }
 
-void ForecastFallback::Record::add_errors(Pair errors) {
-  if (!std::isfinite(errors.model) || !std::isfinite(errors.last)) return;
+void ForecastFallback::Record::add_errors(Answers errors) {
+  if (!std::isfinite(errors[0] + errors[1] + errors[2])) return;
   errors_.push_back(errors);
-  model_sum_ += double{errors.model};
-  last_sum_ += double{errors.last};
-  if (errors_.size() <= forecast_fallback_detail::kDays * day_) return;
-  const Pair oldest = errors_.front();
-  errors_.pop_front();
-  model_sum_ -= double{oldest.model};
-  last_sum_ -= double{oldest.last};
-  if (double{oldest.model} <= model_sum_ && double{oldest.last} <= last_sum_) return;
-  // A huge error has taken the precision of the sums.
-  model_sum_ = last_sum_ = 0;
-  for (const Pair& each : errors_) {
-    model_sum_ += double{each.model};
-    last_sum_ += double{each.last};
+  Answers oldest{};
+  if (errors_.size() > forecast_fallback_detail::kDays * day_) {
+    oldest = errors_.front();
+    errors_.pop_front();
+  }
+  for (std::size_t i = 0; i < sums_.size(); ++i) {
+    sums_[i] += double{errors[i]} - double{oldest[i]};
+    if (double{oldest[i]} <= sums_[i]) continue;
+    // A huge error has taken the precision of the sum.
+    sums_[i] = 0;
+    for (const Answers& each : errors_) sums_[i] += double{each[i]};
   }
 }
 
-bool ForecastFallback::Record::model_is_worse() const {
-  return errors_.size() >= day_ && model_sum_ > forecast_fallback_detail::kWorse * last_sum_;
+ForecastSource ForecastFallback::Record::combine(bool blends, Answers& answers) const {
+  const std::size_t rival = blends && sums_[2] < sums_[1] ? 2 : 1;
+  const double ratio = errors_.size() >= day_ && sums_[0] > 0 ? sums_[0] / sums_[rival] : 0;
+  const double weight = blends ? 2 * ratio - 1.5 : ratio > forecast_fallback_detail::kWorse ? 1 : 0;
+  if (weight >= 1 || !std::isfinite(answers[0])) {
+    answers[0] = answers[rival];
+    return rival == 1 ? ForecastSource::LastValue : ForecastSource::Yesterday;
+  }
+  if (weight <= 0) return ForecastSource::Model;
+  answers[0] += static_cast<float>(weight) * (answers[rival] - answers[0]);
+  return ForecastSource::Blend;
 }
 
 std::size_t ForecastFallback::apply(Predictions& predictions, std::span<const SamplePlace> places) {
@@ -69,6 +77,9 @@ std::size_t ForecastFallback::apply(Predictions& predictions, std::span<const Sa
   const std::size_t outputs = predictions.last_values.size() / places.size();
   const std::size_t targets = outputs / series_.steps_count();
   const std::vector<MainOutput> main = main_outputs(series_, outputs);
+  const auto answers_at = [&](std::size_t at) {
+    return Answers{predictions.outputs[at], predictions.last_values[at], predictions.yesterday[at]};
+  };
   std::size_t changed = 0;
   for (std::size_t sample = 0; sample < places.size(); ++sample) {
     const SamplePlace& place = places[sample];
@@ -79,18 +90,16 @@ std::size_t ForecastFallback::apply(Predictions& predictions, std::span<const Sa
     if (const auto now = moment_of(series_, place))
       for (std::size_t i = 0; i < main.size(); ++i) {
         const std::size_t at = first + main[i].output;
-        records[i].add(*now, {predictions.outputs[at], predictions.last_values[at]},
-                       rows_per_day(series_));
+        records[i].add(*now, answers_at(at), rows_per_day(series_));
       }
     bool any = false;
     for (std::size_t output = 0, next = 0; output < outputs; ++output) {
       if (output >= main[next].output + targets) next += targets;
       const std::size_t at = first + output;
-      if (std::isfinite(predictions.outputs[at]) &&
-          !records[next + output % targets].model_is_worse())
-        continue;
-      predictions.outputs[at] = predictions.last_values[at];
-      predictions.is_last_value[at] = any = true;
+      Answers answers = answers_at(at);
+      predictions.sources[at] = records[next + output % targets].combine(series_.drifts, answers);
+      predictions.outputs[at] = answers[0];
+      any = any || is_trivial(predictions.sources[at]);
     }
     changed += any ? 1 : 0;
   }

@@ -103,6 +103,7 @@ Job job_for(const DataSpec& data) {
     job.model.input = job.data.input = {3, 8, 8};
   job.model.layers.resize(1);
   job.model.layers[0].units = 2;
+  if (job.data.series.drifts) job.normalise = Normalise::Feature;
   return job;
 }
 
@@ -117,6 +118,10 @@ DataSpec random_data(Rng& rng) {
     REQUIRE(read_steps(steps[static_cast<std::size_t>(rng.below(steps.size()))], data.series));
     if (data.series.is_curve()) data.series.derive = Derive::Changes;
     if (data.series.ahead_ms > 0) data.series.row_interval_ms = 3'600'000;
+  } else if (data.format == "csv" && rng.below(8) == 0) {
+    data.target_columns = {"y"};
+    data.series.rows = 3;
+    data.series.derive = Derive::Statistics;
   }
   for (int pass = 0; pass < 2; ++pass)
     for (const DataKey& key : data_keys().subspan(1)) {

@@ -119,7 +119,8 @@ TEST_CASE("each step falls back to the last value by itself", "[core][predict][c
     const SamplePlace place = curve_place(card, hour);
     fallback.apply(found, {&place, 1});
   }
-  for (std::size_t step = 0; step < 96; ++step) CHECK(found.is_last_value[step] == (step >= 11));
+  for (std::size_t step = 0; step < 96; ++step)
+    CHECK(is_trivial(found.sources[step]) == (step >= 11));
 }
 
 TEST_CASE("the message of any curve fits into the attributes of Home Assistant",

@@ -26,14 +26,15 @@ float answer(ForecastFallback& fallback, int hour, float last, float model,
   predictions.samples = 1;
   predictions.outputs = {model};
   predictions.last_values = {last};
-  predictions.is_last_value = {false};
+  predictions.sources = {ForecastSource::Model};
+  predictions.yesterday = predictions.last_values;
   SamplePlace place;
   place.group = group;
   place.series_ms = hour * kHourMs + (hour % 3) * std::int64_t{20'000};
   place.series_rows = static_cast<std::size_t>(hour) + 1;
   place.begins_series = hour == 0;
   const std::size_t changed = fallback.apply(predictions, {&place, 1});
-  CHECK(changed == (predictions.is_last_value[0] ? 1U : 0U));
+  CHECK(changed == (is_trivial(predictions.sources[0]) ? 1U : 0U));
   return predictions.outputs[0];
 }
 

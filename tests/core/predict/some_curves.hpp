@@ -42,7 +42,7 @@ inline Predictions curve_answer(float last, std::vector<float> outputs) {
   predictions.samples = 1;
   predictions.last_values.assign(outputs.size(), last);
   predictions.yesterday = predictions.last_week = predictions.last_values;
-  predictions.is_last_value.assign(outputs.size(), false);
+  predictions.sources.assign(outputs.size(), ForecastSource::Model);
   predictions.outputs = std::move(outputs);
   return predictions;
 }

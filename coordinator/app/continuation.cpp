@@ -1,0 +1,153 @@
+#include "coordinator/app/continuation.hpp"
+
+#include <algorithm>
+
+#include "coordinator/control/json_fields.hpp"
+#include "coordinator/daemon/model_server.hpp"
+#include "core/export/model_labels.hpp"
+#include "core/job/job_card.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+#include "core/rules/weight_decay.hpp"
+
+namespace signet {
+
+namespace {
+
+constexpr const char* kOriginFile = "/origin.json";
+
+template <typename Origin, typename Visit>
+void each_origin_field(Origin& origin, Visit&& visit) {
+  visit("revocations", origin.revocations);
+  visit("run", origin.run);
+  visit("samples", origin.samples);
+  visit("fresh_samples", origin.fresh_samples);
+  visit("carries", origin.carries);
+}
+
+/// The job as it was sent, without the settings that a model does not depend on.
+Result<Job> sent_job(const std::string& folder, const RunRequest& request) {
+  auto job = load_job(request.files.front(), request.overrides, read_copies(folder, request));
+  if (!job) return job;
+  job->seed = 0;
+  job->round = {};
+  job->state = {};
+  return job;
+}
+
+/// Null if the job is of a kind that can continue.
+const char* obstacle_in(const Job& job) {
+  if (job.privacy.enabled()) return "the job is private";
+  if (has_local_layers(job.model)) return "the model has local layers";
+  const SeriesSpec& series = job.data.series;
+  if (job.evaluate.holdout && series.derive == Derive::Statistics && series.stretch_ms == 0 &&
+      !series.whole_recordings)
+    return "without data.stretch, windows that the last model has trained on might be held out";
+  return nullptr;
+}
+
+Error anew(std::string why) {
+  return {ErrorKind::Mismatch, std::move(why)};
+}
+
+/// Fails with the reason for a new model.
+Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const EarlierRuns& earlier,
+                               const RunFolders& folders) {
+  if (const char* obstacle = obstacle_in(job)) return anew(obstacle);
+  if (earlier.failing.contains(job.name)) return anew("the last run was not good");
+  const std::uint64_t number = folders.number_of(last);
+  const auto request = folders.request(number);
+  const auto last_job = request ? sent_job(folders.folder(number), *request) : request.error();
+  if (!last_job) return last_job.error();
+  const auto before = read_origin(folders.folder(number));
+  if (!before || canonical_text(*last_job) != canonical_text(job))
+    return anew("the job has changed");
+  if (before->revocations != earlier.revocations) return anew("a board was revoked");
+  const auto saved = folders.read(number);
+  const auto trained = saved ? parse_job(saved->result.settings, "saved job") : saved.error();
+  if (!trained) return trained.error();
+  RunOrigin origin{earlier.revocations, number, 0, before->fresh_samples,
+                   last.rule.ends_with("carry")};
+  for (const AgentAnswer& agent : saved->agents) origin.samples += agent.samples;
+  if (trained->start.empty()) origin.fresh_samples = origin.samples;
+  // A model keeps the normalisation of its first run, which may hide inputs that a short log lacks.
+  if (origin.samples >= 2 * origin.fresh_samples) return anew("the samples have doubled");
+  const auto model = read_file(folders.offered_file(number));
+  if (!model) return model.error();
+  if (auto copied = write_file_atomically(folders.incoming() + "/" + kContinuedModel, *model);
+      !copied)
+    return copied.error();
+  return origin;
+}
+
+}  // namespace
+
+EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& models) {
+  const DeploymentRecord& record = models.deployments().record();
+  EarlierRuns earlier{record.revocations};
+  for (const SavedOffer& offer : record.offers)
+    if (const auto run = std::ranges::find(runs, offer.offer.run_name, &RunResult::id);
+        run != runs.end() && offer.boards.empty())
+      earlier.offered[run->job] = *run;
+  for (const RunResult& run : runs) {
+    if (run.state == "done") earlier.failing.insert(run.job);
+    if (run.good) earlier.failing.erase(run.job);
+  }
+  return earlier;
+}
+
+Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
+                   const RunFolders& folders) {
+  const auto job = sent_job(folders.incoming(), request);
+  if (!job || !job->continues || !job->start.empty()) return {};  // read_run() reports an error.
+  RunOrigin origin{earlier.revocations};
+  if (const auto last = earlier.offered.find(job->name);
+      last != earlier.offered.end() && !request.fresh) {
+    const auto found = origin_after(last->second, *job, earlier, folders);
+    if (found) origin = *found;
+    if (!found) log_info("the run trains a new model: {}", found.error().message);
+  }
+  Json json;
+  each_origin_field(origin, FieldWriter{json});
+  return write_file_atomically(folders.incoming() + kOriginFile, view_bytes(print_json(json)));
+}
+
+std::optional<RunOrigin> read_origin(const std::string& folder) {
+  const auto text = read_file(folder + kOriginFile);
+  if (!text) return std::nullopt;
+  const Json json = parse_json(to_text(*text));
+  RunOrigin origin;
+  FieldReader reader{json, ""};
+  each_origin_field(origin, reader);
+  return reader.wrong.empty() ? std::optional(origin) : std::nullopt;
+}
+
+bool can_continue(const std::string& folder, const Job& job, const std::set<std::string>& classes) {
+  const auto labels = read_labels(folder + "/" + kContinuedModel);
+  if (!labels) return false;
+  const auto card = card_from_metadata(labels->metadata, nullptr);
+  if (!card) return false;
+  const std::vector<std::string> known = normalisation_of(*card).classes;
+  return card->model.input == job.model.input && card->model.outputs == job.model.outputs &&
+         card->data.table.categories == job.data.table.categories &&
+         (classes.empty() || classes == std::set(known.begin(), known.end()));
+}
+
+Job continuing(Job job, const RunOrigin& origin, const JobOverrides& overrides) {
+  constexpr std::uint64_t kRoundsMin = 100;
+  constexpr std::size_t kBatchMin = 256;
+  if (!job.training.weight_decay)
+    job.training.weight_decay =
+        double{default_weight_decay(job, static_cast<double>(origin.samples))};
+  if (origin.carries && chooses_rule(job)) {
+    job.feedback = FeedbackKind::Carry;
+    job = decided(std::move(job), Distribution::Equal);
+  }
+  job.start = kContinuedModel;
+  job.training.batch = std::max(job.training.batch, kBatchMin);
+  if (!overrides.rounds && job.rate.horizon == Horizon::Rounds)
+    job.stop.rounds = std::max(job.stop.rounds / 10, std::min(job.stop.rounds, kRoundsMin));
+  return job;
+}
+
+}  // namespace signet
