@@ -50,6 +50,17 @@ class TimeAxis(Workbench):
             time += timedelta(seconds=dice.choice([3, 40, 500, 1500]))
         return rows
 
+    def test_two_outages_at_one_hour_are_no_nights(self):
+        rows = [(time, 100 if time.hour == 20 else kw) for time, kw in hourly(20)]
+        self.log("log.csv", rows)
+        self.init("log.csv")
+        self.train("log.csv")
+        outages = {START + timedelta(days=day, hours=hour) for day in (10, 17) for hour in range(9, 16)}
+        self.log("log.csv", [(time, "" if time in outages else kw) for time, kw in rows])
+        times = {datetime.fromisoformat(row["time"]) for row in self.predict(self.model, "log.csv") if row["kw"]}
+        self.assertIn(START + timedelta(days=17, hours=8), times)
+        self.assertEqual(times & outages, set())
+
     def test_cutting_a_log_into_files_changes_no_sample_and_no_prediction(self):
         for kind, rows in ("regular", hourly(12)), ("uneven", self.uneven(0)), ("long", self.uneven(1)):
             header = ["time", "sensor", "value"] if kind == "long" else ["time", "kw"]

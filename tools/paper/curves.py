@@ -42,7 +42,7 @@ def judge(signet: Path, model: Path, board: Path, test: Path, target: str) -> di
     found = []
     for row in csv.DictReader(lines):
         made, due = datetime.fromisoformat(row["time"]), datetime.fromisoformat(row["forecast_time"])
-        if made > trained_until and due in truths:
+        if made > trained_until and made in truths and due in truths:
             truth, last = truths[due], truths[made]
             found.append((abs(float(row[target]) - truth), abs(last - truth), abs(truths.get(due - DAY, last) - truth),
                           float(row[target + "_low"]) <= truth <= float(row[target + "_high"])))

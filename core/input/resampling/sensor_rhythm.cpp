@@ -56,7 +56,10 @@ bool SensorRhythm::reports_changes() const {
 }
 
 SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
-  Outlook outlook{last_ms() + usual_ms_, last_ms() + std::max(5 * usual_ms_, least_ms)};
+  const Outlook plain{last_ms() + usual_ms_, last_ms() + std::max(5 * usual_ms_, least_ms)};
+  Outlook outlook = plain;
+  int matches = 0;
+  bool is_long = false;
   for (const Pause& gap : gaps_)
     for (const std::int64_t days : {1, 2, 7, 14}) {
       if (std::abs(last_ms() - gap.from_ms - days * kRhythmDayMs) > 2 * kRhythmHourMs ||
@@ -64,9 +67,13 @@ SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
         continue;
       outlook.until_ms = std::max(outlook.until_ms, last_ms() + gap.length_ms * 3 / 2);
       outlook.recurs = true;
+      ++matches;
+      is_long = is_long || gap.length_ms >= kRhythmDayMs;
       outlook.fades =
           gap.length_ms < kRhythmDayMs && low_ >= 0 && 10 * low_ <= high_ && 4 * value_ <= high_;
     }
+  // Two short outages often begin at the same hour by chance. A young log has had only one night.
+  if (matches == 1 && !is_long && last_ms() - since_ms_ > 3 * kRhythmDayMs) outlook = plain;
   if (reports_changes()) {
     outlook.until_ms = kForEver;
     outlook.fades = false;
