@@ -191,7 +191,9 @@ class Adapt(Workbench):
         expected = [float(row["dust"]) for row in self.predict(model, "later/attic.csv")]
         library = Path(sys.argv[1], "../tests/library/predict_file").resolve()
         outputs = self.run_command([str(library), model, "later/attic.csv"]).stdout.splitlines()[1].split()
-        for output, row in zip(outputs, self.predict(model, "later/attic.csv"), strict=True):
+        rows = self.predict(model, "later/attic.csv")
+        self.assertIn("model", {row.get("dust_source", "model") for row in rows})
+        for output, row in zip(outputs, rows, strict=True):
             if row.get("dust_source", "model") == "model":  # The library does not blend.
                 self.assertAlmostEqual(float(output), float(row["dust"]), places=3)
         lines = (self.folder / "later/attic.csv").read_text().splitlines(keepends=True)
