@@ -1,16 +1,22 @@
 # Shared part of the ARM toolchain files. Needs SIGNET_TRIPLET, SIGNET_PROCESSOR, SIGNET_ARCH (the preset's name) and
-# SIGNET_QEMU, and takes SIGNET_QEMU_OPTIONS. The compilers are Debian's g++-TRIPLET; headers and libraries of the target
-# come from a sysroot that tools/mksysroot.sh creates (./dev cross does all of this).
+# SIGNET_QEMU, and takes SIGNET_QEMU_OPTIONS. By default, the compilers are Debian's g++-TRIPLET, and headers and
+# libraries come from a sysroot that tools/mksysroot.sh creates (./dev cross does all of this).
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR ${SIGNET_PROCESSOR})
-set(CMAKE_C_COMPILER ${SIGNET_TRIPLET}-gcc)
-set(CMAKE_CXX_COMPILER ${SIGNET_TRIPLET}-g++)
+if(NOT CMAKE_C_COMPILER)
+  set(CMAKE_C_COMPILER ${SIGNET_TRIPLET}-gcc)
+endif()
+if(NOT CMAKE_CXX_COMPILER)
+  set(CMAKE_CXX_COMPILER ${SIGNET_TRIPLET}-g++)
+endif()
 set(CMAKE_LIBRARY_ARCHITECTURE ${SIGNET_TRIPLET})  # lib/TRIPLET and lib/TRIPLET/cmake are searched
 
-# -DSIGNET_SYSROOT, else the environment, else build/sysroot-ARCH. Cached, so that a reconfigure
+# -DSIGNET_SYSROOT or -DCMAKE_SYSROOT, else the environment, else build/sysroot-ARCH. Cached, so that a reconfigure
 # without the environment keeps it, and handed on to try_compile().
 if(NOT SIGNET_SYSROOT)
-  if(NOT "$ENV{SIGNET_SYSROOT}" STREQUAL "")
+  if(CMAKE_SYSROOT)
+    set(SIGNET_SYSROOT "${CMAKE_SYSROOT}" CACHE PATH "sysroot of the target")
+  elseif(NOT "$ENV{SIGNET_SYSROOT}" STREQUAL "")
     set(SIGNET_SYSROOT "$ENV{SIGNET_SYSROOT}" CACHE PATH "sysroot of the target")
   else()
     set(SIGNET_SYSROOT "${CMAKE_CURRENT_LIST_DIR}/../build/sysroot-${SIGNET_ARCH}"
@@ -19,7 +25,8 @@ if(NOT SIGNET_SYSROOT)
 endif()
 get_filename_component(SIGNET_SYSROOT "${SIGNET_SYSROOT}" ABSOLUTE)
 if(NOT EXISTS "${SIGNET_SYSROOT}/usr/include")
-  message(FATAL_ERROR "no sysroot in ${SIGNET_SYSROOT}: run ./dev cross ${SIGNET_ARCH}, which makes one")
+  message(FATAL_ERROR "no sysroot in ${SIGNET_SYSROOT}: name your own with -DCMAKE_SYSROOT=FOLDER, "
+                      "or run ./dev cross ${SIGNET_ARCH}, which makes one")
 endif()
 list(APPEND CMAKE_TRY_COMPILE_PLATFORM_VARIABLES SIGNET_SYSROOT)
 
@@ -31,7 +38,7 @@ set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
 
 # pkg-config: the target's .pc files alone, their paths put under the sysroot.
-set(SIGNET_PC_DIRS lib/${SIGNET_TRIPLET}/pkgconfig share/pkgconfig lib/pkgconfig)
+set(SIGNET_PC_DIRS lib/${SIGNET_TRIPLET}/pkgconfig share/pkgconfig lib/pkgconfig lib64/pkgconfig)
 list(TRANSFORM SIGNET_PC_DIRS PREPEND "${SIGNET_SYSROOT}/usr/")
 list(JOIN SIGNET_PC_DIRS ":" SIGNET_PC_PATH)
 set(ENV{PKG_CONFIG_LIBDIR} "${SIGNET_PC_PATH}")

@@ -31,6 +31,7 @@ END
 built=$(cmake -P "$scratch/version.cmake" 2>&1)
 
 require_image_builder() { :; }
+has_armel() { [[ -z ${armel_is_gone:-} ]]; }
 run_cross() {
   say "step: cross $*"
   mkdir -p "$root/build/packages/$1"
@@ -62,10 +63,15 @@ expect "the chart's versions" "version: \"$built\""$'\n'"appVersion: \"$built\""
   "$(tar -xOf "$root/build/dist/signet-chart.tgz" signet/Chart.yaml | grep -E '^(version|appVersion):')"
 expect "builds without tests" 4 "$(run_release --no-tests | grep -c '^step: cross .* --no-tests$')"
 
+said=$(armel_is_gone=yes run_release 2>&1)
+expect "the builds without armel" "amd64 arm64 armhf" "$(sed -n 's/^step: cross //p' <<<"$said" | xargs)"
+expect "warnings without armel" 1 "$(grep -c 'no archive for armv6' <<<"$said")"
+expect "the number of files without armel" ${#files[@]} "$(find "$root/build/dist" -type f | wc -l)"
+
 expect_refusal "the tag is 'v9.9.9', .* tag it as v$built" run_release v9.9.9
 expect_refusal "the tag is ''" run_release ''
 expect_refusal 'takes --no-tests, and then a tag' run_release --tests
-expect_refusal 'lacks build/packages/amd64/signet-9.9.9-linux-amd64.tar.gz' collect_release 9.9.9
+expect_refusal 'lacks build/packages/amd64/signet-9.9.9-linux-amd64.tar.gz' collect_release 9.9.9 amd64
 expect_refusal 'takes a registry' run_push
 expect_refusal 'takes a registry' run_push https://registry.example.org
 rm "$root/build/images/signet-agent.tar"

@@ -9,9 +9,9 @@ is_bookworm() { [[ $(system_field ID) == debian && $(system_field VERSION_CODENA
 
 require_packaging_system() {
   has_apt || fail "packages and images are built on Debian, Ubuntu or a system derived from them, and this is" \
-    "$(system_field PRETTY_NAME). Use a virtual machine with one of these; see docs/building.md, Supported systems."
-  [[ $(dpkg --print-architecture) == amd64 ]] ||
-    fail "packages and images are built on an x86-64 machine, and this one is $(dpkg --print-architecture)." \
+    "$(system_field PRETTY_NAME). Use the Containerfile; see docs/building.md, Building for boards in a container."
+  [[ $(dpkg --print-architecture) =~ ^(amd64|arm64)$ ]] ||
+    fail "packages and images are built on an x86-64 or arm64 machine, and this one is $(dpkg --print-architecture)." \
       "'./dev build' makes programs for this machine."
 }
 
@@ -44,7 +44,8 @@ make_bookworm() {
   need_packages bookworm
   mapfile -t variables < <(variables_for_bookworm)
   quietly "Debian 12 for building packages, in build/rootfs-bookworm" "$bookworm_rootfs.log" \
-    as_root "${variables[@]}" SIGNET_SECURITY=yes "$root/tools/mkrootfs.sh" amd64 "$bookworm_rootfs" git ca-certificates
+    as_root "${variables[@]}" SIGNET_SECURITY=yes "$root/tools/mkrootfs.sh" "$(dpkg --print-architecture)" \
+    "$bookworm_rootfs" git ca-certificates
 }
 
 install_in_bookworm() { # PACKAGE...

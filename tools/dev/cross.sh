@@ -118,6 +118,7 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
   [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
   [[ $arch != armv6 || -z $repository ]] || fail_usage "armv6 has an archive, and no packages for a repository"
   require_packaging_system
+  [[ $arch != amd64 || $(dpkg --print-architecture) == amd64 ]] || fail "packages for amd64 are built on an x86-64 machine"
   if is_bookworm; then
     build_packages "$arch" "$tests" "$@"
   else

@@ -43,6 +43,8 @@ test  openssl                  makes its certificates
 test  python3                  runs the tests of the studies
 test  python3-numpy            runs the example of a trainer
 test  python3-jinja2           runs the templates for Home Assistant
+test  zsh                      runs its completion scripts
+test  groff-base               formats the manual pages
 test  python3-yaml             reads them
 pip   python3-venv             virtual environments for the test of pip
 pip   python3-wheel-whl        builds the Python package there without PyPI
@@ -131,6 +133,8 @@ mca   llvm-19                  llvm-mca, which counts cycles of the boards
 packages_of() { # GROUP... -> one name a line
   local group
   for group in "$@"; do
+    # Debian 12 has no cross compiler for the machine's own architecture.
+    if [[ $group == "$(dpkg --print-architecture 2>/dev/null)" ]]; then continue; fi
     awk -v group="$group" '$1 == group { print $2 }' <<<"$package_table"
   done
 }
@@ -197,7 +201,7 @@ need_packages() { # GROUP...
   mapfile -t packages < <(packages_of "$@" | awk '!seen[$0]++')
   if ! has_apt; then
     fail "$(system_field PRETTY_NAME) is not Debian, Ubuntu or a system derived from them. Install the equivalents of" \
-      "these Debian packages, then run again with SIGNET_PACKAGES=skip: ${packages[*]}"
+      "these Debian packages (docs/building.md, Plain CMake), then run again with SIGNET_PACKAGES=skip: ${packages[*]}"
   fi
   if [[ " $* " == *" build "* ]]; then require_recent_system; fi
   mapfile -t missing < <(missing_of "${packages[@]}")

@@ -2,8 +2,6 @@
 # ./dev version and ./dev release. Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}" "${image_names:?}" "${image_architectures:?}"
 
-readonly release_architectures='amd64 arm64 armhf armv6'
-
 # The version of cmake/SignetVersion.cmake, without CMake, which may only be installed in build/rootfs-bookworm.
 version_of_commit() {
   [[ $(git -C "$root" rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
@@ -17,9 +15,9 @@ run_version() {
 }
 
 # The paths of a release's files, from build/.
-files_of_release() { # VERSION
+files_of_release() { # VERSION ARCH...
   local arch name
-  for arch in $release_architectures; do
+  for arch in "${@:2}"; do
     say "packages/$arch/signet-$1-linux-$arch.tar.gz"
     [[ $arch != armv6 ]] || continue # Debian has no packages for it.
     for name in $package_names; do say "packages/$arch/${name}_$1_$arch.deb"; done
@@ -32,11 +30,11 @@ files_of_release() { # VERSION
   say images/compose.yaml
 }
 
-collect_release() { # VERSION
+collect_release() { # VERSION ARCH...
   local file fresh=$root/build/dist.new sums
   rm -rf "$fresh"
   mkdir -p "$fresh"
-  for file in $(files_of_release "$1"); do
+  for file in $(files_of_release "$@"); do
     [[ -s $root/build/$file ]] || fail "the release lacks build/$file"
     cp "$root/build/$file" "$fresh/"
   done
@@ -46,8 +44,15 @@ collect_release() { # VERSION
   say "release $1 is in build/dist/"
 }
 
+# The archive for armv6 needs armel, which leaves Debian's mirrors before the other architectures do.
+has_armel() {
+  need_packages_on_bookworm build || exit
+  quietly "looking for armel" "$root/build/armel.log" on_bookworm "$root/tools/mksysroot.sh" armel "$root/build/armel" libc6 &&
+    rm -rf "$root"/build/armel{,.apt}
+}
+
 run_release() { # [--no-tests] [TAG]
-  local version arch options=()
+  local version arch options=() architectures=(amd64 arm64 armhf armv6)
   if [[ ${1:-} == --no-tests ]]; then
     options=("$1")
     shift
@@ -58,7 +63,11 @@ run_release() { # [--no-tests] [TAG]
   git -C "$root" diff --quiet HEAD || fail "a release is made from a commit, and this tree has uncommitted changes"
   require_image_builder release
   rm -rf "$root/build/dist"
-  for arch in $release_architectures; do run_cross "$arch" "${options[@]}"; done
+  if ! has_armel; then
+    warn "the libraries of Debian 12's armel cannot be fetched, so this release has no archive for armv6"
+    unset 'architectures[-1]'
+  fi
+  for arch in "${architectures[@]}"; do run_cross "$arch" "${options[@]}"; done
   run_image
-  collect_release "$version"
+  collect_release "$version" "${architectures[@]}"
 }
