@@ -5,6 +5,8 @@
 
 #include <qrencode.h>
 
+#include "core/platform/terminal.hpp"
+
 namespace signet {
 
 namespace {
@@ -27,12 +29,13 @@ std::string qr_code(const std::string& text) {
   if (code == nullptr) return "";
   std::string drawn;
   for (int y = -kBorder; y < code->width + kBorder; y += 2) {
-    drawn += kWhiteOnBlack;
+    if (wants_colour()) drawn += kWhiteOnBlack;
     for (int x = -kBorder; x < code->width + kBorder; ++x) {
       const bool upper = is_light(*code, x, y), lower = is_light(*code, x, y + 1);
       drawn += upper && lower ? "\u2588" : upper ? "\u2580" : lower ? "\u2584" : " ";
     }
-    drawn += std::string(kPlain) + "\n";
+    if (wants_colour()) drawn += kPlain;
+    drawn += "\n";
   }
   return drawn;
 }

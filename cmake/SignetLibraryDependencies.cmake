@@ -5,7 +5,10 @@ pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 
 # signet::eigen, which modules link privately. Its namespace is renamed, so that the linker never takes the functions of
 # a user's Eigen, which may have another version, alignment or instruction set, for ours.
-find_package(Eigen3 3.4 REQUIRED NO_MODULE)
+find_package(Eigen3 REQUIRED NO_MODULE)  # Without a version, because Eigen 5 refuses a request for 3.4.
+if(Eigen3_VERSION VERSION_LESS 3.4)
+  message(FATAL_ERROR "Signet needs Eigen 3.4 or later, and ${Eigen3_DIR} has ${Eigen3_VERSION}")
+endif()
 add_library(signet_eigen INTERFACE)
 add_library(signet::eigen ALIAS signet_eigen)
 target_link_libraries(signet_eigen INTERFACE Eigen3::Eigen)

@@ -9,6 +9,15 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
 endif()
 
+# The folder of core/platform for this system.
+if(CMAKE_SYSTEM_NAME MATCHES "Linux|Android")
+  set(signet_system linux)
+elseif(APPLE)
+  set(signet_system macos)
+else()
+  message(FATAL_ERROR "Signet is built for Linux and macOS, not for ${CMAKE_SYSTEM_NAME}. On Windows, use WSL2.")
+endif()
+
 # The presets for development use AUTO: a new warning of another compiler or processor must not stop a user's build.
 set(SIGNET_WERROR OFF CACHE STRING
     "Warnings of our own code are errors: ON, OFF, or AUTO for the compilers of Debian 12 (gcc 12, clang 14) on x86-64")
@@ -42,7 +51,7 @@ target_compile_options(signet_options INTERFACE
 option(SIGNET_SMALL "Leave out functions that nobody calls, which takes the linker longer" OFF)
 if(SIGNET_SMALL)
   target_compile_options(signet_options INTERFACE -ffunction-sections -fdata-sections)
-  target_link_options(signet_options INTERFACE LINKER:--gc-sections)
+  target_link_options(signet_options INTERFACE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-dead_strip,--gc-sections>)
 endif()
 
 option(SIGNET_LLD "Link with lld if it is installed, which is several times as fast as the default linker" OFF)
@@ -82,7 +91,7 @@ set(signet_old_gcc $<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VE
 set(signet_avx512_warnings $<${signet_old_gcc}:-Wno-uninitialized> $<${signet_old_gcc}:-Wno-maybe-uninitialized>)
 
 # A named level and not -march=native, so that a compiler cache never serves another machine's code.
-if(SIGNET_CPU STREQUAL "host" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND NOT CMAKE_CROSSCOMPILING)
+if(SIGNET_CPU STREQUAL "host" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND LINUX AND NOT CMAKE_CROSSCOMPILING)
   file(STRINGS /proc/cpuinfo signet_cpu_flags REGEX "^flags" LIMIT_COUNT 1)
   if(signet_cpu_flags MATCHES " avx2 " AND signet_cpu_flags MATCHES " fma " AND signet_cpu_flags MATCHES " bmi2 ")
     target_compile_options(signet_options INTERFACE -march=x86-64-v3)

@@ -1,33 +1,36 @@
 # Debian packages: signet-agent, signet-coordinator and signet. `./dev cross ARCH`
-# makes them; here is what goes into each. Dependencies come from what the programs are linked against.
+# makes them; here is what they add to SignetInstall.cmake. Dependencies come from what the programs are linked against.
 include(GNUInstallDirs)
 
 set(SIGNET_MAINTAINER "Signet developers <signet@example.org>" CACHE STRING
     "Who answers for packages that are made here; a name and an address")
 string(TIMESTAMP SIGNET_PACKAGE_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)  # heeds SOURCE_DATE_EPOCH
-set(signet_packages_dir ${PROJECT_BINARY_DIR}/packages)
-find_program(GZIP gzip REQUIRED)
 add_custom_target(signet_packages)  # all that the packages and the archive hold
-add_dependencies(signet_packages signet_launcher)
-set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
+add_dependencies(signet_packages signet_installed signet_launcher)
 
-# A file in the form that Debian wants: compressed, without a name or a time inside.
-function(signet_install_gz source name destination component)
-  set(made ${signet_packages_dir}/${component}/${name}.gz)
-  add_custom_command(OUTPUT ${made} COMMAND ${GZIP} -9nc ${source} > ${made} DEPENDS ${source} VERBATIM)
-  add_custom_target(signet_gz_${component}_${name} ALL DEPENDS ${made})
-  add_dependencies(signet_packages signet_gz_${component}_${name})
-  install(FILES ${made} DESTINATION ${destination} COMPONENT ${component})
-endfunction()
+# The notices of the libraries whose code is in the programs, from Debian's packages of them.
+set(signet_notices ${signet_packages_dir}/NOTICE)
+if(SIGNET_BUNDLED)
+  set(notices "Signet's programs contain code of the following libraries.\n")
+  foreach(package cppzmq-dev libcli11-dev libeigen3-dev libflatbuffers-dev libfmt-dev libjpeg-dev libpng-dev libprotozero-dev
+                  libspdlog-dev libtomlplusplus-dev libxxhash-dev nlohmann-json3-dev)
+    set(copyright ${CMAKE_SYSROOT}/usr/share/doc/${package}/copyright)
+    if(NOT EXISTS ${copyright})
+      message(FATAL_ERROR "Packages need the notice ${copyright}. To build only the programs, pass -DSIGNET_BUNDLED=OFF.")
+    endif()
+    file(READ ${copyright} notice)
+    string(APPEND notices "\n======== ${package} ========\n\n${notice}")
+  endforeach()
+  file(CONFIGURE OUTPUT ${signet_notices} CONTENT "@notices@" @ONLY)
+endif()
 
-# Common to all packages: program, manual page, copyright and changelog.
-function(signet_package component package folder)
-  file(MAKE_DIRECTORY ${signet_packages_dir}/${component})
-  add_dependencies(signet_packages ${package})
-  install(TARGETS ${package} DESTINATION bin COMPONENT ${component})
-  signet_install_gz(${PROJECT_SOURCE_DIR}/${folder}/deploy/${package}.1 ${package}.1 share/man/man1 ${component})
+# Common to all packages: copyright, notices and changelog.
+function(signet_package component package)
   configure_file(${PROJECT_SOURCE_DIR}/cmake/packages/changelog.in ${signet_packages_dir}/changelog @ONLY)
-  signet_install_gz(${signet_packages_dir}/changelog changelog share/doc/${package} ${component})
+  signet_install_gz(${component} changelog share/doc/${package} ${signet_packages_dir}/changelog)
+  if(SIGNET_BUNDLED)
+    signet_install_gz(${component} NOTICE share/doc/${package} ${signet_notices})
+  endif()
   install(FILES ${PROJECT_SOURCE_DIR}/cmake/packages/copyright DESTINATION share/doc/${package}
           COMPONENT ${component})
   set(overrides "")
@@ -37,21 +40,16 @@ function(signet_package component package folder)
   configure_file(${PROJECT_SOURCE_DIR}/cmake/packages/lintian-overrides.in
                  ${signet_packages_dir}/${component}/lintian-overrides @ONLY)
   install(FILES ${signet_packages_dir}/${component}/lintian-overrides DESTINATION share/lintian/overrides
-          RENAME ${package} COMPONENT ${component})
+          RENAME ${package} COMPONENT ${component} EXCLUDE_FROM_ALL)
 endfunction()
 
-# Services also have a unit, a user, a default configuration, and maintainer scripts. More units of the package follow.
-function(signet_service_package component PACKAGE folder)
+# Services also have maintainer scripts. More units of the package follow.
+function(signet_service_package component PACKAGE)
   string(JOIN " " units ${PACKAGE}.service ${ARGN})
-  signet_package(${component} ${PACKAGE} ${folder})
-  set(deploy ${PROJECT_SOURCE_DIR}/${folder}/deploy)
-  install(FILES ${deploy}/${PACKAGE}.service DESTINATION lib/systemd/system COMPONENT ${component})
-  install(FILES ${deploy}/${PACKAGE}.sysusers DESTINATION lib/sysusers.d RENAME ${PACKAGE}.conf
-          COMPONENT ${component})
+  signet_package(${component} ${PACKAGE})
   # Not a file in /etc: each board has its own configuration there, and dpkg would ask about it at upgrades.
-  # postinst copies this one where there is none yet. The folder is the package's, as it was when the file was.
+  # postinst copies the default one where there is none yet. The folder is the package's, as it was when the file was.
   install(DIRECTORY DESTINATION /etc/signet COMPONENT ${component} EXCLUDE_FROM_ALL)
-  install(FILES ${deploy}/${component}.toml DESTINATION share/${PACKAGE} COMPONENT ${component})
   set(control ${signet_packages_dir}/${component})
   foreach(script preinst postinst prerm postrm)
     configure_file(${PROJECT_SOURCE_DIR}/cmake/packages/${script}.in ${control}/${script} @ONLY
@@ -64,28 +62,9 @@ function(signet_service_package component PACKAGE folder)
       PARENT_SCOPE)
 endfunction()
 
-signet_service_package(agent signet-agent agent signet-trainer.service signet-join.service)
-signet_service_package(coordinator signet-coordinator coordinator signet-serve.service)
-install(FILES ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-serve.service
-              ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-retrain@.service
-              ${PROJECT_SOURCE_DIR}/coordinator/deploy/signet-retrain@.timer
-        DESTINATION lib/systemd/system COMPONENT coordinator)
-signet_package(cli signet cli)
-install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-predict@.service ${PROJECT_SOURCE_DIR}/agent/deploy/signet-record@.service
-        DESTINATION lib/systemd/system COMPONENT agent)
-# Always enabled, because a freshly flashed card has nobody to enable it.
-install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-join.service DESTINATION lib/systemd/system COMPONENT agent)
-file(CREATE_LINK ../signet-join.service ${signet_packages_dir}/agent/signet-join.service SYMBOLIC)
-install(FILES ${signet_packages_dir}/agent/signet-join.service DESTINATION lib/systemd/system/multi-user.target.wants
-        COMPONENT agent)
-# For trainers of the user's own.
-install(FILES ${PROJECT_SOURCE_DIR}/agent/deploy/signet-trainer.service DESTINATION lib/systemd/system COMPONENT agent)
-install(FILES ${PROJECT_SOURCE_DIR}/python/signet.py DESTINATION lib/python3/dist-packages COMPONENT agent)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/python/examples DESTINATION share/doc/signet-agent COMPONENT agent)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/jobs DESTINATION share/signet-coordinator COMPONENT coordinator
-        FILES_MATCHING PATTERN "*.toml")
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/coordinator/deploy/monitoring DESTINATION share/signet-coordinator
-        COMPONENT coordinator)
+signet_service_package(agent signet-agent signet-trainer.service signet-join.service)
+signet_service_package(coordinator signet-coordinator signet-serve.service)
+signet_package(cli signet)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME signet)

@@ -14,6 +14,7 @@ function(signet_add_library name)
   target_include_directories(${target}
     PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>
     PRIVATE ${PROJECT_SOURCE_DIR})
+  target_include_directories(${target} SYSTEM PRIVATE $<TARGET_PROPERTY:nlohmann_json::nlohmann_json,INTERFACE_INCLUDE_DIRECTORIES>)
   # Not linked, because a static library's links are exported.
   target_compile_options(${target} PRIVATE
     $<TARGET_PROPERTY:signet_options,INTERFACE_COMPILE_OPTIONS>
@@ -24,7 +25,7 @@ function(signet_add_library name)
 endfunction()
 
 # Two targets have these sources. As objects of their own, they are linked once into a program that uses both.
-set(file_sources ../core/platform/files/files.cpp ../core/platform/system_error.cpp)
+set(file_sources ../core/platform/files/files.cpp ../core/platform/system_error.cpp ../core/platform/${signet_system}/system_calls.cpp)
 set_source_files_properties(${file_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)

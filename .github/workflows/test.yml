@@ -56,3 +56,41 @@ jobs:
       # The runner's user owns the folder, and the container runs as root.
       - run: chown -R 0:0 .
       - run: .ci/run
+
+  conda:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+      - run: ./dev conda
+
+  container:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: docker build -t signet-build -f Containerfile .
+      - run: docker run --rm -v "$PWD:/signet" signet-build arm64 --no-tests
+
+  macos:
+    runs-on: macos-26
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: eval "$(sed -n '/^brew install /,/[^\\]$/p' docs/building.md)"
+      - run: cmake -B build && cmake --build build -j 3
+      - run: python3 tests/cli/install_test.py build cmake

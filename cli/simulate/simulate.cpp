@@ -347,6 +347,7 @@ Job with_vote_settings(Job job, const SimulateCommand& command) {
 }
 
 ExitCode run_simulate(const SimulateCommand& command) {
+  if (detect_log_style() != LogStyle::Journal) set_log_style(LogStyle::Brief);
   auto read = load_job(command.job_file, command.overrides, read_file);
   if (!read) return end_with(ExitCode::Configuration, read.error());
   const Job job = with_vote_settings(std::move(*read), command);

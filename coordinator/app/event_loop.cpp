@@ -58,6 +58,7 @@ void EventLoop::turn() {
     service_.models().save_reports(now);
   }
   guard_memory(now);
+  sleep_.keep_awake(life_.needs_machine_awake());
   show_page(now);
   report_status(now);
   if (training_ && training_->is_over()) end_training();

@@ -9,6 +9,7 @@
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/agent_port.hpp"
 #include "coordinator/daemon/memory_guard.hpp"
+#include "coordinator/daemon/sleep_guard.hpp"
 #include "coordinator/daemon/waiting_view.hpp"
 #include "core/platform/process/service.hpp"
 
@@ -97,6 +98,7 @@ class EventLoop {
   Instant looked_at_{};                                    // for closed connections
   bool working_ = false;
   MemoryGuard guard_;
+  SleepGuard sleep_;
   ServiceManager manager_;
   std::optional<Worker> worker_;  // none until it is needed; last, because its thread uses the run
 };

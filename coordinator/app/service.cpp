@@ -12,6 +12,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"
+#include "core/platform/process/process.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -52,6 +53,7 @@ Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, st
       waker_(waker),
       started_(steady_now()),
       budget_(write_limit(config_, lies_on_card(config_.state)), started_) {
+  for (const std::string& guard : missing_guards()) log_warning("{}", guard);
   if (!DiskWrites::are_counted())
     log_warning(
         "the daily limit on disk writes (writes_gb_per_day) has no effect, because this kernel "

@@ -55,17 +55,17 @@ std::string progress_line(const ProgressFigures& f, std::optional<double> second
   };
   const auto judged = [&f] {
     if (f.has_accuracy)
-      return f.test.accuracy ? fmt::format("acc {:.1f} %", 100 * *f.test.accuracy)
-                             : std::string("acc -");
-    if (f.test.mean_error) return "error " + human_error(*f.test.mean_error);
-    return "test loss " + (f.test.loss ? human_loss(*f.test.loss) : std::string("-"));
+      return f.test.accuracy ? fmt::format("  acc {:.1f} %", 100 * *f.test.accuracy)
+                             : std::string("  acc -");
+    if (f.test.mean_error) return "  error " + human_error(*f.test.mean_error);
+    return f.test.loss ? "  test loss " + human_loss(*f.test.loss) : std::string();
   };
   const auto train_loss = [&r] {
     if (std::isnan(r.train_loss)) return std::string("-");
     const bool is_small = r.train_loss != 0 && std::abs(r.train_loss) < 1e-3;
     return fmt::format(fmt::runtime(is_small ? "{:.1e}" : "{:.3f}"), r.train_loss);
   };
-  return fmt::format("round {}/{}  {}  loss {}  rate {:.1e}  agents {}/{}{}  left {}",
+  return fmt::format("round {}/{}{}  loss {}  rate {:.1e}  agents {}/{}{}  left {}",
                      r.round.value + 1, r.rounds, judged(), train_loss(), double{r.rate}, r.voters,
                      std::max<std::size_t>(r.live, f.agents_wanted), traffic(),
                      seconds_left ? human_time(*seconds_left) : std::string("?"));

@@ -50,7 +50,7 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
 using AgentPages = std::function<AgentsAnswer(std::string_view after)>;
 std::vector<AgentAnswer> all_agents(const AgentPages& pages);
 
-/// The columns in which a ready board's mean is at least one usual deviation away from the usual
+/// The columns in which a ready board's mean is at least two usual deviations away from the usual
 /// mean; at most 32, the largest first. Boards only send these figures before a run begins.
 std::vector<ColumnDifference> find_differences(const Roster& roster,
                                                const std::vector<std::string>& targets);

@@ -13,6 +13,8 @@ namespace signet {
 namespace {
 
 constexpr std::size_t kDifferencesMax = 32;
+// Healthy boards at different places are often one deviation apart.
+constexpr double kDistanceMin = 2;
 
 struct BoardMoments {
   const std::string* board = nullptr;
@@ -45,7 +47,7 @@ void compare_column(const std::string& column, std::span<const BoardMoments> boa
   for (std::size_t i = 0; i < boards.size(); ++i) {
     ColumnDifference one{"", "", boards[i].mean, boards.size() == 2 ? boards[1 - i].mean : mean,
                          deviation};
-    if (distance_of(one) < 1) continue;
+    if (distance_of(one) < kDistanceMin) continue;
     one.board = *boards[i].board;
     one.column = printable(column);
     found.push_back(std::move(one));

@@ -1,4 +1,4 @@
-# A coordinator, and an agent that joins it by itself: docs/boards.md, Containers. Keys, the run and the model are in
+# A coordinator, and an agent that joins it by itself: docs/boards.md, Containers. Keys, runs and models are in
 # the volumes `coordinator` and `agent`; the data are train.csv and test.csv in the folder of this file.
 name: signet
 
@@ -12,8 +12,7 @@ services:
     <<: *locked
     image: localhost/signet-coordinator
     hostname: coordinator  # Home Assistant identifies the devices by it
-    # The job of the image, for one agent. Mount another one at /etc/signet/job.toml.
-    command: run /etc/signet/job.toml --config /etc/signet/coordinator.toml --data data --agents 1 --progress none
+    command: serve --config /etc/signet/coordinator.toml --progress none
     volumes:
       - coordinator:/var/lib/signet-coordinator
       - .:/var/lib/signet-coordinator/data:ro
@@ -21,7 +20,7 @@ services:
       - "7300:7300"  # boards join and vote here
       # - "127.0.0.1:7380:7380"  # the page: the link of `signet page`, with localhost as its address
     stop_grace_period: 60s
-    restart: on-failure  # not after the end of the run; after a reboot: up -d
+    restart: unless-stopped
 
   # Makes the agent's join token, once.
   token:

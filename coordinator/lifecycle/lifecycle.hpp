@@ -85,6 +85,8 @@ class Lifecycle {
   const Sizing* sizing() const { return sizing_ ? &*sizing_ : nullptr; }
   /// The rest of round.wait_s, if the run lacks boards and its end changes anything.
   std::optional<Duration> wait_left() const;
+  /// True during a run, unless it waits for its first boards, which may never come.
+  bool needs_machine_awake() const;
 
  private:
   /// Why the current run is closed early; later ones take precedence.

@@ -74,6 +74,12 @@ std::optional<Duration> Lifecycle::wait_left() const {
   return std::max(wait_ - waited_, Duration::zero());
 }
 
+bool Lifecycle::needs_machine_awake() const {
+  if (!task_) return false;
+  if (has_begun() || (serving_ && is_limited())) return true;
+  return phase_ != Phase::Opening && (awaited() == nullptr || present() >= needed());
+}
+
 /// The phases of a retraining share round.wait_s, but the boards always get time to reconnect.
 void Lifecycle::begin_wait() {
   const RoundSpec& round = job_->round;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/runs/find_model.hpp"

@@ -89,7 +89,7 @@ Result<std::int64_t> SqliteFleetStore::number_of(const char* sql) {
 Status SqliteFleetStore::start() {
   // Each acknowledged change must survive a power cut, including the creation of the file.
   if (auto set = file_.execute("PRAGMA busy_timeout = 200; PRAGMA locking_mode = EXCLUSIVE;"
-                               " PRAGMA synchronous = EXTRA");
+                               " PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON");
       !set)
     return set;
   if (file_.read_only())

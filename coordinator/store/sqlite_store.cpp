@@ -131,7 +131,8 @@ Status SqliteStore::start(Durability durability, const SqliteOptions& options) {
   // would undo the run.
   if (auto set =
           file_.execute("PRAGMA busy_timeout = " + std::to_string(options.lock_wait.count()) +
-                        "; PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = EXTRA");
+                        "; PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = EXTRA;"
+                        " PRAGMA fullfsync = ON");
       !set)
     return set;
   if (file_.read_only())

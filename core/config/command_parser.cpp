@@ -10,6 +10,7 @@
 #include "core/base/version.hpp"
 #include "core/config/command_line.hpp"
 #include "core/config/nearest.hpp"
+#include "core/config/program_help.hpp"
 #include "core/config/text.hpp"
 
 namespace signet {
@@ -46,6 +47,31 @@ ExitNow end_of_parsing(const CLI::App& app, const CLI::Error& error) {
   std::string text = out.str();
   if (!text.ends_with('\n')) text += '\n';
   return {ExitCode::Done, std::move(text)};
+}
+
+std::vector<OptionHelp> help_of_options(const CLI::App& command) {
+  std::vector<OptionHelp> options;
+  for (const CLI::Option* option : command.get_options()) {
+    OptionHelp& help = options.emplace_back();
+    if (!option->get_lnames().empty()) help.name = "--" + option->get_lnames().front();
+    const std::string type = option->get_type_name();  // CLI11 appends its checks after a colon.
+    if (option->get_expected_max() > 0) help.value = type.substr(0, type.find(':'));
+    help.text = option->get_description();
+    help.required = option->get_required();
+    help.repeats = option->get_expected_max() > 1;
+  }
+  return options;
+}
+
+ExitNow generated(const CLI::App& app, const std::string& what) {
+  ProgramHelp help{app.get_name(), app.get_description(), help_of_options(app), {}};
+  for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
+    help.commands.push_back({command->get_name(), command->get_description(), command->get_footer(),
+                             help_of_options(*command)});
+  if (what == "man") return {ExitCode::Done, man_page(help)};
+  if (what == "bash") return {ExitCode::Done, bash_completion(help)};
+  if (what == "zsh") return {ExitCode::Done, zsh_completion(help)};
+  return usage_error(help.name, "--generate is " + quoted_text(what) + "; allowed: man, bash, zsh");
 }
 
 }  // namespace
@@ -116,6 +142,9 @@ void CommandOptions::when_given(std::function<void()> call) {
 CommandParser::CommandParser(const char* program, const char* description)
     : app_(std::make_unique<CLI::App>(description, program)) {
   app_->set_version_flag("--version", app_->get_name() + " " + kVersion);
+  app_->add_option("--generate")
+      ->type_name("WHAT")
+      ->description("Print the manual page (man) or a completion script (bash, zsh), and exit");
   app_->require_subcommand(1);
   app_->footer("Run `" + app_->get_name() +
                " COMMAND --help` for the options of a command, with examples.");
@@ -131,12 +160,14 @@ CommandOptions CommandParser::add(const char* name, const char* description) {
 std::optional<ExitNow> CommandParser::parse(const std::vector<std::string>& arguments) {
   if (const auto help = help_arguments(arguments)) return parse(*help);
   if (auto refused = refuse_unknown_command(app_->get_name(), commands_, arguments)) return refused;
+  std::optional<ExitNow> ended;
   try {
     app_->parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::Error& error) {
-    return end_of_parsing(*app_, error);
+    ended = end_of_parsing(*app_, error);
   }
-  return std::nullopt;
+  const auto& wanted = app_->get_option("--generate")->results();
+  return wanted.empty() ? ended : generated(*app_, wanted.back());
 }
 
 }  // namespace signet

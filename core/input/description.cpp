@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "core/base/text.hpp"
@@ -93,6 +94,19 @@ std::vector<TextRow> feature_rows(const Dataset& data) {
   return rows;
 }
 
+/// "52 inputs, derived from kw, hour_sin, hour_cos". See derived_name().
+std::string derived_text(const std::vector<std::string>& inputs) {
+  std::set<std::string> columns;
+  std::string text;
+  for (const std::string& input : inputs) {
+    const auto [column, is_new] = columns.insert(input.substr(0, input.rfind(':')));
+    if (is_new && columns.size() <= kWordsMax)
+      text += (text.empty() ? "" : ", ") + short_name(*column);
+  }
+  if (columns.size() > kWordsMax) text += ", ... (" + std::to_string(columns.size()) + " in all)";
+  return counted(inputs.size(), "input") + ", derived from " + text;
+}
+
 /// The contents of a column, independent of its role.
 struct Content {
   ValueRange range;
@@ -135,16 +149,19 @@ struct Content {
 
 std::vector<std::string> describe(const Dataset& data) {
   const DataNotes& notes = data.notes();
-  std::vector<TextRow> rows = feature_rows(data);
+  const bool is_derived = data.derive() != Derive::None && !notes.columns.empty();
+  std::vector<TextRow> rows = is_derived ? std::vector<TextRow>() : feature_rows(data);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
   auto targets = data.target_ranges();
   // A curve is described by its last step.
   if (data.derive() == Derive::Changes && !targets.empty())
     targets.erase(targets.begin(), targets.end() - std::ssize(notes.targets));
+  const std::string change = data.derive() == Derive::Changes ? "changes by " : "";
   for (std::size_t i = targets.size(); i-- > 0;)
     rows.insert(rows.begin(), {i < notes.targets.size() ? short_name(notes.targets[i]) : "(target)",
-                               "target", range_text(targets[i], data.size()), ""});
+                               "target", change + range_text(targets[i], data.size()), ""});
   std::vector<std::string> lines = aligned(std::move(rows));
+  if (is_derived) lines.push_back(derived_text(notes.columns));
   std::string unused;
   for (const std::string& name : notes.unused)
     unused += (unused.empty() ? "" : ", ") + (name.empty() ? "(no name)" : short_name(name));

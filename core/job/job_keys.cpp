@@ -108,7 +108,7 @@ void add_model(Keys& keys) {
   keys.word<bool>(
           {.path = "model.retrain",
            .description = "With \"continue\", `signet start` trains the job's last good model "
-                          "further, for a tenth of the rounds (docs/retraining.md).",
+                          "further, for a tenth of the rounds (docs/runs.md).",
            .example = "\"continue\"",
            .default_text = "\"fresh\"",
            .omit_default = true},

@@ -1,9 +1,10 @@
 # The only module of core/ that accesses the machine.
 add_library(signet_platform STATIC
   board.cpp log.cpp system_error.cpp terminal.cpp wall_clock.cpp
+  ${signet_system}/guards.cpp ${signet_system}/system_calls.cpp ${signet_system}/system_manager.cpp
   files/access.cpp files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/feature_cache.cpp files/files.cpp
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp
-  net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/metered.cpp net/own_addresses.cpp
+  net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
   net/reach.cpp
   process/control_group.cpp
   process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
@@ -14,19 +15,24 @@ add_library(signet_platform STATIC
 add_library(signet::platform ALIAS signet_platform)
 target_link_libraries(signet_platform
   PUBLIC signet::base signet::spdlog Threads::Threads  # log.hpp formats with fmt, which spdlog brings.
-  PRIVATE signet::warnings PkgConfig::SYSTEMD PkgConfig::ZMQ)
+  PRIVATE signet::warnings PkgConfig::SODIUM PkgConfig::ZMQ)
+if(LINUX)
+  target_sources(signet_platform PRIVATE linux/access_lists.cpp linux/ram_files.cpp linux/users.cpp)  # for the agent
+  target_link_libraries(signet_platform PRIVATE PkgConfig::SYSTEMD)
+endif()
 target_include_directories(signet_platform SYSTEM PRIVATE ${CPPZMQ_INCLUDE})
 if(CMAKE_SIZEOF_VOID_P EQUAL 4)
   target_compile_definitions(signet_platform PRIVATE _FILE_OFFSET_BITS=64)  # files beyond 2 GiB
 endif()
 if(SIGNET_ARCH STREQUAL "armv6")
-  target_sources(signet_platform PRIVATE threads/futexes.cpp)
-  set_source_files_properties(threads/futexes.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_sources(signet_platform PRIVATE linux/futexes.cpp)
+  set_source_files_properties(linux/futexes.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
 # Separate objects, because tests replace them by a simulated disk.
 if(BUILD_TESTING)
-  set_source_files_properties(files/files.cpp files/plain_file.cpp system_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  set_source_files_properties(files/files.cpp files/plain_file.cpp system_error.cpp ${signet_system}/system_calls.cpp
+                              PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 
 # Code that each program needs on a 32-bit board. An object library, since no other code refers to it.
@@ -48,8 +54,8 @@ endif()
 add_library(signet::start ALIAS signet_start)
 
 # Starts the programs of the archive. Only the presets for packages build it.
-if(PROJECT_IS_TOP_LEVEL)
-  add_executable(signet_launcher process/launcher.cpp)
+if(LINUX)
+  add_executable(signet_launcher linux/launcher.cpp)
   target_link_libraries(signet_launcher PRIVATE signet::options signet::warnings)
   target_link_options(signet_launcher PRIVATE -static -s)
   set_target_properties(signet_launcher PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${SIGNET_BUNDLED}>>
@@ -57,17 +63,21 @@ if(PROJECT_IS_TOP_LEVEL)
 endif()
 
 # For the coordinator. An object library, because it replaces accept4().
-add_library(signet_reserved_files OBJECT process/reserved_files.cpp)
+if(LINUX)
+  add_library(signet_reserved_files OBJECT linux/reserved_files.cpp)
+  target_link_libraries(signet_reserved_files PUBLIC signet::platform PRIVATE signet::warnings)
+  set_target_properties(signet_reserved_files PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+else()
+  add_library(signet_reserved_files INTERFACE)
+endif()
 add_library(signet::reserved_files ALIAS signet_reserved_files)
-target_link_libraries(signet_reserved_files PUBLIC signet::platform PRIVATE signet::warnings)
-set_target_properties(signet_reserved_files PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 # For programs with a replica. An object library, because it replaces operator new; sanitizers need
 # their own one.
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
+if(NOT LINUX OR CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
   add_library(signet_large_pages INTERFACE)
 else()
-  add_library(signet_large_pages OBJECT process/large_pages.cpp)
+  add_library(signet_large_pages OBJECT linux/large_pages.cpp)
   target_link_libraries(signet_large_pages PRIVATE signet::warnings)
   set_target_properties(signet_large_pages PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()

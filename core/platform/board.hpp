@@ -29,7 +29,8 @@ std::string parse_processor_name(std::string_view cpuinfo);
 /// Number of threads that can run in parallel, at least 1.
 unsigned processors_count();
 
-/// Changes the user of this process permanently; requires root. Fails with Missing or Denied.
+/// Changes the user of this process permanently; requires root. Fails with Missing or Denied. Only
+/// on Linux.
 Status become_user(const std::string& name);
 
 }  // namespace signet

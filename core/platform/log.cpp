@@ -37,7 +37,7 @@ const LevelName& of(LogLevel level) {
 
 std::shared_ptr<spdlog::logger> make_logger(LogStyle style) {
   spdlog::sink_ptr sink;
-  if (style == LogStyle::Terminal)
+  if (style == LogStyle::Terminal && wants_colour())
     sink = std::make_shared<spdlog::sinks::stderr_color_sink_mt>();
   else
     sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
@@ -46,6 +46,7 @@ std::shared_ptr<spdlog::logger> make_logger(LogStyle style) {
   switch (style) {
     case LogStyle::Terminal: logger->set_pattern("%H:%M:%S.%e %^%-7l%$ %v"); break;
     case LogStyle::Plain: logger->set_pattern("%Y-%m-%dT%H:%M:%S.%e%z %-7l %v"); break;
+    case LogStyle::Brief:
     case LogStyle::Journal: logger->set_pattern("%v"); break;
   }
   return logger;
@@ -119,6 +120,8 @@ void write_log(LogLevel level, std::string_view text) {
   auto& [style, logger] = log_lines::destination();
   std::string line = log_lines::in_one_line(text);
   if (style == LogStyle::Journal) line.insert(0, named.priority);
+  if (style == LogStyle::Brief && level != LogLevel::Info)
+    line.insert(0, std::string(named.name) + ": ");
   logger->log(named.theirs, line);
 }
 

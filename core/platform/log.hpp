@@ -16,6 +16,7 @@ enum class LogLevel { Debug, Info, Warning, Error, Off };
 enum class LogStyle {
   Terminal,  ///< time of day, and a coloured level
   Plain,     ///< date, time with time zone, and level
+  Brief,     ///< only the text, after "warning: " or "error: "
   Journal,  ///< "<6>text": the journal adds the time and parses the priority prefix of sd-daemon(3)
 };
 

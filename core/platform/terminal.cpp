@@ -7,6 +7,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "core/platform/process/environment.hpp"
+
 namespace signet {
 
 bool stdout_is_terminal() {
@@ -14,6 +16,10 @@ bool stdout_is_terminal() {
 }
 bool stderr_is_terminal() {
   return ::isatty(STDERR_FILENO) == 1;
+}
+
+bool wants_colour() {
+  return environment_variable("NO_COLOR").empty();
 }
 
 std::size_t terminal_columns() {

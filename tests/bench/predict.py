@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import shutil
 import statistics
 import struct
 import subprocess
@@ -58,7 +59,8 @@ def measure(folder: Path, agent: str, options: argparse.Namespace, started: list
     log.write_text("time," + ",".join(f"c{i}" for i in range(COLUMNS)) + "\n" + rows(0, options.old))
     (folder / "broker.conf").write_text(f"listener {port} 127.0.0.1\nallow_anonymous true\n")
     with open(folder / "out", "wb") as out, open(folder / "err", "wb") as err:
-        broker = subprocess.Popen(["/usr/sbin/mosquitto", "-c", "broker.conf"], cwd=folder, stderr=subprocess.DEVNULL)
+        shutil.copy("/usr/sbin/mosquitto", folder)  # On Ubuntu, the installed one may read only /etc/mosquitto.
+        broker = subprocess.Popen(["./mosquitto", "-c", "broker.conf"], cwd=folder, stderr=subprocess.DEVNULL)
         service = subprocess.Popen([agent, "predict", "model.safetensors", "--follow", "log.csv", "--json", "--mqtt",
                                     f"mqtt://127.0.0.1:{port}"], cwd=folder, stdout=out, stderr=err)
     started += [broker, service]

@@ -1,5 +1,5 @@
 signet_add_tests(cli
-  SOURCES fleet_options_test.cpp help_examples_test.cpp init_backbone_test.cpp man_pages_test.cpp model_options_test.cpp run_options_test.cpp simulate_options_test.cpp watch_options_test.cpp
+  SOURCES fleet_options_test.cpp help_examples_test.cpp init_backbone_test.cpp model_options_test.cpp run_options_test.cpp simulate_options_test.cpp watch_options_test.cpp
           watch_tables_test.cpp
   LINK signet::agent_config signet::commands signet_made_networks)
 
@@ -11,9 +11,11 @@ if(NOT CMAKE_CROSSCOMPILING)
       signet_add_script("cli: ${script}" ${script}_test.py $<TARGET_FILE_DIR:signet> ${speed} TIMEOUT 600 NEEDS signet_programs)
     endforeach()
   endfunction()
-  signet_add_cli_tests("" plot simulate)
+  signet_add_cli_tests("" plot shells simulate)
   signet_add_cli_tests(SLOW adapt checks curve defaults events forecast init init_logs init_pages init_property stability
     time_axis verdict)
+  signet_add_script("cli: the installed programs train a fleet" install_test.py ${PROJECT_BINARY_DIR} ${CMAKE_COMMAND}
+    SLOW NEEDS signet_installed signet_library)
   signet_add_cli_tests(LONG examples privacy)
   signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>
     $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW TIMEOUT 600)

@@ -16,8 +16,8 @@ class Examples(Workbench):
         shutil.copy(example / "make_data.py", self.folder)
         commands = "".join(re.findall(r"```sh\n(.*?)```", (example / "README.md").read_text(), re.S)).splitlines()
         self.assertLessEqual(len(commands), 5)
-        outputs = [self.run_command(["bash", "-o", "pipefail", "-c", command]).stdout for command in commands]
-        return list(csv.DictReader(io.StringIO(outputs[-1])))
+        self.outputs = [self.run_command(["bash", "-o", "pipefail", "-c", command]).stdout for command in commands]
+        return list(csv.DictReader(io.StringIO(self.outputs[-1])))
 
     def check_classes(self, name: str) -> None:
         rows = self.run_example(name)
@@ -38,9 +38,23 @@ class Examples(Workbench):
         shown, _ = Picture(ROOT / "docs/figures/forecast.svg").panels
         self.assertTrue(shown.shows(shown.points("truth"), week.points("truth"), 1))
 
-    def test_readme_shows_the_forecast(self) -> None:
-        shown = (ROOT / "README.md").read_text().split("<!-- example-test: forecast -->\n```sh\n")[1].split("```")[0]
-        self.assertIn("python3 make_data.py\n" + shown, (ROOT / "examples/forecast/README.md").read_text())
+    def test_each_pump_learns_the_faults_of_the_others(self) -> None:
+        rows = self.run_example("pumps")
+        for log in (self.folder / "boards").iterdir():
+            self.assertEqual(len({row["state"] for row in csv.DictReader(log.read_text().splitlines())}), 2)
+        later = list(csv.DictReader((self.folder / "later.csv").read_text().splitlines()))
+        for state in "normal", "clog", "leak", "bearing":
+            answers = [row["class"] for row, true in zip(rows, later, strict=True) if true["state"] == state]
+            self.assertGreater(answers.count(state), 0.95 * len(answers), state)
+        shown, printed = (re.findall(r"[\d.]+(?= %)", text.split("test samples\n")[1].split("\n\n")[0])
+                          for text in ((ROOT / "examples/pumps/README.md").read_text(), self.outputs[2]))
+        self.assertEqual(len(shown), 6)
+        for expected, figure in zip(shown, printed, strict=True):
+            self.assertAlmostEqual(float(figure), float(expected), delta=1)
+
+    def test_readme_shows_the_pumps(self) -> None:
+        shown = (ROOT / "README.md").read_text().split("<!-- example-test: pumps -->\n```sh\n")[1].split("```")[0]
+        self.assertIn("python3 make_data.py\n" + shown, (ROOT / "examples/pumps/README.md").read_text())
 
     def test_sounds(self) -> None:
         self.check_classes("sounds")

@@ -3,7 +3,6 @@ signet-agent and signet-coordinator. Blocks below <!-- model-test: NAME --> are 
 
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -42,15 +41,13 @@ class ModelPage(unittest.TestCase):
         at = f"tcp://127.0.0.1:{free_ports()}"
         out = {}
         with tempfile.TemporaryDirectory() as folder:
+            self.run_block(folder, "sh", f"bash '{ROOT}/tests/cli/model_page_models.sh' {at}")
+            out["continue"] = self.run_block(folder, "sh", "signet evaluate state-4.safetensors more/test")
             for name, language, text, _ in blocks:
-                text = text.replace("signet-agent run", f"signet-agent run --coordinator {at}")
-                text = text.replace("signet-coordinator run", f"signet-coordinator run --page '' --listen {at}")
                 # A service's folder is one of this test's; and nobody waits for readings without an end.
                 text = text.replace("sudo ", "").replace("/var/lib/signet-agent", os.path.join(folder, "board"))
                 text = re.sub(r"tail [^|]* -f \S+", r"(timeout 2 \g<0> || true)", text)
                 out[name] = self.run_block(folder, language, text)
-                if name == "data":
-                    shutil.copy(os.path.join(folder, "test", "test.csv"), os.path.join(folder, "readings.csv"))
             self.check(folder, out)
 
     def check(self, folder, out):

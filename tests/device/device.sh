@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev device-test: from packages to voting on a board, in a container that really boots systemd.
 # This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh, device_earlier.sh,
-# device_daily.sh and device_archive.sh.
+# device_readme.sh, device_daily.sh and device_archive.sh.
 # Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}"
 
@@ -12,6 +12,7 @@ device_release= # of Debian: bookworm, trixie
 device_installed= # the release of Debian that it begins with
 device_from=    # revision whose packages are installed first; "" for the present ones alone
 device_daily=   # "yes": only the test of daily use
+device_readme=  # "yes": only the test of the README
 device_archive= # architecture of the archive that is installed; "" for the packages
 device_empty=   # "yes": only the test of the archive in an empty root
 device_rootfs=  # the system that is booted, never changed
@@ -150,7 +151,7 @@ eventually() { # SECONDS COMMAND...
   done
 }
 
-read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily] [--archive] [--empty-root]
+read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--readme] [--daily] [--archive] [--empty-root]
   local archive=''
   device_arch=amd64
   device_release=bookworm
@@ -159,13 +160,14 @@ read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
       amd64 | arm64 | armhf | armv6) device_arch=$1 ;;
       --archive) archive=yes ;;
       --empty-root) archive=yes device_empty=yes ;;
+      --readme) device_readme=yes ;;
       --daily) device_daily=yes ;;
       --release | --from)
         [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --from ]]; then device_from=$2; else device_release=$2; fi
         shift
         ;;
-      *) fail_usage "./dev device-test takes amd64, arm64, armhf or armv6, --release, --from, --daily, --archive and" \
+      *) fail_usage "./dev device-test takes amd64, arm64, armhf or armv6, --release, --from, --readme, --daily, --archive and" \
         "--empty-root, not '$1'" ;;
     esac
     shift
@@ -175,7 +177,7 @@ read_device_options() { # [ARCH] [--release RELEASE] [--from REVISION] [--daily]
   if [[ -n $archive || $device_arch == armv6 ]]; then device_archive=$device_arch; fi
   # Like Raspberry Pi OS on these boards, the container has the libraries of armhf.
   device_arch=${device_arch/armv6/armhf}
-  [[ -z $device_archive || -z $device_from ]] || fail_usage "--from is for packages, not for the archive"
+  [[ -z $device_archive || -z $device_from$device_readme ]] || fail_usage "--from and --readme are for packages, not for the archive"
 }
 
 # Makes the packages and the container's disk. An archive is first tested without a container.
@@ -205,17 +207,29 @@ prepare_device() {
   mount_device
 }
 
+renew_device() {
+  stop_serving
+  unmount_device
+  mount_device
+}
+
 run_device_test() { # see read_device_options()
   read_device_options "$@"
   prepare_device
   if [[ -n $device_from ]]; then
     test_upgrade_from
+  elif [[ -n $device_readme ]]; then
+    test_readme
   elif [[ -z $device_empty ]]; then
     if [[ -z $device_daily ]]; then
-      if [[ -n $device_archive ]]; then test_archive; else test_device; fi
-      stop_serving
-      unmount_device
-      mount_device
+      if [[ -n $device_archive ]]; then
+        test_archive
+      else
+        test_device
+        renew_device
+        test_readme
+      fi
+      renew_device
     fi
     test_daily_use
   fi

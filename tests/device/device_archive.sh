@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2016  # the shell in the container expands these
 # ./dev device-test --archive: the archive in place of the packages. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_arch?}" "${device_archive?}" "${device_work?}" "${device_disk?}" "${device_release?}" \
+: "${coordinator_unit:?}" "${root:?}" "${device_arch?}" "${device_archive?}" "${device_work?}" "${device_disk?}" "${device_release?}" \
   "${device_guide?}"
 
 test_empty_root() {
@@ -31,11 +31,12 @@ files_of_system() { (cd "$device_disk" && find opt usr/local ! -type d | sort); 
 step_own_libraries() {
   local unit pid
   begin_step "the services use only the archive's libraries, and have their own names"
-  for unit in signet-agent signet-coordinator; do
-    pid=$(property $unit MainPID)
+  for unit in signet-agent "$coordinator_unit"; do
+    pid=$(property "$unit" MainPID)
     expect "$unit does not use the archive's C library" inside grep -q /opt/signet/lib/libc.so.6 "/proc/$pid/maps"
     expect "$unit uses a library of the system" \
       [ -z "$(inside awk '$6 ~ /\.so/ && $6 !~ /^\/opt\/signet\/lib\//' "/proc/$pid/maps")" ]
+    unit=${unit/serve/coordinator}
     device_foreign || expect "the process of $unit has another name" [ "$(inside cat "/proc/$pid/comm")" = "${unit:0:15}" ]
   done
   end_step
@@ -48,9 +49,9 @@ step_local_name() {
   inside sed -i 's/^hosts:.*/hosts: files mdns4_minimal [NOTFOUND=return] resolve [!UNAVAIL=return] dns/' /etc/nsswitch.conf
   expect_refusal "a name that nobody announces" 'avahi-daemon' signet-agent doctor
   rm "$device_disk/etc/avahi/services/signet.service"
-  inside systemctl stop signet-coordinator
+  inside systemctl stop "$coordinator_unit"
   install_from_debian avahi-daemon
-  inside systemctl restart avahi-daemon signet-coordinator signet-agent
+  inside systemctl restart avahi-daemon "$coordinator_unit" signet-agent
   expect_soon "the name is not found" 30 inside sh -c 'signet-agent doctor >/dev/null'
   expect_soon "the service does not vote" 30 status_says signet-agent 'round [0-9]+'
   end_step
@@ -65,16 +66,16 @@ step_upgrade_archive() {
     touch system/$unit bin/agent.key
     echo system/$unit >>FILES"
   cp -a "$device_disk/etc/signet" "$device_work/before"
-  inside systemctl stop signet-coordinator
+  inside systemctl stop "$coordinator_unit"
   agent=$(property signet-agent MainPID)
   in_home "the upgrade failed" /srv/next/install.sh
   expect "the version is the old one" grep -qx next "$device_disk/opt/signet/VERSION"
   expect "the new unit is missing" test -e "$device_disk/usr/local/$unit"
   expect "a file of the user was installed" test ! -e "$device_disk/opt/signet/bin/agent.key"
   expect_soon "the agent was not restarted" 20 restarted_since signet-agent "$agent"
-  expect "the stopped coordinator was started" state_is signet-coordinator inactive
+  expect "the stopped coordinator was started" state_is "$coordinator_unit" inactive
   expect "the configuration was changed" diff -r "$device_work/before" "$device_disk/etc/signet"
-  inside systemctl start signet-coordinator
+  inside systemctl start "$coordinator_unit"
   expect_votes "after the upgrade"
   end_step
 
@@ -102,11 +103,11 @@ step_refused_archives() {
   inside touch /usr/local/lib/systemd/system/signet-next.service
   expect_refusal "a file of the user" 'signet-next.service exists' /srv/next/install.sh
   inside rm /usr/local/lib/systemd/system/signet-next.service
-  inside systemctl stop signet-coordinator
+  inside systemctl stop "$coordinator_unit"
   mount -o "remount,size=$(($(df --output=used -k "$device_work" | tail -n 1) + 5000))k" "$device_work"
   expect_refusal "a full disk" 'nothing has changed' /srv/next/install.sh
   mount -o remount,size=2G "$device_work"
-  inside systemctl start signet-coordinator
+  inside systemctl start "$coordinator_unit"
   inside truncate -s 100 /srv/next/libexec/signet-agent
   expect_refusal "programs that do not run" 'does not fit this system' /srv/next/install.sh
   if wants_packages "$device_archive"; then
@@ -150,7 +151,6 @@ test_archive() {
   step_upgrade_archive
   step_refused_archives
   step_finish
-  step_readme
   if ! device_foreign; then step_trainer; fi
   step_remove
   expect "the installer has left files" [ "$(files_of_system | grep -v ^opt/signet-trainer/)" = "$files" ]

@@ -112,7 +112,7 @@ step_retraining() {
   local weak good
   begin_step "the timer retrains; a worse model is declined, a better one taken; the way back; a late board"
   in_home "the job cannot be changed" "sed -i -E 's/^(round.agents) = .*/\\1 = 1/; s/^(stop.rounds) = .*/\\1 = 200/' room.toml"
-  run_guide timer "$root" docs/retraining.md
+  run_guide timer "$root" docs/runs.md
   in_home "the timer cannot be changed" 'mkdir /etc/systemd/system/signet-retrain@room.timer.d
     printf "[Timer]\nOnActiveSec=1\nAccuracySec=1\n" >/etc/systemd/system/signet-retrain@room.timer.d/soon.conf
     systemctl daemon-reload

@@ -114,7 +114,7 @@ test_upgrade_from() {
   install_from_debian "${libraries[@]}"
   offer_earlier_packages "$tree"
   step_install "$tree"
-  step_vote
+  step_vote "$tree"
   step_upgrade_earlier
   step_upgrade_again "$tree"
   if [[ $device_installed != "$device_release" ]]; then step_new_release; fi

@@ -7,7 +7,7 @@ readonly device_guide=docs/boards.md
 
 # Prints the commands after <!-- device-test: NAME --> in a guide.
 commands_of() { # FILE NAME [TREE]
-  awk -v mark="^<!-- (device|trainer)-test: $2 -->\$" '
+  awk -v mark="^<!-- (device|trainer|example)-test: $2 -->\$" '
     $0 ~ mark { wanted = 1; next }
     wanted && /^```(sh|python)$/ { inside = 1; next }
     inside && /^```$/ { exit }
@@ -55,63 +55,16 @@ build_repository() {
   )
 }
 
-# A command of the README, for the token in $token and these data.
-readme_line() { # NAME NUMBER [DATA]
-  commands_of README.md "$1" | sed -n "$2{s/ *#.*//; s#TOKEN#\"\$token\"#; s#DIR#${3:-}#; p}"
-}
-
-# Another board, by the commands of the README, in a folder of its own.
+# Another board, in a folder of its own.
 readonly second_board=/var/lib/board-2
 join_second_board() {
   inside bash -euo pipefail -c "install -d -o signet-agent $second_board
     cd $second_board
     token=\$(signet token --address tcp://laptop.local:7300 --name board-2)
-    $(readme_line board 1 "$agent_data")"
+    signet-agent join \"\$token\" --data $agent_data --config agent.toml --no-start"
 }
 # With `run`, because the installed agent may be an earlier one.
 start_second_board() {
   inside systemd-run -q --unit=board-2 --uid=signet-agent -p WorkingDirectory=$second_board \
-    sh -c "exec $(readme_line board 2 | sed 's/ serve / run /') --shard 1/2"
-}
-
-# Pictures in the format of the README's job: noise.
-make_pictures() { # FOLDER
-  local part
-  mkdir -p "$1"
-  for part in train t10k; do
-    {
-      printf '\0\0\x08\x03\0\0\0\x3c\0\0\0\x1c\0\0\0\x1c'
-      head -c $((60 * 28 * 28)) /dev/urandom
-    } >"$1/$part-images-idx3-ubyte"
-    {
-      printf '\0\0\x08\x01\0\0\0\x3c'
-      printf '\0\1\2\3\4\5\6\7\10\11%.0s' {1..6}
-    } >"$1/$part-labels-idx1-ubyte"
-  done
-}
-
-step_readme() {
-  local folder=/srv/readme share=/usr/share
-  [[ -z $device_archive ]] || share=/opt/signet/share
-  begin_step "the README's commands: a coordinator and a board without services"
-  make_pictures "$device_disk$folder/data"
-  mkdir "$device_disk$folder/board"
-  ln -s "$share/signet-coordinator/jobs" "$device_disk$folder/jobs"
-  inside systemd-run -q --unit=readme-coordinator -p WorkingDirectory=$folder \
-    sh -c "exec $(readme_line coordinator 1)"
-  # Without a coordinator in this folder, signet would talk to the service.
-  expect_soon "the README's coordinator does not answer" 30 inside test -S $folder/serve.signet.control
-  inside bash -euo pipefail -c "cd $folder
-    token=\$($(readme_line coordinator 2))
-    $(readme_line coordinator 3 $folder/data)
-    cd board
-    $(readme_line board 1 $folder/data)" >"$device_work/guide.log" 2>&1 </dev/null || {
-    cat "$device_work/guide.log" >&2
-    device_fail "the README's board cannot join"
-  }
-  inside systemd-run -q --unit=readme-board -p WorkingDirectory=$folder/board sh -c "exec $(readme_line board 2)"
-  expect_soon "the README's board does not take part" 60 \
-    inside sh -c "cd $folder && signet agents | grep -qE '^board +ready'"
-  inside systemctl stop readme-board readme-coordinator
-  end_step
+    signet-agent run --config agent.toml --shard 1/2
 }

@@ -5,6 +5,8 @@
 
 readonly agent_data=/var/lib/signet-agent/data
 
+coordinator_unit=signet-serve # The guides of earlier versions enable signet-coordinator.
+
 device_step_started=0
 begin_step() { # TEXT
   device_step_started=$(now_ms)
@@ -18,7 +20,7 @@ device_fail() { # TEXT
   inside journalctl -u signet-agent -u signet-coordinator -u board-2 -u signet-trainer -u signet-serve -u signet-join -u 'signet-predict@*' \
     -u 'signet-record@*' \
     -n 40 --no-pager -o short-monotonic >&2 || true
-  inside systemctl show signet-agent signet-coordinator -p Id -p ActiveState -p StatusText >&2 || true
+  inside systemctl show signet-agent "$coordinator_unit" -p Id -p ActiveState -p StatusText >&2 || true
   fail "device test of $device_arch: $*"
 }
 
@@ -80,7 +82,7 @@ furnish_device() { # [TREE]
 # and network namespaces, and credentials.
 lay_drop_ins() {
   local units=$device_disk/etc/systemd/system unit
-  for unit in signet-agent signet-coordinator; do
+  for unit in signet-agent signet-coordinator signet-serve; do
     mkdir -p "$units/$unit.service.d"
     printf '[Service]\nWatchdogSec=%d\n' $((3 * device_slow)) >"$units/$unit.service.d/test.conf"
   done
@@ -98,8 +100,9 @@ step_install() { # [TREE]
   begin_step "install${1:+ $device_from}, configure, start (the guide's commands)"
   if (($# == 0)); then run_guide source; fi
   run_guide coordinator "$@"
-  expect "the coordinator's service is not active" is_active signet-coordinator
-  expect_soon "it does not say what it waits for" 10 status_says signet-coordinator 'waiting for agents'
+  if is_active signet-coordinator; then coordinator_unit=signet-coordinator; fi
+  expect "the coordinator's service is not active" is_active "$coordinator_unit"
+  expect_soon "it does not say what it waits for" 10 status_says "$coordinator_unit" 'waiting for agents'
   run_guide token "$@"
   run_guide board "$@"
   expect_soon "the agent's service is not active" 10 is_active signet-agent
@@ -107,20 +110,20 @@ step_install() { # [TREE]
   end_step
 }
 
-step_vote() {
+step_vote() { # [TREE]
   begin_step "a second board joins; they vote"
   join_second_board || device_fail "the second board cannot join"
   start_second_board
   expect_votes "two boards"
   expect_soon "the agent's status tells no round and loss" 20 status_says signet-agent 'round [0-9]+, loss [0-9.e+-]+, '
-  expect_soon "the coordinator's status tells no round and loss" 20 status_says signet-coordinator 'round [0-9]+ of [0-9]+, loss '
-  run_guide watch
+  expect_soon "the coordinator's status tells no round and loss" 20 status_says "$coordinator_unit" 'round [0-9]+ of [0-9]+, loss '
+  run_guide watch "$@"
   expect "signet agents does not know both boards" grep -q board-2 "$device_work/guide.log"
   mkdir -p "$device_disk/etc/avahi/services"  # avahi-daemon's
   run_guide announce
   expect "the coordinator's key is not announced" grep -q '<txt-record>key=.' "$device_disk/etc/avahi/services/signet.service"
   say "   memory, most so far (with the emulator's, where there is one): agent $(memory_peak signet-agent)," \
-    "coordinator $(memory_peak signet-coordinator)"
+    "coordinator $(memory_peak "$coordinator_unit")"
   end_step
 }
 
@@ -170,10 +173,10 @@ step_signal() { # TEXT SIGNAL SECONDS
   local agent coordinator
   begin_step "$1 of both services"
   agent=$(property signet-agent MainPID)
-  coordinator=$(property signet-coordinator MainPID)
-  inside systemctl kill -s "$2" signet-agent signet-coordinator
+  coordinator=$(property "$coordinator_unit" MainPID)
+  inside systemctl kill -s "$2" signet-agent "$coordinator_unit"
   expect_soon "$1: the agent was not started again" "$3" restarted_since signet-agent "$agent"
-  expect_soon "$1: the coordinator was not started again" "$3" restarted_since signet-coordinator "$coordinator"
+  expect_soon "$1: the coordinator was not started again" "$3" restarted_since "$coordinator_unit" "$coordinator"
   expect_votes "after $1"
   end_step
 }
@@ -181,8 +184,8 @@ step_signal() { # TEXT SIGNAL SECONDS
 step_hang() {
   local unit
   step_signal hang STOP 60
-  for unit in signet-agent signet-coordinator; do
-    expect "the journal does not name the watchdog of $unit" journal_says $unit watchdog
+  for unit in signet-agent "$coordinator_unit"; do
+    expect "the journal does not name the watchdog of $unit" journal_says "$unit" watchdog
   done
 }
 
@@ -219,10 +222,10 @@ step_reboot() {
   leave_device reboot
   boot_device
   start_second_board
-  expect_soon "the coordinator did not start by itself" 30 is_active signet-coordinator
+  expect_soon "the coordinator did not start by itself" 30 is_active "$coordinator_unit"
   expect_soon "the agent did not start by itself" 30 is_active signet-agent
   expect_votes "after the reboot"
-  expect "the run did not go on" journal_says signet-coordinator 'resuming run'
+  expect "the run did not go on" journal_says "$coordinator_unit" 'resuming run'
   end_step
 }
 
@@ -231,13 +234,18 @@ step_finish() {
   local round
   begin_step "the run ends; all replicas are equal"
   round=$(round_now)
-  inside sed -i "s/^rounds = .*/rounds = $((round + 500))/" /etc/signet/job.toml
-  inside systemctl restart signet-coordinator
-  expect_soon "the run did not end" 120 journal_says signet-coordinator 'all replicas equal +yes'
-  expect_soon "the coordinator's service did not end" 20 state_is signet-coordinator inactive
-  expect "no model was written" inside sh -c 'ls /var/lib/signet-coordinator/*.safetensors >/dev/null'
-  expect_soon "the agent does not wait for the next run" 30 status_says signet-agent 'looking for the coordinator|waits'
-  inside journalctl -u signet-coordinator --no-pager -o cat | grep -E 'test accuracy|rounds  |replicas|digest' | tail -n 4
+  if [[ $coordinator_unit == signet-serve ]]; then
+    in_home "the run cannot be shortened" "signet stop; signet resume --rounds $((round + 500))"
+    expect_soon "the run is not done" 120 run_is '[a-z-]+' 'done'
+  else
+    inside sed -i "s/^rounds = .*/rounds = $((round + 500))/" /etc/signet/job.toml
+    inside systemctl restart signet-coordinator
+    expect_soon "the coordinator's service did not end" 120 state_is signet-coordinator inactive
+  fi
+  expect_soon "the replicas are not equal" 20 journal_says "$coordinator_unit" 'all replicas equal +yes'
+  expect "no model was written" [ -n "$(inside find /var/lib/signet-coordinator -name '*.safetensors')" ]
+  expect_soon "the agent does not wait for the next run" 30 status_says signet-agent 'looking for the coordinator|wait'
+  inside journalctl -u "$coordinator_unit" --no-pager -o cat | grep -E 'test accuracy|rounds  |replicas|digest' | tail -n 4
   end_step
 }
 
@@ -323,7 +331,6 @@ test_device() {
   step_upgrade_with_wrong_configuration
   step_broken_upgrades
   step_finish
-  step_readme
   if ! device_foreign; then step_trainer; fi
   step_remove
   leave_device poweroff

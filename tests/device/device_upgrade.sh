@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2016  # dpkg-query expands these
 # Steps of ./dev device-test that install packages: from a repository as ./dev cross makes it, upgrades, and those that
 # fail. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}" \
+: "${coordinator_unit:?}" "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}" \
   "${device_archive?}"
 
 # This machine's apt, with the container's packages and cache: the container has no network.
@@ -113,7 +113,7 @@ offer_next_version() { # SUFFIX
 step_upgrade() {
   local agent
   begin_step "upgrade: only what ran is restarted, the configuration is kept"
-  inside systemctl stop signet-coordinator
+  inside systemctl stop "$coordinator_unit"
   offer_next_version next
   cp "$device_disk/etc/signet/agent.toml" "$device_work/agent.toml"
   agent=$(property signet-agent MainPID)
@@ -122,10 +122,10 @@ step_upgrade() {
   expect "the agent was not upgraded" version_is signet-agent +next
   expect "the coordinator was not upgraded" version_is signet-coordinator +next
   expect_soon "the agent was not restarted" 20 restarted_since signet-agent "$agent"
-  expect "the stopped coordinator was started" state_is signet-coordinator inactive
+  expect "the stopped coordinator was started" state_is "$coordinator_unit" inactive
   expect "the agent's configuration was changed" cmp "$device_work/agent.toml" "$device_disk/etc/signet/agent.toml"
   expect "something lies beside it" [ "$(ls "$device_disk/etc/signet")" = $'agent.key\nagent.name\nagent.toml\ncoordinator.toml\njob.toml' ]
-  inside systemctl start signet-coordinator
+  inside systemctl start "$coordinator_unit"
   expect_votes "after the upgrade"
   end_step
 }
@@ -186,14 +186,14 @@ step_broken_upgrades() {
   make_next_version signet-agent vast "$device_disk/srv/vast.deb"
   expect_soon "the agent does not run" 20 is_active signet-agent
   agent=$(property signet-agent MainPID)
-  inside systemctl stop signet-coordinator
+  inside systemctl stop "$coordinator_unit"
   # 600 KiB are left: enough for dpkg's own files, not for a program.
   mount -o "remount,size=$(($(df --output=used -k "$device_work" | tail -n 1) + 600))k" "$device_work"
   expect_refusal "a full disk" 'No space left on device' dpkg -i /srv/vast.deb
   mount -o remount,size=2G "$device_work"
   expect_undisturbed "a full disk" "$agent"
   expect "the version before was lost" version_is signet-agent +unfinished
-  inside systemctl start signet-coordinator
+  inside systemctl start "$coordinator_unit"
   expect_votes "after a full disk"
   end_step
 }

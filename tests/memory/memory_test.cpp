@@ -1,4 +1,4 @@
-// Compares what the modules of both daemons take with the formulas of docs/reliability.md, Memory.
+// Compares what the modules of both daemons take with the formulas of docs/performance.md.
 #include <algorithm>
 #include <cmath>
 #include <filesystem>

@@ -108,7 +108,7 @@ tests:
           - exp_labels: { severity: critical, job: signet, instance: a }
             exp_annotations:
               summary: "The coordinator does not answer"
-              description: "Check its machine, and run systemctl status signet-coordinator."
+              description: "Check its machine, and run systemctl status signet-serve."
   - name: a model that stays untaken (cellar), is taken late (attic), or is for a board that is away (shed) or older (barn)
     interval: 1m
     input_series:

@@ -56,7 +56,7 @@ void check_error(const Scene& scene, Process& process, int code, const Words& wo
   require_exit(scene, process, code);
   const std::string text = process.err();
   INFO(text);
-  CHECK(text.find(" error ") != std::string::npos);
+  CHECK((text.starts_with("error: ") || text.find(" error ") != std::string::npos));
   for (const auto& word : words) {
     INFO(word);
     CHECK(text.find(word) != std::string::npos);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <filesystem>
 #include <map>
 #include <mutex>
 #include <string>
@@ -28,7 +29,11 @@ class Broker {
   }
 
   Process start() const {
-    return scene_.start({kBrokerProgram, "-c", scene_ / "broker.conf"}, "broker");
+    // A copy, because Ubuntu's AppArmor profile lets the installed program read only
+    // /etc/mosquitto.
+    std::filesystem::copy_file(kBrokerProgram, scene_ / "mosquitto",
+                               std::filesystem::copy_options::skip_existing);
+    return scene_.start({scene_ / "mosquitto", "-c", scene_ / "broker.conf"}, "broker");
   }
   unsigned port() const { return port_; }
   const std::string& user() const { return user_; }

@@ -89,7 +89,13 @@ expect_refusal 'fedora 42 is not Debian.*SIGNET_PACKAGES=skip: g\+\+ cmake' run_
 expect_refusal 'this is fedora 42' run_cross arm64
 expect_lines "$(SIGNET_PACKAGES=skip run_build release)" 'build release'
 use_system debian trixie 2.41 arm64
-expect_refusal 'x86-64 machine, and this one is arm64' run_cross arm64
+said=$(run_cross arm64)
+expect_lines "$said" 'as root .*mkrootfs.sh arm64 ' ' ./dev cross arm64 --$'
+[[ $said != *g++-aarch64* ]] || fail "an arm64 machine installs a cross compiler for arm64: $said"
+expect_lines "$(run_cross armhf)" 'install .*g\+\+-arm-linux-gnueabihf'
+expect_refusal 'amd64 are built on an x86-64 machine' run_cross amd64
+use_system debian trixie 2.41 armhf
+expect_refusal 'x86-64 or arm64 machine, and this one is armhf' run_cross arm64
 
 put_command() { # NAME TEXT
   mkdir -p "$root/bin"
@@ -97,7 +103,7 @@ put_command() { # NAME TEXT
   chmod +x "$root/bin/$1"
 }
 put_command uname 'echo Darwin'
-expect_refusal 'this is Darwin .* on macOS a container' env PATH="$root/bin:$PATH" "$tree/dev" demo
+expect_refusal 'this is Darwin .* on macOS plain CMake' env PATH="$root/bin:$PATH" "$tree/dev" demo
 
 # The real apt lists a repository of Debian and one of another vendor with the same code name.
 codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)

@@ -26,8 +26,9 @@ lay_out_archive() { # ARCH FOLDER
   mv "$staged/usr/bin" "$2/libexec"
   mv "$staged/usr/lib/python3/dist-packages" "$2/python"
   mv "$staged"/usr/lib/{systemd,sysusers.d} "$2/system/lib/"
-  mv "$staged/usr/share/man" "$2/system/share/"
-  rm -r "$staged"/usr/share/{lintian,doc/*/{copyright,changelog.gz}}
+  mv "$staged"/usr/share/zsh/{vendor-completions,site-functions}
+  mv "$staged"/usr/share/{man,bash-completion,zsh,polkit-1} "$2/system/share/"
+  rm -r "$staged"/usr/share/{lintian,doc/*/{copyright,changelog.gz,NOTICE.gz}}
   find "$staged/usr/share" -type d -empty -delete
   mv "$staged/usr/share" "$2/share"
   [[ -z $(find "$staged" ! -type d) ]] || fail "the archive has no place for $(find "$staged" ! -type d)"
@@ -81,7 +82,7 @@ add_licences() { # ARCH FOLDER
   cp -RL /usr/share/common-licenses "$2/licenses/"
 }
 
-# See core/platform/process/launcher.cpp. The libraries in /etc/ld.so.preload are made for the system's C library, and
+# See core/platform/linux/launcher.cpp. The libraries in /etc/ld.so.preload are made for the system's C library, and
 # 32-bit Raspberry Pi OS names one there. The loader gets a path of the same length that cannot exist.
 add_launchers() { # ARCH FOLDER
   local name loader

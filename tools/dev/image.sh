@@ -157,8 +157,8 @@ stop_of() { # SERVICE -> its exit code
 
 logs_say() { in_podman podman logs "$(container "$1")" 2>&1 | grep -E "$2" >/dev/null; } # SERVICE PATTERN
 
-# compose.yaml as it stands, but for its name and port: the coordinator waits longer after each start without data,
-# the agent joins by itself, both end when they are told to, and a second start goes on with the run.
+# compose.yaml as it stands, but for its name and port: the agent joins by itself, both end when they are told to,
+# and a second start goes on with the run.
 test_images() { # ARCH
   local started name code
   started=$(now_ms)
@@ -185,12 +185,11 @@ test_images() { # ARCH
   done
   sed 's/"7300:7300"/"127.0.0.1::7300"/; s/^name: .*/name: signet-test/' "$root/build/images/compose.yaml" \
     >"$image_work/signet-test/compose.yaml"
-  image_line 3 || image_fail "$1" "they do not start"
-  eventually 60 logs_say coordinator 'waiting 2 s: the last 2 starts ended within a minute' ||
-    image_fail "$1" "the coordinator does not wait before it starts again without data"
   cp "$root"/build/digits/{train,test}.csv "$image_work/signet-test/"
+  image_line 3 || image_fail "$1" "they do not start"
+  eventually 60 image_line 4 || image_fail "$1" "signet gives no status"
+  image_line 5 || image_fail "$1" "the job does not start"
   eventually 120 image_votes 20 || image_fail "$1" "no rounds"
-  image_line 4 || image_fail "$1" "signet gives no status"
   join_from_outside >>"$image_work/compose.log" 2>&1 || image_fail "$1" "no board can join from outside"
   for name in agent coordinator; do
     code=$(stop_of $name)

@@ -70,7 +70,7 @@ package() { # ARCH
 }
 
 # The tree's version grows with each commit; changes that are not committed add the time, so that apt takes them as newer.
-package_version() { # ARCH -> 0.3.310, or 0.3.310+20261130192457
+package_version() { # ARCH -> 0.4.310, or 0.4.310+20261130192457
   local version
   version=$(sed -n 's/^set(CPACK_PACKAGE_VERSION "\(.*\)")$/\1/p' "$root/build/$1/CPackConfig.cmake")
   if [[ -e $root/.git ]] && ! git -C "$root" diff --quiet HEAD; then version+=+$(date -u +%Y%m%d%H%M%S); fi
@@ -129,7 +129,8 @@ check_agent() { # DEB UNPACKED
 
 # Checks that a package has exactly the expected files: dpkg would install one without its unit.
 check_contents() { # NAME UNPACKED
-  local file wanted=("usr/bin/$1" "usr/share/man/man1/$1.1.gz" "usr/share/doc/$1/copyright")
+  local file wanted=("usr/bin/$1" "usr/share/man/man1/$1.1.gz" "usr/share/doc/$1/"{copyright,NOTICE.gz}
+    "usr/share/bash-completion/completions/$1" "usr/share/zsh/vendor-completions/_$1")
   case $1 in
     signet-*) wanted+=("usr/lib/systemd/system/$1.service" "usr/lib/sysusers.d/$1.conf"
       "usr/share/$1/${1#signet-}.toml") ;;

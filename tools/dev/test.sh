@@ -13,10 +13,12 @@ suites_below() { # FOLDER
   awk -v folder="$1/" 'index($1 "/", folder) == 1' "$suites"
 }
 
+targets_of_suites() { awk '{ for (i = 3; i <= NF; ++i) print $i }' | sort -u; }
+
 # Builds the targets of the lines of $suites on the standard input.
 build_suites() {
   local targets
-  mapfile -t targets < <(awk '{ for (i = 3; i <= NF; ++i) print $i }' | sort -u)
+  mapfile -t targets < <(targets_of_suites)
   if ((${#targets[@]} > 0)); then build_preset dev "${targets[@]}"; fi
 }
 

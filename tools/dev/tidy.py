@@ -206,6 +206,7 @@ def main() -> int:
     started, tree, passes = time.monotonic(), Tree(options.build), Passes()
     files = ([file for file in tree.files if os.path.dirname(file) in options.modules] if options.modules
              else changed_files(options.since))
+    files = [file for file in files if not file.startswith("core/platform/macos/")]  # They need Apple's headers.
     pending = [file for file in files if options.fresh or not passes.mark_of(file).exists()]
     print(f"clang-tidy on {len(files)} files, {len(files) - len(pending)} of which passed before", flush=True)
     checker = Checker(options.build, passes, options.seconds)

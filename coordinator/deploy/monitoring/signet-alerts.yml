@@ -13,7 +13,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The coordinator does not answer"
-          description: "Check its machine, and run systemctl status signet-coordinator."
+          description: "Check its machine, and run systemctl status signet-serve."
       - alert: SignetBoardSilent
         expr: signet_board_up == 0
         for: 5m

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "core/platform/files/files.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -74,7 +75,7 @@ Result<OpenedFile> open_data_file(const std::string& path) {
   if (::fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
     return OpenedFile{0, [reader] { return reader->read(pipe_piece); },
                       [reader] { return reader->idle(); }};
-  ::posix_fadvise(fd, 0, 0, POSIX_FADV_SEQUENTIAL);
+  advise_sequential(fd);
   const auto size = static_cast<std::uint64_t>(about.st_size);
   const auto piece = static_cast<std::size_t>(std::clamp<std::uint64_t>(size, 4096, file_piece));
   return OpenedFile{size, [reader, piece] { return reader->read(piece); }};

@@ -2,41 +2,10 @@
 
 #include <filesystem>
 #include <system_error>
-#include <utility>
-
-#include <sys/resource.h>
-#include <sys/stat.h>
-#include <sys/sysmacros.h>
 
 #include "core/platform/files/files.hpp"
 
 namespace signet {
-namespace {
-
-constexpr unsigned kCardMajor = 179;        // "mmcblk" of the kernel's devices.txt
-constexpr std::uint64_t kBlockBytes = 512;  // the unit of getrusage(2)
-
-}  // namespace
-
-bool DiskWrites::are_counted() {
-  static const bool counted = exists("/proc/self/io");
-  return counted;
-}
-
-// /proc/self/io has the same count, but only root can read it while NoCoreDumps protects a key.
-std::optional<std::uint64_t> DiskWrites::total() {
-  rusage used = {};
-  if (!are_counted() || ::getrusage(RUSAGE_SELF, &used) != 0) return std::nullopt;
-  const auto blocks = static_cast<unsigned long>(used.ru_oublock);
-  bytes_ += kBlockBytes * (blocks - std::exchange(blocks_, blocks));
-  return bytes_;
-}
-
-bool lies_on_card(const std::string& path) {
-  struct stat about = {};
-  return ::stat(folder_of(link_target(path)).c_str(), &about) == 0 &&
-         major(about.st_dev) == kCardMajor;
-}
 
 std::optional<std::uint64_t> room_for(const std::string& path) {
   std::error_code failed;

@@ -16,7 +16,8 @@ class DiskWrites {
   std::optional<std::uint64_t> total();
 
  private:
-  unsigned long blocks_ = 0;  // the kernel's count, which wraps around on 32-bit systems
+  [[maybe_unused]] unsigned long blocks_ =
+      0;  // Linux's count, which wraps around on 32-bit systems
   std::uint64_t bytes_ = 0;
 };
 

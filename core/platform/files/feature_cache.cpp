@@ -17,6 +17,7 @@
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/environment.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -29,8 +30,8 @@ std::optional<std::uint64_t> key_of(const std::string& path) {
   struct stat about = {};
   const std::unique_ptr<char, void (*)(void*)> full(::realpath(path.c_str(), nullptr), std::free);
   if (!full || ::stat(full.get(), &about) != 0 || !S_ISREG(about.st_mode)) return std::nullopt;
-  const std::array<std::int64_t, 3> stamp{about.st_size, about.st_mtim.tv_sec,
-                                          about.st_mtim.tv_nsec};
+  const std::array<std::int64_t, 3> stamp{about.st_size, modification_time(about).tv_sec,
+                                          modification_time(about).tv_nsec};
   return digest(view_bytes(std::string_view(full.get())), std::as_bytes(std::span(stamp)));
 }
 
@@ -45,7 +46,7 @@ Status remove_oldest(const std::string& folder) {
     const std::string path = std::string(folder).append("/").append(name);
     const bool own = name.find_first_not_of("0123456789abcdef") == 16 && name.substr(16) == kSuffix;
     if (own && ::stat(path.c_str(), &about) == 0)
-      files.push_back({{about.st_mtim.tv_sec, about.st_mtim.tv_nsec}, path});
+      files.push_back({{modification_time(about).tv_sec, modification_time(about).tv_nsec}, path});
   }
   std::ranges::sort(files);
   for (std::size_t i = 0; i + kept < files.size(); ++i)

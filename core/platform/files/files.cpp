@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "core/base/error.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -75,7 +76,7 @@ int open_beside(const std::string& path, unsigned permissions, std::string& name
 int write_and_rename(Descriptor& file, const std::string& name, const std::string& path,
                      std::span<const ByteView> parts) {
   const auto write = [&file](ByteView part) { return write_whole(file.fd(), part); };
-  const bool done = std::ranges::all_of(parts, write) && ::fsync(file.fd()) == 0 && file.close() &&
+  const bool done = std::ranges::all_of(parts, write) && sync_to_disk(file.fd()) && file.close() &&
                     ::rename(name.c_str(), path.c_str()) == 0;
   return done ? 0 : errno;
 }
@@ -84,7 +85,7 @@ int write_and_rename(Descriptor& file, const std::string& name, const std::strin
 Status synchronise_folder_of(const std::string& path) {
   const std::string folder = folder_of(path);
   const Descriptor directory(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!directory || ::fsync(directory.fd()) != 0)
+  if (!directory || !sync_to_disk(directory.fd()))
     return system_error(errno, folder, "cannot be synchronised");
   return {};
 }
@@ -94,7 +95,7 @@ Status synchronise_folder_of(const std::string& path) {
 int write_and_link(Descriptor& file, const std::string& name, const std::string& path,
                    ByteView content, const passwd* owner) {
   const bool done = (owner == nullptr || ::fchown(file.fd(), owner->pw_uid, owner->pw_gid) == 0) &&
-                    write_whole(file.fd(), content) && ::fsync(file.fd()) == 0 && file.close() &&
+                    write_whole(file.fd(), content) && sync_to_disk(file.fd()) && file.close() &&
                     ::link(name.c_str(), path.c_str()) == 0;
   const int failed = done ? 0 : errno;
   ::unlink(name.c_str());
@@ -109,7 +110,8 @@ Status replace_file(const std::string& given, std::span<const ByteView> parts, u
   std::string name;
   Descriptor file(open_beside(path, permissions, name));
   if (!file) return system_error(errno, path, "cannot be written");
-  const bool wrong = umask == Umask::IsIgnored && ::fchmod(file.fd(), permissions) != 0;
+  const bool wrong =
+      umask == Umask::IsIgnored && ::fchmod(file.fd(), static_cast<mode_t>(permissions)) != 0;
   const int failed = wrong ? errno : write_and_rename(file, name, path, parts);
   if (failed != 0) {
     ::unlink(name.c_str());

@@ -19,6 +19,8 @@ struct Mount {
 /// In the order of mounting. Skips lines of another form.
 std::vector<Mount> parse_mounts(std::string_view mountinfo);
 
+// Only on Linux:
+
 /// True if a file that is written to `path` is lost at a reboot: its folder is on a tmpfs, a ramfs,
 /// or an overlay that writes to one. If this process cannot see the upper layer, as in a container,
 /// only a tmpfs of the default size is recognised.

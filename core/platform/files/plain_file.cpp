@@ -15,6 +15,7 @@
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -34,7 +35,7 @@ auto unless_interrupted(Call&& call) {
 bool synchronise_folder(const std::string& folder) {
   const int fd = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (fd < 0) return false;
-  const bool done = ::fsync(fd) == 0;
+  const bool done = sync_to_disk(fd);
   const int number = errno;
   ::close(fd);
   errno = number;
@@ -120,7 +121,7 @@ Status PlainFile::resize(std::uint64_t size) {
 }
 
 Status PlainFile::synchronise() {
-  if (::fdatasync(fd_) != 0) return failed("cannot be synchronised");
+  if (!sync_data_to_disk(fd_)) return failed("cannot be synchronised");
   return {};
 }
 

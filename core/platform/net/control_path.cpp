@@ -8,6 +8,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -17,7 +18,7 @@ constexpr std::size_t kPathMax = sizeof(sockaddr_un::sun_path) - 1;
 
 /// 0 or the errno of connect(2).
 int try_connecting(const std::string& path) {
-  const int fd = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  const int fd = open_stream_socket(AF_UNIX);
   if (fd < 0) return errno;
   sockaddr_un at = {};
   at.sun_family = AF_UNIX;

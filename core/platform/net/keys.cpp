@@ -6,8 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include <sys/prctl.h>
-#include <sys/random.h>
+#include <sodium.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <zmq.h>
@@ -66,7 +65,7 @@ std::string public_key_of(const std::string& secret) {
 
 void wipe(std::string& secret) {
   secret.resize(secret.capacity());  // within the capacity, so that the text is not moved
-  ::explicit_bzero(secret.data(), secret.size());
+  ::sodium_memzero(secret.data(), secret.size());
   secret.clear();
 }
 
@@ -77,7 +76,7 @@ KeyPair make_key_pair() {
   KeyPair keys;
   keys.public_key = public_key.data();
   keys.secret_key = secret_key.data();
-  ::explicit_bzero(secret_key.data(), secret_key.size());
+  ::sodium_memzero(secret_key.data(), secret_key.size());
   return keys;
 }
 
@@ -98,7 +97,7 @@ Result<KeyPair> read_key_file(const std::string& path) {
   auto content = read_file_start(path, kKeyFileMax);
   if (!content) return content.error();
   std::string text = to_text(*content);
-  if (!content->empty()) ::explicit_bzero(content->data(), content->size());
+  if (!content->empty()) ::sodium_memzero(content->data(), content->size());
   KeyPair keys;
   keys.public_key = value_of(text, kPublic);
   keys.secret_key = value_of(text, kSecret);
@@ -119,20 +118,10 @@ bool is_private_to_another(const std::string& path) {
 
 Bytes random_bytes(std::size_t count) {
   Bytes bytes(count);
-  for (std::size_t done = 0; done < count;) {
-    const auto n = ::getrandom(bytes.data() + done, count - done, 0);
-    SIGNET_CHECK(n > 0 || errno == EINTR, "getrandom(2) works");
-    if (n > 0) done += static_cast<std::size_t>(n);
-  }
+  const int started = ::sodium_init();
+  SIGNET_CHECK(started >= 0, "libsodium starts");
+  if (count > 0) ::randombytes_buf(bytes.data(), count);
   return bytes;
-}
-
-NoCoreDumps::NoCoreDumps() {
-  ::prctl(PR_SET_DUMPABLE, 0);
-}
-
-NoCoreDumps::~NoCoreDumps() {
-  ::prctl(PR_SET_DUMPABLE, 1);
 }
 
 }  // namespace signet

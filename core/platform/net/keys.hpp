@@ -42,8 +42,8 @@ bool is_private_to_another(const std::string& path);
 /// Bytes from the system's random generator. Waits for it if the machine has just started.
 Bytes random_bytes(std::size_t count);
 
-/// While it exists, the system writes no core dump of this process, and other processes of the same
-/// user cannot read its memory (prctl(2), PR_SET_DUMPABLE).
+/// While it exists, the system writes no core dump of this process. On Linux, other processes of
+/// the same user cannot read its memory (prctl(2), PR_SET_DUMPABLE).
 class NoCoreDumps {
  public:
   NoCoreDumps();

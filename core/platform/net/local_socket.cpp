@@ -24,6 +24,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/net/control_path.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -51,10 +52,6 @@ Error too_long(const std::string& path) {
   return Error{ErrorKind::Malformed, "'" + path + "': the path of a socket must have 1 to " +
                                          std::to_string(sizeof(sockaddr_un::sun_path) - 1) +
                                          " bytes; choose another"};
-}
-
-int new_socket() {
-  return ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 }
 
 /// Returns false if `fd` is not ready by the deadline.
@@ -152,7 +149,7 @@ LocalConnection::~LocalConnection() {
 
 Result<LocalConnection> LocalConnection::connect(const std::string& path) {
   if (!local_socket_detail::fits_address(path)) return local_socket_detail::too_long(path);
-  const int fd = local_socket_detail::new_socket();
+  const int fd = open_stream_socket(AF_UNIX);
   if (fd < 0) return system_error(errno, path, "no socket can be created");
   LocalConnection connection(fd);
   const sockaddr_un at = local_socket_detail::address_of(path);
@@ -167,7 +164,8 @@ Status LocalConnection::send(ByteView first, ByteView second, Instant deadline) 
     std::array<iovec, 2> rest{};
     msghdr message{};
     message.msg_iov = rest.data();
-    message.msg_iovlen = local_socket_detail::rest_of(first, second, done, rest);
+    message.msg_iovlen = static_cast<decltype(message.msg_iovlen)>(
+        local_socket_detail::rest_of(first, second, done, rest));
     const auto sent = ::sendmsg(fd_, &message, MSG_NOSIGNAL);
     if (sent >= 0) {
       done += static_cast<std::size_t>(sent);
@@ -217,7 +215,7 @@ void remove_private_sockets() {
 Result<std::unique_ptr<LocalListener>> LocalListener::open(const std::string& path) {
   if (!local_socket_detail::fits_address(path)) return local_socket_detail::too_long(path);
   if (auto cleared = local_socket_detail::clear_path(path); !cleared) return cleared.error();
-  const int fd = local_socket_detail::new_socket();
+  const int fd = open_stream_socket(AF_UNIX);
   if (fd < 0) return system_error(errno, path, "no socket can be created");
   const sockaddr_un at = local_socket_detail::address_of(path);
   const bool open = ::bind(fd, reinterpret_cast<const sockaddr*>(&at), sizeof at) == 0 &&
@@ -239,7 +237,7 @@ LocalListener::~LocalListener() {
 
 std::optional<LocalConnection> LocalListener::accept(Duration wait) {
   if (!local_socket_detail::wait_for(fd_, POLLIN, steady_now() + wait)) return std::nullopt;
-  const int fd = ::accept4(fd_, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
+  const int fd = accept_stream_socket(fd_);
   if (fd < 0) return std::nullopt;
   return LocalConnection(fd);
 }

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "core/base/error.hpp"
+#include "core/platform/system_calls.hpp"
 
 namespace signet {
 namespace {
@@ -35,7 +36,7 @@ std::string digits_of(const addrinfo& address) {
 
 /// 0 or the errno of connecting.
 int connect_once(const addrinfo& to, Duration timeout) {
-  const int fd = ::socket(to.ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+  const int fd = open_stream_socket(to.ai_family);
   if (fd < 0) return errno;
   int failed = ::connect(fd, to.ai_addr, to.ai_addrlen) == 0 ? 0 : errno;
   if (failed == EINPROGRESS) {

@@ -15,6 +15,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -39,7 +40,7 @@ Result<std::uint64_t> bytes_of_status_line(std::string_view status, std::string_
 std::uint64_t raise_descriptor_limit() {
   rlimit limit = {};
   ::getrlimit(RLIMIT_NOFILE, &limit);
-  const rlimit raised{limit.rlim_max, limit.rlim_max};
+  const rlimit raised{open_files_max(), limit.rlim_max};
   return ::setrlimit(RLIMIT_NOFILE, &raised) == 0 ? raised.rlim_cur : limit.rlim_cur;
 }
 
@@ -90,12 +91,6 @@ Result<ResidentMemory> parse_resident_memory(std::string_view status) {
   const auto peak = bytes_of_status_line(status, "VmHWM:");
   if (!peak) return peak.error();
   return ResidentMemory{*now, *peak};
-}
-
-Result<ResidentMemory> resident_memory() {
-  const auto status = read_file("/proc/self/status");
-  if (!status) return status.error();
-  return parse_resident_memory(to_text(*status));
 }
 
 }  // namespace signet

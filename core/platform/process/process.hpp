@@ -18,7 +18,7 @@ struct ResidentMemory {
   std::uint64_t peak = 0;  ///< maximum since the start of the process
 };
 
-/// Reads /proc/self/status. Fails like read_file() and parse_resident_memory().
+/// Fails if the system does not tell it.
 Result<ResidentMemory> resident_memory();
 
 /// Raises the limit of open files to the hard limit, and returns it. Shells and service managers
@@ -44,6 +44,9 @@ Result<std::string> output_of_program(const std::vector<std::string>& command, D
 
 /// Overwrites `secret` in the process's own `arguments`, so that `ps` does not show it.
 void hide_arguments(std::span<char* const> arguments, std::string_view secret);
+
+/// A sentence for each protection of the coordinator that this system lacks.
+std::vector<std::string> missing_guards();
 
 int process_id();
 bool is_root();

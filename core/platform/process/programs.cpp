@@ -13,6 +13,7 @@
 
 #include "core/platform/clock.hpp"
 #include "core/platform/process/process.hpp"
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
@@ -61,7 +62,7 @@ class Child {
   /// 0 or an errno.
   int start(const std::vector<std::string>& command) {
     std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) return errno;
+    if (!open_pipe(ends)) return errno;
     from_ = ends[0];
     posix_spawn_file_actions_t actions;
     ::posix_spawn_file_actions_init(&actions);
@@ -69,8 +70,8 @@ class Child {
     ::posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
     ::posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
     const auto words = words_of(command);
-    const int failed =
-        ::posix_spawnp(&pid_, words.front(), &actions, nullptr, words.data(), environ);
+    const int failed = ::posix_spawnp(&pid_, words.front(), &actions, nullptr, words.data(),
+                                      process_environment());
     ::posix_spawn_file_actions_destroy(&actions);
     ::close(ends[1]);
     if (failed != 0) pid_ = 0;
@@ -104,7 +105,8 @@ class Child {
 Result<int> run_program(const std::vector<std::string>& command) {
   const auto words = words_of(command);
   pid_t child = 0;
-  const int failed = ::posix_spawnp(&child, words.front(), nullptr, nullptr, words.data(), environ);
+  const int failed =
+      ::posix_spawnp(&child, words.front(), nullptr, nullptr, words.data(), process_environment());
   if (failed != 0) return not_run(failed, command);
   const int status = wait_for(child);
   if (was_missing(status)) return not_run(ENOENT, command);

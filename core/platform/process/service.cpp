@@ -1,13 +1,11 @@
 #include "core/platform/process/service.hpp"
 
-#include <cstdint>
 #include <cstdlib>
-
-#include <systemd/sd-daemon.h>
 
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/system_manager.hpp"
 
 namespace signet {
 namespace {
@@ -18,11 +16,6 @@ constexpr Duration kStatusFileEvery = std::chrono::seconds(2);
 // Long enough for a busy machine.
 constexpr const char* kExtension = "EXTEND_TIMEOUT_USEC=60000000";
 
-// Errors are ignored: training continues, and the service manager reports its own errors.
-void report_status(const std::string& state) {
-  ::sd_notify(0, state.c_str());
-}
-
 }  // namespace
 
 ServiceManager::ServiceManager() : present_(std::getenv("NOTIFY_SOCKET") != nullptr) {
@@ -30,37 +23,37 @@ ServiceManager::ServiceManager() : present_(std::getenv("NOTIFY_SOCKET") != null
     status_file_ = file;
     file_due_ = Instant{};
   }
-  std::uint64_t microseconds = 0;
-  if (!present_ || ::sd_watchdog_enabled(0, &microseconds) <= 0) return;
-  feed_every_ = std::chrono::microseconds(microseconds / 3);
+  const auto timeout = watchdog_timeout();
+  if (!present_ || !timeout) return;
+  feed_every_ = *timeout / 3;
   due_ = Instant{};  // immediately; Instant::min() would overflow when it is subtracted
 }
 
 void ServiceManager::ready() const {
-  if (present_) report_status("READY=1");
+  if (present_) notify_service_manager("READY=1");
 }
 
 void ServiceManager::reloading(Instant now) const {
   if (!present_) return;
   const auto since_boot = std::chrono::duration_cast<std::chrono::microseconds>(now - Instant{});
-  report_status("RELOADING=1\nMONOTONIC_USEC=" + std::to_string(since_boot.count()));
+  notify_service_manager("RELOADING=1\nMONOTONIC_USEC=" + std::to_string(since_boot.count()));
 }
 
 void ServiceManager::stopping() const {
-  if (present_) report_status("STOPPING=1");
+  if (present_) notify_service_manager("STOPPING=1");
 }
 
 void ServiceManager::say(Instant now, const std::string& status) {
   if (!listens(now) || status == said_) return;
   next_status_ = now + kStatusEvery;
   said_ = status;
-  if (present_) report_status("STATUS=" + status);
+  if (present_) notify_service_manager("STATUS=" + status);
 }
 
 void ServiceManager::extend(Instant now) {
   if (!present_ || now < next_extension_) return;
   next_extension_ = now + kExtendEvery;
-  report_status(kExtension);
+  notify_service_manager(kExtension);
 }
 
 void ServiceManager::write_status_file(Instant now) {
@@ -75,7 +68,7 @@ void ServiceManager::alive(Instant now) {
   if (now >= file_due_ && file_due_ != kNever) write_status_file(now);
   if (now < due_ || due_ == kNever) return;
   due_ = now + feed_every_;
-  report_status("WATCHDOG=1");
+  notify_service_manager("WATCHDOG=1");
 }
 
 LongStart::LongStart() : thread_([this] { run(); }) {}

@@ -11,20 +11,24 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
 
 namespace signet {
 namespace shell_process_detail {
 
-// The shell gets SIGUSR1 when this process dies, and ends its group. Its own standard error is
-// closed, because it would report each command that a signal ends.
-constexpr int kParentDied = SIGUSR1;
-constexpr const char* kScript =
-    "trap 'rm -f \"$2\"; kill 0' USR1; eval \"$1\" & exec 2>/dev/null; wait \"$!\"";
+// The shell's standard input is a pipe that ends when this process dies. A watcher then ends the
+// group. The shell's own standard error is closed, because it would report each command that a
+// signal ends.
+constexpr const char* kScript = R"(exec 3<&0 </dev/null
+eval "$1" 3<&- & command=$!
+exec >/dev/null 2>&1
+{ read -r line <&3; rm -f "$2"; kill 0; } &
+wait "$command"; code=$?
+kill -KILL "$!"; wait; exit "$code")";
 // Shells add this to the number of the signal that ended a command.
 constexpr int kSignalBase = 128;
 
@@ -33,7 +37,7 @@ std::vector<char*> environment_with(std::vector<std::string>& variables) {
   std::vector<char*> all;
   all.reserve(variables.size());
   for (std::string& variable : variables) all.push_back(variable.data());
-  for (char** each = environ; *each != nullptr; ++each) {
+  for (char** each = process_environment(); *each != nullptr; ++each) {
     const std::string_view given(*each);
     const std::string_view name = given.substr(0, given.find('=') + 1);
     const bool replaced = std::ranges::any_of(
@@ -45,17 +49,19 @@ std::vector<char*> environment_with(std::vector<std::string>& variables) {
 }
 
 /// In the child of a process with threads: nothing here may allocate.
-[[noreturn]] void become_shell(char* const* words, char* const* environment, pid_t parent,
+[[noreturn]] void become_shell(char* const* words, char* const* environment, int lifeline,
                                int errors) {
   ::setpgid(0, 0);
-  ::signal(kParentDied, SIG_DFL);
-  ::prctl(PR_SET_PDEATHSIG, kParentDied);
-  if (::getppid() != parent) ::_exit(0);  // it died before the line above
-  const int nothing = ::open("/dev/null", O_RDONLY);
-  if (nothing >= 0) ::dup2(nothing, STDIN_FILENO);
+  ::dup2(lifeline, STDIN_FILENO);
+  ::fcntl(STDIN_FILENO, F_SETFD, 0);  // in case both are the same descriptor
   ::dup2(errors, STDERR_FILENO);
   ::execve("/bin/sh", words, environment);
   ::_exit(127);
+}
+
+void close_all(std::initializer_list<int> descriptors) {
+  for (const int fd : descriptors)
+    if (fd >= 0) ::close(fd);
 }
 
 void write_error(std::string_view text) {
@@ -77,35 +83,34 @@ Result<ShellProcess> ShellProcess::start(const ShellCommand& command) {
   const std::array<char*, 7> words{shell.data(), option.data(), script.data(), shell.data(),
                                    text.data(),  file.data(),   nullptr};
   const auto environment = environment_with(variables);
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0)
-    return system_error(errno, command.text, "cannot be started");
-  ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
-  const pid_t parent = ::getpid(), child = ::fork();
-  if (child == 0) become_shell(words.data(), environment.data(), parent, ends[1]);
+  std::array<int, 2> lifeline{-1, -1}, errors{-1, -1};
+  const pid_t child = open_pipe(lifeline) && open_pipe(errors) ? ::fork() : -1;
+  if (child == 0) become_shell(words.data(), environment.data(), lifeline[0], errors[1]);
   const int failed = errno;
-  ::close(ends[1]);
+  close_all({lifeline[0], errors[1]});
   if (child < 0) {
-    ::close(ends[0]);
+    close_all({lifeline[1], errors[0]});
     return system_error(failed, command.text, "cannot be started");
   }
+  ::fcntl(errors[0], F_SETFL, O_NONBLOCK);
   ::setpgid(child, child);  // whoever of both is first
-  return ShellProcess(child, ends[0]);
+  return ShellProcess(child, errors[0], lifeline[1]);
 }
 
 ShellProcess::ShellProcess(ShellProcess&& other) noexcept
     : id_(std::exchange(other.id_, 0)),
       errors_(std::exchange(other.errors_, -1)),
+      lifeline_(std::exchange(other.lifeline_, -1)),
       status_(other.status_),
       ended_(std::exchange(other.ended_, true)),
       last_(std::move(other.last_)) {}
 
 ShellProcess::~ShellProcess() {
-  if (errors_ >= 0) ::close(errors_);
-  if (ended_) return;
-  signal(SIGKILL);
-  while (::waitpid(id_, &status_, 0) < 0 && errno == EINTR) {
+  if (!ended_) {
+    signal(SIGKILL);
+    while (::waitpid(id_, &status_, 0) < 0 && errno == EINTR) continue;
   }
+  shell_process_detail::close_all({errors_, lifeline_});
 }
 
 void ShellProcess::pass_errors(Duration wait) {

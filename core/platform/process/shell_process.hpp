@@ -26,7 +26,7 @@ struct ProcessEnding {
 
 /// A running shell command and everything it starts, which end with this process however that ends.
 /// Its standard error passes through this process, which remembers the last line. Used by one
-/// thread, the one that started it.
+/// thread.
 class ShellProcess {
  public:
   /// Fails with Unavailable.
@@ -47,10 +47,12 @@ class ShellProcess {
   const std::string& last_error() const { return last_.text(); }
 
  private:
-  ShellProcess(pid_t id, int errors) : id_(id), errors_(errors) {}
+  ShellProcess(pid_t id, int errors, int lifeline)
+      : id_(id), errors_(errors), lifeline_(lifeline) {}
 
   pid_t id_;
-  int errors_;  // pipe from its standard error
+  int errors_;    // pipe from its standard error
+  int lifeline_;  // pipe to the shell, which ends the command when it is closed
   int status_ = 0;
   bool ended_ = false;
   LastLine last_;

@@ -1,37 +1,40 @@
 #include "core/platform/threads/waker.hpp"
 
 #include <cerrno>
-#include <cstdint>
+#include <iterator>
 
-#include <sys/eventfd.h>
+#include <fcntl.h>
 #include <unistd.h>
 
 #include "core/base/check.hpp"
+#include "core/platform/system_calls.hpp"
 
 namespace signet {
 
-Waker::Waker() : fd_(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)) {
-  SIGNET_CHECK(fd_ >= 0, "eventfd: no file descriptor left; raise the limit (ulimit -n)");
+Waker::Waker() {
+  const bool opened = open_pipe(ends_);
+  SIGNET_CHECK(opened, "pipe: no file descriptor left; raise the limit (ulimit -n)");
+  for (const int end : ends_) ::fcntl(end, F_SETFL, O_NONBLOCK);
 }
 
 Waker::~Waker() {
-  ::close(fd_);
+  for (const int end : ends_) ::close(end);
 }
 
 void Waker::wake() {
-  // Signal handlers must preserve errno. EAGAIN means that the counter is full, so that the
+  // Signal handlers must preserve errno. EAGAIN means that the pipe is full, so that the
   // descriptor is readable anyway.
   const int saved = errno;
-  const std::uint64_t one = 1;
-  while (::write(fd_, &one, sizeof one) < 0 && errno == EINTR) continue;
+  const char one = 1;
+  while (::write(ends_[1], &one, sizeof one) < 0 && errno == EINTR) continue;
   woken_.store(true);
   errno = saved;
 }
 
 void Waker::drain() {
   if (!woken_.exchange(false)) return;
-  std::uint64_t count = 0;
-  while (::read(fd_, &count, sizeof count) < 0 && errno == EINTR) continue;
+  std::array<char, 256> bytes{};
+  while (::read(ends_[0], bytes.data(), bytes.size()) == std::ssize(bytes)) continue;
 }
 
 }  // namespace signet

@@ -1,10 +1,11 @@
 #pragma once
 
+#include <array>
 #include <atomic>
 
 namespace signet {
 
-/// Wakes a waiting thread from another thread or a signal handler (eventfd).
+/// Wakes a waiting thread from another thread or a signal handler.
 class Waker {
  public:
   Waker();  ///< aborts if the process has no free file descriptor
@@ -14,10 +15,10 @@ class Waker {
 
   void wake();   ///< async-signal-safe; several calls have the effect of one
   void drain();  ///< resets the descriptor; call it before handling the events
-  int descriptor() const { return fd_; }  ///< readable after wake()
+  int descriptor() const { return ends_[0]; }  ///< readable after wake()
 
  private:
-  int fd_ = -1;
+  std::array<int, 2> ends_{};        // of a pipe
   std::atomic<bool> woken_ = false;  // set after the descriptor, to save read() calls in drain()
 };
 

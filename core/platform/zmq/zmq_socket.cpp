@@ -213,7 +213,7 @@ bool wait_for(std::span<WatchedSocket* const> sockets, const Waker& waker, Durat
   while (!any_pending(sockets)) {
     for (std::size_t i = 0; i < sockets.size(); ++i)  // poll(2) ignores -1
       items.at(i + 1) = {*sockets[i] ? sockets[i]->descriptor() : -1, POLLIN, 0};
-    const int ready = ::poll(items.data(), sockets.size() + 1, left_ms(end));
+    const int ready = ::poll(items.data(), static_cast<nfds_t>(sockets.size()) + 1, left_ms(end));
     SIGNET_CHECK(ready >= 0 || errno == EINTR, "poll(2) refuses our own descriptors");
     if (ready <= 0 || items[0].revents != 0) return false;
     // Often this is an internal event of libzmq, such as a new connection, without a message.

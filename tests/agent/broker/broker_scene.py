@@ -49,10 +49,12 @@ class BrokerScene(unittest.TestCase):
                             **{key: value for key, value in os.environ.items() if key.endswith("SAN_OPTIONS")}}
         self.run_command("mosquitto_passwd", "-c", "-b", "users", "signet", "password")
         (self.folder / "broker.conf").write_text(f"listener {self.port} 127.0.0.1\npassword_file users\nuser root\n")
+        # A copy, because Ubuntu's AppArmor profile lets the installed program read only /etc/mosquitto.
+        shutil.copy(str(shutil.which("mosquitto", path=PATH)), self.folder)
         self.broker = self.start_broker()
 
     def start(self, *command: str, **variables: str) -> Program:
-        log = self.folder / f"{len(self.programs)}-{command[0]}.log"
+        log = self.folder / f"{len(self.programs)}-{Path(command[0]).name}.log"
         with log.open("wb") as file:
             program = Program(subprocess.Popen(command, cwd=self.folder, env=self.environment | variables,
                                                stdin=subprocess.DEVNULL, stdout=file, stderr=file), log)
@@ -81,7 +83,7 @@ class BrokerScene(unittest.TestCase):
         self.wait_for(lambda: words in program.output())
 
     def start_broker(self) -> Program:
-        broker = self.start("mosquitto", "-c", "broker.conf")
+        broker = self.start("./mosquitto", "-c", "broker.conf")
         self.wait_for_words(broker, "running")
         return broker
 

@@ -9,7 +9,6 @@ import shutil
 import signal
 import sys
 from datetime import datetime, timedelta, timezone
-from pathlib import Path
 
 from broker_scene import ROOT, BrokerScene, Program, free_ports, main
 
@@ -41,7 +40,9 @@ class FirstModel(BrokerScene):
     def train(self, data: str) -> None:
         """Steps 3 to 5, with fewer rounds."""
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 200/' job.toml")
-        self.assertRegex(self.shell(commands("simulate")), "trivial +alone +federated +pooled Adam +adapted")
+        summary = self.shell("exec 2>&1; " + commands("simulate"))
+        self.assertNotRegex(summary, r"\d\d:\d\d:\d\d|:-\d|test loss -")
+        self.assertRegex(summary, "trivial +alone +federated +pooled Adam +adapted")
         local = f"127.0.0.1:{free_ports()} --encryption on --page ''"
         self.wait_for_words(self.terminal(commands("serve").replace("0.0.0.0:7300", local)), "agents may join")
         for board, token in zip(BOARDS, self.shell(commands("tokens")).split(), strict=True):
@@ -50,26 +51,25 @@ class FirstModel(BrokerScene):
         self.wait_for(lambda: self.shell("signet agents").count(" idle") == 3)
         self.assertEqual(len(re.findall(r"^kw-forecast +\w+ +1 .* current", self.shell(commands("start")), re.M)), 3)
 
-    def predict_after(self, log: Path, line: str) -> Program:
+    def predict_after(self, append: str) -> Program:
         service = self.terminal(commands("predict"), "office")
         self.wait_for_words(service, "waiting for new samples")
-        with log.open("a") as file:
-            file.write(line)
+        self.shell(append, "office")
         self.wait_for(lambda: service.output().count(",model\n") == 24)
         return service
 
     def test_csv_logs_become_a_forecast_that_is_retrained(self) -> None:
         self.run_command(sys.executable, str(ROOT / "examples/forecast/make_data.py"))
-        for board in BOARDS:
-            self.shell(f"mkdir {board}; cp boards/{board}.csv {board}/log.csv")
+        self.shell(commands("folders"))
         self.shell(commands("init"))
         self.train("log.csv")
-        service = self.predict_after(self.folder / "office/log.csv", "2024-07-19 00:00,10.5\n")
+        self.assertNotIn("data that differ", self.shell("signet status"))
+        self.assertEqual(len(self.shell(commands("last"), "office").splitlines()), 1 + 24)
+        service = self.predict_after(commands("append"))
         self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.output())
 
-        [nightly] = re.findall(r"^0 3 .*/cli/(.*)", (ROOT / "docs/first-model.md").read_text(), re.M)
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
-        self.assertIn("in use on 'office'", self.shell(nightly))
+        self.assertIn("in use on 'office'", self.shell(commands("start")))
         self.wait_for_words(service, "round 500")
 
     def test_boards_with_different_topics_train_one_forecast(self) -> None:
@@ -89,8 +89,8 @@ class FirstModel(BrokerScene):
             shutil.copytree(folder, self.folder / "boards" / board)
         self.shell(commands("init", "recording.md"))
         self.train("readings")
-        service = self.predict_after(self.folder / "office/readings/2025-03-01.jsonl",
-                                     message(times[-1] + timedelta(minutes=20), rng))
+        line = message(times[-1] + timedelta(minutes=20), rng)
+        service = self.predict_after(f"printf %s '{line}' >>readings/2025-03-01.jsonl")
         self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.output())
 
 

@@ -19,7 +19,7 @@ except ImportError:
     print("skipped: install Debian's packages python3-jinja2 and python3-yaml")
     sys.exit(4)
 
-PAGE = (ROOT / "docs/home-assistant.md").read_text()
+PAGE = (ROOT / "docs/home-assistant.md").read_text().split("\n## A forecast\n")[1].split("\n## ")[0]
 TOPIC = "signet/office/kw-forecast/prediction"
 LOCAL = timezone(timedelta(hours=2))
 

@@ -60,12 +60,9 @@ class Page(unittest.TestCase):
         with open(os.path.join(ROOT, "python", "examples", "line.py"), encoding="utf-8") as program:
             self.assertEqual(text["program"], program.read())
         self.write("line.py", text["program"])
-        address = f"tcp://127.0.0.1:{self.port}"
-        commands = text["run"].replace("signet-agent run", f"signet-agent run --coordinator {address}")
-        commands = commands.replace("signet-coordinator run", f"signet-coordinator run --page '' --listen {address}")
-        out = self.run_commands(commands)
+        out = self.run_commands(text["run"])
         self.assertTrue(out.endswith(self.blocks["trainer", "run"][1]), out)
-        self.assertIn("vote, 10 agents, 3 parameters", self.run_commands(text["simulate"]))
+        self.assertIn("vote, 2 agents, 3 parameters", out)
 
     def test_two_boards_train_a_pytorch_model(self):
         text = {name: block[0] for (part, name), block in self.blocks.items() if part == "torch"}
@@ -88,8 +85,9 @@ class Page(unittest.TestCase):
                 for board in ("attic", "cellar"):
                     token = self.run_commands("until signet status >status; do sleep 0.1; done; " + text["token"])
                     commands = text["board"].replace("TOKEN", token.strip() + " --name " + board)
+                    commands = commands.replace("signet-agent serve", "exec signet-agent serve")
                     boards.append(self.start(f"mkdir {board}; cp train.py {board}; cd {board}; {commands}"))
-                self.assertEqual([process.wait(120) for process in (coordinator, *boards)], [0, 0, 0])
+                self.assertIn("in use on 'attic', 'cellar'", self.run_commands(text["train"]))
             finally:
                 for process in (coordinator, *boards):
                     process.terminate()

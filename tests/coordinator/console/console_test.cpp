@@ -66,7 +66,7 @@ TEST_CASE("the progress line has the test loss where there is no accuracy",
   ProgressFigures figures;
   figures.report = {RoundId{11}, 20, 3.1e-4F, 0.3125, 0.5, 3, 0, 0, 4, 12.0};
   figures.has_accuracy = false;
-  CHECK(progress_line(figures, 41.0).find("round 12/20  test loss -  loss 0.312") == 0);
+  CHECK(progress_line(figures, 41.0).find("round 12/20  loss 0.312") == 0);
   figures.test.loss = 0.0123;
   CHECK(progress_line(figures, 41.0).find("round 12/20  test loss 0.0123  loss 0.312") == 0);
   figures.report.train_loss = 1.25e-7;

@@ -134,6 +134,7 @@ TEST_CASE("Sizing sends the open job, and completes it from the answers",
   fleet.step(PeerMessage{"ada", Heartbeat{}});
   CHECK(std::get<Heartbeat>(fleet.sent.at(0).second).activity == Activity::Waiting);
   CHECK(fleet.life.sizing()->missing() == 1);
+  CHECK_FALSE(fleet.life.needs_machine_awake());
   REQUIRE_FALSE(fleet.result);
 
   fleet.hello("bob", DataSizes{{3}, {"idle", "on"}});
@@ -143,6 +144,7 @@ TEST_CASE("Sizing sends the open job, and completes it from the answers",
   REQUIRE(fleet.sent.size() == 3);  // the welcome, and a request for a hello to each
   CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
   CHECK_FALSE((fleet.life.sizing() != nullptr));
+  CHECK(fleet.life.needs_machine_awake());
   fleet.hello("ada");  // while the run is being opened
   CHECK(fleet.refusal() == RefusalReason::NotBegun);
   CHECK(fleet.connections.find("ada")->idle);

@@ -59,6 +59,16 @@ TEST_CASE("under the journal a line is its priority and its text", "[core][platf
   CHECK(captured.text() == "<7>d\n<6>i {} 1\n<4>w\n<3>e\n");
 }
 
+TEST_CASE("a brief line names only the levels that need attention", "[core][platform]") {
+  const CapturedStderr captured;
+  set_log_style(LogStyle::Brief);
+  REQUIRE(set_log_level("info"));
+  log_info("i");
+  log_warning("w");
+  log_error("e");
+  CHECK(captured.text() == "i\nwarning: w\nerror: e\n");
+}
+
 TEST_CASE("a log line that holds another one stays one line", "[core][platform]") {
   const CapturedStderr captured;
   set_log_style(LogStyle::Journal);

@@ -6,11 +6,15 @@
 #include <string>
 #include <thread>
 
+#include <poll.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "core/platform/process/last_line.hpp"
 #include "core/platform/process/restart_policy.hpp"
+#include "core/platform/process/shell_process.hpp"
 #include "core/platform/process/supervised_program.hpp"
+#include "core/platform/system_calls.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
 
@@ -129,6 +133,31 @@ TEST_CASE("everything that a supervised program started ends with it", "[core][p
     std::string id, name, letter;
     return !(state >> id >> name >> letter) || letter == "Z";
   }));
+}
+
+TEST_CASE("a command and its private file do not outlive a killed parent", "[core][platform]") {
+  TemporaryFolder folder;
+  const std::string file = folder / "secret";
+  std::ofstream(file) << "secret";
+  std::array<int, 2> output{};
+  REQUIRE(open_pipe(output));
+  const pid_t parent = ::fork();
+  if (parent == 0) {
+    ::dup2(output[1], STDOUT_FILENO);
+    const auto process =
+        ShellProcess::start({.text = "sleep 600 & echo; wait", .private_file = file});
+    ::_exit(process ? ::pause() : 1);
+  }
+  ::close(output[1]);
+  char started = 0;
+  CHECK(::read(output[0], &started, 1) == 1);
+  CHECK(::access(file.c_str(), F_OK) == 0);
+  ::kill(parent, SIGKILL);
+  ::waitpid(parent, nullptr, 0);
+  pollfd closed{output[0], POLLIN, 0};
+  CHECK(::poll(&closed, 1, 20'000) == 1);
+  CHECK(::access(file.c_str(), F_OK) != 0);
+  ::close(output[0]);
 }
 
 }  // namespace signet

@@ -65,4 +65,15 @@ TEST_CASE("a Worker is busy until its task is done, and waits for it when it goe
 }
 
 }  // namespace worker_test
+TEST_CASE("more wakes than a pipe holds have the effect of one", "[core][platform]") {
+  Waker waker;
+  pollfd woken{waker.descriptor(), POLLIN, 0};
+  for (const int count : {100'000, 256, 1}) {
+    for (int i = 0; i < count; ++i) waker.wake();
+    CHECK(::poll(&woken, 1, 0) == 1);
+    waker.drain();
+    CHECK(::poll(&woken, 1, 0) == 0);
+  }
+}
+
 }  // namespace signet

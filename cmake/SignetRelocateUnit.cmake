@@ -1,0 +1,16 @@
+# Lets an installed unit point to the prefix. It runs during the installation, because `cmake --install --prefix` may
+# name another prefix than the configuration did. The units in the sources are those for /usr.
+function(signet_relocate_unit unit)
+  get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE)
+  if(prefix STREQUAL "/usr")
+    return()
+  endif()
+  set(file "$ENV{DESTDIR}${prefix}/lib/systemd/system/${unit}")
+  file(READ "${file}" text)
+  string(REPLACE "%" "%%" prefix "${prefix}")
+  string(REGEX REPLACE "=/usr(/bin/signet[a-z-]*)" "=\"${prefix}\\1\"" text "${text}")
+  if(unit STREQUAL "signet-trainer.service")
+    string(REPLACE "[Service]\n" "[Service]\nEnvironment=\"PYTHONPATH=${prefix}/lib/python3/dist-packages\"\n" text "${text}")
+  endif()
+  file(WRITE "${file}" "${text}")
+endfunction()
