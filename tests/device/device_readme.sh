@@ -31,9 +31,8 @@ step_readme() {
   as_owner "there is no token" "$(readme_line coordinator 2) >token"
   in_home "the board cannot join" "token=\$(cat /home/owner/token); $(readme_line board 1); $(readme_line board 2)"
   for pump in north west; do
-    inside install -m 644 /home/owner/boards/$pump.csv /srv/
-    as_owner "$pump cannot join" "mkdir $pump
-      signet token --name $pump | signet-agent join - --data /srv/$pump.csv --config $pump/agent.toml --no-start"
+    as_owner "$pump cannot join" "install -D -m 644 boards/$pump.csv $pump/log.csv
+      signet token --name $pump | signet-agent join - --data $pump/log.csv --config $pump/agent.toml --no-start"
     start_as_owner $pump $pump 'signet-agent serve --config agent.toml'
   done
   expect_soon "the boards are not connected" 30 idle_boards_are /home/owner 3
