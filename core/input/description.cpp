@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/derived/derived_names.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/interval_table.hpp"
@@ -78,8 +78,11 @@ std::vector<TextRow> feature_rows(const Dataset& data) {
       data.window_rows() == nullptr ? data.size() : data.window_rows()->size();
   std::vector<TextRow> rows;
   if (!notes.columns.empty()) {
-    for (std::size_t i = 0; i < ranges.size(); ++i)
-      rows.push_back({short_name(notes.columns[i]), "feature", range_text(ranges[i], lines),
+    DataSpec spec;
+    spec.series.derive = data.derive();
+    const std::vector<std::string> columns = source_columns(spec, notes.columns);
+    for (std::size_t i = 0; i < std::min(columns.size(), ranges.size()); ++i)
+      rows.push_back({short_name(columns[i]), "feature", range_text(ranges[i], lines),
                       gaps_text(ranges[i].missing)});
     return rows;
   }
@@ -92,19 +95,6 @@ std::vector<TextRow> feature_rows(const Dataset& data) {
   rows.push_back({shape_text(data.sample_shape()) + " values", "features",
                   range_text(all, lines * ranges.size()), gaps_text(all.missing)});
   return rows;
-}
-
-/// "52 inputs, derived from kw, hour_sin, hour_cos". See derived_name().
-std::string derived_text(const std::vector<std::string>& inputs) {
-  std::set<std::string> columns;
-  std::string text;
-  for (const std::string& input : inputs) {
-    const auto [column, is_new] = columns.insert(input.substr(0, input.rfind(':')));
-    if (is_new && columns.size() <= kWordsMax)
-      text += (text.empty() ? "" : ", ") + short_name(*column);
-  }
-  if (columns.size() > kWordsMax) text += ", ... (" + std::to_string(columns.size()) + " in all)";
-  return counted(inputs.size(), "input") + ", derived from " + text;
 }
 
 /// The contents of a column, independent of its role.
@@ -149,8 +139,7 @@ struct Content {
 
 std::vector<std::string> describe(const Dataset& data) {
   const DataNotes& notes = data.notes();
-  const bool is_derived = data.derive() != Derive::None && !notes.columns.empty();
-  std::vector<TextRow> rows = is_derived ? std::vector<TextRow>() : feature_rows(data);
+  std::vector<TextRow> rows = feature_rows(data);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
   auto targets = data.target_ranges();
   // A curve is described by its last step.
@@ -161,7 +150,8 @@ std::vector<std::string> describe(const Dataset& data) {
     rows.insert(rows.begin(), {i < notes.targets.size() ? short_name(notes.targets[i]) : "(target)",
                                "target", change + range_text(targets[i], data.size()), ""});
   std::vector<std::string> lines = aligned(std::move(rows));
-  if (is_derived) lines.push_back(derived_text(notes.columns));
+  if (data.derive() != Derive::None && !notes.columns.empty())
+    lines.push_back("derived from the features: " + counted(notes.columns.size(), "input"));
   std::string unused;
   for (const std::string& name : notes.unused)
     unused += (unused.empty() ? "" : ", ") + (name.empty() ? "(no name)" : short_name(name));

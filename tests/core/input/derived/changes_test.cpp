@@ -8,6 +8,7 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
+#include "core/input/description.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
@@ -72,6 +73,17 @@ TEST_CASE("a sample has the last values, and the differences from them", "[input
   Batch batch;
   data.gather(std::vector<std::size_t>{1}, {}, batch);
   CHECK(batch.features == Floats{0, 30, -5, -8, -9, -10, -20, -30});
+}
+
+TEST_CASE("a description has the columns' ranges, and counts the inputs", "[input][changes]") {
+  std::string text = "time,load,wind\n";
+  for (int hour = 0; hour < 7; ++hour)
+    text += row(hour, 100 + hour * hour, hour < 3 ? "," : "," + std::to_string(10 * hour));
+  Names lines = describe(load(forecast(2), {{"d/a.csv", text}}));
+  lines.resize(4);
+  CHECK(lines == Names{"load  target   changes by 12 to 20", "load  feature  104 to 116",
+                       "wind  feature  30 to 40             1 missing",
+                       "derived from the features: 8 inputs"});
 }
 
 TEST_CASE("the names of derived inputs give the columns back", "[input][changes]") {
