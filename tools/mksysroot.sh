@@ -9,6 +9,8 @@
 # of the machine, and runs no maintainer script and no emulator. Needs no root.
 #
 # A second run with the same packages finds its own mark in DIR and does nothing.
+#
+# The exit code is 3 if the mirrors answer, but do not have ARCH.
 set -eu
 
 if [ $# -lt 3 ]; then
@@ -58,7 +60,7 @@ copy_sources() {
 }
 
 apt_for_target() {
-  apt-get -q -o APT::Architecture="$arch" -o APT::Architectures="$arch" \
+  LC_ALL=C apt-get -q -o APT::Architecture="$arch" -o APT::Architectures="$arch" \
     -o Dir::State="$state" -o Dir::State::status="$state/status" \
     -o Dir::State::Lists="$state/lists" -o Dir::Cache="$state/cache" \
     -o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts="$state/parts" \
@@ -75,11 +77,18 @@ update_lists() {
   rm -rf "$state/lists"
   mkdir -p "$state/lists/partial"
   copy_sources base
-  if ! apt_for_target update >"$state/update.log" 2>&1; then
-    cat "$state/update.log" >&2
+  apt_for_target update >"$state/update.log" 2>&1
+}
+
+# apt gives the reason of each error in the next line.
+end_without_lists() {
+  cat "$state/update.log" >&2
+  if sed -n '/^Err:/{n;p}' "$state/update.log" | grep -qv '^ *404 ' || ! grep -qE '^(Hit|Get):' "$state/update.log"; then
     echo "mksysroot: $arch: the package lists do not load; is the network there?" >&2
     exit 1
   fi
+  echo "mksysroot: the mirrors have no packages for $arch" >&2
+  exit 3
 }
 
 fetch() {
@@ -148,7 +157,7 @@ make_database() {
   echo 1 >"$base/info/format"
 }
 
-update_lists
+if ! update_lists || ! apt_for_target install -s libc6 >/dev/null 2>&1; then end_without_lists; fi
 fetch "$@"
 unpack "$@"
 make_links_relative

@@ -31,7 +31,17 @@ END
 built=$(cmake -P "$scratch/version.cmake" 2>&1)
 
 require_image_builder() { :; }
-has_armel() { [[ -z ${armel_is_gone:-} ]]; }
+need_packages_on_bookworm() { :; }
+# With $apt_update, mksysroot.sh runs with an apt-get that prints this text, and knows no package.
+on_bookworm() { [[ -z ${apt_update:-} ]] || PATH=$scratch/bin:$PATH "$tree/tools/mksysroot.sh" "${@:2}"; }
+mkdir "$scratch/bin"
+cat >"$scratch/bin/apt-get" <<'END'
+#!/usr/bin/env bash
+printf '%b\n' "$apt_update"
+[[ ${!#} == update && $apt_update != *404* ]]
+END
+chmod +x "$scratch/bin/apt-get"
+ln -s apt-get "$scratch/bin/dpkg-deb"
 run_cross() {
   say "step: cross $*"
   mkdir -p "$root/build/packages/$1"
@@ -63,10 +73,13 @@ expect "the chart's versions" "version: \"$built\""$'\n'"appVersion: \"$built\""
   "$(tar -xOf "$root/build/dist/signet-chart.tgz" signet/Chart.yaml | grep -E '^(version|appVersion):')"
 expect "builds without tests" 4 "$(run_release --no-tests | grep -c '^step: cross .* --no-tests$')"
 
-said=$(armel_is_gone=yes run_release 2>&1)
-expect "the builds without armel" "amd64 arm64 armhf" "$(sed -n 's/^step: cross //p' <<<"$said" | xargs)"
-expect "warnings without armel" 1 "$(grep -c 'no archive for armv6' <<<"$said")"
-expect "the number of files without armel" ${#files[@]} "$(find "$root/build/dist" -type f | wc -l)"
+for answer in 'Hit:1 InRelease' 'Get:1 InRelease\nErr:2 armel Packages\n  404  Not Found'; do
+  said=$(apt_update=$answer run_release 2>&1)
+  expect "the builds without armel" "amd64 arm64 armhf" "$(sed -n 's/^step: cross //p' <<<"$said" | xargs)"
+  expect "warnings without armel" 1 "$(grep -c 'no archive for armv6' <<<"$said")"
+  expect "the number of files without armel" ${#files[@]} "$(find "$root/build/dist" -type f | wc -l)"
+done
+apt_update='Hit:1 InRelease\nErr:2 armel Packages\n  Connection failed' expect_refusal 'is the network there' run_release
 
 expect_refusal "the tag is 'v9.9.9', .* tag it as v$built" run_release v9.9.9
 expect_refusal "the tag is ''" run_release ''

@@ -46,9 +46,13 @@ collect_release() { # VERSION ARCH...
 
 # The archive for armv6 needs armel, which leaves Debian's mirrors before the other architectures do.
 has_armel() {
+  local code=0
   need_packages_on_bookworm build || exit
-  quietly "looking for armel" "$root/build/armel.log" on_bookworm "$root/tools/mksysroot.sh" armel "$root/build/armel" libc6 &&
-    rm -rf "$root"/build/armel{,.apt}
+  quietly "looking for armel" "$root/build/armel.log" \
+    on_bookworm "$root/tools/mksysroot.sh" armel "$root/build/armel" libc6 || code=$?
+  rm -rf "$root"/build/armel{,.apt}
+  ((code == 0 || code == 3)) || fail "cannot tell whether the mirrors have armel; try again when they answer"
+  ((code == 0))
 }
 
 run_release() { # [--no-tests] [TAG]
@@ -64,7 +68,7 @@ run_release() { # [--no-tests] [TAG]
   require_image_builder release
   rm -rf "$root/build/dist"
   if ! has_armel; then
-    warn "the libraries of Debian 12's armel cannot be fetched, so this release has no archive for armv6"
+    warn "the mirrors no longer have Debian 12's armel, so this release has no archive for armv6"
     unset 'architectures[-1]'
   fi
   for arch in "${architectures[@]}"; do run_cross "$arch" "${options[@]}"; done
