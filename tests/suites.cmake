@@ -34,7 +34,7 @@ function(signet_discover_tests program module folder speed tags)
     set(parsers LABELS parsers)
   endif()
   # Skipped tests are counted as such: SKIP of tests/support/catch.hpp, unless something failed.
-  catch_discover_tests(${program} TEST_PREFIX "${module}: " TEST_SPEC --filenames-as-tags "${filter}"
+  catch_discover_tests(${program} TEST_PREFIX "${module}: " TEST_SPEC "${filter}"
     PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds}
                LABELS ${folder} LABELS ${speed} ${parsers})
 endfunction()
