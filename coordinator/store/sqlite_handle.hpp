@@ -62,7 +62,8 @@ class SqliteHandle {
   Result<SqliteRows> query(std::string_view sql, const Values&... values) {
     auto statement = prepared(sql);
     if (!statement) return statement.error();
-    int index = 0, failed = 0;
+    [[maybe_unused]] int index = 0;
+    int failed = 0;
     ((failed = failed != 0 ? failed : bind(*statement, ++index, values)), ...);
     SqliteRows rows(*this, *statement);
     if (failed != 0) return error(failed);

@@ -17,6 +17,19 @@ namespace signet {
 
 namespace {
 
+/// Prints the footer as it is. Newer versions of CLI11 would wrap the commands of its examples.
+class HelpFormatter : public CLI::Formatter {
+ public:
+  std::string make_footer(const CLI::App* /*app*/) const override { return ""; }
+
+  std::string make_help(const CLI::App* app, std::string name,
+                        CLI::AppFormatMode mode) const override {
+    std::string help = Formatter::make_help(app, std::move(name), mode);
+    help.erase(help.find_last_not_of('\n') + 1);
+    return help + "\n\n" + app->get_footer();
+  }
+};
+
 /// "COMMAND --help" for the arguments "help COMMAND", and "--help" for "help"; none for others.
 std::optional<std::vector<std::string>> help_arguments(const std::vector<std::string>& arguments) {
   if (arguments.empty() || arguments.front() != "help") return std::nullopt;
@@ -92,7 +105,9 @@ void CommandOptions::option(const char* name, std::string& into, const char* typ
 
 void CommandOptions::option(const char* name, std::optional<std::string>& into, const char* type,
                             const std::string& help) {
-  command_.add_option(name, into, help)->type_name(type);
+  // Newer versions of CLI11 would leave an optional empty for "", as if the option were absent.
+  const auto store = [&into](const std::string& value) { into = value; };
+  command_.add_option_function<std::string>(name, store, help)->type_name(type);
 }
 
 void CommandOptions::list(const char* name, std::vector<std::string>& into, const char* type,
@@ -141,6 +156,7 @@ void CommandOptions::when_given(std::function<void()> call) {
 
 CommandParser::CommandParser(const char* program, const char* description)
     : app_(std::make_unique<CLI::App>(description, program)) {
+  app_->formatter(std::make_shared<HelpFormatter>());
   app_->set_version_flag("--version", app_->get_name() + " " + kVersion);
   app_->add_option("--generate")
       ->type_name("WHAT")

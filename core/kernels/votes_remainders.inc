@@ -46,6 +46,7 @@ SIGNET_INLINE void bound(const Vec* planes, int planes_count, Vec* bounded, int 
 template <int K>
 SIGNET_INLINE Vec settle(Vec* planes, int planes_count, const Vec* paid, Vec* settled) {
   const int count = K != 0 ? K : planes_count;
+  if (count < 1) __builtin_unreachable();  // else gcc warns of a negative index
   // Subtracts what is paid where the outcome is +1, and adds it where it is -1: -x is the
   // complement of x, plus 1.
   const Vec positive = without(ones(), planes[count - 1]);

@@ -6,8 +6,9 @@
 #include <cstdio>
 #include <utility>
 
-#include <jerror.h>
 #include <jpeglib.h>
+// The numbers of the messages depend on the version, which jpeglib.h defines.
+#include <jerror.h>
 
 #include "core/base/error.hpp"
 

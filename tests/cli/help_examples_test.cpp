@@ -31,20 +31,22 @@ ExitNow outcome(Parse parse, const Words& arguments) {
   return exit != nullptr ? *exit : ExitNow{ExitCode::Done, ""};
 }
 
-/// The indented lines below a heading of a help text, as words.
+/// The indented lines below a heading of a help text, as words, without continuation lines.
 std::vector<Words> section(const std::string& help, const std::string& heading) {
   std::vector<Words> found;
   const auto at = help.find("\n" + heading);
   if (at == std::string::npos) return found;
   std::istringstream lines(help.substr(help.find('\n', at + 1) + 1));
   for (std::string line; std::getline(lines, line) && line.starts_with("  ");)
-    found.push_back(words_of(line));
+    if (!line.starts_with("   ")) found.push_back(words_of(line));
   return found;
 }
 
 template <typename Parse>
 void check_examples(const std::string& program, Parse parse, std::size_t commands_min) {
-  const auto commands = section(outcome(parse, {"--help"}).text, "Subcommands:");
+  const std::string help = outcome(parse, {"--help"}).text;
+  auto commands = section(help, "Subcommands:");
+  if (commands.empty()) commands = section(help, "SUBCOMMANDS:");  // newer CLI11
   CHECK(commands.size() >= commands_min);
   for (const Words& row : commands) {
     const std::string& command = row.at(0);

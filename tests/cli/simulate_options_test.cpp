@@ -25,9 +25,9 @@ TEST_CASE("the help of signet simulate shows research options under their own he
   const std::size_t heading = help.find("\nResearch options:\n");
   REQUIRE(heading != std::string::npos);
   for (const std::string usual : {"--boards", "--compare", "--progress", "--version"})
-    CHECK(help.find("\n  " + usual) < heading);
+    CHECK(help.find("  " + usual) < heading);
   for (const std::string research : {"--split", "--method", "--liars", "--batches"})
-    CHECK(help.find("\n  " + research, heading) != std::string::npos);
+    CHECK(help.find("  " + research, heading) != std::string::npos);
 }
 
 TEST_CASE("signet simulate takes a job and needs nothing else", "[cli]") {
