@@ -75,7 +75,7 @@ test_fleet() {
   coordinator=$!
   soon "the coordinator does not answer" answers
   if join_board lost tcp://laptop.local:7300 3; then fail "a board has joined under a name that nobody has"; fi
-  grep -q "avahi-daemon.*IP address" "$logs/join" || fail "a name with .local gets no remedy"
+  grep -q "IP address.*avahi-daemon.*libnss-mdns" "$logs/join" || fail "a name with .local gets no remedy"
   for board in kitchen attic; do
     join_board $board tcp://127.0.0.1:7300 || fail "the board $board cannot join"
     [[ -s $system$home/$board/agent.key ]] || fail "the board $board has no key"
