@@ -1,11 +1,12 @@
 // predict_file MODEL DATA: prints the samples that the library reads in one line, and its outputs
 // in a second one.
 #include <cstdio>
+#include <iostream>
 #include <vector>
 
 #include <signet/input.hpp>
 
-int main(int count, char** arguments) {
+int main(int count, char** arguments) try {
   if (count != 3) return 2;
   signet::Model model(arguments[1]);
   const std::vector<float> samples = signet::read_samples(model, arguments[2]);
@@ -14,4 +15,7 @@ int main(int count, char** arguments) {
     std::printf("\n");
   }
   return 0;
+} catch (const signet::SignetError& error) {
+  std::cerr << error.what() << '\n';
+  return 1;
 }

@@ -189,6 +189,26 @@ def check(case):
     close(report["test_loss"], loss, rtol=1e-3)
 
 
+def check_units():
+    """A model that was trained on watts converts kilowatts, and refuses amperes."""
+    Path("log.csv").write_text("power,heat\n" + "".join(f"{10 * i} W,{20 + i / 10}\n" for i in range(300)))
+    Path("job.toml").write_text(run(SIGNET, "init", "log.csv", "--target", "heat")[0])
+    run(SIGNET, "simulate", "job.toml", "--data", "log.csv", "--export", "m.safetensors")
+    Path("new.csv").write_text("power\n2.0 kW\n")
+    sample, output = map(float, run(LIBRARY, "m.safetensors", "new.csv")[0].split())
+    assert sample == 2000 and abs(output - 40) < 1, (sample, output)
+    printed = json.loads(run(SIGNET, "predict", "m.safetensors", "new.csv", "--json")[0])
+    np.testing.assert_allclose(output, printed["heat"], rtol=1e-4)
+    Path("new.csv").write_text("power\n2.0 A\n")
+    for command in [LIBRARY], [SIGNET, "predict"]:
+        answer, refusal = run(*command, "m.safetensors", "new.csv", check=False)
+        assert not answer and re.search(r"\bA\b.*\bW\b", refusal), (answer, refusal)
+
+
+with tempfile.TemporaryDirectory() as folder:
+    os.chdir(folder)
+    check_units()
+
 for seed in range(int(sys.argv[5]) if len(sys.argv) > 5 else 12):
     with tempfile.TemporaryDirectory() as folder:
         print("seed", seed, flush=True)
