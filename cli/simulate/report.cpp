@@ -89,7 +89,9 @@ std::string simulate_table(const SimulateReport& r) {
          table_row("each agent sent", human_bytes(static_cast<double>(t.bytes_up_per_agent))) +
          table_row("each agent received",
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
-         table_row("peak memory", human_bytes(static_cast<double>(r.memory_peak_bytes))) +
+         table_row("peak memory", r.memory_peak_bytes > 0
+                                      ? human_bytes(static_cast<double>(r.memory_peak_bytes))
+                                      : "unknown") +
          table_row("digest", to_hex(t.digest)) + model_rows(r) +
          (r.comparison ? comparison_tables(*r.comparison, t) : board_table(t.adapted, t.quality));
 }
