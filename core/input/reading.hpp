@@ -40,7 +40,8 @@ struct Reading {
   const DataSpec& spec;
   const DataFiles& files;
   bool answers = true;  ///< false for predictions: labels and targets are not read
-  RowSelection selection = {};
+  // With "= {}" here and for `source`, gcc 12 wrongly warns of uninitialised members at -O3.
+  RowSelection selection = RowSelection();
   bool several = false;      ///< there are other files, so that one may be empty
   bool wants_times = false;  ///< rows get their times even if no step needs them
   /// The place that remarks give for a place in the input.
@@ -59,7 +60,7 @@ struct Reading {
   /// Columns that show which line is the header, if `spec` names none.
   std::vector<std::string> named_columns = {};
 
-  Source source = {};                                   ///< the current one
+  Source source = Source();                             ///< the current one
   std::shared_ptr<const KnownTable> known_beside = {};  ///< data.known_file
   std::optional<std::int32_t> stated_offset_ms = {};    ///< from UTC, in the lines above the header
   DataNotes notes = {};
