@@ -15,6 +15,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
 import output
@@ -94,7 +95,9 @@ def row_of(options: argparse.Namespace, folder: Path) -> dict:
     part = "test" if (folder / "test").is_dir() else "unseen"
     first = min((folder / "boards").iterdir())
     text = subprocess.check_output([binaries / "cli/signet", "init", first, *about["init"]], stderr=subprocess.DEVNULL)
-    by_seed = []
+    tests = sorted((folder / part).iterdir())
+    adapts = part == "test" and tomllib.loads(text.decode()).get("training", {}).get("adapt") == "yes"
+    by_seed, unadapted = [], []
     for seed in seeds_of(options):
         with tempfile.TemporaryDirectory() as work:
             job = Path(work, "job.toml")
@@ -102,9 +105,13 @@ def row_of(options: argparse.Namespace, folder: Path) -> dict:
             shared = train(binaries, folder, job, seed, Path(work))
             by_seed.append(output.mean([
                 evaluate(binaries, test, about, shared.with_stem(name_of(test)) if part == "test" else shared)
-                for test in sorted((folder / part).iterdir())]))
+                for test in tests]))
+            if adapts:
+                unadapted += [evaluate(binaries, test, about, shared) for test in tests]
+    print(f"{folder.name}: {about['metric']} {output.mean(by_seed):.3g}", file=sys.stderr)
     best, references = min if about["metric"] == "mae" else max, about.get("references", {}).get(part, {})
     return {"set": folder.name, "metric": about["metric"], "by_seed": by_seed, "Signet": output.mean(by_seed),
+            "not adapted": output.mean(unadapted) if adapts else None,
             **{kind: best((figures[0] for name, figures in references.items() if name.startswith(kind + ":")),
                           default=None) for kind in REFERENCES}}
 
@@ -114,7 +121,7 @@ def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
     if not folders:
         output.fail(f"--data: no folder in {options.data} has a reference.json")
     rows = [row_of(options, folder) for folder in folders]
-    names = [*REFERENCES, "Signet"]
+    names = [*REFERENCES, "Signet", "not adapted"]
     text = f"Mean over seeds {seeds_of(options)}.\n\n" + output.table(
         ["set", "metric", *names],
         [[row["set"], row["metric"], *("-" if row[name] is None else f"{row[name]:.3g}" for name in names)]
