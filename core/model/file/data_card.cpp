@@ -41,9 +41,9 @@ std::string name_in_model(const DataKey& key) {
   return std::string(key.model_name.empty() ? key.name() : key.model_name);
 }
 
-/// The name of a format in a model with this key. Versions before the key refuse it.
-std::string format_with(const DataKey& key, std::string_view format) {
-  return key.since == 2 ? "table" : std::string(format) + " " + std::to_string(key.since);
+/// The name of a format in a model that needs this job version. Earlier versions refuse it.
+std::string format_with(int version, std::string_view format) {
+  return version == 2 ? "table" : std::string(format) + " " + std::to_string(version);
 }
 
 struct Writer {
@@ -183,7 +183,7 @@ void read_format(CardReader& card, DataSpec& data) {
   data.format = card.text(kName);
   for (const DataKey& key : data_keys())
     for (const std::string_view format : key.formats)
-      if (key.changes_inputs && data.format == format_with(key, format)) data.format = format;
+      if (key.changes_inputs && data.format == format_with(key.since, format)) data.format = format;
   if (card.find(kName) != nullptr)
     card.word(kName, data.format, std::get<key_type::Word>(data_key("format").type).words);
 }
@@ -199,12 +199,11 @@ void read_backbone(CardReader& card, DataSpec& data) {
 
 }  // namespace data_card_detail
 
-std::string format_in_model(const DataSpec& data) {
-  const DataKey* newest = nullptr;
+std::string format_in_model(const DataSpec& data, int version_min) {
+  int version = version_min;
   for (const DataKey& key : data_keys())
-    if (key.changes_inputs && key.is_set(data) && (newest == nullptr || key.since > newest->since))
-      newest = &key;
-  return newest == nullptr ? data.format : data_card_detail::format_with(*newest, data.format);
+    if (key.changes_inputs && key.is_set(data)) version = std::max<int>(version, key.since);
+  return version < 2 ? data.format : data_card_detail::format_with(version, data.format);
 }
 
 void add_data_settings(Metadata& metadata, DataSpec data) {

@@ -8,8 +8,9 @@
 
 namespace signet {
 
-/// The value of "data_format".
-std::string format_in_model(const DataSpec& data);
+/// The value of "data_format", which programs refuse if they lack one of the keys, or the job
+/// version `version_min`.
+std::string format_in_model(const DataSpec& data, int version_min);
 
 /// Adds the other keys of data_keys(), if they are set. The backbone's file is a tensor.
 void add_data_settings(Metadata& metadata, DataSpec data);

@@ -314,6 +314,12 @@ void read_held_out_errors(CardReader& reader, ModelCard& card) {
   card.held_out_errors = *std::move(errors);
 }
 
+/// Programs ignore the keys that they do not know, so those that change the answers need a version.
+int version_of_answers(const ModelCard& card) {
+  const bool has_new_keys = !card.baseline.day.values.empty() || !card.rests_at_zero.empty();
+  return has_new_keys && card.data.format == "csv" ? 5 : 1;
+}
+
 void check_card(CardReader& reader, const ModelCard& card) {
   const std::size_t inputs = card.inputs_count(), outputs = card.model.outputs;
   check_length(reader, "mean", card.normalisation.mean.size(), {0, 1, inputs});
@@ -389,7 +395,7 @@ Metadata to_metadata(const ModelCard& card) {
   metadata.emplace_back("layers", layers_json(card.model.layers));
   metadata.emplace_back("loss", loss_kind_name(card.model.loss));
   metadata.emplace_back("outputs", std::to_string(card.model.outputs));
-  metadata.emplace_back("data_format", format_in_model(card.data));
+  metadata.emplace_back("data_format", format_in_model(card.data, version_of_answers(card)));
   add_names(metadata, "features", card.feature_names);
   if (card.rows.interval_ms > 0)
     metadata.emplace_back("seen_interval", time_span_text(card.rows.interval_ms));
