@@ -99,14 +99,22 @@ class Defaults(Workbench):
         last = self.predict(self.model, "later.csv")[-1]
         self.assertEqual((last["kw_source"], float(last["kw"])), ("yesterday", 405 % 24 * 7 % 11))
 
-    def test_a_target_that_rests_at_zero_is_never_negative(self):
-        inputs = [[round(self.dice.gauss(0, 1), 3)] for _ in range(500)]
-        self.write_table("boards/a.csv", ["x", "y", "z"], [(x, max(x, 0), x) for (x,) in inputs])
-        self.train("--target", "y,z")
-        found = np.array([[row["y"], row["z"]] for row in self.predict(self.model, "boards/a.csv")], float)
-        self.assertEqual(found[:, 0].min(), 0)
-        self.assertLess(found[:, 1].min(), -2)
-        self.check_onnx(inputs, "targets", found.ravel())
+    def test_a_board_does_not_clip_what_another_has_taught_it(self):
+        for board, low in ("a", -1), ("b", -4):
+            inputs = [round(self.dice.uniform(low, 3), 3) for _ in range(500)]
+            self.write_table(f"boards/{board}.csv", ["x", "y"], [(x, max(x, 0) + min(x + 1, 0)) for x in inputs])
+        self.train("--target", "y")
+        self.write_table("later.csv", ["x"], [(-3,)])
+        self.assertAlmostEqual(float(self.predict(self.model, "later.csv")[0]["y"]), -2, delta=0.5)
+
+    def test_a_saved_floor_at_zero_also_holds_in_onnx(self):
+        self.model = str(Path(__file__).resolve().parents[1] / "golden/v5/models/regression/board.safetensors")
+        rows = [(hour, heat, 30 * heat) for hour in range(24) for heat in (15, 20, 25)]
+        self.write_table("later.csv", ["time", "heat", "power"], [(at(hour), *rest) for hour, *rest in rows])
+        found = [float(row["sun"]) for row in self.predict(self.model, "later.csv")]
+        self.assertEqual(min(found), 0)
+        self.check_onnx([[*rest, math.sin(hour * math.pi / 12), math.cos(hour * math.pi / 12)] for hour, *rest in rows],
+                        "targets", found)
 
     def test_a_machine_that_stays_off_on_a_working_day_is_an_anomaly(self):
         rows = []

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <set>
 #include <sstream>
@@ -12,6 +13,7 @@
 #include "core/job/job.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/wire/codec.hpp"
+#include "core/wire/model_messages.hpp"
 #include "tests/golden/golden_files.hpp"
 #include "tests/golden/packed.hpp"
 #include "tests/support/catch.hpp"
@@ -38,6 +40,25 @@ inline void check_message(const std::string& name, const Message& message) {
   const auto read = decode(unpacked(file));
   if (!read) FAIL(read.error().message);
   CHECK(same_message(*read, message));
+}
+
+inline void check_model_message(const std::string& name, const ModelMessage& message) {
+  INFO(name);
+  const Bytes file = golden_bytes(name);
+  const auto frames = unpacked(file);
+  REQUIRE(frames.size() == 1);
+  CHECK(is_model_frame(frames[0]));
+  const auto read = decode_model_message(frames[0]);
+  if (!read) FAIL(read.error().message);
+  CHECK((*read == message));
+}
+
+inline std::vector<std::string> folders_in(const std::string& name, std::size_t count) {
+  std::vector<std::string> folders;
+  for (const auto& entry : std::filesystem::directory_iterator(golden_file(name)))
+    folders.push_back(name + "/" + entry.path().filename().string());
+  REQUIRE(folders.size() == count);
+  return folders;
 }
 
 /// Agents refuse a job with a key that they do not know, so the text must not get more keys either.

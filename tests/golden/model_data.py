@@ -1,116 +1,80 @@
-"""Generates the files of v4/data."""
+"""Generates the files of v5/data."""
 from __future__ import annotations
 
 import math
 import random
-import struct
-import wave
-import zlib
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Iterator
+from typing import Iterable
 
-import numpy as np
-import onnx
-from onnx import helper, numpy_helper
+from scene import BOARDS
 
-
-def readings(rows: int) -> Iterator[tuple[datetime, float, int, str, int]]:
-    """Hourly time, temperature, power, direction of the wind, and a number that nothing predicts."""
-    draw = random.Random(1)
-    for row in range(rows):
-        heat = round(20 + 4 * math.sin(row * math.pi / 12) + 3 * math.sin(row / 17) + draw.gauss(0, 0.3), 1)
-        yield (datetime(2025, 1, 6) + timedelta(hours=row), heat, round(30 * heat + draw.gauss(0, 9)),
-               draw.choice("NSW"), draw.randint(1, 6))
+TRAINED_H, CHANGED_H, END_H = 21 * 24, 22 * 24, 27 * 24
+STATES = ("ok", "loose", "worn")
 
 
-def write_lines(path: Path, lines: list[str]) -> None:
-    path.parent.mkdir(exist_ok=True)
-    path.write_text("\n".join(lines) + "\n")
+def write_lines(path: Path, header: str, lines: Iterable[str]) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text("\n".join([header, *lines]) + "\n")
+
+
+def time_text(hour: float) -> str:
+    return f"{datetime(2025, 1, 6) + timedelta(hours=hour):%Y-%m-%dT%H:%M}Z"
+
+
+def clouds(hour: float) -> int:
+    return round(50 + 30 * math.sin(hour / 5) + 20 * math.sin(hour / 13))
+
+
+def reading(hour: float) -> tuple[float, int, int, str]:
+    """The heat loses its daily cycle at CHANGED_H, so that forecasts are blended. The sun rests at zero."""
+    draw, day = random.Random(round(60 * hour)), -math.cos(hour * math.pi / 12)
+    heat = 20 + 4 * day * (hour < CHANGED_H) + math.sin(hour / 17) + draw.gauss(0, 0.1)
+    return (round(heat, 1), round(30 * heat + draw.gauss(0, 9)), round(max(0, day) * (120 - clouds(hour))),
+            "on" if heat > 20 else "off")
 
 
 def write_logs(data: Path) -> None:
-    """30 days for training and the next nine, whose last rows have a fault in fault.csv. plan.csv goes further."""
-    rows = list(readings(40 * 24))
-    later = rows[30 * 24:-24]
-    fault = later[:90] + [(time, heat, power + 400, wind, dice) for time, heat, power, wind, dice in later[90:110]]
-    for name, part in (("log", rows[:30 * 24]), ("later", later), ("fault", fault)):
-        write_lines(data / f"{name}.csv", ["time,heat,power,wind,dice,state"] + [
-            f"{time:%Y-%m-%dT%H:%M}Z,{heat},{power},{wind},{dice},{'on' if power > 600 else 'off'}"
-            for time, heat, power, wind, dice in part])
-    write_lines(data / "plan.csv", ["time,heat"] + [f"{row[0]:%Y-%m-%dT%H:%M}Z,{row[1]}" for row in rows[-25:]])
+    """Hourly rows, rows every 10 to 70 minutes, and the latter as an export of Home Assistant. None has an outage."""
+    draw, uneven = random.Random(1), [0.0]
+    while uneven[-1] < END_H:
+        uneven.append(uneven[-1] + draw.randint(10, 70) / 60)
+    for prefix, first, end in ("", 0, TRAINED_H), ("later-", TRAINED_H, END_H):
+        hours = [hour for hour in uneven if first <= hour < end]
+        for name, times in ("even", [float(hour) for hour in range(first, end)]), ("uneven", hours):
+            write_lines(data / f"{prefix}{name}.csv", "time,heat,power,sun,state",
+                        (",".join(map(str, (time_text(hour), *reading(hour)))) for hour in times))
+        write_lines(data / f"{prefix}events.csv", "entity_id,state,last_changed",
+                    (f"sensor.heat,{reading(hour)[0]},{time_text(hour)}" for hour in hours))
+    write_lines(data / "weather.csv", "time,clouds", (f"{time_text(hour)},{clouds(hour)}" for hour in range(END_H + 9)))
 
 
-def write_groups(data: Path) -> None:
-    write_lines(data / "rooms.csv", ["time,room,heat"] + [
-        f"{time:%d/%m/%Y %H:%M},{room},{heat + more:.1f}" for time, heat, *_ in list(readings(300))[150:]
-        for room, more in (("hall", 0), ("bath", 5))])
-
-
-def write_irregular_logs(data: Path) -> None:
-    """Rows at random times with a long gap, and the same as an export of Home Assistant."""
+def write_clips(data: Path) -> None:
     draw = random.Random(2)
-    rows = [(f"{time + timedelta(minutes=draw.randrange(60)):%Y-%m-%dT%H:%M}+01:00", heat, power)
-            for time, heat, power, _, dice in readings(240) if dice > 1 and time.day != 10]
-    write_lines(data / "irregular.csv", ["time,heat,power"] + [",".join(map(str, row)) for row in rows])
-    write_lines(data / "events.csv", ["entity_id,state,last_changed"]
-                + [f"sensor.heat,{'unavailable' if power % 40 == 0 else heat},{time}" for time, heat, power in rows]
-                + [f"switch.fan,{'on' if heat > 20 else 'off'},{time}"
-                   for (_, before, _), (time, heat, _) in zip(rows, rows[1:]) if (before > 20) != (heat > 20)])
-
-
-def write_vibrations(data: Path) -> None:
-    draw = random.Random(3)
-    for label, pitch in (("smooth", 0.4), ("worn", 1.8)):
-        write_lines(data / f"{label}_01.csv", ["x,y"] + [
-            f"{50 * math.sin(pitch * row) + draw.gauss(0, 9):.0f},{draw.gauss(40, 9):.0f}" for row in range(320)])
-
-
-def write_arrays(data: Path) -> None:
-    labels = np.arange(20) % 2
-    pixels = np.random.default_rng(1).integers(0, 100, (20, 4, 4, 3)) + 150 * np.eye(3)[labels][:, None, None]
-    np.save(data / "features.npy", pixels.astype("u1"))
-    np.save(data / "labels.npy", labels.astype("u1"))
-
-
-def write_sounds(data: Path) -> None:
-    for label, pitch in (("low", 0.4), ("high", 1.8)):
-        (data / label).mkdir()
-        tone = 3000 + 8000 * np.sin(pitch * np.arange(4800)) + np.random.default_rng(1).normal(0, 900, 4800)
-        with wave.open(str(data / label / "tone.wav"), "wb") as file:
-            file.setparams((1, 2, 4000, 0, "NONE", ""))
-            file.writeframes(tone.astype("<i2").tobytes())
-
-
-def png_of(photo: np.ndarray) -> bytes:
-    def chunk(body: bytes) -> bytes:
-        return struct.pack(">I", len(body) - 4) + body + struct.pack(">I", zlib.crc32(body))
-
-    return (b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR" + struct.pack(">2I5B", *photo.shape[:2], 8, 2, 0, 0, 0))
-            + chunk(b"IDAT" + zlib.compress(b"".join(b"\0" + row.tobytes() for row in photo))) + chunk(b"IEND"))
-
-
-def write_photos(data: Path) -> None:
-    """Noise with a colour for each class, and a backbone beside the folder."""
-    draw = np.random.default_rng(1)
-    for channel, label in enumerate(("red", "green")):
-        (data / label).mkdir()
+    for label, pitch in ("smooth", 0.4), ("worn", 1.8):
         for number in range(6):
-            photo = draw.integers(0, 200, (8, 8, 3)) + 50 * np.eye(3)[channel]
-            (data / label / f"{number}.png").write_bytes(png_of(photo.astype("u1")))
-    nodes = [helper.make_node("Conv", ["photo", "w"], ["a"], strides=[2, 2]), helper.make_node("Relu", ["a"], ["b"])]
-    ports = [[helper.make_tensor_value_info(name, onnx.TensorProto.FLOAT, shape)]
-             for name, shape in (("photo", [1, 3, 8, 8]), ("b", [1, 6, 3, 3]))]
-    weights = numpy_helper.from_array(draw.normal(0, 0.3, (6, 3, 3, 3)).astype("f4"), "w")
-    graph = helper.make_graph(nodes, "backbone", ports[0], ports[1], [weights])
-    onnx.save(helper.make_model(graph), str(data.parent / "backbone.onnx"))
+            write_lines(data / f"clips/{label}_{number:02}.csv", "x",
+                        (f"{50 * math.sin(pitch * row) + draw.gauss(0, 9):.0f}" for row in range(22 + number)))
+
+
+def write_sparse_table(data: Path) -> None:
+    """Each state hears its own beacon, and rarely another."""
+    draw = random.Random(3)
+    write_lines(data / "sparse.csv", "a,b,c,state", (
+        ",".join([str(draw.randint(-90, -40)) if beacon == row % 3 or draw.random() < 0.05 else ""
+                  for beacon in range(3)] + [STATES[row % 3]]) for row in range(150)))
+
+
+def write_boards(data: Path) -> None:
+    """Correlated columns. Only cellar has the state "loose", and only garage has "worn"."""
+    draw = random.Random(4)
+    for own, board in enumerate(BOARDS):
+        rows = [(draw.gauss(0, 30), draw.choice((0, own))) for _ in range(300)]
+        write_lines(data / f"{board}.csv", "a,b,c,d,e,f,state", (
+            ",".join([f"{common + 20 * (column % 3 == state) + draw.gauss(0, 6):.0f}" for column in range(6)]
+                     + [STATES[state]]) for common, state in rows))
 
 
 def write_data(data: Path) -> None:
-    write_logs(data)
-    write_groups(data)
-    write_irregular_logs(data)
-    for name, write in (("arrays", write_arrays), ("photos", write_photos), ("sounds", write_sounds),
-                        ("vibrations", write_vibrations)):
-        (data / name).mkdir()
-        write(data / name)
+    for write in write_logs, write_clips, write_sparse_table, write_boards:
+        write(data)

@@ -127,7 +127,7 @@ class Scene:
         """Starts `signet-coordinator serve`, and waits until it answers."""
         coordinator = self.start("coordinator", self.programs.coordinator, "serve", "--config", "coordinator.toml",
                                  "--listen", self.address)
-        wait_for(lambda: self._run("status", "--control", "serve.signet.control").returncode == 0, "the coordinator")
+        wait_for(lambda: self.run("status", "--control", "serve.signet.control").returncode == 0, "the coordinator")
         return coordinator
 
     def start_agent(self, board: str, *options: str) -> subprocess.Popen[bytes]:
@@ -158,13 +158,13 @@ class Scene:
         codes = [process.wait(WAIT_S) for process in self.processes]
         assert not any(codes), f"exit codes {codes}"
 
-    def _run(self, *command: str) -> subprocess.CompletedProcess[str]:
+    def run(self, *command: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([self.programs.cli, *command], cwd=self.folder, env=self.environment,
                               capture_output=True, text=True, timeout=WAIT_S, check=False)
 
     def signet(self, *command: str) -> str:
         """The output of a command of `signet`, which must succeed."""
-        done = self._run(*command)
+        done = self.run(*command)
         assert done.returncode in (0, 9, 10, 11), done.stderr  # The last three are states of a saved run.
         return done.stdout
 

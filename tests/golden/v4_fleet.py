@@ -5,14 +5,31 @@ The scene's folder is that of `serve`, and has the boards' data, log.csv. Each b
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
+from pathlib import Path
 from typing import Any
 
-from scene import WAIT_S, Scene, wait_for
+from scene import WAIT_S, Programs, Scene, wait_for
 
 MODEL = "model.power.safetensors"
 #: The prediction service of attic has seen this many rows of later.csv.
 ROWS_SEEN = 72
+
+
+def copy_fleet(programs: Programs, golden: Path) -> Scene:
+    """Git keeps neither the times nor the permissions of files. The copies are new, and keys are private again."""
+    scene = Scene(programs, golden / "data")
+    for source in ("serve", "boards"):
+        shutil.copytree(golden / source, scene.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
+    for key in scene.folder.rglob("*.key"):
+        key.chmod(0o600)
+    return scene
+
+
+def forget_reports(scene: Scene) -> None:
+    file = scene.folder / "signet.deployments"
+    file.write_text(json.dumps({**json.loads(file.read_text()), "boards": []}))
 
 
 def serve_with_keys(scene: Scene) -> subprocess.Popen[bytes]:

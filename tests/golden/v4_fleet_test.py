@@ -1,7 +1,6 @@
 """The coordinator and the boards of tests/golden/v4 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
-import json
 import os
 import shutil
 import sys
@@ -12,7 +11,8 @@ from typing import Any
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene, metadata_of, tensors_of, wait_for
 from v3_runs import saved_runs
-from v4_fleet import MODEL, ROWS_SEEN, follow, models_of, serve_with_keys, start_board, wait_for_report
+from v4_fleet import (MODEL, ROWS_SEEN, copy_fleet, follow, forget_reports, models_of, serve_with_keys, start_board,
+                      wait_for_report)
 
 GOLDEN = Path(__file__).resolve().parent / "v4"
 ATTIC = GOLDEN / "boards/attic"
@@ -21,18 +21,7 @@ PROGRAMS = Programs(*(str(Path(argument).resolve()) for argument in sys.argv[1:]
 
 
 def fleet() -> Scene:
-    """Git keeps neither the times nor the permissions of files. The copies are new, and keys are private again."""
-    scene = Scene(PROGRAMS, GOLDEN / "data")
-    for source in ("serve", "boards"):
-        shutil.copytree(GOLDEN / source, scene.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
-    for key in scene.folder.rglob("*.key"):
-        key.chmod(0o600)
-    return scene
-
-
-def forget_reports(scene: Scene) -> None:
-    file = scene.folder / "signet.deployments"
-    file.write_text(json.dumps({**json.loads(file.read_text()), "boards": []}))
+    return copy_fleet(PROGRAMS, GOLDEN)
 
 
 def offer_run_1_to_attic(scene: Scene, *options: str) -> Any:

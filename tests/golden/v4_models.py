@@ -1,4 +1,4 @@
-"""The kinds of models in v4/models, and the questions that write_runs.py and v4_models_test.py ask about them."""
+"""The kinds of models in v4/models, and the questions that write_runs.py and models_test.py ask about them."""
 from __future__ import annotations
 
 from pathlib import Path

@@ -1,8 +1,7 @@
-// The messages, saved jobs, model files and deployments of version 4. v4_models_test.py has its
+// The messages, saved jobs, model files and deployments of version 4. models_test.py has its
 // predictions, and v4_fleet_test.py runs its coordinator and boards.
 #include "tests/golden/v4.hpp"
 
-#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -11,18 +10,9 @@
 #include "core/base/digest.hpp"
 #include "tests/golden/golden_checks.hpp"
 #include "tests/golden/golden_files.hpp"
-#include "tests/golden/packed.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v4 {
-
-std::vector<std::string> model_folders() {
-  std::vector<std::string> folders;
-  for (const auto& entry : std::filesystem::directory_iterator(golden_file("v4/models")))
-    folders.push_back("v4/models/" + entry.path().filename().string());
-  REQUIRE(folders.size() == 20);
-  return folders;
-}
 
 void check_reference(const BoardModels& files, const std::string& path) {
   INFO(path);
@@ -41,25 +31,17 @@ TEST_CASE("every message of version 4 is decoded with its original content", "[g
 }
 
 TEST_CASE("every model message of version 4 has its original content", "[golden][wire]") {
-  for (const auto& [name, message] : model_messages()) {
-    INFO(name);
-    const Bytes file = golden_bytes("v4/" + name + ".frames");
-    const auto frames = unpacked(file);
-    REQUIRE(frames.size() == 1);
-    CHECK(is_model_frame(frames[0]));
-    const auto read = decode_model_message(frames[0]);
-    if (!read) FAIL(read.error().message);
-    CHECK((*read == message));
-  }
+  for (const auto& [name, message] : model_messages())
+    golden::check_model_message("v4/" + name + ".frames", message);
 }
 
 TEST_CASE("the saved jobs of version 4 keep their keys and values", "[golden][job]") {
-  for (const std::string& folder : model_folders())
+  for (const std::string& folder : golden::folders_in("v4/models", 20))
     golden::check_saved_job(folder + "/saved-job.toml");
 }
 
 TEST_CASE("a model of version 4 keeps its metadata when it is written again", "[golden][model]") {
-  for (const std::string& folder : model_folders()) {
+  for (const std::string& folder : golden::folders_in("v4/models", 20)) {
     golden::check_rewritten_model(folder + "/shared.safetensors", {"test_"});
     golden::check_rewritten_model(folder + "/board.safetensors",
                                   {"board_", "offered_digest", "private_job", "run_test_"});

@@ -7,7 +7,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v4.hpp"
+#include "tests/golden/v5.hpp"
 
 namespace signet::test {
 
@@ -15,8 +15,8 @@ namespace {
 
 Status write_all(const std::string& folder) {
   std::map<std::string, std::vector<Bytes>> files;
-  for (const auto& [name, message] : v4::messages()) files[name] = encode(message);
-  for (const auto& [name, message] : v4::model_messages())
+  for (const auto& [name, message] : v5::messages()) files[name] = encode(message);
+  for (const auto& [name, message] : v5::model_messages())
     files[name] = {encode_model_message(message)};
   for (const auto& [name, frames] : files)
     if (auto done = write_file_atomically(folder + "/" + name + ".frames", packed(frames)); !done)
