@@ -259,16 +259,9 @@ class SampleBatcher final : public RowSink {
 
 struct AllFeatures final : SampleSink {
   std::vector<float> values;
-  const TrainedInputs* checks = nullptr;
-  bool has_windows = false;
+  std::optional<TrainedInputs> checks;
 
-  const TrainedInputs* trained() const override { return checks; }
-  /// A missing sample would shift all later ones against their rows.
-  Status add_unusable(const std::string& file, const std::string& why) override {
-    return has_windows ? Status()
-                       : Error{ErrorKind::Mismatch, file + ": a row has no sample: " + why};
-  }
-
+  const TrainedInputs* trained() const override { return checks ? &*checks : nullptr; }
   Status add(const std::string& /*file*/, std::vector<float> features,
              std::span<const SamplePlace> /*places*/) override {
     values.insert(values.end(), features.begin(), features.end());
@@ -319,8 +312,8 @@ Result<std::vector<float>> read_features(const DataSpec& spec, const std::string
   const auto sources = find_unlabelled(spec, {path}, files);
   if (!sources) return sources.error();
   AllFeatures all;
-  all.checks = trained;
-  all.has_windows = spec.series.windows();
+  // Without windows, a missing sample would shift all later ones against their rows.
+  if (trained != nullptr) all.checks.emplace(*trained).keeps_empty_rows = !spec.series.windows();
   if (auto read = stream_samples(spec, *sources, files, all); !read) return read.error();
   return std::move(all.values);
 }

@@ -83,7 +83,7 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
                       SampleSink& sink);
 
 /// The features of all samples at `path`, [samples, inputs]. Also fails at an unreadable row, and
-/// with `trained` at an empty one or a wrong unit.
+/// with `trained` at a wrong unit. Without windows, each row is a sample, even an empty one.
 Result<std::vector<float>> read_features(const DataSpec& spec, const std::string& path,
                                          const DataFiles& files,
                                          const TrainedInputs* trained = nullptr);

@@ -25,6 +25,7 @@ struct TrainedRange {
 struct TrainedInputs {
   RowTraits rows = {};
   std::vector<TrainedRange> ranges = {};  ///< for each column of a row; empty: unknown
+  bool keeps_empty_rows = false;          ///< a row without any value is a sample
 };
 
 }  // namespace signet

@@ -205,9 +205,18 @@ def check_units():
         assert not answer and re.search(r"\bA\b.*\bW\b", refusal), (answer, refusal)
 
 
+def check_empty_row():
+    """With the model of check_units(): the row keeps its place, and gets the answer for the mean power."""
+    Path("new.csv").write_text("power,heat\n1000 W,1\n,1\n2000 W,1\n")
+    samples, outputs = np.loadtxt(run(LIBRARY, "m.safetensors", "new.csv")[0].splitlines())
+    np.testing.assert_array_equal(samples, [1000, np.nan, 2000])
+    np.testing.assert_allclose(outputs, [30, 35, 40], atol=1)
+
+
 with tempfile.TemporaryDirectory() as folder:
     os.chdir(folder)
     check_units()
+    check_empty_row()
 
 for seed in range(int(sys.argv[5]) if len(sys.argv) > 5 else 12):
     with tempfile.TemporaryDirectory() as folder:

@@ -37,7 +37,7 @@ class ModelCheckStep final : public RowFilter {
     row.digest = mix(digest(std::as_bytes(std::span(measured_))), hash_text(row.group));
     const bool is_empty =
         std::ranges::all_of(measured_, [](float value) { return std::isnan(value); });
-    row.is_blank = is_empty && !time_suffices_;
+    row.is_blank = is_empty && !time_suffices_ && !reading().trained->keeps_empty_rows;
     row.ends_sample = row.ends_sample && !row.is_blank;
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;

@@ -10,7 +10,8 @@ namespace signet {
 inline namespace v1 {
 
 /// Reads the samples of a file, a folder or a pattern as `signet predict` does, with the settings
-/// in the model's file. The result is the argument of Model::predict().
+/// in the model's file. The result is the argument of Model::predict(). For a model without
+/// windows, each row is a sample; an empty one has only missing values (NaN).
 ///
 /// Throws SignetError if the data do not suit the model, or if a row cannot be read.
 std::vector<float> read_samples(const Model& model, const std::string& path);
