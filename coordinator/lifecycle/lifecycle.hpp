@@ -85,7 +85,8 @@ class Lifecycle {
   const Sizing* sizing() const { return sizing_ ? &*sizing_ : nullptr; }
   /// The rest of round.wait_s, if the run lacks boards and its end changes anything.
   std::optional<Duration> wait_left() const;
-  /// True during a run, unless it waits for its first boards, which may never come.
+  /// True during a run, unless it waits for its first boards, or no round could close for a
+  /// minute because boards pause or are gone.
   bool needs_machine_awake() const;
 
  private:
@@ -118,6 +119,7 @@ class Lifecycle {
   std::size_t present() const;
   std::size_t needed() const;
   bool lacks_boards() const;
+  bool is_stalled() const;
   std::string lack_text() const;
   void give_up(std::string why);
 
@@ -144,6 +146,7 @@ class Lifecycle {
   std::set<std::string> invited_;  // the boards that the next phase waits for
   // Its current wait:
   Duration waited_{}, wait_{};
+  Duration stalled_{};  // without a break, in the open round
   bool wait_over_ = false;
   std::optional<RoundId> round_;  // none before the run has begun
 };

@@ -15,6 +15,9 @@ namespace {
 constexpr Duration kWaitAfterSleep = std::chrono::minutes(1);
 // A board may need hours to read its pictures, but a nightly run must end before the next one.
 constexpr Duration kReadingMax = std::chrono::hours(12);
+// An idle laptop may sleep as soon as it is allowed to. A slowed board, which pauses in each round,
+// or a short loss of the network must not cause that.
+constexpr Duration kStalledAwake = std::chrono::minutes(1);
 
 }  // namespace
 
@@ -74,8 +77,16 @@ std::optional<Duration> Lifecycle::wait_left() const {
   return std::max(wait_ - waited_, Duration::zero());
 }
 
+/// True if no round can close until a board comes or ends its pause.
+bool Lifecycle::is_stalled() const {
+  if (awaited() == nullptr) return false;
+  if (present() < needed()) return true;
+  return has_begun() && machine_->roster().pausing_count() > 0 &&
+         machine_->roster().missing_count() == 0;
+}
+
 bool Lifecycle::needs_machine_awake() const {
-  if (!task_) return false;
+  if (!task_ || stalled_ >= kStalledAwake) return false;
   if (has_begun() || (serving_ && is_limited())) return true;
   return phase_ != Phase::Opening && (awaited() == nullptr || present() >= needed());
 }
@@ -85,7 +96,7 @@ void Lifecycle::begin_wait() {
   const RoundSpec& round = job_->round;
   const bool goes_on = is_limited() && task_->waited > Duration::zero();
   wait_ = goes_on ? std::max(round.wait - task_->waited, round.silence) : round.wait;
-  waited_ = {};
+  waited_ = stalled_ = {};
   wait_over_ = false;
   round_.reset();
 }
@@ -96,13 +107,14 @@ void Lifecycle::pass_time(Duration time) {
     return;
   }
   if (phase_ == Phase::Opening) waited_ += time;
-  if (!serving_ || is_interrupted() || awaited() == nullptr) return;
+  stalled_ = is_stalled() ? stalled_ + time : Duration::zero();
+  if (is_interrupted() || awaited() == nullptr) return;
   if (has_begun() && round_ != machine_->replica().next_round()) {
     round_ = machine_->replica().next_round();
-    waited_ = {};
+    waited_ = stalled_ = {};
     wait_ = std::max(job_->round.wait, job_->round.rejoin);
   }
-  if (has_begun() && !lacks_boards()) return;
+  if (!serving_ || (has_begun() && !lacks_boards())) return;
   waited_ += time;
   task_->waited += time;
   if (waited_ >= wait_) end_wait();

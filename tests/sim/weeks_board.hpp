@@ -56,6 +56,7 @@ class Board {
     peer = std::move(id);
     step(now, Connected{});
   }
+  void set_pace(Instant now, Pace pace) { step(now, AllowanceChanged{{pace, "too hot"}}); }
   std::uint64_t offer_in_use(const std::string& job) const {
     return client_.decisions().contains(job) ? client_.decisions().at(job).offer : 0;
   }

@@ -98,6 +98,32 @@ TEST_CASE("a retraining fails if all its boards die in the middle", "[weeks]") {
   CHECK(fleet.runs.at(2).end == End::Failed);
 }
 
+TEST_CASE("the machine may sleep once no round could close for a minute", "[weeks]") {
+  const bool pauses = GENERATE(true, false);
+  Fleet fleet;
+  const auto set_boards = [&](bool working) {
+    for (const std::size_t i : {3U, 4U}) {
+      Board& board = fleet.boards[i];
+      if (pauses) board.set_pace(fleet.now(), working ? Pace::Full : Pace::Paused);
+      if (!pauses) working ? board.switch_on(fleet.now()) : board.switch_off(fleet.now());
+    }
+  };
+  const auto is_awake = [&] { return fleet.life().needs_machine_awake(); };
+  fleet.waiting_starts = {"rooms"};
+  fleet.pass(seconds(4));
+  REQUIRE(fleet.runs.at(1).boards.size() == 2);
+  set_boards(false);
+  fleet.pass(seconds(55));
+  CHECK(is_awake());
+  fleet.pass(seconds(25));
+  CHECK_FALSE(is_awake());
+  REQUIRE(fleet.runs.at(1).end == End::None);
+  set_boards(true);
+  fleet.pass_until(is_awake, seconds(5));
+  fleet.pass_until([&] { return !is_awake(); }, kWait);
+  CHECK(fleet.runs.at(1).end == End::Offered);
+}
+
 TEST_CASE("a run that lacks boards gives way to another job, and reopens even after a restart",
           "[weeks]") {
   Fleet fleet;
