@@ -76,12 +76,14 @@ complete -o default -F )bash" +
 }
 
 std::string zsh_completion(const ProgramHelp& program) {
+  // In a folder of fpath, the file is the body of this function, and must call what it defines.
+  const std::string function = "_" + program.name;
   std::string commands, cases;
   for (const CommandHelp& command : program.commands) {
     commands += "  '" + command.name + ":" + zsh_text(command.text) + "'\n";
     cases += "  " + command.name + ") " + zsh_arguments(command.options) + " ;;\n";
   }
-  return "#compdef " + program.name + "\nlocal -a names=(\n" + commands +
+  return "#compdef " + program.name + "\n" + function + "() {\nlocal -a names=(\n" + commands +
          ")\nif [[ $words[2] == -* ]]; then\n  " + zsh_arguments(program.options) + R"zsh(
   return
 elif ((CURRENT == 2)) || [[ $words[2] == help ]]; then
@@ -92,7 +94,11 @@ shift words
 ((CURRENT--))
 case $words[1] in
 )zsh" + cases +
-         "esac\n";
+         "esac\n}\nif [[ $funcstack[1] == " + function +
+         " && $zsh_eval_context[-1] != file ]]; then\n  " + function +
+         " \"$@\"\nelse\n  (($+functions[compdef])) || { autoload -Uz compinit && compinit -i; }\n "
+         " compdef " +
+         function + " " + program.name + "\nfi\n";
 }
 
 }  // namespace signet

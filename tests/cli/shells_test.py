@@ -57,6 +57,10 @@ class Shells(Workbench):
     def test_zsh_completes_commands_options_and_paths(self):
         self.check_completion("zsh", ["-f"], "fpath=($PWD $fpath); autoload compinit; compinit -u -D")
 
+    def test_zsh_completes_after_source_with_and_without_compinit(self):
+        for before in "", "autoload compinit; compinit -u -D; ":
+            self.check_completion("zsh", ["-f"], before + "for script in _signet*; do source <(cat $script); done")
+
     def test_a_manual_page_has_each_option_of_each_command(self):
         for program in PROGRAMS:
             rest = ROOT / program.parent.name / "deploy" / (program.name + ".man")
