@@ -22,7 +22,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
 # A build folder of any name is no part of the sources, for git and for the tests that ask it.
-if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
+if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR AND NOT EXISTS ${PROJECT_BINARY_DIR}/.gitignore)
   file(WRITE ${PROJECT_BINARY_DIR}/.gitignore "*\n")
 endif()
 include(SignetDependencies)  # every package we link, in one place
