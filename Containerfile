@@ -9,7 +9,7 @@ RUN root=/tmp/dev caller_folder=/ bash -ec '. /tmp/dev/common.sh; . /tmp/dev/pac
     && apt-get clean && rm -r /tmp/dev \
     && git config --system safe.directory /signet
 
-ENV CCACHE_DIR=/signet/build/ccache
+ENV CCACHE_DIR=/signet/build/ccache SIGNET_IN_CONTAINER=1
 WORKDIR /signet
 ENTRYPOINT ["./dev", "cross"]
 CMD ["arm64", "--no-tests"]

@@ -54,6 +54,16 @@ expect_refusal() { # PATTERN COMMAND...
   [[ $said != *step:* ]] || fail "'${*:2}' was refused too late: $said"
 }
 
+jobs_with() ( # FREE_KB, on eight processors
+  unset SIGNET_JOBS
+  say "MemAvailable: $1 kB" >"$root/meminfo"
+  # shellcheck disable=SC2317  # jobs_at_once calls them
+  nproc() { say 8; } && awk() { command awk "$1" "$root/meminfo"; }
+  jobs_at_once
+)
+said=$(for free in 900000 1100000 3200000 20000000; do jobs_with $free; done)
+[[ $said == 1138 ]] || fail "the numbers of compilers are $said"
+
 use_system debian bookworm 2.36
 said=$(run_cross arm64 --no-tests)
 expect_lines "$said" 'install here .*g\+\+-aarch64' 'sysroot arm64' 'build arm64 signet_packages' 'package arm64'

@@ -69,10 +69,12 @@ quietly() { # TEXT LOG COMMAND...
   return "$code"
 }
 
-# Returns the files in build/ to the user, except the root file systems.
+# Returns the files in build/ to the user, except the root file systems. A container mounts build/packages separately.
 give_back_build() { # USER:GROUP
-  [[ -d $root/build ]] || return 0
-  find "$root/build" -xdev -path "$root/build/rootfs-*" -prune -o -user 0 -exec chown -h "$1" {} +
+  local folder
+  for folder in "$root"/build{,/packages}; do
+    [[ ! -d $folder ]] || find "$folder" -xdev -path "$root/build/rootfs-*" -prune -o -user 0 -exec chown -h "$1" {} +
+  done
 }
 
 # Number of parallel compilers: one per processor, and per GiB of free memory.
@@ -83,7 +85,7 @@ jobs_at_once() {
   else
     jobs=$(nproc)
     free=$(awk '/^MemAvailable:/ { print int($2 / 1048576) }' /proc/meminfo)
-    ((free >= 1 && free < jobs)) && jobs=$free
+    if [[ -n $free ]] && ((free < jobs)); then jobs=$((free > 0 ? free : 1)); fi
   fi
   printf '%s' "$jobs"
 }
