@@ -59,7 +59,9 @@ expect_votes() { # TEXT: rounds close from here on
 lay_stand_ins() {
   local commands=$device_disk/usr/local/bin
   printf '#!/bin/sh\nexec "$@"\n' >"$commands/sudo"
-  printf '#!/bin/sh\nshift\nexec sh -c "$*"\n' >"$commands/ssh"
+  # Raspberry Pi OS asks for the password of sudo, which needs a terminal.
+  # shellcheck disable=SC2016  # the shell in the container expands it
+  printf '#!/bin/sh\n[ "$1" = -t ] || exit 1\nshift 2\nexec sh -c "$*"\n' >"$commands/ssh"
   ln -s /usr/bin/true "$commands/git"
   ln -s /usr/bin/true "$device_disk/root/dev"
   printf 'board\n' >"$device_disk/root/boards"
