@@ -30,6 +30,12 @@ list(TRANSFORM signet_parser_tests PREPEND test_)
 add_custom_target(parser_tests)
 add_dependencies(parser_tests ${signet_parser_tests})
 
+# The programs that test threads, or start the daemons. `./dev test threads` runs them with ThreadSanitizer.
+set(signet_thread_tests agent_model external_trainer page platform system)
+list(TRANSFORM signet_thread_tests PREPEND test_)
+add_custom_target(thread_tests)
+add_dependencies(thread_tests ${signet_thread_tests} signet_programs)
+
 find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)  # Debian's, which has the packages of tests
 include(suites.cmake)
 

@@ -4,6 +4,7 @@
 #   quick          the suite of ./dev test; all tests but those with the option SLOW or LONG, or the Catch2 tag [slow]
 #   long           tests with the option LONG, which CI does not repeat under the sanitizers
 #   parsers        the programs of signet_parser_tests
+#   threads        the programs of signet_thread_tests, and scripts that set this label
 #
 # For ./dev, each line of suites.list has a folder, "quick" or "slow", and the targets that these tests need.
 set(signet_suites ${CMAKE_CURRENT_BINARY_DIR}/suites.list)
@@ -33,10 +34,13 @@ function(signet_discover_tests program module folder speed tags)
   if(program IN_LIST signet_parser_tests)
     set(parsers LABELS parsers)
   endif()
+  if(program IN_LIST signet_thread_tests)
+    set(threads LABELS threads)
+  endif()
   # Skipped tests are counted as such: SKIP of tests/support/catch.hpp, unless something failed.
   catch_discover_tests(${program} TEST_PREFIX "${module}: " TEST_SPEC "${filter}"
     PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds}
-               LABELS ${folder} LABELS ${speed} ${parsers})
+               LABELS ${folder} LABELS ${speed} ${parsers} ${threads})
 endfunction()
 
 # signet_add_tests(MODULE [PROGRAM NAME] [SLOW] SOURCES files... LINK targets...): Catch2 tests in the program
@@ -85,6 +89,9 @@ endfunction()
 # bash, which exits with 4 if it is skipped. It also needs the targets whose files its arguments name.
 function(signet_add_script name script)
   cmake_parse_arguments(ARG "SLOW;LONG" "TIMEOUT" "NEEDS" TIMEOUT ${signet_test_seconds} ${ARGN})
+  if(ARG_TIMEOUT LESS signet_test_seconds)
+    set(ARG_TIMEOUT ${signet_test_seconds})
+  endif()
   set(interpreter bash)
   if(script MATCHES "[.]py$")
     set(interpreter ${SIGNET_PYTHON} -B)

@@ -52,16 +52,16 @@ need_packages_of_preset() {
   need_packages "${groups[@]}"
 }
 
-run_build() {
-  (($# <= 1)) || fail_usage "./dev build takes one preset; there are: $presets"
+run_build() { # [PRESET [TARGET...]]
   local preset=${1:-release}
   require_preset "$preset"
   [[ $preset =~ ^(amd64|arm64|armhf|armv6)$ ]] && {
+    (($# == 1)) || fail_usage "./dev build $preset makes the packages, and takes no targets"
     run_cross "$preset" --no-tests
     return
   }
   need_packages_of_preset "$preset"
-  build_preset "$preset"
+  build_preset "$preset" "${@:2}"
 }
 
 run_programs() {

@@ -91,6 +91,8 @@ helm  catatonit                is the first process of its pods
 helm  iproute2                 sets up its network
 asan  clang                    the compiler with the sanitizers
 asan  libclang-rt-dev          the sanitizers themselves
+asan  llvm                     names the functions in their reports
+asan  lld                      links the programs quickly
 arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
 armhf g++-arm-linux-gnueabihf  compiler for 32-bit boards
 armv6 g++-arm-linux-gnueabi    compiler for the Raspberry Pi 1 and Zero

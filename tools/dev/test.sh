@@ -63,7 +63,7 @@ test_folder() { # FOLDER [CTEST ARGUMENT...]
 }
 
 run_tests() { # [PRESET | FOLDER] [--complete] [-- CTEST ARGUMENT...]
-  local given=$# preset=dev name='' folder='' complete=''
+  local given=$# preset=dev name='' folder='' complete='' targets=()
   while (($# > 0)) && [[ $1 != -- ]]; do
     if [[ $1 == --complete ]]; then
       complete=yes
@@ -84,6 +84,10 @@ run_tests() { # [PRESET | FOLDER] [--complete] [-- CTEST ARGUMENT...]
       return
       ;;
     dev | unity | asan | parsers | tsan) preset=$name ;;
+    threads)
+      preset=tsan targets=(thread_tests)
+      set -- -L '^threads$' "$@"
+      ;;
     *) folder=$(folder_of_tests "$name") ;;
   esac
   need_packages_of_preset "$preset"
@@ -93,7 +97,7 @@ run_tests() { # [PRESET | FOLDER] [--complete] [-- CTEST ARGUMENT...]
   elif [[ -n $folder ]]; then
     test_folder "$folder" "$@"
   else
-    build_preset "$preset"
+    build_preset "$preset" "${targets[@]}"
     run_ctest "$preset" "$@"
   fi
 }
@@ -131,16 +135,36 @@ unexpected_skips() { # EXPECTED_REASONS LOG OUTPUT_OF_TESTS
     END { for (name in skipped) print "unexpected skip: " name skipped[name] }' "$@"
 }
 
+# Sanitizers write their reports into this folder, because a test that kills or restarts a program may not notice its
+# end. The programs may run as another user.
+collect_reports_in() { # FOLDER
+  chmod 1777 "$1"
+  install -m 644 "$root/tests/tsan.supp" "$1"
+  export ASAN_OPTIONS="${ASAN_OPTIONS:-} log_path=$1/report"
+  export TSAN_OPTIONS="${TSAN_OPTIONS:-} log_path=$1/report suppressions=$1/tsan.supp"
+}
+
+# Prints the reports, deletes the folder, and fails if there was one.
+check_reports_in() { # FOLDER
+  local found
+  found=$(find "$1" -name 'report.*' -exec head -n 80 {} +)
+  rm -rf "$1"
+  [[ -z $found ]] || say "$found"$'\n'"a sanitizer has reported the errors above"
+  [[ -z $found ]]
+}
+
 # Runs the tests of a built preset; the last line printed counts them. If the caller has set `complete`, an unexpected
 # skip is a failure. `left_out` is printed before the count.
 run_ctest() { # PRESET [CTEST ARGUMENT...]
-  local preset=$1 started skips code=0 log=$root/build/$1.ctest.log
+  local preset=$1 started skips reports='' code=0 log=$root/build/$1.ctest.log
   shift
   started=$(now_ms)
   say "testing $preset"
+  if [[ $preset =~ ^(asan|tsan)$ ]]; then reports=$(mktemp -d) && collect_reports_in "$reports"; fi
   (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary -j 2 "$@") 2>&1 |
     tee "$log" | show_only_failures || code=${PIPESTATUS[0]}
   say "tested in $(seconds_since "$started"); every test is in ${log#"$root"/}"
+  if [[ -n $reports ]]; then check_reports_in "$reports" || code=1; fi
   if [[ -n ${left_out:-} ]]; then say "$left_out"; fi
   if [[ -n ${complete:-} ]]; then
     skips=$(unexpected_skips "$root/tests/expected_skips.txt" "$log" "$root/build/$preset/Testing/Temporary/LastTest.log")
