@@ -41,21 +41,39 @@ jobs:
 
   # Formatting, lint and warnings as errors depend on the tools of Debian 12.
   debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [default, asan, tsan, attacks, mutants, boards, release]
+    env:
+      CCACHE_DIR: /var/cache/ccache
+      CCACHE_MAXSIZE: 1G
     runs-on: ubuntu-24.04
     container:
       image: debian:bookworm
       options: --init  # Tests wait for orphaned processes to disappear.
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       # Without git, the checkout would have no history.
-      - run: apt-get update && apt-get install -y git ca-certificates procps
+      - run: apt-get update && apt-get install -y git ca-certificates procps zstd
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       # The runner's user owns the folder, and the container runs as root.
       - run: chown -R 0:0 .
-      - run: .ci/run
+      - uses: actions/cache/restore@v5
+        id: cache
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-${{ matrix.group }}-${{ github.sha }}
+          restore-keys: ccache-${{ matrix.group }}-
+      - run: .ci/run ${{ matrix.group }}
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ${{ steps.cache.outputs.cache-primary-key }}
 
   conda:
     runs-on: ubuntu-24.04
@@ -65,7 +83,7 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: ./dev conda
 
   container:
@@ -80,8 +98,10 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: docker build -t signet-build -f Containerfile .
-      - run: docker run --rm -v "$PWD:/signet" signet-build arm64 --no-tests
+      - name: The manual's commands, with Docker
+        run: eval "$(sed -n '/^podman build /,/ --no-tests$/{s/^podman/docker/; p}' docs/building.md)"
+      - name: The packages belong to the user
+        run: test -O build/packages/arm64/signet-agent_*.deb
 
   macos:
     runs-on: macos-26

@@ -26,7 +26,7 @@ if(NOT CMAKE_CROSSCOMPILING)
       version_test.sh)
     signet_add_script("tidy: a release has the files of all architectures with checksums, and the version of its tag"
       release_test.sh)
-    signet_add_script("tidy: CI fails unless its required steps finish, and names the optional ones that it leaves out"
+    signet_add_script("tidy: each group of CI is a job, and fails unless all its steps pass"
       ci_test.sh SLOW)
   endif()
 endif()

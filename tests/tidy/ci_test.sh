@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# .ci/run with a ./dev that only says what was asked: the limits, what is left out, and the last line.
+# .ci/run with a ./dev that only says what was asked: the groups, the limit, and the last line.
 set -euo pipefail
 
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd -P)
@@ -13,20 +13,17 @@ git -C "$folder" init -q
 git -C "$folder" commit -q --allow-empty -m first
 git -C "$folder" commit -q --allow-empty -m second
 
-# It says that the tests took 600 s to build and 300 s to run.
 cat >"$folder/dev" <<'DEV'
 #!/usr/bin/env bash
 echo "$*" >>"$(dirname "$0")/asked"
 case "$*" in
+  "${FAKE_FAILING:-none}"*) exit 1 ;;
   "test --complete")
-    echo "building dev ... 600.5 s"
     printf '%b' "${FAKE_TESTS:-}" >build/dev.ctest.log
     [[ ${FAKE_SLOW:-} != test ]] || sleep 60
-    echo "tested in 300.2 s; every test is in build/dev.ctest.log"
     echo "12 passed, 0 failed, 1 skipped"
     ;;
   kills*) echo "a round was lost" && exit "${FAKE_KILLS:-0}" ;;
-  "${FAKE_FAILING:-none}"*) exit 1 ;;
   "${FAKE_SLOW:-none}"*) sleep 60 ;;
 esac
 DEV
@@ -64,22 +61,34 @@ printf '#!/bin/sh\necho OK\n' >"$folder/build/dev/tests/tidy/test_tidy"
 mkdir "$folder/build/dev/tests/system"
 cp "$folder/bin/ninja" "$folder/build/dev/tests/system/test_system"
 chmod +x "$folder/build/dev/tests/tidy/test_tidy"
-# Enough for all but the sanitizers, whose tests run for twice as long.
-run 0 --minutes 15
-has 'left out: address and undefined behaviour sanitizers (needs about 1680 s)'
-ends_with '12 passed, 0 failed, 1 skipped'
-grep -q '^test asan' "$folder/asked" && fail 'a step was begun that cannot end in time'
+
+# Each group is a job of the workflow, runs its whole list, and fails with any of its steps.
+declare -A steps=(
+  [default]='test --complete,format --check,lint,page --check,neon,test parsers,bench --preset dev quick,bench arm arm64 --check,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
+  [asan]='test asan -- --label-exclude ^long$'
+  [tsan]='test threads'
+  [attacks]='hostile --preset dev --seconds 1,fuzz --seconds 4'
+  [mutants]='sim --mutants'
+  [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm armhf armv6 --check,neon armhf'
+  [release]='build release,build dev test_system,check32')
+asked() { [[ $(paste -sd , "$folder/asked") == "$1" ]] || fail "the steps were: $(<"$folder/asked")"; }
+jobs=$(sed -n 's/^ *group: \[\(.*\)\]$/\1/p' "$here/../../.github/workflows/test.yml" | tr -d ,)
+run 2 no-such-revision
+has "[${jobs// /|}]"
+for group in $jobs; do
+  run 0 "$group" --minutes 1
+  asked "${steps[$group]}"
+  IFS=, read -ra commands <<<"${steps[$group]}"
+  for command in "${commands[@]}"; do FAKE_FAILING=$command run 1 "$group"; done
+done
+FAKE_FAILING=mca run 1 boards
+ends_with '3 passed, 1 failed'
 
 FAKE_KILLS=3 run 1
 has 'failed: kills'
 tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not repeat the cause'
 
-[[ $(head -n 6 "$folder/asked" | paste -sd ,) == 'test --complete,format --check,lint,page --check,neon,test parsers' ]] ||
-  fail 'the required steps do not come first, or lint is limited'
-
-for command in format lint 'page --check' neon 'test parsers' 'bench --preset dev quick' 'bench arm arm64'; do
-  FAKE_FAILING=$command run 1
-done
+asked "${steps[default]}"
 
 # The time ends before any test has run.
 FAKE_SLOW='test' run 1 --minutes 0.04
@@ -88,7 +97,7 @@ has 'failed: format (not started'
 has 'failed: lint (not started'
 has 'failed: NEON kernels under qemu (not started'
 has 'failed: parsers under the sanitizers (not started'
-has 'left out: kills'
+has 'failed: kills (not started'
 ends_with '0 passed, 0 failed'
 
 # The tests that have ended by then are counted.
@@ -100,10 +109,7 @@ FAKE_SLOW=lint run 1 --minutes 0.1
 has 'failed: lint ('
 ends_with '12 passed, 0 failed, 1 skipped'
 
-FAKE_SLOW=mca run 0 --minutes 0.15
-has 'left out: cycles on ARM processors (stopped after'
-
-run 2 no-such-revision
+run 2 asan tsan
 run 2 --minutes soon
 run 2 HEAD HEAD^
 run 2 --hours 1
