@@ -233,45 +233,7 @@ Json intervals_json(const IntervalCounts& counts) {
           {"mean_width", counts.values > 0 ? Json(counts.width_sum / values) : Json()}};
 }
 
-}  // namespace evaluation_text_detail
-
-std::string evaluation_table(const ModelCard& card, const Evaluation& e) {
-  using evaluation_text_detail::classes_table;
-  using evaluation_text_detail::confusion_table;
-  using evaluation_text_detail::kMatrixMax;
-  using evaluation_text_detail::mistakes_table;
-  using evaluation_text_detail::quantile;
-  using evaluation_text_detail::targets_table;
-  const Quality& q = e.quality;
-  std::string text = table_row("samples", std::to_string(q.samples));
-  if (!card.adapted_from.empty())
-    text += table_row("model", "adapted to the samples of one board; no privacy guarantee");
-  if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
-  text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
-                             : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
-  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q);
-  if (e.trained) text += evaluation_text_detail::new_samples_row(*e.trained);
-  if (e.intervals) text += evaluation_text_detail::intervals_row(*e.intervals);
-  text += warning_rows(q);
-  if (!e.classes.empty()) {
-    text += classes_table(card, e);
-    text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
-  }
-  if (!e.targets.empty()) text += targets_table(card, e);
-  if (card.data.series.is_curve()) text += evaluation_text_detail::steps_table(card, e);
-  if (!e.errors.empty())
-    text += table_row("median error", fmt::format("{:.4g}", quantile(e.errors, 0.5))) +
-            table_row("99 % below", fmt::format("{:.4g}", quantile(e.errors, 0.99))) +
-            table_row("largest error", fmt::format("{:.4g}", e.errors.back()));
-  if (e.alarms) text += evaluation_text_detail::alarm_rows(*e.alarms);
-  return text;
-}
-
-std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
-  using evaluation_text_detail::classes_json;
-  using evaluation_text_detail::confusion_json;
-  using evaluation_text_detail::quantile;
-  using evaluation_text_detail::targets_json;
+Json result_json(const ModelCard& card, const Evaluation& e) {
   const Quality& q = e.quality;
   Json json{{"samples", q.samples}, {"loss", or_null(q.score.loss)}};
   if (q.score.mean_error) json["mean_error"] = *q.score.mean_error;
@@ -293,18 +255,64 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& e) {
                      {"mean_error", or_null(e.worst->score.mean_error)}};
   if (e.trained) {
     json["trained_samples"] = e.trained->samples;
-    json["new_samples"] = evaluation_text_detail::new_samples_json(e.trained->others);
+    json["new_samples"] = new_samples_json(e.trained->others);
   }
   json["warnings"] = q.warnings;
   json["adapted"] = !card.adapted_from.empty();
   if (!e.targets.empty()) json["targets"] = targets_json(card, e);
-  if (card.data.series.is_curve()) json["steps"] = evaluation_text_detail::steps_json(card, e);
-  if (e.intervals) json["intervals"] = evaluation_text_detail::intervals_json(*e.intervals);
+  if (card.data.series.is_curve()) json["steps"] = steps_json(card, e);
   if (!e.errors.empty())
     json["errors"] = {{"median", quantile(e.errors, 0.5)},
                       {"share_99", quantile(e.errors, 0.99)},
                       {"largest", e.errors.back()}};
-  if (e.alarms) json["alarms"] = evaluation_text_detail::alarms_json(*e.alarms);
+  return json;
+}
+
+}  // namespace evaluation_text_detail
+
+std::string evaluation_table(const ModelCard& card, const Evaluation& e,
+                             const Evaluation& network) {
+  using evaluation_text_detail::classes_table;
+  using evaluation_text_detail::confusion_table;
+  using evaluation_text_detail::kMatrixMax;
+  using evaluation_text_detail::mistakes_table;
+  using evaluation_text_detail::quantile;
+  using evaluation_text_detail::targets_table;
+  const Quality& q = e.quality;
+  std::string text = table_row("samples", std::to_string(q.samples));
+  if (!card.adapted_from.empty())
+    text += table_row("model", "adapted to the samples of one board; no privacy guarantee");
+  if (q.score.accuracy) text += table_row("accuracy", score_figure(q.score, q.targets));
+  text += q.score.mean_error ? table_row("result", score_text(q.score, q.targets))
+                             : table_row("loss", human_loss(q.score.loss.value_or(NAN)));
+  if (const std::string alone = score_text(network.quality.score, q.targets);
+      alone != score_text(q.score, q.targets))
+    text +=
+        table_row("network alone", alone + "  (as in ONNX: not blended with the trivial answer)");
+  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q);
+  if (e.trained) text += evaluation_text_detail::new_samples_row(*e.trained);
+  if (e.intervals) text += evaluation_text_detail::intervals_row(*e.intervals);
+  text += warning_rows(q);
+  if (!e.classes.empty()) {
+    text += classes_table(card, e);
+    text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
+  }
+  if (!e.targets.empty()) text += targets_table(card, e);
+  if (card.data.series.is_curve()) text += evaluation_text_detail::steps_table(card, e);
+  if (!e.errors.empty())
+    text += table_row("median error", fmt::format("{:.4g}", quantile(e.errors, 0.5))) +
+            table_row("99 % below", fmt::format("{:.4g}", quantile(e.errors, 0.99))) +
+            table_row("largest error", fmt::format("{:.4g}", e.errors.back()));
+  if (e.alarms) text += evaluation_text_detail::alarm_rows(*e.alarms);
+  return text;
+}
+
+std::string evaluation_json(const ModelCard& card, const Evaluation& e, const Evaluation& network) {
+  using namespace evaluation_text_detail;
+  Json json = result_json(card, network);
+  if (card.forecasts_changes()) json["answers"] = result_json(card, e);
+  if (e.intervals) json["intervals"] = intervals_json(*e.intervals);
+  if (e.alarms) json["alarms"] = alarms_json(*e.alarms);
   return print_json(json, 2) + "\n";
 }
 

@@ -7,8 +7,11 @@
 
 namespace signet {
 
-/// The results of an evaluation for people, and as JSON (docs/formats.md lists the keys).
-std::string evaluation_table(const ModelCard& card, const Evaluation& evaluation);
-std::string evaluation_json(const ModelCard& card, const Evaluation& evaluation);
+/// The results of an evaluation for people, and as JSON (docs/formats.md lists the keys). `answers`
+/// judges what `predict` gives, which for a forecast differs from the outputs of the `network`.
+std::string evaluation_table(const ModelCard& card, const Evaluation& answers,
+                             const Evaluation& network);
+std::string evaluation_json(const ModelCard& card, const Evaluation& answers,
+                            const Evaluation& network);
 
 }  // namespace signet

@@ -7,15 +7,14 @@
 #include "agent/follow/file_state.hpp"
 #include "core/base/data_files.hpp"
 #include "core/data/settings/spec.hpp"
-#include "core/predict/alarms/alarms.hpp"
-#include "core/predict/forecasts/forecast_fallback.hpp"
+#include "core/predict/answer_stream.hpp"
 
 namespace signet {
 
 /// The number of earlier rows whose predictions the answer for a row depends on. The service
 /// predicts them again at its start, and for a new model.
 inline std::uint64_t rows_recalled(const DataSpec& spec) {
-  return ForecastFallback::rows_remembered(spec.series) + Alarms::rows_remembered(spec.series);
+  return AnswerStream::rows_remembered(spec.series);
 }
 
 /// The beginning of a file whose rows the service has seen before.

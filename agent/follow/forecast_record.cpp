@@ -16,27 +16,34 @@ constexpr Duration kErrorEvery = std::chrono::hours(1), kIntervalsEvery = std::c
 
 }  // namespace forecast_record_detail
 
-ForecastRecord::ForecastRecord(const PredictOptions& options, Warn warn)
+ForecastRecord::ForecastRecord(const PredictOptions& options, Intervals& intervals, Warn warn)
     : model_path_(options.model),
       data_path_(options.data),
       coverage_(options.coverage),
-      warn_(std::move(warn)) {}
+      warn_(std::move(warn)),
+      intervals_(intervals) {}
+
+std::string ForecastRecord::subject_of(const ModelCard& card) const {
+  return card.forecasts_changes() ? json_text(data_path_ + " " + outputs_key(card.data)) : "";
+}
+
+bool ForecastRecord::continues_with(const ModelCard& card) const {
+  return subject_of(card) == subject_ && live_error_path(model_path_, card.job) == error_file_.path;
+}
+
+void ForecastRecord::end_before(const ModelCard& next) {
+  if (continues_with(next)) return;
+  save(kNever);
+  intervals_ = {};
+  recent_ = {};
+  reported_ = {};
+}
 
 void ForecastRecord::use(const ModelCard& card) {
-  const std::string path = live_error_path(model_path_, card.job);
-  const std::string subject =
-      card.forecasts_changes() ? json_text(data_path_ + " " + outputs_key(card.data)) : "";
-  const bool continues = subject == subject_ && path == error_file_.path;
-  if (!continues) {
-    save(kNever);
-    intervals_ = {};
-    recent_ = {};
-    reported_ = {};
-  }
-  intervals_.use(card, coverage_);
   recent_.use(card);
-  if (continues) return;
-  subject_ = subject;
+  if (continues_with(card)) return;
+  const std::string path = live_error_path(model_path_, card.job);
+  subject_ = subject_of(card);
   error_file_ = {path};
   intervals_file_ = {std::filesystem::path(path).replace_extension(".intervals").string()};
   if (!subject_.empty()) load(card);
@@ -69,10 +76,8 @@ void ForecastRecord::load(const ModelCard& card) {
   intervals_.add_rows(*errors);
 }
 
-void ForecastRecord::add(Predictions& predictions, std::span<const SamplePlace> places,
+void ForecastRecord::add(const Predictions& predictions, std::span<const SamplePlace> places,
                          bool are_old) {
-  are_old&& places.size() > 1 ? intervals_.learn(predictions, places)
-                              : intervals_.apply(predictions, places);
   reported_.later_rows += recent_.add(predictions, places, are_old, wall_clock());
   if (subject_.empty() || are_old) return;
   error_file_.has_changed = true;

@@ -20,11 +20,14 @@ class ForecastRecord {
  public:
   using Warn = std::function<void(const std::string& text)>;
 
-  ForecastRecord(const PredictOptions& options, Warn warn);
+  ForecastRecord(const PredictOptions& options, Intervals& intervals, Warn warn);
 
+  /// Saves and forgets the errors, unless the next model continues them.
+  void end_before(const ModelCard& next);
+  /// Call it after end_before(), when the intervals have the model.
   void use(const ModelCard& card);
-  /// Takes the next answers, and gives them their intervals unless they are old and several.
-  void add(Predictions& predictions, std::span<const SamplePlace> places, bool are_old);
+  /// Takes the next answers.
+  void add(const Predictions& predictions, std::span<const SamplePlace> places, bool are_old);
   const RecentErrors& recent() const { return recent_; }
 
   /// Writes the files that have changed and are due; all are due at kNever.
@@ -39,6 +42,8 @@ class ForecastRecord {
     bool is_due(Instant now) const { return has_changed && now >= due; }
   };
 
+  std::string subject_of(const ModelCard& card) const;
+  bool continues_with(const ModelCard& card) const;
   /// The last line of a file, if the one before it is `subject_`.
   std::optional<std::string> state_in(const File& file) const;
   void load(const ModelCard& card);
@@ -47,7 +52,7 @@ class ForecastRecord {
   std::string model_path_, data_path_;
   std::optional<double> coverage_;
   Warn warn_;
-  Intervals intervals_;
+  Intervals& intervals_;
   RecentErrors recent_;
   LiveError reported_;   // see read_live_error()
   std::string subject_;  // the log and the outputs that the errors are of; "": no forecast

@@ -10,7 +10,6 @@
 
 #include "agent/model/board_labels.hpp"
 #include "core/base/text.hpp"
-#include "core/data/dataset.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/series_clock.hpp"
 #include "core/platform/clock.hpp"
@@ -89,7 +88,9 @@ void PredictionService::use(ServedModel model) {
   spec_ = input_settings(card());
   trained_ = trained_inputs(card());
   format_.threshold = model_->threshold;
-  fallback_ = ForecastFallback(spec_.series);
+  record_.end_before(card());
+  stream_.use(model_->predictor,
+              {setup_.options.coverage, model_->threshold, setup_.options.fixed_threshold});
   record_.use(card());
   known_file_ = {};
   recalled_.clear();
@@ -97,7 +98,6 @@ void PredictionService::use(ServedModel model) {
   const std::string folder = setup_.io.files.list(data) ? as_folder(data) : folder_part(data);
   known_path_ = setup_.options.known.value_or(
       spec_.series.known_file.empty() ? "" : folder + spec_.series.known_file);
-  alarms_.use(card(), model_->threshold, setup_.options.fixed_threshold);
   if (publisher_) publisher_->set_model(card(), format_);
   log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
            card().round, card().adapted_from.empty() ? "" : ", adapted to a board");
@@ -281,11 +281,11 @@ void PredictionService::note_doubts(std::span<const float> features,
 
 Predictions PredictionService::predict(std::vector<float> features,
                                        std::span<const SamplePlace> places, bool are_old) {
-  const Dataset data({card().inputs_count()}, std::move(features), {}, {});
-  Predictions predictions = model_->predictor.predict(data, 0, data.size());
-  fallback_.apply(predictions, places);
+  // A single old sample may be the forecast that is published after a start.
+  Predictions predictions = are_old && places.size() > 1
+                                ? stream_.recall(std::move(features), places)
+                                : stream_.answer(std::move(features), places);
   record_.add(predictions, places, are_old);
-  alarms_.apply(predictions, places);
   return predictions;
 }
 

@@ -19,8 +19,7 @@
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
-#include "core/predict/alarms/alarms.hpp"
-#include "core/predict/forecasts/forecast_fallback.hpp"
+#include "core/predict/answer_stream.hpp"
 
 namespace signet {
 
@@ -101,10 +100,10 @@ class PredictionService {
   Blindness blindness_;
   std::string blind_;  // why there are no predictions, as last reported
   PredictionFormat format_;
-  ForecastFallback fallback_{spec_.series};
-  ForecastRecord record_{setup_.options, [this](const std::string& text) { warn(text); }};
+  AnswerStream stream_;
+  ForecastRecord record_{setup_.options, stream_.intervals(),
+                         [this](const std::string& text) { warn(text); }};
   KnownFile known_file_;
-  Alarms alarms_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
   std::set<std::string> lacking_;      // those whose last answer lacked known inputs
   std::set<std::string> short_of_history_;

@@ -7,9 +7,9 @@
 #include "core/base/error.hpp"
 #include "core/data/dataset.hpp"
 #include "core/platform/log.hpp"
-#include "core/predict/alarms/alarms.hpp"
 #include "core/predict/alarms/episodes.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
+#include "core/predict/answer_stream.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {
@@ -21,20 +21,20 @@ Result<std::vector<RowLevel>> levels_of(Predictor& predictor, const Dataset& dat
                                         std::span<const std::size_t> series) {
   const ModelCard& card = predictor.card();
   const Normalisation order = normalisation_of(card);
-  Alarms alarms;
-  alarms.use(card, threshold_for(card.normal_errors, Alarms::kFalseAlarms), false);
+  AnswerStream stream(predictor,
+                      {.threshold = threshold_for(card.normal_errors, Alarms::kFalseAlarms)});
   std::vector<RowLevel> levels;
   while (levels.size() < series.size()) {
     Dataset batch = data.pick(series.subspan(
         levels.size(), std::min(predictor.samples_at_once(), series.size() - levels.size())));
     if (auto aligned = batch.align(order); !aligned) return aligned.error();
-    Predictions found = predictor.predict(batch, 0, batch.size());
     std::vector<SamplePlace> places(batch.size());
     for (std::size_t i = 0; i < places.size(); ++i)
       places[i].series_rows = batch.origins().series_rows[i];
-    alarms.apply(found, places);
+    const Predictions found = stream.answer(batch, 0, places);
     for (std::size_t i = 0; i < places.size(); ++i) {
-      const bool is_raised = found.errors[i] > alarms.starting_threshold(places[i].series_rows);
+      const bool is_raised =
+          found.errors[i] > stream.alarms().starting_threshold(places[i].series_rows);
       levels.push_back(found.alarms[i].is_anomaly ? RowLevel::Anomaly
                        : is_raised                ? RowLevel::Raised
                                                   : RowLevel::Normal);

@@ -48,12 +48,43 @@ Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predi
                                         : "--labels: needs a model that finds anomalies in tables"};
 }
 
+/// Keeps the contents of pipes in memory, so that they can be read again.
+DataFiles with_kept_pipes(DataFiles files) {
+  const auto kept = std::make_shared<std::map<std::string, std::vector<Bytes>>>();
+  files.open = [kept, open = files.open](const std::string& path) -> Result<OpenedFile> {
+    if (!kept->contains(path)) {
+      auto file = open(path);
+      if (!file || (!file->idle && path != "-")) return file;
+      for (std::vector<Bytes>& pieces = (*kept)[path]; pieces.empty() || !pieces.back().empty();) {
+        auto piece = file->next();
+        if (!piece) return piece.error();
+        pieces.push_back(*std::move(piece));
+      }
+    }
+    return OpenedFile{0, [&pieces = kept->at(path), next = std::size_t{0}]() mutable {
+                        return Result(next < pieces.size() ? pieces[next++] : Bytes());
+                      }};
+  };
+  return files;
+}
+
 /// With the checks of `predict`.
-Result<Dataset> load_checked(const ModelCard& card, const Sources& sources) {
+Result<Dataset> load_checked(const ModelCard& card, const Sources& sources,
+                             const DataFiles& files) {
   const DataSpec spec = input_settings(card);
   const auto trained = trained_inputs(card);
-  Reading reading{.spec = spec, .files = machine_files(), .trained = trained ? &*trained : nullptr};
+  Reading reading{.spec = spec, .files = files, .trained = trained ? &*trained : nullptr};
   return load_dataset(reading, sources, Part::Any, {});
+}
+
+/// Without `forecasts`, the result is that of the network.
+Result<Evaluation> evaluate_with_parts(const std::string& path, Predictor& predictor,
+                                       const Dataset& data, std::span<const float> forecasts) {
+  auto evaluation = evaluate(predictor, data, forecasts);
+  if (!evaluation) return evaluation;
+  add_trained_part(predictor, data, forecasts, *evaluation);
+  evaluation->worst = find_worst_part(predictor, path, machine_files(), !forecasts.empty());
+  return evaluation;
 }
 
 ExitCode write_plot(const EvaluateCommand& command, const PlotInput& input) {
@@ -75,36 +106,38 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
     return failed_with(ExitCode::Configuration, usable.error());
   if (const Status writable = command.plot ? check_writable(*command.plot) : Status(); !writable)
     return failed_with(ExitCode::Configuration, writable.error());
-  const auto sources =
-      find_log(input_settings(model->card), command.data, Part::Any, machine_files());
-  const auto data = sources ? load_checked(model->card, *sources) : sources.error();
+  const DataFiles files =
+      model->card.forecasts_changes() ? with_kept_pipes(machine_files()) : machine_files();
+  const auto sources = find_log(input_settings(model->card), command.data, Part::Any, files);
+  const auto data = sources ? load_checked(model->card, *sources, files) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   Predictor predictor(std::move(*model));
   const auto threshold = threshold_of(command, predictor);
   if (!threshold) return failed_with(ExitCode::Data, threshold.error());
   const ModelCard& card = predictor.card();
-  auto evaluation = evaluate(predictor, *data);
-  if (!evaluation)
-    return failed_with(ExitCode::Data, with_prefix(command.data + ": ", evaluation.error()));
-  add_trained_part(predictor, *data, *evaluation);
-  evaluation->worst = find_worst_part(predictor, command.data, machine_files());
+  const auto network = evaluate_with_parts(command.data, predictor, *data, {});
+  const auto forecasts =
+      network ? past_forecasts(predictor, *data, *sources, files) : network.error();
+  if (!forecasts)
+    return failed_with(ExitCode::Data, with_prefix(command.data + ": ", forecasts.error()));
+  auto evaluation = forecasts->empty()
+                        ? network
+                        : evaluate_with_parts(command.data, predictor, *data, *forecasts);
   // The standard input cannot be read again.
   if (*threshold && card.data.format == "csv" && command.data != "-") {
-    Alarms alarms;
-    alarms.use(card, *threshold, command.alarms.fixed_threshold);
-    const auto counts =
-        count_alarms(predictor, std::move(alarms), *sources, command.labels, machine_files());
+    const auto counts = count_alarms(predictor, {{}, *threshold, command.alarms.fixed_threshold},
+                                     *sources, command.labels, files);
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     evaluation->alarms = *counts;
   }
   if (coverage) {
-    const auto counts = count_inside(predictor, *coverage, *data, *sources, machine_files());
+    const auto counts = count_inside(predictor, *coverage, *data, *sources, files);
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     evaluation->intervals = *counts;
   }
-  const ExitCode shown = show_answer(command.json ? evaluation_json(card, *evaluation)
-                                                  : evaluation_table(card, *evaluation));
+  const ExitCode shown = show_answer(command.json ? evaluation_json(card, *evaluation, *network)
+                                                  : evaluation_table(card, *evaluation, *network));
   if (!command.plot || shown != ExitCode::Done) return shown;
   return write_plot(command, {.predictor = predictor,
                               .samples = *data,

@@ -7,7 +7,7 @@
 #include "core/base/median.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/platform/files/data_files.hpp"
-#include "core/predict/evaluation/past_forecasts.hpp"
+#include "core/predict/answer_stream.hpp"
 
 namespace signet::plot {
 namespace recent_forecasts_detail {
@@ -28,7 +28,7 @@ class Collector {
  public:
   explicit Collector(const PlotInput& input) : input_(input) {}
 
-  void add(const ForecastBatch& batch) {
+  void add(const AnswerBatch& batch) {
     const std::size_t outputs = card_.model.outputs;
     for (std::size_t i = 0; i < batch.places.size(); ++i, ++count_) {
       const SamplePlace& place = batch.places[i];
@@ -72,7 +72,7 @@ class Collector {
     return log.made.empty();
   }
 
-  std::vector<float> truth_of(const ForecastBatch& batch, std::size_t sample) const {
+  std::vector<float> truth_of(const AnswerBatch& batch, std::size_t sample) const {
     std::vector<float> truth;
     const auto inputs = batch.inputs.subspan(sample * card_.inputs_count());
     const std::vector<std::string>& names = card_.feature_names;
@@ -114,9 +114,9 @@ class Collector {
 Result<std::vector<RecentForecasts>> recent_forecasts(const PlotInput& input,
                                                       std::optional<double> coverage) {
   recent_forecasts_detail::Collector collector(input);
-  const Status read = replay_forecasts(input.predictor, coverage, *input.sources, machine_files(),
-                                       [&](const ForecastBatch& batch) { collector.add(batch); });
-  if (!read) return read.error();
+  AnswerReader reader(input.predictor, {coverage},
+                      [&](const AnswerBatch& batch) { collector.add(batch); });
+  if (auto read = reader.read(*input.sources, machine_files()); !read) return read.error();
   return collector.finish();
 }
 

@@ -95,8 +95,6 @@ class ScorePlot final : public Plot {
 
  private:
   Status add_tables(const PlotInput& input) {
-    Alarms alarms;
-    alarms.use(input.predictor.card(), input.threshold, input.fixed_threshold);
     std::vector<ScoredLog> logs;
     LogsByGroup groups(input, logs);
     const auto visit = [&](const JudgedSample& sample) {
@@ -110,8 +108,8 @@ class ScorePlot final : public Plot {
                              phase == AlarmPhase::Start || phase == AlarmPhase::On,
                              sample.is_fault});
     };
-    const auto counts = count_alarms(input.predictor, std::move(alarms), *input.sources,
-                                     input.labels, machine_files(), visit);
+    const auto counts = count_alarms(input.predictor, {{}, input.threshold, input.fixed_threshold},
+                                     *input.sources, input.labels, machine_files(), visit);
     if (!counts) return counts.error();
     counts_ = *counts;
     for (ScoredLog& log : logs) logs_.push_back(std::move(log));

@@ -7,15 +7,13 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/data/dataset.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
-#include "core/predict/alarms/alarms.hpp"
 #include "core/predict/alarms/threshold.hpp"
+#include "core/predict/answer_stream.hpp"
 #include "core/predict/forecasts/forecast_doubts.hpp"
-#include "core/predict/forecasts/forecast_fallback.hpp"
 #include "core/predict/forecasts/lacking_known.hpp"
 #include "core/predict/intervals/held_out_errors.hpp"
 #include "core/predict/intervals/intervals.hpp"
@@ -28,8 +26,7 @@ namespace predict_detail {
 
 /// The number of samples that the threshold, fallback and intervals of the last one depend on.
 std::size_t samples_for_last(const SeriesSpec& series, bool has_intervals) {
-  std::uint64_t count =
-      1 + ForecastFallback::rows_remembered(series) + Alarms::rows_remembered(series);
+  std::uint64_t count = 1 + AnswerStream::rows_remembered(series);
   if (has_intervals && series.derive == Derive::Changes)
     count += kErrorRowsMax *
              static_cast<std::uint64_t>(1 + error_period_ms(series) /
@@ -48,14 +45,13 @@ class Run final : public SampleSink {
     format_.json = options.json;
     format_.all_probabilities = options.all_probabilities;
     format_.intervals = options.coverage.has_value();
-    intervals_.use(card(), options.coverage);
   }
 
   ExitCode go() {
     const auto threshold = find_threshold(options_, io_, predictor_);
     if (!threshold) return fail(ExitCode::Data, threshold.error());
     format_.threshold = *threshold;
-    alarms_.use(card(), *threshold, options_.fixed_threshold);
+    stream_.use(predictor_, {options_.coverage, *threshold, options_.fixed_threshold});
     std::vector<std::string> named{options_.data};
     named.insert(named.end(), options_.others.begin(), options_.others.end());
     const auto sources = find_unlabelled(spec_, named, io_.files);
@@ -87,7 +83,8 @@ class Run final : public SampleSink {
   }
 
   void add_history(std::vector<float>&& features, std::span<const SamplePlace> places) override {
-    options_.last ? recent_.add("", features, places) : learn(std::move(features), places);
+    if (options_.last) return recent_.add("", features, places);
+    stream_.recall(std::move(features), places);
   }
 
   Status add_unreadable(const std::string& file, const Error& problem) override {
@@ -119,28 +116,16 @@ class Run final : public SampleSink {
 
   Status answer(const std::string& file, std::vector<float> features,
                 std::span<const SamplePlace> places) {
-    const Dataset data({card().inputs_count()}, std::move(features), {}, {});
-    Predictions found = predictor_.predict(data, 0, data.size());
-    last_values_ += fallback_.apply(found, places);
-    intervals_.apply(found, places);
-    alarms_.apply(found, places);
+    const Predictions found = stream_.answer(std::move(features), places);
     count(found, places);
     if (format_.file) format_.file = file;
     return write(prediction_lines(card(), format_, found, places));
   }
 
-  void learn(std::vector<float> features, std::span<const SamplePlace> places) {
-    const Dataset data({card().inputs_count()}, std::move(features), {}, {});
-    Predictions found = predictor_.predict(data, 0, data.size());
-    fallback_.apply(found, places);
-    intervals_.learn(found, places);
-    alarms_.apply(found, places);
-  }
-
   Status answer_last() {
     for (const auto& [group, samples] : recent_.groups()) {
       for (std::size_t i = 0; i + 1 < samples.size(); ++i)
-        learn(samples[i].features, {&samples[i].place, 1});
+        stream_.recall(samples[i].features, {&samples[i].place, 1});
       const auto& [file, features, place] = samples.back();
       if (auto done = answer(file, features, {&place, 1}); !done) return done;
     }
@@ -166,6 +151,7 @@ class Run final : public SampleSink {
 
   void count(const Predictions& found, std::span<const SamplePlace> places) {
     samples_ += places.size();
+    last_values_ += found.trivial_samples;
     const std::size_t outputs = found.low.size() / places.size();
     for (std::size_t i = 0; i < places.size(); ++i) {
       ends_unbounded_ = std::ranges::any_of(std::span(found.low).subspan(i * outputs, outputs),
@@ -223,9 +209,7 @@ class Run final : public SampleSink {
   DataSpec spec_;
   std::optional<TrainedInputs> trained_ = trained_inputs(card());
   PredictionFormat format_;
-  ForecastFallback fallback_{spec_.series};
-  Intervals intervals_;
-  Alarms alarms_;
+  AnswerStream stream_;
   std::optional<KnownTable> known_;
   SamplePlace last_lacking_;
   RecentSamples recent_{options_.last ? samples_for_last(spec_.series, format_.intervals) : 1};

@@ -99,9 +99,8 @@ std::vector<Field> target_fields(const ModelCard& card, const PredictionFormat& 
   const std::size_t targets = card.data.target_columns.size();
   for (std::size_t i = 0; card.forecasts_changes() && i < targets; ++i) {
     const std::size_t at = (sample * card.data.series.steps_count() + step) * targets + i;
-    constexpr std::array kSources{"model", "blend", "last_value", "yesterday"};
-    const auto source = at < found.sources.size() ? static_cast<std::size_t>(found.sources[at]) : 0;
-    fields.push_back({name_beside(card, i, "_source"), kSources.at(source), true});
+    const auto source = at < found.sources.size() ? found.sources[at] : ForecastSource::Model;
+    fields.push_back({name_beside(card, i, "_source"), to_string(source), true});
   }
   return fields;
 }
@@ -121,7 +120,6 @@ std::string column_text(const ModelCard& card, std::size_t column) {
 
 std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& format,
                                 const Predictions& found, std::size_t sample) {
-  constexpr std::array kPhases{"off", "start", "on", "end"};
   const double error = found.errors[sample];
   const double fixed = format.threshold.value_or(0);
   // Errors that are not finite count as above the threshold.
@@ -133,7 +131,7 @@ std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& f
                     !card.feature_names.empty()});
   if (!format.threshold || !card.has_running_inputs()) return fields;
   fields.push_back(number_field("threshold", alarm.threshold));
-  fields.push_back({"alarm", kPhases[static_cast<std::size_t>(alarm.phase)], true});
+  fields.push_back({"alarm", to_string(alarm.phase), true});
   fields.push_back(names_field("causes", alarm.causes, format.json));
   return fields;
 }

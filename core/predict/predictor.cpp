@@ -1,6 +1,7 @@
 #include "core/predict/predictor.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <span>
 #include <type_traits>
@@ -36,6 +37,15 @@ double squared_error(std::span<const float> inputs, std::span<const float> outpu
 }
 
 }  // namespace
+
+const char* to_string(AlarmPhase phase) {
+  return std::array{"off", "start", "on", "end"}.at(static_cast<std::size_t>(phase));
+}
+
+const char* to_string(ForecastSource source) {
+  return std::array{"model", "blend", "last_value", "yesterday"}.at(
+      static_cast<std::size_t>(source));
+}
 
 Predictor::Predictor(TrainedModel model)
     : model_(std::move(model)),

@@ -15,6 +15,7 @@ namespace signet {
 class Dataset;
 
 enum class AlarmPhase { Off, Start, On, End };
+const char* to_string(AlarmPhase phase);
 
 /// What Alarms has made of a sample's score.
 struct AlarmState {
@@ -26,6 +27,7 @@ struct AlarmState {
 
 /// Where the value of a forecast comes from.
 enum class ForecastSource : std::uint8_t { Model, Blend, LastValue, Yesterday };
+const char* to_string(ForecastSource source);
 inline bool is_trivial(ForecastSource source) {
   return source >= ForecastSource::LastValue;
 }
@@ -49,10 +51,12 @@ struct Predictions {
   std::vector<ForecastSource> sources;
   /// The same: the values at the same time on earlier days, or the last value if they are unknown.
   std::vector<float> yesterday, last_week;
-  std::vector<float> low, high;  ///< [samples, outputs]; empty until Intervals sets them
+  std::vector<float> low, high;     ///< [samples, outputs]; empty until Intervals sets them
+  std::size_t trivial_samples = 0;  ///< those with a source that is_trivial()
 };
 
-/// Applies a trained model to data in their original units. Use one object per thread.
+/// Applies a model's network to data in their original units; see also AnswerStream. Use one object
+/// per thread.
 class Predictor {
  public:
   explicit Predictor(TrainedModel model);

@@ -48,7 +48,7 @@ class Curves(Workbench):
         return self.signet("init", "boards/a.csv", "--forecast", "kw", "--name", "kw-forecast", *options, code=code)
 
     def train(self, *options, rounds=300):
-        self.write("job.toml", self.init(*options).stdout.replace("drift", "# drift"))  # `evaluate` does not blend.
+        self.write("job.toml", self.init(*options).stdout)
         return self.simulate("--boards", "boards", "--rounds", str(rounds), "--export", "m.safetensors")
 
     def evaluate(self, *arguments):
@@ -70,7 +70,7 @@ class Steps(Curves):
         self.assertEqual([(row["line"], row["time"], row["forecast_time"]) for row in rows[-DAY:]],
                          [(str(len(values) + 1), stamp(len(values) - 1), stamp(len(values) + step))
                           for step in range(DAY)])
-        steps = self.evaluate(OWN, "all.csv")["steps"]
+        steps = self.evaluate(OWN, "all.csv")["answers"]["steps"]
         self.assertEqual([step["ahead_s"] for step in steps], [3600 * (1 + step) for step in range(DAY)])
         for step in (1, 7, 23):
             made = range(2, len(values) - DAY)

@@ -33,17 +33,17 @@ TEST_CASE("an evaluation is shown with names, and the mistakes of many classes",
   two.quality.score = {0.75, 0.5};
   two.classes = {{3, 2, 2}, {1, 2, 1}};
   two.confusion = {{{0, 0}, 2}, {{0, 1}, 1}, {{1, 1}, 1}};
-  const std::string table = evaluation_table(card, two);
+  const std::string table = evaluation_table(card, two, two);
   CHECK(table.find("75.00 %") != std::string::npos);
   CHECK(table.find("off          3    100.0 %   66.7 %") != std::string::npos);
   CHECK(table.find("on                  .   1") != std::string::npos);
-  CHECK(evaluation_json(card, two).find("\"predicted\": \"on\"") != std::string::npos);
+  CHECK(evaluation_json(card, two, two).find("\"predicted\": \"on\"") != std::string::npos);
 
   Evaluation many;
   many.quality.samples = 3;
   many.classes.resize(30);
   many.confusion = {{{7, 8}, 2}, {{9, 9}, 1}};
-  CHECK(evaluation_table({}, many).find("MOST FREQUENT MISTAKES") != std::string::npos);
+  CHECK(evaluation_table({}, many, many).find("MOST FREQUENT MISTAKES") != std::string::npos);
 }
 
 }  // namespace model_options_test

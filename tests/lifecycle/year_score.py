@@ -22,7 +22,8 @@ class Scorer:
         """The error on later.csv, and the recall of each class."""
         Path(self.fleet.path("scored.safetensors")).write_bytes(model)
         if self.world.kind not in ("classes", "anomalies"):
-            return self.fleet.ask("evaluate", "scored.safetensors", "later.csv")["mean_error"], {}
+            result = self.fleet.ask("evaluate", "scored.safetensors", "later.csv")
+            return result.get("answers", result)["mean_error"], {}
         done = self.fleet.signet("predict", "scored.safetensors", "later.csv")
         require(done.returncode == 0, done.stderr)
         header, *lines = [line.split(",") for line in done.stdout.splitlines()]

@@ -7,8 +7,6 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/data/dataset.hpp"
-#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 namespace alarm_counts_detail {
@@ -55,22 +53,15 @@ Result<Labels> read_labels_of(DataSpec spec, const std::string& column, const So
   return std::move(reader.labels);
 }
 
-class Counter final : public SampleSink {
+class Counter {
  public:
-  Counter(Predictor& predictor, Alarms alarms, Labels labels, const JudgedSampleVisitor& visit)
-      : predictor_(predictor),
-        alarms_(std::move(alarms)),
-        labels_(std::move(labels)),
-        visit_(visit) {}
+  Counter(Labels labels, const JudgedSampleVisitor& visit)
+      : labels_(std::move(labels)), visit_(visit) {}
 
   const AlarmCounts& counts() const { return counts_; }
-  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
 
-  Status add(const std::string& file, std::vector<float> features,
-             std::span<const SamplePlace> places) override {
-    const Dataset data({predictor_.card().inputs_count()}, std::move(features), {}, {});
-    Predictions found = predictor_.predict(data, 0, data.size());
-    alarms_.apply(found, places);
+  void add(const AnswerBatch& batch) {
+    const auto& [file, places, inputs, found] = batch;
     const std::map<std::uint64_t, bool>& labels = labels_[file];
     for (std::size_t i = 0; i < places.size(); ++i) {
       Group& group = groups_[places[i].group];
@@ -82,11 +73,6 @@ class Counter final : public SampleSink {
         count(group, found.alarms[i].is_anomaly, is_fault);
       if (visit_) visit_({file, places[i], found.errors[i], found.alarms[i], is_fault});
     }
-    return {};
-  }
-  /// The evaluation has reported these lines.
-  Status add_unreadable(const std::string& /*file*/, const Error& /*problem*/) override {
-    return {};
   }
 
  private:
@@ -114,9 +100,6 @@ class Counter final : public SampleSink {
     counts_.events_found += std::exchange(group.is_found, true) ? 0 : 1;
   }
 
-  Predictor& predictor_;
-  std::optional<TrainedInputs> trained_ = trained_inputs(predictor_.card());
-  Alarms alarms_;
   Labels labels_;
   const JudgedSampleVisitor& visit_;
   std::map<std::string, Group> groups_;
@@ -125,15 +108,16 @@ class Counter final : public SampleSink {
 
 }  // namespace alarm_counts_detail
 
-Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const Sources& sources,
-                                 const std::optional<std::string>& labels, const DataFiles& files,
-                                 const JudgedSampleVisitor& visit) {
+Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& options,
+                                 const Sources& sources, const std::optional<std::string>& labels,
+                                 const DataFiles& files, const JudgedSampleVisitor& visit) {
   using namespace alarm_counts_detail;
   const DataSpec spec = input_settings(predictor.card());
   auto truth = labels ? read_labels_of(spec, *labels, sources, files) : Result(Labels());
   if (!truth) return truth.error();
-  Counter counter(predictor, std::move(alarms), *std::move(truth), visit);
-  if (auto read = stream_samples(spec, sources, files, counter); !read) return read.error();
+  Counter counter(*std::move(truth), visit);
+  AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
+  if (auto read = reader.read(sources, files); !read) return read.error();
   return counter.counts();
 }
 

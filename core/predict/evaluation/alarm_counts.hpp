@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "core/predict/alarms/alarms.hpp"
+#include "core/predict/answer_stream.hpp"
 
 namespace signet {
 
@@ -32,8 +32,8 @@ using JudgedSampleVisitor = std::function<void(const JudgedSample&)>;
 /// Predicts the tables like the command `predict`. The column `labels` has 0 for a normal
 /// row and another number for a fault. Fails like stream_samples(), and with Mismatch or Malformed
 /// if the column is an input of the model, or has words or no labels.
-Result<AlarmCounts> count_alarms(Predictor& predictor, Alarms alarms, const Sources& sources,
-                                 const std::optional<std::string>& labels, const DataFiles& files,
-                                 const JudgedSampleVisitor& visit = {});
+Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& options,
+                                 const Sources& sources, const std::optional<std::string>& labels,
+                                 const DataFiles& files, const JudgedSampleVisitor& visit = {});
 
 }  // namespace signet

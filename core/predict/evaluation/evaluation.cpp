@@ -38,7 +38,8 @@ struct TargetSums {
 
 class Judge {
  public:
-  Judge(Predictor& predictor, const Dataset& data) : data_(data), predictor_(predictor) {}
+  Judge(Predictor& predictor, const Dataset& data, std::span<const float> forecasts)
+      : data_(data), predictor_(predictor), forecasts_(forecasts) {}
 
   Evaluation judge() {
     const ModelCard& card = predictor_.card();
@@ -91,7 +92,8 @@ class Judge {
       const std::size_t at = i * width + output, t = output % sums_.size();
       const double value = double{batch_.targets[at]} +
                            (found.last_values.empty() ? 0 : double{found.last_values[at]});
-      const double away = std::abs(static_cast<double>(found.outputs[at]) - value);
+      const float answer = forecasts_.empty() ? found.outputs[at] : forecasts_[first * width + at];
+      const double away = std::abs(double{answer} - value);
       result_.outputs[output].mean += away / static_cast<double>(data_.size());
       TargetErrors& target = result_.targets[t];
       if (away > target.worst) {
@@ -143,6 +145,7 @@ class Judge {
 
   const Dataset& data_;
   Predictor& predictor_;
+  std::span<const float> forecasts_;
   Batch batch_;
   std::vector<TargetSums> sums_;
   std::vector<double> origins_;
@@ -158,10 +161,11 @@ Result<Evaluation> evaluate(TrainedModel model, const Dataset& data) {
   return evaluate(predictor, data);
 }
 
-Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data) {
+Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data,
+                            std::span<const float> forecasts) {
   if (const auto fits = evaluation_detail::check_data(predictor.card(), data); !fits)
     return fits.error();
-  return evaluation_detail::Judge(predictor, data).judge();
+  return evaluation_detail::Judge(predictor, data, forecasts).judge();
 }
 
 }  // namespace signet

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -71,6 +72,9 @@ struct Evaluation {
 /// Evaluates a model on data with labels or targets. Fails with Mismatch if the data have none that
 /// the loss needs, or other features than the model.
 Result<Evaluation> evaluate(TrainedModel model, const Dataset& data);
-Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data);
+/// `forecasts` are from past_forecasts(). Unless they are empty, they replace the network's
+/// outputs.
+Result<Evaluation> evaluate(Predictor& predictor, const Dataset& data,
+                            std::span<const float> forecasts = {});
 
 }  // namespace signet

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <map>
 #include <span>
 #include <utility>
@@ -9,43 +10,57 @@
 
 #include "core/data/dataset.hpp"
 #include "core/data/settings/steps.hpp"
-#include "core/predict/forecasts/forecast_fallback.hpp"
-#include "core/predict/intervals/intervals.hpp"
-#include "core/predict/trained_inputs.hpp"
+#include "core/predict/answer_stream.hpp"
 
 namespace signet {
 namespace past_forecasts_detail {
 
-class Replay final : public SampleSink {
+/// Picks the answers for the samples of a data set from those for its log. The data set has each
+/// group in the same order, but lacks the samples without true values.
+class Picker {
  public:
-  Replay(Predictor& predictor, std::optional<double> coverage,
-         const std::function<void(const ForecastBatch&)>& visit)
-      : predictor_(predictor), visit_(visit) {
-    intervals_.use(predictor.card(), coverage);
+  explicit Picker(const Dataset& data) : data_(data), picked_(data.targets().size()) {
+    for (std::size_t i = 0; i < data.size(); ++i) awaited_[data.periods()[i].group].push_back(i);
   }
 
-  const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
-
-  Status add(const std::string& file, std::vector<float> features,
-             std::span<const SamplePlace> places) override {
-    const Dataset data({predictor_.card().inputs_count()}, features, {}, {});
-    Predictions answers = predictor_.predict(data, 0, data.size());
-    fallback_.apply(answers, places);
-    intervals_.apply(answers, places);
-    visit_({file, places, features, answers});
-    return {};
+  void add(const AnswerBatch& batch) {
+    const std::size_t inputs = data_.features_count(), outputs = data_.targets_count();
+    for (std::size_t i = 0; i < batch.places.size(); ++i) {
+      std::deque<std::size_t>& next = awaited_[group_key(batch.places[i].group)];
+      if (next.empty() ||
+          !is_sample(next.front(), batch.places[i], batch.inputs.subspan(i * inputs, inputs)))
+        continue;
+      std::ranges::copy(std::span(batch.answers.outputs).subspan(i * outputs, outputs),
+                        &picked_[next.front() * outputs]);
+      next.pop_front();
+    }
   }
-  /// The evaluation has reported these lines.
-  Status add_unreadable(const std::string& /*file*/, const Error& /*problem*/) override {
-    return {};
+
+  Result<std::vector<float>> finish() && {
+    if (std::ranges::all_of(awaited_, [](const auto& group) { return group.second.empty(); }))
+      return std::move(picked_);
+    return Error{ErrorKind::Mismatch,
+                 "the rows have changed while they were read; evaluate a copy of the files"};
   }
 
  private:
-  Predictor& predictor_;
-  const std::function<void(const ForecastBatch&)>& visit_;
-  std::optional<TrainedInputs> trained_ = trained_inputs(predictor_.card());
-  ForecastFallback fallback_{predictor_.card().data.series};
-  Intervals intervals_;
+  /// With a time, the target's last value suffices to tell the logs of several boards apart.
+  bool is_sample(std::size_t sample, const SamplePlace& place, std::span<const float> inputs) {
+    const auto made_ms = data_.periods()[sample].made_ms;
+    if (made_ms && place.series_ms) {
+      if (made_ms != place.series_ms) return false;
+      inputs = inputs.first(1);
+    }
+    const auto own = data_.rows().read(sample, 1, buffer_);
+    return own && std::ranges::equal(
+                      inputs, std::get<std::span<const float>>(*own).first(inputs.size()),
+                      [](float a, float b) { return a == b || std::isnan(a) || std::isnan(b); });
+  }
+
+  const Dataset& data_;
+  std::vector<float> picked_;
+  std::map<std::uint32_t, std::deque<std::size_t>> awaited_;
+  RowBuffer buffer_;
 };
 
 void count_value(float low, float truth, float high, IntervalCounts& counts) {
@@ -88,11 +103,13 @@ class InsideCounter {
 
 }  // namespace past_forecasts_detail
 
-Status replay_forecasts(Predictor& predictor, std::optional<double> coverage,
-                        const Sources& sources, const DataFiles& files,
-                        const std::function<void(const ForecastBatch&)>& visit) {
-  past_forecasts_detail::Replay replay(predictor, coverage, visit);
-  return stream_samples(input_settings(predictor.card()), sources, files, replay);
+Result<std::vector<float>> past_forecasts(Predictor& predictor, const Dataset& data,
+                                          const Sources& sources, const DataFiles& files) {
+  if (!predictor.card().forecasts_changes()) return std::vector<float>();
+  past_forecasts_detail::Picker picker(data);
+  AnswerReader reader(predictor, {}, [&](const AnswerBatch& batch) { picker.add(batch); });
+  if (auto read = reader.read(sources, files); !read) return read.error();
+  return std::move(picker).finish();
 }
 
 Result<IntervalCounts> count_inside(Predictor& predictor, double coverage, const Dataset& data,
@@ -101,20 +118,18 @@ Result<IntervalCounts> count_inside(Predictor& predictor, double coverage, const
   IntervalCounts counts{.coverage = coverage};
   if (predictor.card().forecasts_changes()) {
     past_forecasts_detail::InsideCounter counter(predictor.card(), counts);
-    const Status done =
-        replay_forecasts(predictor, coverage, sources, files, [&](const ForecastBatch& batch) {
-          for (std::size_t i = 0; i < batch.places.size(); ++i)
-            counter.add(batch.answers, i, batch.places[i]);
-        });
-    if (!done) return done.error();
+    AnswerReader reader(predictor, {coverage}, [&](const AnswerBatch& batch) {
+      for (std::size_t i = 0; i < batch.places.size(); ++i)
+        counter.add(batch.answers, i, batch.places[i]);
+    });
+    if (auto read = reader.read(sources, files); !read) return read.error();
     return counts;
   }
-  Intervals intervals;
-  intervals.use(predictor.card(), coverage);
+  AnswerStream stream(predictor, {coverage});
   const std::size_t most = predictor.samples_at_once();
   for (std::size_t first = 0; first < data.size(); first += most) {
-    Predictions found = predictor.predict(data, first, std::min(most, data.size() - first));
-    intervals.apply(found, {});
+    const std::vector<SamplePlace> places(std::min(most, data.size() - first));
+    const Predictions found = stream.answer(data, first, places);
     const auto truths = data.targets().subspan(first * data.targets_count());
     for (std::size_t i = 0; i < found.outputs.size(); ++i)
       count_value(found.low[i], truths[i], found.high[i], counts);

@@ -1,9 +1,6 @@
 #pragma once
 
-#include <functional>
-#include <optional>
-#include <span>
-#include <string>
+#include <vector>
 
 #include "core/base/data_files.hpp"
 #include "core/input/stream.hpp"
@@ -12,22 +9,14 @@
 
 namespace signet {
 
-/// Successive forecasts of one file.
-struct ForecastBatch {
-  const std::string& file;
-  std::span<const SamplePlace> places;
-  std::span<const float> inputs;  ///< [samples, inputs], in their own units
-  const Predictions& answers;
-};
-
-/// Visits the answers that `predict` gives for these logs. Unreadable rows are skipped. Fails like
-/// stream_samples().
-Status replay_forecasts(Predictor& predictor, std::optional<double> coverage,
-                        const Sources& sources, const DataFiles& files,
-                        const std::function<void(const ForecastBatch&)>& visit);
+/// The forecasts that `predict` gives for the samples `data` of `sources`: [samples, outputs].
+/// Empty if the model is no forecast of changes, so that its answers are those of its network.
+/// Fails like stream_samples(), and with Mismatch if the files have changed.
+Result<std::vector<float>> past_forecasts(Predictor& predictor, const Dataset& data,
+                                          const Sources& sources, const DataFiles& files);
 
 /// Counts the true values within the intervals of any regression. `data` are the samples of
-/// `sources`. Fails like replay_forecasts().
+/// `sources`. Fails like stream_samples().
 Result<IntervalCounts> count_inside(Predictor& predictor, double coverage, const Dataset& data,
                                     const Sources& sources, const DataFiles& files);
 

@@ -1,6 +1,7 @@
 #include "core/predict/evaluation/trained_part.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 
 #include "core/base/text.hpp"
@@ -29,7 +30,8 @@ std::optional<std::pair<std::int64_t, std::int64_t>> period_of(
   return period.first <= period.second ? std::optional(period) : std::nullopt;
 }
 
-void add_trained_part(Predictor& predictor, const Dataset& data, Evaluation& evaluation) {
+void add_trained_part(Predictor& predictor, const Dataset& data, std::span<const float> forecasts,
+                      Evaluation& evaluation) {
   const ModelCard& card = predictor.card();
   auto period = card.trained_period;
   if (!period && card.trained_until_ms)
@@ -45,7 +47,12 @@ void add_trained_part(Predictor& predictor, const Dataset& data, Evaluation& eva
   if (part.samples == 0) {
     part.others = evaluation.quality;
   } else {
-    if (const auto result = evaluate(predictor, data.pick(others))) part.others = result->quality;
+    std::vector<float> picked;
+    const std::size_t width = forecasts.size() / data.size();
+    for (const std::size_t i : others)
+      std::ranges::copy(forecasts.subspan(i * width, width), std::back_inserter(picked));
+    if (const auto result = evaluate(predictor, data.pick(others), picked))
+      part.others = result->quality;
     evaluation.quality.warnings.push_back(
         std::to_string(part.samples) + " of " + counted(data.size(), "sample") +
         " are from the time that the model was trained on. If this is a log of the training, the "

@@ -16,6 +16,7 @@ std::optional<std::pair<std::int64_t, std::int64_t>> period_of(
     std::span<const Dataset* const> boards);
 
 /// Sets `evaluation.trained` if model and data have times, and warns if they overlap.
-void add_trained_part(Predictor& predictor, const Dataset& data, Evaluation& evaluation);
+void add_trained_part(Predictor& predictor, const Dataset& data, std::span<const float> forecasts,
+                      Evaluation& evaluation);
 
 }  // namespace signet

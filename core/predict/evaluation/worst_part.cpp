@@ -7,6 +7,7 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
+#include "core/predict/evaluation/past_forecasts.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {
@@ -31,7 +32,7 @@ bool is_worse(const ModelScore& a, const ModelScore& b) {
 }  // namespace
 
 std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string& path,
-                                         const DataFiles& files) {
+                                         const DataFiles& files, bool blends) {
   DataSpec spec = input_settings(predictor.card());
   spec.unreadable_max = 1;  // The limit applies to all files together.
   const auto all = find_sources(spec, {path}, Part::Any, files.list);
@@ -40,10 +41,13 @@ std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string
   const auto trained = trained_inputs(predictor.card());
   std::optional<WorstPart> worst;
   std::size_t parts = 0;
-  for (auto& [name, sources] : parts_of(*all)) {
+  for (const auto& [name, sources] : parts_of(*all)) {
     Reading reading{.spec = spec, .files = files, .trained = trained ? &*trained : nullptr};
-    const auto data = load_dataset(reading, std::move(sources), Part::Any, {});
-    const auto result = data ? evaluate(predictor, *data) : data.error();
+    const auto data = load_dataset(reading, sources, Part::Any, {});
+    if (!data) continue;
+    const auto forecasts =
+        blends ? past_forecasts(predictor, *data, sources, files) : Result(std::vector<float>());
+    const auto result = forecasts ? evaluate(predictor, *data, *forecasts) : forecasts.error();
     if (!result) continue;
     ++parts;
     WorstPart part{name, data->size(), result->quality.score};

@@ -18,11 +18,17 @@ namespace live_error_test {
 struct Served {
   ModelCard card = curve_card("1h,3h");
   std::vector<std::string> warnings;
+  Intervals intervals;
   ForecastRecord record;
 
   explicit Served(const std::string& model)
-      : record(options_for(model), [this](const std::string& text) { warnings.push_back(text); }) {
-    record.use(card);
+      : record(options_for(model), intervals,
+               [this](const std::string& text) { warnings.push_back(text); }) {
+    use(card);
+  }
+  void use(const ModelCard& next) {
+    record.end_before(next);
+    record.use(next);
   }
   static PredictOptions options_for(const std::string& model) {
     PredictOptions options;
@@ -75,12 +81,12 @@ TEST_CASE("each true value counts once, and none that a model was trained on", "
   after.add(0, 35, 9, true);
   CHECK(after.record.recent().of_all()->count == 30);
   after.card.trained_until_ms = curve_place(after.card, 39).series_ms;
-  after.record.use(after.card);
+  after.use(after.card);
   after.add(0, 45, 1, true);
   CHECK(after.record.recent().of("", 0)->error == (30 * 9 + 10 * 1) / 40.0);
   after.add(45, 300, 1);
   CHECK(after.record.recent().of_all()->error == 1);
-  after.record.use(curve_card("1h,2h"));
+  after.use(curve_card("1h,2h"));
   CHECK_FALSE(after.record.recent().of_all());
   CHECK(after.warnings.empty());
 }
