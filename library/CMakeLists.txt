@@ -32,9 +32,12 @@ signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xx
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp
   MODULES data model_file model json base LINK xxhash)
+set(answer_sources answer_stream trained_inputs alarms/alarms alarms/normal_errors forecasts/forecast_fallback
+  forecasts/forecast_steps intervals/held_out_errors intervals/intervals)
+list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
-  SOURCES input.cpp ../core/predict/trained_inputs.cpp ../core/platform/files/data_files.cpp ${file_sources}
+  SOURCES input.cpp predictions.cpp ${answer_sources} ../core/platform/files/data_files.cpp ${file_sources}
   MODULES input backbone pictures sound version LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp

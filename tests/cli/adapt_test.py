@@ -10,6 +10,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from library import library_rows
 from service import Service
 from workbench import ROOT, Workbench, main
 
@@ -189,13 +190,8 @@ class Adapt(Workbench):
         shared = [self.metadata(path.name) for path in self.folder.glob(f"{job}.*safetensors")]
         self.assertIn(self.metadata(model)["adapted_from"], [one["digest"] for one in shared])
         expected = [float(row["dust"]) for row in self.predict(model, "later/attic.csv")]
-        library = Path(sys.argv[1], "../tests/library/predict_file").resolve()
-        outputs = self.run_command([str(library), model, "later/attic.csv"]).stdout.splitlines()[1].split()
-        rows = self.predict(model, "later/attic.csv")
-        self.assertIn("model", {row.get("dust_source", "model") for row in rows})
-        for output, row in zip(outputs, rows, strict=True):
-            if row.get("dust_source", "model") == "model":  # The library does not blend.
-                self.assertAlmostEqual(float(output), float(row["dust"]), places=3)
+        for row, value in zip(library_rows(self, model, "later/attic.csv"), expected, strict=True):
+            self.assertAlmostEqual(row["dust"], value, places=3)
         lines = (self.folder / "later/attic.csv").read_text().splitlines(keepends=True)
         self.write("log.csv", "".join(lines[:-5]))
         service = Service(self, model, "log.csv")

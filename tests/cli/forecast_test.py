@@ -9,6 +9,7 @@ import os
 import random
 import re
 
+from library import network_outputs
 from service import Service
 from workbench import Workbench, main
 
@@ -40,7 +41,7 @@ class Forecast(Workbench):
         for number, values in enumerate(logs):
             self.write_log(f"boards/b{number}.csv", values)
         job = self.signet("init", "boards/b0.csv", "--forecast", "kw", "--ahead", ahead).stdout
-        self.write("job.toml", job.replace("drift", "# drift"))  # Without blending, all programs give the same values.
+        self.write("job.toml", job)
         return self.simulate("--boards", "boards", "--rounds", "500", "--export", "m.safetensors")
 
     def error(self, values, ahead=6, skipped=8 * DAY):
@@ -56,7 +57,7 @@ class Forecast(Workbench):
         self.assertNotIn("RMS", result["out"])
         # Yesterday's value misses by 0.2 / 3, and the last value by 0.55.
         self.assertLess(self.error(routine(20, peak=10, seed=9, level=500)), 0.1)
-        evaluated = json.loads(self.signet("evaluate", "m.safetensors", "later.csv", "--json").stdout)
+        evaluated = json.loads(self.signet("evaluate", "m.safetensors", "later.csv", "--json").stdout)["answers"]
         self.assertAlmostEqual(evaluated["mean_error"], self.error(routine(20, 10, 9, 500), skipped=8), places=3)
         self.assertEqual(evaluated["loss"], evaluated["mean_error"])
 
@@ -94,7 +95,7 @@ class Forecast(Workbench):
         values = routine(10) + walk(20 * DAY)
         self.write_log("later.csv", values)
         rows = self.predict("m.safetensors", "later.csv")
-        self.assertEqual({row["kw_source"] for row in rows[:10 * DAY]}, {"model"})
+        self.assertEqual({row["kw_source"] for row in rows[:10 * DAY]}, {"model", "blend"})
         self.assertEqual([(float(row["kw"]), row["kw_source"]) for row in rows[-DAY:]],
                          [(kw, "last_value") for kw in values[-DAY:]])
         count = sum(row["kw_source"] == "last_value" for row in rows)
@@ -152,12 +153,8 @@ class Forecast(Workbench):
         ends = range(7 * DAY, len(rows), 37)
         net = cv2.dnn.readNetFromONNX(str(self.folder / "m.onnx"))
         net.setInput(numpy.array([table[end - 7 * DAY:end + 1].T[:, None, :] for end in ends]))
-        predicted = self.predict("m.safetensors", "boards/a.csv")
-        unblended = numpy.array([predicted[end - 2]["kw_source"] == "model" for end in ends])
-        self.assertGreater(unblended.sum(), 3)
-        numpy.testing.assert_allclose(net.forward("targets").ravel()[unblended],
-                                      numpy.array([float(predicted[end - 2]["kw"]) for end in ends])[unblended],
-                                      atol=1e-4)
+        outputs = network_outputs(self, "m.safetensors", "boards/a.csv")
+        numpy.testing.assert_allclose(net.forward("targets").ravel(), [outputs[end - 2] for end in ends], atol=1e-4)
 
 
 if __name__ == "__main__":

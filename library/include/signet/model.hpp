@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -10,6 +11,9 @@
 
 namespace signet {
 inline namespace v1 {
+
+struct Prediction;
+struct PredictionOptions;
 
 /// A trained model. Use one object per thread.
 class Model {
@@ -29,7 +33,8 @@ class Model {
   /// In the order of the outputs; empty if the model has no classes, or these have no names.
   const std::vector<std::string>& class_names() const;
 
-  /// Outputs of one or more samples, one sample after the other.
+  /// Outputs of the network for one or more samples, one sample after the other. predict_log()
+  /// also blends forecasts with the trivial answer, as `signet predict` does.
   ///
   /// `inputs` are in their original units; NaN and the job's data.missing are missing values. If
   /// samples are windows, all values of the first column come first. The outputs of a classifier
@@ -41,6 +46,9 @@ class Model {
 
  private:
   friend std::vector<float> read_samples(const Model& model, const std::string& path);
+  friend void predict_log(Model& model, const std::string& path,
+                          const std::function<void(const Prediction&)>& take,
+                          const PredictionOptions& options);
 
   struct State;
   std::unique_ptr<State> state_;
