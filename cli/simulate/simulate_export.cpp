@@ -37,6 +37,8 @@ std::string board_path(const std::string& path, const std::string& board) {
 /// Adds the inputs of one more board, which has `share` of all samples so far.
 void merge_inputs(const ModelCard& board, float share, ModelCard& all) {
   if (board.rests_at_zero != all.rests_at_zero) all.rests_at_zero.clear();
+  all.rows.recording_rows_max =
+      std::max(all.rows.recording_rows_max, board.rows.recording_rows_max);
   if (board.seen.low.empty()) return;
   if (all.seen.low.empty()) {
     all.seen = board.seen;

@@ -49,6 +49,7 @@ Status ModelFile::write(const ExportedModel& of_run, const Normalisation& normal
   if (card.model.loss == LossKind::Reconstruction)
     card.normal_errors = quantiles_of_counts(model.error_counts);
   if (test != nullptr) add_data_figures(card, model.parameters, *test);
+  card.rows.recording_rows_max = 0;  // The boards may have longer recordings than the test data.
   return files_.write({card, network_of(card), model.parameters}, {model.score, model.diverged});
 }
 

@@ -13,6 +13,7 @@ struct RowTraits {
   /// Between the rows of windows; 0 if they are irregular, or if the job sets it.
   std::int64_t interval_ms = 0;
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
+  std::uint64_t recording_rows_max = 0;           ///< with data.recordings = "whole"; 0: unknown
 
   bool operator==(const RowTraits&) const = default;
 };

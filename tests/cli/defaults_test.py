@@ -9,6 +9,7 @@ from pathlib import Path
 
 import numpy as np
 
+from library import network_outputs
 from service import Service
 from workbench import Workbench, main
 
@@ -105,7 +106,9 @@ class Defaults(Workbench):
             self.write_table(f"boards/{board}.csv", ["x", "y"], [(x, max(x, 0) + min(x + 1, 0)) for x in inputs])
         self.train("--target", "y")
         self.write_table("later.csv", ["x"], [(-3,)])
-        self.assertAlmostEqual(float(self.predict(self.model, "later.csv")[0]["y"]), -2, delta=0.5)
+        shared, adapted = (float(self.predict(model, "later.csv")[0]["y"]) for model in ("m.safetensors", self.model))
+        self.assertAlmostEqual(shared, -2, delta=0.3)
+        self.assertLess(adapted, -0.3)  # The adaptation forgets a part.
 
     def test_a_saved_floor_at_zero_also_holds_in_onnx(self):
         self.model = str(Path(__file__).resolve().parents[1] / "golden/v5/models/regression/board.safetensors")
@@ -135,7 +138,7 @@ class Defaults(Workbench):
         self.check_onnx([table[end - 64:end].T[:, None] for end in range(64, len(later) + 1)], "score",
                         [float(row["score"]) for row in self.predict(self.model, "later.csv")[63:]])
 
-    def test_a_recording_of_any_length_is_one_sample(self):
+    def test_a_recording_of_a_trained_length_is_one_sample(self):
         def record(path, rows, speed):
             values = [[round(f(speed * i) + self.dice.gauss(0, 0.1), 2) for f in (math.sin, math.cos)]
                       for i in range(rows)]
@@ -146,9 +149,9 @@ class Defaults(Workbench):
             for take in range(15):
                 record(f"boards/a/{name}_{take}.csv", rows + take, speed)
         self.train("--label-from", "file", "--window", "64", data="boards/a", rounds=("--rounds", "30"))
-        record("new/0.csv", 2000, 0.0045)
+        record("new/0.csv", 1800, 0.005)
         self.assertEqual([(row["line"], row["class"]) for row in self.predict(self.model, "new/0.csv")],
-                         [("2001", "circle")])
+                         [("1801", "circle")])
         service = Service(self, self.model, "new")
         short = record("new/1.csv", 33, 1.5)
         service.wait_for_answers(1)
@@ -156,10 +159,18 @@ class Defaults(Workbench):
         self.assertEqual([(one["class"], one["probability"]) for one in service.answers()],
                          [("tap", float(expected["p_tap"]))])
         shares = [float(expected["p_" + name]) for name in ("circle", "tap", "wave")]
-        library = str(Path(sys.argv[1], "../tests/library/predict_file").resolve())
-        outputs = self.run_command([library, self.model, "new/1.csv"]).stdout.splitlines()[1].split()
-        np.testing.assert_allclose(np.array(outputs, float), shares, atol=1e-3)
+        np.testing.assert_allclose(network_outputs(self, self.model, "new/1.csv"), shares, atol=1e-3)
         self.check_onnx([np.array(short + short[-1:] * 31).T[:, None]], "probabilities", shares)
+        record("new/0.csv", 1829, 1.5)
+        refused = self.signet("predict", self.model, "new", "--json", code=4)
+        self.assertRegex(refused.stderr, "new/0.csv.*over 1828 rows, but the longest one of the training had 914; cut")
+        self.assertEqual(json.loads(refused.stdout)["file"], "new/1.csv")
+
+    def test_a_model_that_does_not_know_its_longest_recording_warns_of_a_long_one(self):
+        model = str(Path(__file__).resolve().parents[1] / "golden/v5/models/recordings/board.safetensors")
+        for rows in 48, 49:
+            self.write_table("long.csv", ["x"], ([i % 9] for i in range(rows)))
+            self.assertEqual("thinned to 24, so" in self.signet("predict", model, "long.csv").stderr, rows == 49)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/input/features/step.hpp"
 
@@ -17,15 +18,14 @@ class RecordingStep final : public RowFilter {
   using RowFilter::RowFilter;
 
   Status add(InputRow& row) override {
-    if (row.problem || !row.has_features()) {
-      row.features = {};
-      row.ends_sample = false;
-      return RowFilter::add(row);
-    }
+    if (row.problem || !row.has_features()) return pass_problem(row);
     if (last_ && last_->row().group != row.group)
       if (auto ended = end_recording(); !ended) return ended;
     ++reading().notes.lines;
     last_.emplace(row);
+    if (is_refused_) return {};
+    if (is_too_long(seen_ + 1) && !is_too_long(seen_))
+      if (Status told = report_length(row); !told || is_refused_) return told;
     has_news_ = true;
     if (seen_++ % stride_ == 0) rows_.emplace_back(row);
     if (rows_.size() == kKeptWindowsMax * length_) drop_every_other();
@@ -52,6 +52,39 @@ class RecordingStep final : public RowFilter {
  private:
   static constexpr std::size_t kKeptWindowsMax = 8;
 
+  /// Thinning multiplies all frequencies, so the model would answer for another signal.
+  bool is_too_long(std::uint64_t rows) {
+    const TrainedInputs* trained = reading().trained;
+    return trained != nullptr &&
+           (rows + 1) / 2 > std::max<std::uint64_t>(length_, trained->rows.recording_rows_max);
+  }
+
+  /// A model that does not know the lengths of its training may have learned this one.
+  Status report_length(InputRow& row) {
+    const std::uint64_t longest = reading().trained->rows.recording_rows_max;
+    is_refused_ = longest > 0;
+    const Error problem = error_in(
+        {reading().source.path, row.line}, ErrorKind::Mismatch,
+        "the recording has over " + counted(seen_, "row") +
+            (is_refused_ ? ", but the longest one of the training had " + std::to_string(longest)
+                         : " and is thinned to " + std::to_string(length_) +
+                               ", so its answer is wrong unless the training had such recordings"),
+        "cut it into recordings, or train sliding windows without data.recordings");
+    if (!is_refused_) {
+      reading().warn(problem.message);
+      return {};
+    }
+    has_news_ = false;
+    row.problem = problem;
+    return pass_problem(row);
+  }
+
+  Status pass_problem(InputRow& row) {
+    row.features = {};
+    row.ends_sample = false;
+    return RowFilter::add(row);
+  }
+
   void drop_every_other() {
     for (std::size_t i = 1; 2 * i < rows_.size(); ++i) std::swap(rows_[i], rows_[2 * i]);
     rows_.erase(rows_.begin() + std::ssize(rows_) / 2, rows_.end());
@@ -62,7 +95,9 @@ class RecordingStep final : public RowFilter {
     Status passed = pass_on();
     rows_.clear();
     last_.reset();
-    seen_ = 0;
+    std::uint64_t& longest = reading().notes.rows.recording_rows_max;
+    longest = std::max(longest, std::exchange(seen_, 0));
+    is_refused_ = false;
     stride_ = 1;
     return passed;
   }
@@ -86,7 +121,7 @@ class RecordingStep final : public RowFilter {
   std::vector<HeldRow> rows_;  // one in `stride_`
   std::optional<HeldRow> last_;
   std::uint64_t seen_ = 0, stride_ = 1;
-  bool has_news_ = false;
+  bool has_news_ = false, is_refused_ = false;
 };
 
 }  // namespace

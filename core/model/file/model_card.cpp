@@ -210,6 +210,8 @@ void read_traits(CardReader& reader, RowTraits& rows) {
     rows.interval_ms = parse_time_span(*text).value_or(0);
     if (rows.interval_ms == 0) reader.malformed("seen_interval", "is not a duration such as 5min");
   }
+  if (reader.find("longest_recording") != nullptr)
+    rows.recording_rows_max = reader.count("longest_recording");
   if (reader.find("units") == nullptr) return;
   const Json units = reader.json("units");
   if (!units.is_object()) return reader.malformed("units", "is not a JSON object");
@@ -399,6 +401,8 @@ Metadata to_metadata(const ModelCard& card) {
   add_names(metadata, "features", card.feature_names);
   if (card.rows.interval_ms > 0)
     metadata.emplace_back("seen_interval", time_span_text(card.rows.interval_ms));
+  if (card.rows.recording_rows_max > 0)
+    metadata.emplace_back("longest_recording", std::to_string(card.rows.recording_rows_max));
   if (!card.rows.units.empty()) metadata.emplace_back("units", print_json(Json(card.rows.units)));
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
