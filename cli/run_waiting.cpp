@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "cli/board_models.hpp"
+#include "cli/runs_tables.hpp"
 #include "cli/watch_tables.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"
@@ -145,7 +146,9 @@ std::string ending_text(const EndedRun& ended) {
   if (run.state == "failed") return "has failed: " + run.ended;
   if (run.state != "done") return "was stopped";
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
-  const std::string result = run.score.known() ? ": " + score_text(run.score, run.targets) : "";
+  const std::string result =
+      run.score.known() ? ": " + result_text(run) + (run.is_of_network ? " (network alone)" : "")
+                        : "";
   if (!run.withheld.empty()) return "is done, but its model is withheld: " + run.withheld;
   if (run.good) return "is done" + result;
   return "is done, but its model is not clearly better than the trivial answer" + result +

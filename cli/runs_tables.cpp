@@ -36,6 +36,17 @@ std::string verdict_line(const RunResult& run) {
       run.id, hardly ? "hardly" : "no");
 }
 
+std::string model_of(const RunResult& run) {
+  if (!run.result_model.empty()) return run.result_model;
+  return run.model +
+         (run.model.empty() || !run.score.known() ? "" : " (the result may be of another round)");
+}
+
+std::string network_line(std::span<const RunResult> runs) {
+  if (std::ranges::none_of(runs, &RunResult::is_of_network)) return "";
+  return fmt::format("a forecast's result is that of its network alone; {}\n", kNetworkAlone);
+}
+
 std::string state_text(const RunResult& run) {
   return run.state == "collecting" ? "running" : run.state;
 }
@@ -76,6 +87,10 @@ void add_settings(const RunResult& run, std::size_t column, Section& settings) {
 
 }  // namespace runs_tables_detail
 
+std::string result_text(const RunResult& run) {
+  return run.is_untested ? "untested" : score_text(run.score, run.targets);
+}
+
 std::string date_text(std::int64_t time) {
   if (time == 0) return "-";
   const auto when = static_cast<std::time_t>(time);
@@ -93,14 +108,14 @@ std::string runs_table(std::span<const RunResult> runs) {
   std::string errors;
   for (const RunResult& run : runs) {
     rows.push_back({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-                    std::to_string(run.round), std::to_string(run.agents),
-                    score_text(run.score, run.targets), score_figure(run.trivial, run.targets),
-                    detail::worst_text(run), detail::or_dash(run.model)});
+                    std::to_string(run.round), std::to_string(run.agents), result_text(run),
+                    score_figure(run.trivial, run.targets), detail::worst_text(run),
+                    detail::or_dash(detail::model_of(run))});
     if (run.state == "unreadable" || run.state == "failed")
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
   }
-  return laid_out(rows) + errors;
+  return laid_out(rows) + errors + detail::network_line(runs);
 }
 
 std::string comparison_table(std::span<const RunResult> runs) {
@@ -118,10 +133,10 @@ std::string comparison_table(std::span<const RunResult> runs) {
   add("rounds", [](const R& r) { return fmt::format("{} of {}", r.round, r.rounds); });
   add("training time", [](const R& r) { return human_time(r.training_s); });
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
-  add("result", [](const R& r) { return score_text(r.score, r.targets); });
+  add("result", result_text);
   add("trivial answer", [](const R& r) { return score_text(r.trivial, r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
-  std::string models;
+  std::string models = detail::network_line(runs);
   for (std::size_t i = 0; i < runs.size(); ++i) {
     for (const BoardResult& one : runs[i].boards)
       boards.set(
@@ -134,7 +149,7 @@ std::string comparison_table(std::span<const RunResult> runs) {
     detail::add_settings(runs[i], i, settings);
     models += detail::verdict_line(runs[i]);
     if (!runs[i].model.empty())
-      models += "model of run " + runs[i].id + ": " + runs[i].model + "\n";
+      models += "model of run " + runs[i].id + ": " + detail::model_of(runs[i]) + "\n";
   }
   settings.drop_equal_rows();
   boards.append_to(table, "by board");

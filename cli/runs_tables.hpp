@@ -16,4 +16,7 @@ std::string runs_table(std::span<const RunResult> runs);
 /// differ.
 std::string comparison_table(std::span<const RunResult> runs);
 
+/// The figure with its unit, unless it tests nothing.
+std::string result_text(const RunResult& run);
+
 }  // namespace signet

@@ -77,6 +77,7 @@ std::string judged_rows(const StatusAnswer& s) {
   const bool earlier = !is_open_state(s.state) && quality.round > 0 && quality.round != s.round;
   const bool with_loss = quality.score.accuracy && quality.score.loss;
   return result_row(quality, earlier ? "after " + counted(quality.round, "round") : "") +
+         subject_rows(quality, result_model(s)) +
          (with_loss ? table_row("test loss", human_loss(*quality.score.loss)) : "") +
          quality_rows(quality);
 }

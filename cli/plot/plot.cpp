@@ -28,9 +28,9 @@ Page page_with_result(const std::string& title, const std::string& about, const 
   Page page(title);
   page.add_line(about);
   if (!quality.score.loss && !quality.score.accuracy && !quality.score.mean_error) return page;
-  std::string line = counted(quality.samples, "sample") + ": " +
-                     (quality.score.accuracy ? "accuracy " : "") +
-                     score_text(quality.score, quality.targets);
+  std::string line =
+      counted(quality.samples, "sample") + (quality.is_of_network ? ", network alone: " : ": ") +
+      (quality.score.accuracy ? "accuracy " : "") + score_text(quality.score, quality.targets);
   if (!quality.trivial_answer.empty())
     line += fmt::format(". Trivial answer: {} ({})", score_figure(quality.trivial, quality.targets),
                         quality.trivial_answer);

@@ -14,9 +14,14 @@ namespace signet {
 
 namespace {
 
+std::string result_file(const SimulateReport& r) {
+  if (r.trace.quality.is_earlier) return r.files.best ? r.files.best->path : "";
+  return r.files.paths.empty() ? "" : r.files.paths.front();
+}
+
 std::string judged_rows(const SimulateReport& r) {
   const Quality& quality = r.trace.quality;
-  return (quality.score.loss ? result_row(quality)
+  return (quality.score.loss ? result_row(quality) + subject_rows(quality, result_file(r))
                              : table_row("test accuracy", r.held_out ? "too few held-out samples"
                                                                      : "no test data")) +
          quality_rows(quality) + last_model_row(r.trace.last, quality);

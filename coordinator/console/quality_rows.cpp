@@ -66,6 +66,8 @@ std::string score_text(const ModelScore& score, const std::vector<std::string>& 
 }
 
 std::string result_row(const Quality& q, const std::string& note) {
+  if (q.is_untested())
+    return table_row("test accuracy", "untested, because all held-out samples have one class");
   std::string about =
       q.boards == 0 ? "" : "on the held-out samples of " + counted(q.boards, "board");
   if (!note.empty()) about += (about.empty() ? "" : ", ") + note;
@@ -74,6 +76,11 @@ std::string result_row(const Quality& q, const std::string& note) {
     return table_row("test result", quality_rows_detail::with_rms(q.score, q) + about);
   return table_row(q.score.accuracy ? "test accuracy" : "test loss",
                    score_figure(q.score, q.targets) + about);
+}
+
+std::string subject_rows(const Quality& q, const std::string& file) {
+  const std::string rows = file.empty() ? "" : table_row("result of", file);
+  return q.is_of_network ? rows + table_row("network alone", kNetworkAlone) : rows;
 }
 
 std::string trivial_row(const Quality& q) {

@@ -19,6 +19,10 @@ std::string score_figure(const ModelScore& score, const std::vector<std::string>
 
 /// The result and who has measured it; `note` follows. Needs a result.
 std::string result_row(const Quality& quality, const std::string& note = "");
+inline constexpr const char* kNetworkAlone =
+    "`signet evaluate` has the error of the blended forecasts";
+/// Says what the result is of. `file` is "" if no file has the evaluated model.
+std::string subject_rows(const Quality& quality, const std::string& file);
 /// The trivial answer.
 std::string trivial_row(const Quality& quality);
 std::string warning_rows(const Quality& quality);

@@ -31,7 +31,9 @@ std::string against_float32(const std::optional<double>& bytes, double float32) 
 }
 
 std::string judged_row(const FinalReport& r) {
-  if (r.quality.score.loss) return result_row(r.quality);
+  if (r.quality.score.loss)
+    return result_row(r.quality) +
+           subject_rows(r.quality, r.quality.is_earlier && r.best ? r.best->path : r.model_path);
   const std::string none = r.rounds == 0       ? "no round was done"
                            : r.boards_evaluate ? "not known: no board evaluated the last model"
                                                : "no test data";

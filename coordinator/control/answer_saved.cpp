@@ -69,6 +69,7 @@ Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
     quality = saved->best_quality;
   }
   quality.targets = error_units(job.model, job.data);
+  quality.is_of_network = job.data.series.derive == Derive::Changes;
   answer.test = quality.score;
   answer.holdout_share = job.evaluate.holdout;
   return {};

@@ -135,6 +135,8 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("adapted_unclear_boards", a.adapted_by_board.unclear);
   visit.later("far_boards", a.far_boards);
   visit.later("is_earlier", a.is_earlier);
+  visit.later("is_of_network", a.is_of_network);
+  visit.later("untested_classes", a.untested_classes);
 }
 
 template <typename Answer, typename Visit>

@@ -42,6 +42,9 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("good", r.good);
   visit.later("slow_boards", r.slow_boards);
   visit.later("withheld", r.withheld);
+  visit.later("result_model", r.result_model);
+  visit.later("is_untested", r.is_untested);
+  visit.later("is_of_network", r.is_of_network);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -137,6 +140,13 @@ bool is_good_run(const StatusAnswer& status) {
          status.withheld.empty() && is_useful(status.quality);
 }
 
+std::string result_model(const StatusAnswer& status) {
+  if (status.quality.is_earlier) return status.best_model;
+  const std::string& ending = status.outcome.empty() ? status.state : status.outcome;
+  const bool has_last = ending == "done" || ending == "stopped";
+  return has_last && status.quality.round == status.round ? status.model : "";
+}
+
 RunResult with_figures(RunResult run, const StatusAnswer& status,
                        std::span<const AgentAnswer> agents) {
   run.job = status.job;
@@ -159,6 +169,9 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;
   run.model = status.model;
+  run.result_model = result_model(status);
+  run.is_untested = status.quality.is_untested();
+  run.is_of_network = status.quality.is_of_network;
   run.boards = board_results(agents);
   run.agents = static_cast<std::uint64_t>(
       std::ranges::count_if(run.boards, [](const BoardResult& one) { return one.samples > 0; }));

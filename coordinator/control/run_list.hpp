@@ -51,9 +51,11 @@ struct RunResult {
   std::string worst_board = {};
   ModelScore worst = {};
   std::string model = {}, state_file = {};
-  std::vector<std::string> warnings = {};     ///< see Quality
-  std::vector<std::string> slow_boards = {};  ///< see StatusAnswer
-  std::string withheld = {};                  ///< see StatusAnswer
+  std::vector<std::string> warnings = {};           ///< see Quality
+  std::vector<std::string> slow_boards = {};        ///< see StatusAnswer
+  std::string withheld = {};                        ///< see StatusAnswer
+  std::string result_model = {};                    ///< see result_model()
+  bool is_untested = false, is_of_network = false;  ///< see Quality
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};
@@ -65,6 +67,10 @@ using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
 /// True if the run is done, and has a model that is_useful() and not withheld. Only such a model is
 /// offered to the boards without `signet deploy`.
 bool is_good_run(const StatusAnswer& status);
+
+/// The file of the model that `status.quality` describes. "" while the run trains, and if it has
+/// ended between two evaluations.
+std::string result_model(const StatusAnswer& status);
 
 /// `run` with the figures of `status` and `agents`.
 RunResult with_figures(RunResult run, const StatusAnswer& status,

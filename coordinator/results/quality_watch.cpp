@@ -6,6 +6,7 @@
 
 #include "coordinator/control/words.hpp"
 #include "core/base/short_number.hpp"
+#include "core/base/text.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -29,6 +30,17 @@ std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
   return counts;
 }
 
+/// A model may have more outputs than its classes have names.
+std::vector<std::string> untested_classes(const HoldoutResult& result,
+                                          std::span<const std::string> names) {
+  constexpr std::size_t kNamedMax = 10;
+  std::vector<std::string> untested;
+  for (std::size_t label = 0; label < result.classes.size() && untested.size() < kNamedMax; ++label)
+    if (result.classes[label].samples == 0 && (names.empty() || label < names.size()))
+      untested.push_back(names.empty() ? std::to_string(label) : printable(names[label]));
+  return untested;
+}
+
 /// Each board chooses its own trivial answer. Those of earlier versions try fewer.
 std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
@@ -49,7 +61,9 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
   quality.by_board = result.by_board;
   quality.far_boards = result.far_boards;
   if (result.trivial.loss) quality.trivial_answer = trivial_answer_of_boards(job, result.trivial);
-  add_classes(counts_of(result), run.classes.empty() ? job.data.class_names : run.classes, quality);
+  const std::vector<std::string>& names = run.classes.empty() ? job.data.class_names : run.classes;
+  add_classes(counts_of(result), names, quality);
+  quality.untested_classes = untested_classes(result, names);
   // Unlike the counts, the weighted shares are not rounded.
   if (quality.trivial.accuracy)
     quality.trivial.accuracy =
@@ -61,6 +75,7 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
 QualityWatch::QualityWatch(const Job& job)
     : classifies_(has_accuracy(job.model.loss)),
       balanced_(job.training.balance_classes),
+      blends_(job.data.series.derive == Derive::Changes),
       targets_(error_units(job.model, job.data)) {}
 
 void QualityWatch::restore(Quality saved, std::span<const Evaluated> evaluations) {
@@ -89,6 +104,7 @@ void QualityWatch::add_round(RoundId round, double loss) {
 
 Quality QualityWatch::with_warnings(Quality quality) const {
   quality.targets = targets_;
+  quality.is_of_network = blends_;
   // Without new rounds, the saved warnings still hold.
   if (losses_.empty() && !quality.warnings.empty()) return quality;
   quality.warnings.clear();

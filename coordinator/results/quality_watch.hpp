@@ -40,7 +40,7 @@ class QualityWatch {
   Quality with_start(Quality quality) const;
   Quality with_warnings(Quality quality) const;
 
-  bool classifies_, balanced_;
+  bool classifies_, balanced_, blends_;
   std::vector<std::string> targets_;
   Quality last_;
   LossCurve curve_;

@@ -272,8 +272,8 @@ void RunResults::save_quality() {
 
 // --- the end --------------------------------------------------------------------------------
 
-/// The best model is offered, unless only the last one is useful, or knows a class that may have no
-/// held-out rows.
+/// The best model is offered, unless its lead may be chance, or only the last one is useful or
+/// knows a class that may have no held-out rows.
 void RunResults::choose_offer() {
   const std::optional<KeptModel> best = better_model();
   if (!best || !may_offer_earlier_model(machine_.job())) return;
@@ -289,7 +289,8 @@ void RunResults::choose_offer() {
   best_quality_.is_earlier = true;
   // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
   const bool is_chance =
-      last_.absent.empty() && 2 * best_quality_.by_board.unclear > best_quality_.by_board.judged;
+      last_.absent.empty() && (is_lead_negligible(best->score, last) ||
+                               2 * best_quality_.by_board.unclear > best_quality_.by_board.judged);
   prefers_last_ =
       (current_score().known() && is_useful(last) && (is_chance || !is_useful(best_quality_))) ||
       (best_.round == best->round && !lost_classes(last_.classes, best_.classes).empty());

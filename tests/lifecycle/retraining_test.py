@@ -183,6 +183,9 @@ class Retraining(FleetCase):
         self.assertEqual(best, labels(fleet.path("j.best.safetensors"))["digest"])
         self.assertEqual(json.loads(fleet.signet("status", "--json").stdout)["test_accuracy"],
                          float(labels(fleet.path("j.best.safetensors"))["test_accuracy"]))
+        self.assertRegex(fleet.signet("status").stdout, r"result of +\S*j.best.safetensors\n")
+        self.assertRegex(fleet.signet("runs").stdout, r"j.best.safetensors\n")
+        self.assertRegex(fleet.ask("runs")["runs"][0]["model"], r"j.safetensors$")
         write(fleet.log("a"), rows(29, 1))
         self.assertEqual(run(WEAK), best)
 
@@ -400,6 +403,16 @@ class Retraining(FleetCase):
         self.assertEqual(self.await_state("b", "current")["id"], "2")
         self.fleet.agents.pop("a").stop(signal.SIGKILL)
         wait_for("the board to be gone", lambda: self.fleet.ask("status")["agents_live"] == 0, 0.1)
+
+    def test_a_holdout_of_one_class_is_untested_and_its_model_is_offered(self):
+        self.open()
+        self.add("a", text="time,u,state\n" + "".join(
+            f"{1746093600 + i},{i % 7 + 20 * (i < 60)},{'clog' if i < 60 else 'ok'}\n" for i in range(3000)))
+        self.assertRegex(self.train({"data.stretch": '"84s"', "data.features": '["u"]', "data.time_column": '"time"'}),
+                         "(?s)is done: untested.*in use on 'a'.*does not test 'clog'")
+        self.fleet.coordinator.stop()
+        for command in "runs", "status":
+            self.assertIn("untested", self.fleet.signet(command).stdout)
 
     def test_a_damaged_file_of_offers_is_put_aside(self):
         self.open("a")

@@ -9,7 +9,6 @@
 namespace signet {
 namespace quality_detail {
 
-constexpr std::uint64_t kRareBelow = 5;  // times fewer samples than the most frequent class
 constexpr std::size_t kRareMax = 10;
 
 std::string column_name(const Dataset& data, std::size_t column) {
@@ -41,6 +40,8 @@ Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelSco
   quality.trivial_answer = last.trivial_answer;
   quality.trivial = last.trivial;
   quality.classes = last.classes;
+  quality.untested_classes = last.untested_classes;
+  quality.is_of_network = last.is_of_network;
   quality.is_earlier = true;
   return quality;
 }
@@ -66,7 +67,7 @@ void add_classes(std::span<const ClassCounts> classes, std::span<const std::stri
     ++quality.classes;
     samples += static_cast<double>(one.samples);
     recalls += one.recall();
-    if (one.samples * quality_detail::kRareBelow < most->samples)
+    if (is_rare(one.samples, most->samples))
       quality.rare_classes.push_back(
           {printable(name(label)), one.samples, one.recall(),
            one.predicted > 0 ? std::optional(one.precision()) : std::nullopt});

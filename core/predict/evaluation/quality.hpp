@@ -36,7 +36,11 @@ struct ClassResults {
   std::vector<std::vector<std::uint64_t>> confusion = {};
 };
 
-/// A class with less than a fifth of the samples of the most frequent one.
+/// True for a class with less than a fifth of the samples of the most frequent one.
+inline bool is_rare(std::uint64_t samples, std::uint64_t most) {
+  return 5 * samples < most;
+}
+
 struct RareClass {
   std::string name;
   std::uint64_t samples = 0;
@@ -77,6 +81,11 @@ struct Quality {
   BoardVerdicts by_board, adapted_by_board;
   std::vector<std::string> far_boards;  ///< see HoldoutResult
   bool is_earlier = false;              ///< the model is not the last one, but the best of its run
+  bool is_of_network = false;  ///< `predict` may blend these forecasts with the trivial answer
+  std::vector<std::string> untested_classes;  ///< the first ten without held-out samples
+
+  /// True if a model that always gives the same answer would be perfect on the held-out samples.
+  bool is_untested() const { return boards > 0 && classes == 1; }
 };
 
 /// The result of an earlier model of the same run, of which only the score is known.

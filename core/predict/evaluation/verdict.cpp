@@ -122,6 +122,22 @@ bool is_useful(const Quality& quality) {
          verdict_detail::adapted_are_better(quality);
 }
 
+bool is_lead_negligible(const ModelScore& best, const Quality& other) {
+  constexpr double kErrorShare = 0.01, kSamples = 2;
+  const auto is_close = [](std::optional<double> lower, std::optional<double> error) {
+    return lower && error && *error * (1 - kErrorShare) <= *lower;
+  };
+  const ModelScore& score = other.score;
+  if (best.accuracy && score.accuracy) {
+    const double lead = (*best.accuracy - *score.accuracy) * static_cast<double>(other.samples);
+    return other.is_untested() || (other.samples > 0 && std::round(lead) <= kSamples) ||
+           is_close(1 - *best.accuracy, 1 - *score.accuracy);
+  }
+  // A squared loss is compared in the unit of the targets.
+  if (score.mean_error && score.rms_error()) return is_close(best.rms_error(), score.rms_error());
+  return is_close(best.loss, score.loss);
+}
+
 const char* to_string(Verdict verdict) {
   switch (verdict) {
     case Verdict::Unknown: return "";
@@ -166,6 +182,10 @@ void add_warnings(Quality& quality, const LossCurve& curve) {
   if (std::string text = verdict_detail::doubt_of_boards(quality);
       !text.empty() && is_useful(quality))
     quality.warnings.push_back(std::move(text));
+  if (!quality.untested_classes.empty())
+    quality.warnings.push_back("The result does not test " + names_text(quality.untested_classes) +
+                               ", of which no sample was held out. Check the model on other rows "
+                               "with `signet evaluate`, or record each class on more occasions.");
   if (!quality.far_boards.empty())
     quality.warnings.push_back("The result leaves out " + names_text(quality.far_boards) +
                                ", whose values vary far more than those of the other boards. Check "

@@ -1,6 +1,6 @@
 import { askRuns, scoreOf } from "./data.js";
 import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, percent, result, runState, time } from "./words.js";
+import { count, date, fileName, percent, result, runState, time } from "./words.js";
 const listed = 6;
 const runsPerRefresh = 20;
 const verdicts = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
@@ -11,6 +11,9 @@ let listsAll = false;
 let runs = [];
 let fetchedAfter = "";
 let skipped = 0;
+function runResult(run) {
+    return run.is_untested ? "untested" : result(run, run.targets);
+}
 function row(run) {
     const box = make("input");
     box.type = "checkbox";
@@ -22,11 +25,13 @@ function row(run) {
         about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
     if (run.worst_board !== "")
         about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
+    if (run.result_model !== "")
+        about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
     const label = make("label");
     const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
     const remark = make("span", "remark");
     remark.append(make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
-    label.append(box, runLink(run.id, name, "name"), make("span", "figure", result(run, run.targets)), remark);
+    label.append(box, runLink(run.id, name, "name"), make("span", "figure", runResult(run)), remark);
     const item = make("li");
     item.append(label);
     return item;
@@ -68,7 +73,7 @@ async function compare() {
     const line = (label, cell) => tableRow(label, chosen.map(cell));
     const rows = [
         line("Job", (run) => run.job),
-        line("Result", (run) => result(run, run.targets)),
+        line("Result", (run) => runResult(run)),
         line("Trivial answer", (run) => result(scoreOf(run, "trivial_"), run.targets)),
         line("Rounds", (run) => run.round.toLocaleString("en")),
         line("Training time", (run) => time(run.training_s)),

@@ -88,3 +88,6 @@ export function time(seconds) {
 export function count(n, thing) {
     return `${n.toLocaleString("en")} ${thing}${n === 1 ? "" : "s"}`;
 }
+export function fileName(path) {
+    return path.slice(path.lastIndexOf("/") + 1);
+}

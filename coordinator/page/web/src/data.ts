@@ -13,6 +13,9 @@ export interface Quality extends Score, Score<"trivial_">, Score<"worst_">, Scor
   adapted_boards: number;
   evaluated_round: number;
   evaluated_boards: number;
+  classes: number;
+  is_earlier: boolean;
+  is_of_network: boolean;
   targets: string[];
   verdict: Verdict;
   trivial: string;
@@ -168,6 +171,9 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   good: boolean;
   worst_board: string;
   model: string;
+  result_model: string;
+  is_untested: boolean;
+  is_of_network: boolean;
   boards?: (Score & { name: string })[];
   classes?: ClassResult[];
   settings?: string;

@@ -2,11 +2,12 @@
 import { isOver, scoreOf, type ClassResult, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { capital, count, number, percent, result, signet } from "./words.js";
+import { capital, count, fileName, number, percent, result, signet } from "./words.js";
 
 const classesListed = 20;
 
 function headline({ quality: q }: Status): string {
+  if (q.evaluated_boards > 0 && q.classes === 1) return "Untested: all held-out samples have one class";
   const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
   return q.accuracy === null ? `${capital(result(q, q.targets))} on ${source}` : `Accuracy on ${source}: ${result(q, [])}`;
 }
@@ -15,6 +16,12 @@ function whyNotEvaluated(status: Status): string {
   if (status.state === "killed") return "The run was interrupted before its last model was evaluated.";
   if (status.holdout_share === null) return `The last model was not evaluated. That needs test data${status.privacy_epsilon === null ? ", or evaluate.holdout = 0.1 in the job" : ""}.`;
   return status.round < status.rounds ? "The run ended before the boards evaluated a model." : "No board evaluated the model. A board needs at least ten held-out samples.";
+}
+
+/** As result_model() of the coordinator. */
+function resultModel({ quality: q, state, outcome, round, model, best_model: best }: Status): string {
+  if (q.is_earlier) return best;
+  return ["done", "stopped"].includes(outcome === "" ? state : outcome) && q.evaluated_round === round ? model : "";
 }
 
 function showQuality(run: Run, boards: Standing[]): void {
@@ -33,6 +40,9 @@ function showQuality(run: Run, boards: Standing[]): void {
   }
   const evaluated = q.accuracy !== null || q.loss !== null;
   if (evaluated) facts.push(["Evaluated", `after ${count(q.evaluated_round, "round")}`]);
+  const file = resultModel(run.status);
+  if (evaluated && file !== "") facts.push(["Result of", fileName(file)]);
+  if (evaluated && q.is_of_network) facts.push(["Network alone", "predictions are also blended with the trivial answer"]);
   const figure = headline(run.status);
   const weak = boards.filter(({ resultMood }) => resultMood === "bad");
   const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";

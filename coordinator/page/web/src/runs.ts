@@ -1,7 +1,7 @@
 // The list of runs, and the comparison of those that are selected.
 import { askRuns, scoreOf, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, percent, result, runState, time } from "./words.js";
+import { count, date, fileName, percent, result, runState, time } from "./words.js";
 
 const listed = 6;
 /** The number of runs that are fetched in a refresh, on average. */
@@ -15,6 +15,10 @@ let runs: RunResult[] = [];
 let fetchedAfter = "";
 let skipped = 0;
 
+function runResult(run: RunResult): string {
+  return run.is_untested ? "untested" : result(run, run.targets);
+}
+
 function row(run: RunResult): HTMLElement {
   const box = make("input") as HTMLInputElement;
   box.type = "checkbox";
@@ -24,11 +28,12 @@ function row(run: RunResult): HTMLElement {
   const about = [mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
   if (run.trivial_accuracy !== null || run.trivial_loss !== null) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
   if (run.worst_board !== "") about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
+  if (run.result_model !== "") about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
   const label = make("label");
   const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
   const remark = make("span", "remark");
   remark.append(make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
-  label.append(box, runLink(run.id, name, "name"), make("span", "figure", result(run, run.targets)), remark);
+  label.append(box, runLink(run.id, name, "name"), make("span", "figure", runResult(run)), remark);
   const item = make("li");
   item.append(label);
   return item;
@@ -73,7 +78,7 @@ async function compare(): Promise<void> {
   const line = (label: string, cell: (run: RunResult) => string | HTMLElement) => tableRow(label, chosen.map(cell));
   const rows = [
     line("Job", (run) => run.job),
-    line("Result", (run) => result(run, run.targets)),
+    line("Result", (run) => runResult(run)),
     line("Trivial answer", (run) => result(scoreOf(run, "trivial_"), run.targets)),
     line("Rounds", (run) => run.round.toLocaleString("en")),
     line("Training time", (run) => time(run.training_s)),
