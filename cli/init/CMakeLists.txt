@@ -4,4 +4,4 @@ add_library(signet_init STATIC
   board_paths.cpp class_list.cpp counters.cpp recordings.cpp table_layout.cpp table_survey.cpp table_times.cpp)
 add_library(signet::init ALIAS signet_init)
 target_link_libraries(signet_init
-  PUBLIC signet::config signet::core_input PRIVATE signet::control signet::job signet::platform signet::warnings)
+  PUBLIC signet::config signet::core_input PRIVATE signet::control signet::job signet::platform signet::predict signet::warnings)

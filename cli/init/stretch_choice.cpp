@@ -1,23 +1,72 @@
 #include "cli/init/stretch_choice.hpp"
 
+#include <algorithm>
+#include <map>
+
 #include "core/base/median.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/input/load.hpp"
+#include "core/predict/evaluation/quality.hpp"
+#include "core/predict/prediction_text.hpp"
 
 namespace signet {
 
 namespace {
 
-std::int64_t stretch_for_board(Dataset data, double share) {
+/// The held-out samples with stretches of this length; none if the samples do not fit into them.
+std::vector<std::uint32_t> held_with(Dataset& data, std::int64_t length_ms, double share) {
   SampleOrigins origins = data.origins();
-  const std::int64_t length = origins.stretch_ms = stretch_length_for(origins.ms);
+  origins.stretch_ms = length_ms;
   data.set_origins(std::move(origins));
-  const HoldoutSplit split = split_holdout(data, share);
+  HoldoutSplit split = split_holdout(data, share);
   // Short recordings of each class hold out nothing, and long windows reach into other stretches.
   const std::size_t unused = data.size() - split.held.size() - split.training.size();
-  return unused <= split.held.size() ? length : 0;
+  if (unused > split.held.size()) return {};
+  return std::move(split.held);
 }
+
+/// Counts the samples of each class on all boards, and those that each length would hold out.
+class TestedClasses {
+ public:
+  explicit TestedClasses(double share) : share_(share) {}
+
+  void add(Dataset& data) {
+    if (data.labels().empty() || data.origins().ms.empty()) return;
+    const auto name_of = [&](std::size_t sample) {
+      return name_or_number(data.notes().classes, static_cast<std::size_t>(data.labels()[sample]));
+    };
+    for (std::size_t i = 0; i < data.size(); ++i) most_ = std::max(most_, ++all_[name_of(i)]);
+    for (std::int64_t ms = kMsPerDay; ms > 0; ms = halved(ms))
+      for (const std::uint32_t i : held_with(data, ms, share_)) ++held_[ms][name_of(i)];
+  }
+
+  /// Halves the length until each frequent class is tested, if any length does that. A rare class
+  /// is not worth it, because short stretches make the result of all classes look too good.
+  std::int64_t shortened(std::int64_t length_ms) {
+    for (std::int64_t ms = length_ms; ms > 0; ms = halved(ms))
+      if (std::ranges::all_of(all_, [&](const auto& one) {
+            return is_rare(one.second, most_) || suffice(held_[ms][one.first], one.second);
+          }))
+        return ms;
+    return length_ms;
+  }
+
+ private:
+  using Counts = std::map<std::string, std::uint64_t>;
+
+  static std::int64_t halved(std::int64_t ms) { return ms / 2000 * 1000; }
+  /// The edge of a stretch may reach a few samples into a class.
+  bool suffice(std::uint64_t held, std::uint64_t all) const {
+    return held >= kGroupMin || 2 * static_cast<double>(held) >= share_ * static_cast<double>(all);
+  }
+
+  double share_;
+  Counts all_;
+  std::uint64_t most_ = 0;
+  std::map<std::int64_t, Counts> held_;
+};
 
 }  // namespace
 
@@ -25,13 +74,17 @@ Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const
                                     const DataFiles& files) {
   DataSpec with_times = job.data;
   with_times.series.stretch_ms = 1;
+  const double share = job.evaluate.holdout.value_or(0);
+  TestedClasses classes(share);
   std::vector<std::int64_t> lengths;
   for (const std::string& path : paths) {
     auto data = load_dataset(with_times, path, Part::Train, files);
     if (!data) return data.error();
-    lengths.push_back(stretch_for_board(*std::move(data), job.evaluate.holdout.value_or(0)));
+    const std::int64_t length = stretch_length_for(data->origins().ms);
+    lengths.push_back(held_with(*data, length, share).empty() ? 0 : length);
+    classes.add(*data);
   }
-  return median_of(std::move(lengths), Middle::Upper);
+  return classes.shortened(median_of(std::move(lengths), Middle::Upper));
 }
 
 }  // namespace signet

@@ -8,8 +8,8 @@
 
 namespace signet {
 
-/// data.stretch for the logs at `paths`: the length for the median board. 0 if most of them are
-/// too short for stretches. Fails like load_dataset().
+/// data.stretch for the logs at `paths`: the length for the median board, or less if a frequent
+/// class needs that. 0 if most of them are too short for stretches. Fails like load_dataset().
 Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const Job& job,
                                     const DataFiles& files);
 

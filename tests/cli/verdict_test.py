@@ -19,7 +19,7 @@ class Verdict(Workbench):
         """Simulates with test data, and compares with `signet evaluate` on the exported model."""
         result = self.simulate("--boards", "boards", "--test", "test.csv", "--export", "m.safetensors", *options)
         quality = result["quality"]
-        offered = "m.best.safetensors" if quality["is_earlier"] else "m.safetensors"
+        offered = re.search(r"  result of +(\S+)", result["out"])[1]
         evaluated = json.loads(self.signet("evaluate", offered, "test.csv", "--json").stdout)
         for key in ("verdict", "trivial"):
             self.assertEqual(quality[key], evaluated[key])
@@ -70,6 +70,25 @@ class Verdict(Workbench):
         self.assertIn("has risen since round", result["quality"]["warnings"][0])
         self.simulate(*options)
         self.assertEqual({path.name for path in self.folder.glob("m.*")}, {*files, "m.best.safetensors"})
+
+    def record_in_turn(self, day, **seconds):
+        draw = random.Random(3)
+        rows = [(round(draw.gauss(level, 0.1), 2), name) for level, name in enumerate(seconds) for _ in range(seconds[name])]
+        self.write_table("boards/a.csv", ["time", "x", "state"],
+                         ([1746093600 + day * DAY * HOUR + i, *row] for i, row in enumerate(rows)))
+        self.init("--label", "state")
+        return self.simulate("--boards", "boards", "--rounds", "60")
+
+    def test_classes_that_are_recorded_in_turn_are_all_tested_on_any_date(self):
+        for day in range(8):
+            quality = self.record_in_turn(day, a=400, b=400, c=400, d=400, e=400, f=200)["quality"]
+            self.assertEqual((quality["classes"], quality["untested_classes"]), (6, []))
+
+    def test_a_rare_class_shortens_no_stretch_and_is_named_as_untested(self):
+        result = self.record_in_turn(0, ok=3000, clog=60)
+        self.assertIn('stretch = "84s"', (self.folder / "job.toml").read_text())
+        self.assertRegex(result["out"], r"test accuracy +untested(.|\n)*WARNING +The result does not test 'clog'")
+        self.assertFalse(result["quality"]["is_earlier"])
 
     def test_a_forecast_is_compared_with_yesterday_in_the_unit_of_its_target(self):
         self.write_days()
