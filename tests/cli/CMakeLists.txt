@@ -8,11 +8,12 @@ if(NOT CMAKE_CROSSCOMPILING)
     $<TARGET_FILE_DIR:signet> $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> SLOW)
   function(signet_add_cli_tests speed)
     foreach(script ${ARGN})
-      signet_add_script("cli: ${script}" ${script}_test.py $<TARGET_FILE_DIR:signet> ${speed} TIMEOUT 600 NEEDS signet_programs)
+      signet_add_script("cli: ${script}" ${script}_test.py $<TARGET_FILE_DIR:signet> ${speed} TIMEOUT 600
+        NEEDS signet_programs predict_file predict_log)
     endforeach()
   endfunction()
   signet_add_cli_tests("" plot shells simulate)
-  signet_add_cli_tests(SLOW adapt checks curve defaults events forecast init init_logs init_pages init_property stability
+  signet_add_cli_tests(SLOW adapt answers checks curve defaults events forecast init init_logs init_pages init_property stability
     time_axis verdict)
   signet_add_script("cli: the installed programs train a fleet" install_test.py ${PROJECT_BINARY_DIR} ${CMAKE_COMMAND}
     SLOW NEEDS signet_installed signet_library)
