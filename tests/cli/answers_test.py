@@ -46,7 +46,7 @@ class Answers(Workbench):
         self.model = self.trained["model_files"][-1]
 
     def rows(self, *arguments):
-        return [json.loads(line) for line in self.signet("predict", self.model, *arguments, "--json").stdout.splitlines()]
+        return list(map(json.loads, self.signet("predict", self.model, *arguments, "--json").stdout.splitlines()))
 
     def evaluate(self, *arguments):
         return json.loads(self.signet("evaluate", self.model, *arguments, "--json").stdout)
@@ -115,7 +115,7 @@ class Answers(Workbench):
     def check_classes(self, result, rows, labels):
         said, labels = column(rows, "class"), np.array(labels)
         self.assertEqual((result["samples"], result["accuracy"]), (len(rows), np.mean(said == labels)))
-        self.assertAlmostEqual(result["loss"], -np.log([row["p_" + label] for row, label in zip(rows, labels)]).mean(), 3)
+        self.assertAlmostEqual(result["loss"], -np.log([row["p_" + name] for row, name in zip(rows, labels)]).mean(), 3)
         for cell in result["confusion"]:
             self.assertEqual(cell["samples"], np.sum((labels == cell["class"]) & (said == cell["predicted"])))
 
@@ -184,7 +184,7 @@ class Answers(Workbench):
 
     def test_forecast_with_known_inputs(self):
         self.write_logs()
-        self.write_table("plan.csv", ["time", "load"], ((stamp(hour), reading(hour)["load"]) for hour in range(END + 9)))
+        self.write_table("plan.csv", ["time", "load"], ((stamp(at), reading(at)["load"]) for at in range(END + 9)))
         self.train(*FORECAST, "--ahead", "2h", "--known", "load")
         self.check_forecast("--known", "plan.csv")
 

@@ -3,7 +3,6 @@
 import json
 import math
 import random
-import sys
 from datetime import datetime, timedelta
 from pathlib import Path
 

@@ -10,7 +10,8 @@ PROGRAMS = Path(sys.argv[1], "../tests/library").resolve()
 
 def network_outputs(test, model, data):
     """Those of Model::predict()."""
-    return [float(text) for text in test.run_command([PROGRAMS / "predict_file", model, data]).stdout.splitlines()[1].split()]
+    _, outputs = test.run_command([PROGRAMS / "predict_file", model, data]).stdout.splitlines()
+    return [float(text) for text in outputs.split()]
 
 
 def predict_log(test, *arguments, code=0):

@@ -73,7 +73,8 @@ class Verdict(Workbench):
 
     def record_in_turn(self, day, **seconds):
         draw = random.Random(3)
-        rows = [(round(draw.gauss(level, 0.1), 2), name) for level, name in enumerate(seconds) for _ in range(seconds[name])]
+        rows = [(round(draw.gauss(level, 0.1), 2), name)
+                for level, name in enumerate(seconds) for _ in range(seconds[name])]
         self.write_table("boards/a.csv", ["time", "x", "state"],
                          ([1746093600 + day * DAY * HOUR + i, *row] for i, row in enumerate(rows)))
         self.init("--label", "state")
