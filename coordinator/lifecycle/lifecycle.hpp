@@ -146,7 +146,7 @@ class Lifecycle {
   std::set<std::string> invited_;  // the boards that the next phase waits for
   // Its current wait:
   Duration waited_{}, wait_{};
-  Duration stalled_{};  // without a break, in the open round
+  Duration stalled_{};  // in the open round
   bool wait_over_ = false;
   std::optional<RoundId> round_;  // none before the run has begun
 };

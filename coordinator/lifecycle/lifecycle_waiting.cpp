@@ -86,7 +86,7 @@ bool Lifecycle::is_stalled() const {
 }
 
 bool Lifecycle::needs_machine_awake() const {
-  if (!task_ || stalled_ >= kStalledAwake) return false;
+  if (!task_ || (stalled_ >= kStalledAwake && is_stalled())) return false;
   if (has_begun() || (serving_ && is_limited())) return true;
   return phase_ != Phase::Opening && (awaited() == nullptr || present() >= needed());
 }
@@ -107,7 +107,8 @@ void Lifecycle::pass_time(Duration time) {
     return;
   }
   if (phase_ == Phase::Opening) waited_ += time;
-  stalled_ = is_stalled() ? stalled_ + time : Duration::zero();
+  // Boards of other jobs are present for a moment whenever they try this one again.
+  if (is_stalled()) stalled_ += time;
   if (is_interrupted() || awaited() == nullptr) return;
   if (has_begun() && round_ != machine_->replica().next_round()) {
     round_ = machine_->replica().next_round();
