@@ -79,7 +79,7 @@ class Forecasts(Plots):
         self.assertEqual(list(zip(week.texts("x"), week.texts("x-below")))[0], ("2025-04-15", "Tue"))
         for name, key in (("model", "mean_error"), ("trivial", "trivial_mean_error")):
             self.check(errors, errors.points(name),
-                       [(one["ahead_s"] / 3600, one[key]) for one in self.figures["steps"]])
+                       [(one["ahead_s"] / 3600, one[key]) for one in self.figures["answers"]["steps"]])
 
     def test_a_gap_stays_empty_and_a_wrong_reading_flattens_nothing(self) -> None:
         self.write_table("boards/a.csv", ["time", "power"], ((time, f"{kw} kW") for time, kw in wave(range(500))))

@@ -23,7 +23,7 @@ FROM_GIT = ("fetched", "cloned")
 
 INSTALLED = {
     "include/signet/error.hpp", "include/signet/input.hpp", "include/signet/model.hpp", "include/signet/trainer.hpp",
-    "include/signet/vote.hpp",
+    "include/signet/predictions.hpp", "include/signet/vote.hpp",
     "libsignet-input.a", "libsignet-model.a", "libsignet-trainer.a", "libsignet-vote.a",
     "cmake/signet/signetConfig.cmake", "cmake/signet/signetConfigVersion.cmake", "cmake/signet/signetTargets.cmake",
 }
