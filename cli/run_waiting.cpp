@@ -121,9 +121,10 @@ std::string await_boards(const Asked& asked, const std::string& id) {
   return "";
 }
 
-/// The slow boards of the run, and the health of its job if the coordinator still answers.
+/// The run's warnings and slow boards, and its job's health if the coordinator still answers.
 std::string closing_lines(const Asked& asked, const RunResult& run) {
   std::string text;
+  for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
   for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);
   const auto status =
