@@ -1,6 +1,7 @@
 #include "tests/tidy/rules.hpp"
 
 #include <algorithm>
+#include <map>
 #include <regex>
 #include <sstream>
 
@@ -108,6 +109,11 @@ std::size_t count_words(const std::string& text) {
   return count;
 }
 
+const std::regex& compiled(const char* pattern) {
+  static std::map<const char*, std::regex> known;
+  return known.try_emplace(pattern, pattern).first->second;
+}
+
 /// A CMake file's text without its comments.
 std::string without_comments(const std::string& text) {
   return std::regex_replace(text, std::regex("#[^\n]*"), "");
@@ -143,8 +149,8 @@ Findings check_libraries(const SourceFile& file) {
   if (!is_cpp(file.path)) return findings;
   for (const auto& include : includes_of(file)) {
     for (const auto& library : kLibraries) {
-      if (std::regex_match(include.target, std::regex(library.header)) &&
-          !std::regex_match(file.path, std::regex(library.where)))
+      if (std::regex_match(include.target, compiled(library.header)) &&
+          !std::regex_match(file.path, compiled(library.where)))
         findings.push_back(
             {file.path, include.line,
              "includes " + include.target + ", which only " + library.owner + " may see"});
