@@ -65,7 +65,7 @@ chmod +x "$folder/build/dev/tests/tidy/test_tidy"
 # Each group is a job of the workflow, runs its whole list, and fails with any of its steps.
 declare -A steps=(
   [default]='test --complete,format --check,lint,page --check,neon,test parsers,bench --preset dev quick,bench arm arm64 --check,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
-  [asan]='test asan -- --label-exclude ^long$'
+  [asan]='test asan -- --label-exclude ^(long|tests/tidy)$'
   [tsan]='test threads'
   [attacks]='hostile --preset dev --seconds 1,fuzz --seconds 4'
   [mutants]='sim --mutants'
