@@ -270,7 +270,7 @@ Json result_json(const ModelCard& card, const Evaluation& e) {
 
 }  // namespace evaluation_text_detail
 
-std::string evaluation_table(const ModelCard& card, const Evaluation& e,
+std::string evaluation_table(const ModelCard& card, const Evaluation& answers,
                              const Evaluation& network) {
   using evaluation_text_detail::classes_table;
   using evaluation_text_detail::confusion_table;
@@ -278,7 +278,7 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e,
   using evaluation_text_detail::mistakes_table;
   using evaluation_text_detail::quantile;
   using evaluation_text_detail::targets_table;
-  const Quality& q = e.quality;
+  const Quality& q = answers.quality;
   std::string text = table_row("samples", std::to_string(q.samples));
   if (!card.adapted_from.empty())
     text += table_row("model", "adapted to the samples of one board; no privacy guarantee");
@@ -289,30 +289,32 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& e,
       alone != score_text(q.score, q.targets))
     text +=
         table_row("network alone", alone + "  (as in ONNX: not blended with the trivial answer)");
-  text += trivial_row(q) + evaluation_text_detail::worst_row(e.worst, q);
-  if (e.trained) text += evaluation_text_detail::new_samples_row(*e.trained);
-  if (e.intervals) text += evaluation_text_detail::intervals_row(*e.intervals);
+  text += trivial_row(q) + evaluation_text_detail::worst_row(answers.worst, q);
+  if (answers.trained) text += evaluation_text_detail::new_samples_row(*answers.trained);
+  if (answers.intervals) text += evaluation_text_detail::intervals_row(*answers.intervals);
   text += warning_rows(q);
-  if (!e.classes.empty()) {
-    text += classes_table(card, e);
-    text += e.classes.size() <= kMatrixMax ? confusion_table(card, e) : mistakes_table(card, e);
+  if (!answers.classes.empty()) {
+    text += classes_table(card, answers);
+    text += answers.classes.size() <= kMatrixMax ? confusion_table(card, answers)
+                                                 : mistakes_table(card, answers);
   }
-  if (!e.targets.empty()) text += targets_table(card, e);
-  if (card.data.series.is_curve()) text += evaluation_text_detail::steps_table(card, e);
-  if (!e.errors.empty())
-    text += table_row("median error", fmt::format("{:.4g}", quantile(e.errors, 0.5))) +
-            table_row("99 % below", fmt::format("{:.4g}", quantile(e.errors, 0.99))) +
-            table_row("largest error", fmt::format("{:.4g}", e.errors.back()));
-  if (e.alarms) text += evaluation_text_detail::alarm_rows(*e.alarms);
+  if (!answers.targets.empty()) text += targets_table(card, answers);
+  if (card.data.series.is_curve()) text += evaluation_text_detail::steps_table(card, answers);
+  if (!answers.errors.empty())
+    text += table_row("median error", fmt::format("{:.4g}", quantile(answers.errors, 0.5))) +
+            table_row("99 % below", fmt::format("{:.4g}", quantile(answers.errors, 0.99))) +
+            table_row("largest error", fmt::format("{:.4g}", answers.errors.back()));
+  if (answers.alarms) text += evaluation_text_detail::alarm_rows(*answers.alarms);
   return text;
 }
 
-std::string evaluation_json(const ModelCard& card, const Evaluation& e, const Evaluation& network) {
+std::string evaluation_json(const ModelCard& card, const Evaluation& answers,
+                            const Evaluation& network) {
   using namespace evaluation_text_detail;
   Json json = result_json(card, network);
-  if (card.forecasts_changes()) json["answers"] = result_json(card, e);
-  if (e.intervals) json["intervals"] = intervals_json(*e.intervals);
-  if (e.alarms) json["alarms"] = alarms_json(*e.alarms);
+  if (card.forecasts_changes()) json["answers"] = result_json(card, answers);
+  if (answers.intervals) json["intervals"] = intervals_json(*answers.intervals);
+  if (answers.alarms) json["alarms"] = alarms_json(*answers.alarms);
   return print_json(json, 2) + "\n";
 }
 
