@@ -27,13 +27,19 @@ std::string live_text(const ModelAnswer& model) {
 }
 
 std::string state_text(const ModelAnswer& model) {
-  if (model.state == "pending") return "run " + model.offered + " is offered";
-  if (model.state == "declined") return "declined run " + model.offered;
-  if (model.state == "failed") return "failed to take run " + model.offered;
-  if (model.state == "older_agent") return "older agent";
-  if (model.state == "other_data") return "has other data";
-  if (model.state == "no_files") return "saves no models";
-  return model.state;
+  switch (model.state) {
+    case ModelState::Unknown: return "no model";
+    case ModelState::Pending: return "run " + model.offered + " is offered";
+    case ModelState::Declined: return "declined run " + model.offered;
+    case ModelState::Failed: return "failed to take run " + model.offered;
+    case ModelState::OlderAgent: return "older agent";
+    case ModelState::OtherData: return "has other data";
+    case ModelState::NoFiles: return "saves no models";
+    case ModelState::Current:
+    case ModelState::Unchecked:
+    case ModelState::Private: break;
+  }
+  return to_string(model.state);
 }
 
 std::string contact_text(const BoardModelsAnswer& board) {
@@ -82,12 +88,13 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
   std::string reasons;
   bool has_live_errors = false;
   for (const BoardModelsAnswer& board : boards) {
-    if (board.models.empty()) rows.push_back(row_of(board, {"", "no model"}));
+    if (board.models.empty()) rows.push_back(row_of(board, ModelAnswer()));
     for (const ModelAnswer& model : board.models) {
       rows.push_back(row_of(board, model));
       has_live_errors = has_live_errors || model.live_error;
       if (model.left_out_percent > 0) reasons += left_out_line(board, model);
-      if (model.state != "current" && model.state != "other_data" && !model.reason.empty())
+      if (model.state != ModelState::Current && model.state != ModelState::OtherData &&
+          !model.reason.empty())
         reasons += fmt::format("{}{}: {}\n", board.name,
                                model.offered.empty() ? "" : ", run " + model.offered, model.reason);
     }
@@ -102,14 +109,14 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
 }
 
 std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::string& id) {
-  const std::map<std::string, std::string> labels{
-      {"current", "in use on"},
-      {"unchecked", "in use on"},
-      {"declined", "declined by"},
-      {"failed", "not yet taken by"},
-      {"pending", "still offered to"},
-      {"private", "received by"},
-      {"older_agent", "not offered to the older agents of"}};
+  const std::map<ModelState, std::string> labels{
+      {ModelState::Current, "in use on"},
+      {ModelState::Unchecked, "in use on"},
+      {ModelState::Declined, "declined by"},
+      {ModelState::Failed, "not yet taken by"},
+      {ModelState::Pending, "still offered to"},
+      {ModelState::Private, "received by"},
+      {ModelState::OlderAgent, "not offered to the older agents of"}};
   std::map<std::string, std::vector<std::string>> names;
   std::string left_out;
   for (const BoardModelsAnswer& board : boards)

@@ -67,7 +67,7 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
   const bool is_shown = status->id == id;
-  if (is_shown && (status->state == "starting" || is_open_state(status->state))) {
+  if (is_shown && (status->state == RunStatus::Starting || is_open(status->state))) {
     report.look_at(*status);
     return std::optional<EndedRun>();
   }
@@ -75,7 +75,7 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
   if (!runs) return runs.error();
   if (runs->empty()) return Error{ErrorKind::Missing, "run " + id + " was deleted"};
   // It has given way to another job, or has been reopened since the first question.
-  if (runs->front().state == "starting" || is_open_state(runs->front().state))
+  if (runs->front().state == RunStatus::Starting || is_open(runs->front().state))
     return std::optional<EndedRun>();
   return std::optional(EndedRun{std::move(runs->front()), is_shown ? status->problem : ""});
 }
@@ -103,7 +103,7 @@ Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
 
 bool is_awaited(const BoardModelsAnswer& board, const std::string& id) {
   return board.connected && std::ranges::any_of(board.models, [&id](const ModelAnswer& model) {
-           return model.offered == id && model.state == "pending";
+           return model.offered == id && model.state == ModelState::Pending;
          });
 }
 
@@ -136,16 +136,16 @@ std::string closing_lines(const Asked& asked, const RunResult& run) {
 
 ExitCode code_of(const EndedRun& run) {
   if (!run.problem.empty()) return ExitCode::State;
-  if (run.result.state == "failed") return ExitCode::TrainingFailed;
-  if (run.result.state != "done") return ExitCode::RunStopped;
+  if (run.result.state == RunStatus::Failed) return ExitCode::TrainingFailed;
+  if (run.result.state != RunStatus::Done) return ExitCode::RunStopped;
   return run.result.good ? ExitCode::Done : ExitCode::RunUseless;
 }
 
 std::string ending_text(const EndedRun& ended) {
   const RunResult& run = ended.result;
   if (!ended.problem.empty()) return "cannot continue: " + ended.problem;
-  if (run.state == "failed") return "has failed: " + run.ended;
-  if (run.state != "done") return "was stopped";
+  if (run.state == RunStatus::Failed) return "has failed: " + run.ended;
+  if (run.state != RunStatus::Done) return "was stopped";
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
   const std::string result =
       run.score.known() ? ": " + result_text(run) + (run.is_of_network ? " (network alone)" : "")
@@ -169,11 +169,11 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const std::string boards = code == ExitCode::Done
                                  ? await_boards(briefly, id)
                                  : "no earlier model on the boards is replaced\n";
-  const ExitCode shown =
-      show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
-                                           id, ended->result.state, code == ExitCode::Done)
-                             : fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
-                                           closing_lines(briefly, ended->result)));
+  const ExitCode shown = show_answer(
+      asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n", id,
+                               to_string(ended->result.state), code == ExitCode::Done)
+                 : fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
+                               closing_lines(briefly, ended->result)));
   return code == ExitCode::Done ? shown : code;
 }
 

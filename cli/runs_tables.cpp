@@ -48,7 +48,7 @@ std::string network_line(std::span<const RunResult> runs) {
 }
 
 std::string state_text(const RunResult& run) {
-  return run.state == "collecting" ? "running" : run.state;
+  return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
 }
 
 /// Rows with a label and a cell for each run, in the order in which the labels first occur.
@@ -111,7 +111,7 @@ std::string runs_table(std::span<const RunResult> runs) {
                     std::to_string(run.round), std::to_string(run.agents), result_text(run),
                     score_figure(run.trivial, run.targets), detail::worst_text(run),
                     detail::or_dash(detail::model_of(run))});
-    if (run.state == "unreadable" || run.state == "failed")
+    if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
   }

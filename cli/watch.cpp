@@ -5,9 +5,9 @@ namespace signet {
 namespace {
 
 ExitCode exit_code_of(const StatusAnswer& saved) {
-  if (saved.state == "done") return ExitCode::RunDone;
-  if (saved.state == "failed") return ExitCode::TrainingFailed;
-  return saved.state == "stopped" ? ExitCode::RunStopped : ExitCode::RunKilled;
+  if (saved.state == RunStatus::Done) return ExitCode::RunDone;
+  if (saved.state == RunStatus::Failed) return ExitCode::TrainingFailed;
+  return saved.state == RunStatus::Stopped ? ExitCode::RunStopped : ExitCode::RunKilled;
 }
 
 }  // namespace

@@ -39,11 +39,12 @@ std::string shown_ratio(const std::optional<double>& ratio) {
 }
 
 std::string shown_state(const StatusAnswer& s) {
-  if (!is_open_state(s.state))
-    return s.state + (s.ended.empty() || s.ended == s.state ? "" : ": " + s.ended) +
+  const std::string state = to_string(s.state);
+  if (!is_open(s.state))
+    return state + (s.ended.empty() || s.ended == state ? "" : ": " + s.ended) +
            (s.serving ? " (the coordinator is idle)" : " (no coordinator is running)");
-  if (!s.ended.empty()) return s.state + ": " + s.ended;
-  return s.state == "waiting" ? "waiting for agents" : s.state;
+  if (!s.ended.empty()) return state + ": " + s.ended;
+  return s.state == RunStatus::Waiting ? "waiting for agents" : state;
 }
 
 std::string shown_run(const StatusAnswer& s) {
@@ -74,7 +75,7 @@ std::string judged_rows(const StatusAnswer& s) {
   if (!quality.score.loss && !quality.score.accuracy)
     return table_row(quality.targets.empty() ? "test accuracy" : "test result", "-") +
            quality_rows(quality);
-  const bool earlier = !is_open_state(s.state) && quality.round > 0 && quality.round != s.round;
+  const bool earlier = !is_open(s.state) && quality.round > 0 && quality.round != s.round;
   const bool with_loss = quality.score.accuracy && quality.score.loss;
   return result_row(quality, earlier ? "after " + counted(quality.round, "round") : "") +
          subject_rows(quality, result_model(s)) +
@@ -147,8 +148,8 @@ std::string fleet_rows(const StatusAnswer& s) {
 }
 
 std::string idle_table(const StatusAnswer& s) {
-  return table_row("state", s.state == "idle" ? "idle: begin a run with `signet start JOB`"
-                                              : "opening run " + s.id) +
+  return table_row("state", s.state == RunStatus::Idle ? "idle: begin a run with `signet start JOB`"
+                                                       : "opening run " + s.id) +
          optional_row("PROBLEM", s.problem) +
          table_row("agents", fmt::format("{} connected", s.agents_live)) +
          table_row("coordinator up for", human_time(s.uptime_s));
@@ -182,12 +183,20 @@ bool has_budget(const AgentAnswer& a) {
 
 Row row_of(const AgentAnswer& a) {
   return {a.name,
-          // The state of the key is only shown if it was revoked.
-          a.key == "revoked" ? a.key : a.state, shown("{:.1f} s", a.heard_s), shown_samples(a),
-          std::to_string(a.votes), std::to_string(a.abstentions), std::to_string(a.late),
-          std::to_string(a.resyncs), shown("{:.3f} s", a.response_s),
-          shown("{:.0f} %", a.mismatch, 100), std::to_string(a.weight), shown_refusals(a.refused),
-          shown_holdout(a), shown_budget(a.budget), a.remark};
+          a.shown_state(),
+          shown("{:.1f} s", a.heard_s),
+          shown_samples(a),
+          std::to_string(a.votes),
+          std::to_string(a.abstentions),
+          std::to_string(a.late),
+          std::to_string(a.resyncs),
+          shown("{:.3f} s", a.response_s),
+          shown("{:.0f} %", a.mismatch, 100),
+          std::to_string(a.weight),
+          shown_refusals(a.refused),
+          shown_holdout(a),
+          shown_budget(a.budget),
+          a.remark};
 }
 
 }  // namespace
@@ -203,13 +212,14 @@ std::string health_line(const JobHealth& job) {
 }
 
 std::string status_table(const StatusAnswer& s) {
-  if (s.state == "idle" || s.state == "starting") return fleet_rows(s) + idle_table(s);
+  if (s.state == RunStatus::Idle || s.state == RunStatus::Starting)
+    return fleet_rows(s) + idle_table(s);
   std::string text = fleet_rows(s) + table_row("job", s.job) + table_row("run", shown_run(s)) +
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
   if (!s.waiting.empty()) text += table_row("reason", s.waiting);
   text += optional_row("PROBLEM", s.problem) + optional_row("WITHHELD", s.withheld);
-  const bool runs = is_open_state(s.state);
+  const bool runs = is_open(s.state);
   text += table_row("agents",
                     runs ? fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live,
                                        s.agents_ready, s.agents_known, s.agents_wanted)
@@ -217,7 +227,7 @@ std::string status_table(const StatusAnswer& s) {
                         ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
                         : fmt::format("{} known", s.agents_known));
   for (const std::string& line : s.slow_boards) text += table_row("slow board", line);
-  if (s.state == "collecting") text += table_row("open round", shown_votes(s));
+  if (s.state == RunStatus::Collecting) text += table_row("open round", shown_votes(s));
   return text + optional_row("voting rule", s.rule) + privacy_row(s) +
          table_row("rate", shown("{:.2e}", s.rate)) +
          table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
@@ -247,8 +257,8 @@ std::string agents_table(std::span<const AgentAnswer> agents) {
 std::string saved_agents_table(std::span<const AgentAnswer> agents) {
   std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "EPSILON LEFT", "REMARK"}};
   for (const AgentAnswer& a : agents)
-    rows.push_back({a.name, a.key == "revoked" ? a.key : a.state, std::to_string(a.samples),
-                    shown_holdout(a), shown_budget(a.budget), a.remark});
+    rows.push_back({a.name, a.shown_state(), std::to_string(a.samples), shown_holdout(a),
+                    shown_budget(a.budget), a.remark});
   const auto keep_column = [&](std::ptrdiff_t column, const auto& has_value) {
     if (std::ranges::any_of(agents, has_value)) return;
     for (Row& row : rows) row.erase(row.begin() + column);
@@ -257,7 +267,9 @@ std::string saved_agents_table(std::span<const AgentAnswer> agents) {
   keep_column(4, has_budget);
   keep_column(3, [](const AgentAnswer& a) { return a.holdout_samples > 0; });
   keep_column(2, [](const AgentAnswer& a) { return a.samples > 0; });
-  keep_column(1, [](const AgentAnswer& a) { return a.state == "idle" || a.state == "absent"; });
+  keep_column(1, [](const AgentAnswer& a) {
+    return a.state == AgentState::Idle || a.state == AgentState::Absent;
+  });
   return laid_out(rows);
 }
 

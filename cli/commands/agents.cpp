@@ -23,7 +23,7 @@ Result<std::string> running_agents(const CoordinatorLink& coordinator, bool json
   if (json) return agents_json(agents);
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
-  return is_open_state(status->state) ? agents_table(agents) : saved_agents_table(agents);
+  return is_open(status->state) ? agents_table(agents) : saved_agents_table(agents);
 }
 
 std::string saved_agents(const SavedRun& run, bool json) {

@@ -54,7 +54,7 @@ ExitCode run_runs(const RunsCommand& command) {
       return failed_with(ExitCode::Usage,
                          {ErrorKind::Missing,
                           "there is no run " + quoted_text(id) + "; `signet runs` lists the runs"});
-    if (found->state == "unreadable")
+    if (found->state == RunStatus::Unreadable)
       return failed_with(ExitCode::State, {ErrorKind::Corrupt, found->ended});
     chosen.push_back(*found);
     if (!found->settings.empty() || !coordinator) continue;

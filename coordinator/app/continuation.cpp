@@ -4,6 +4,7 @@
 
 #include "coordinator/control/json_fields.hpp"
 #include "coordinator/daemon/model_server.hpp"
+#include "coordinator/round/round_status.hpp"
 #include "core/export/model_labels.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"
@@ -67,7 +68,7 @@ Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const Earl
   const auto trained = saved ? parse_job(saved->result.settings, "saved job") : saved.error();
   if (!trained) return trained.error();
   RunOrigin origin{earlier.revocations, number, 0, before->fresh_samples,
-                   last.rule.ends_with("carry")};
+                   last.rule == kCarryRuleName};
   for (const AgentAnswer& agent : saved->agents) origin.samples += agent.samples;
   if (trained->start.empty()) origin.fresh_samples = origin.samples;
   // A model keeps the normalisation of its first run, which may hide inputs that a short log lacks.
@@ -90,7 +91,7 @@ EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& mod
         run != runs.end() && offer.boards.empty())
       earlier.offered[run->job] = *run;
   for (const RunResult& run : runs) {
-    if (run.state == "done") earlier.failing.insert(run.job);
+    if (run.state == RunStatus::Done) earlier.failing.insert(run.job);
     if (run.good) earlier.failing.erase(run.job);
   }
   return earlier;

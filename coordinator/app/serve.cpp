@@ -306,7 +306,7 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
     if (order.rounds && std::cmp_less_equal(*order.rounds, listed->round))
       return refusal("--rounds: " + run_name(number) + " has done " + done +
                      " rounds; give a larger total");
-    if (!order.rounds && listed->state == "done")
+    if (!order.rounds && listed->state == RunStatus::Done)
       return refusal(run_name(number) + " is over (" + listed->ended +
                      "); to train it further, set --rounds to more than " + done);
   }

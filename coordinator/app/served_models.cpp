@@ -135,7 +135,7 @@ std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
     const RunResult& run = runs[i];
     const std::uint64_t number = folders.number_of(run);
     // The job of an unreadable run is not known, nor whether its model is in use.
-    if (number == 0 || run.state == "unreadable" || ++newer[run.job] <= keep) continue;
+    if (number == 0 || run.state == RunStatus::Unreadable || ++newer[run.job] <= keep) continue;
     if (std::ranges::count(*unfinished, number) == 0 && !deployments.needs(parse_run_id(run.run)))
       old.push_back(number);
   }

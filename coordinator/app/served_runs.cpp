@@ -35,23 +35,22 @@ void ServedRuns::list(RunResult run) {
 
 void ServedRuns::show_saved(std::uint64_t number, bool has_problem) {
   auto saved = folders_.read(number);
+  const auto set_state = [&saved](RunStatus state, const char* why) {
+    saved->status.state = saved->result.state = state;
+    saved->status.ended = saved->result.ended = why;
+  };
   if (!saved) {
     log_warning("run {} cannot be read: {}", number, saved.error().message);
     saved = SavedRun{};
-    saved->status.id = std::to_string(number);
-    saved->status.state = "failed";
-    saved->status.ended = "its files cannot be read";
-    saved->result = with_figures({saved->status.id}, saved->status, {});
-    saved->result.state = "unreadable";
+    saved->status.id = saved->result.id = std::to_string(number);
+    set_state(RunStatus::Unreadable, "its files cannot be read");
+    saved->status.state = RunStatus::Failed;  // Scripts know the other word only from the list.
   }
   // The state file could not record that this coordinator has closed the run.
-  if (has_problem && saved->status.state == "killed") {
-    saved->status.state = saved->result.state = "stopped";
-    saved->status.ended = saved->result.ended = "the run cannot continue";
-  }
+  if (has_problem && saved->status.state == RunStatus::Killed)
+    set_state(RunStatus::Stopped, "the run cannot continue");
   if (std::ranges::count(loop_.life().postponed(), number) > 0) {
-    saved->status.state = saved->result.state = "waiting";
-    saved->status.ended = saved->result.ended = "";
+    set_state(RunStatus::Waiting, "");
     saved->status.waiting = "it reopens after the run of another job";
   }
   list(saved->result);
@@ -85,8 +84,9 @@ void ServedRuns::show_last_run() {
 void ServedRuns::forget_deleted_runs() {
   service_.models().drop_missing_files();
   const auto is_gone = [this](const RunResult& run) {
-    return run.state_file.empty() ? folders_.number_of(run) == 0 && run.state != "unreadable"
-                                  : !exists(run.state_file);
+    return run.state_file.empty()
+               ? folders_.number_of(run) == 0 && run.state != RunStatus::Unreadable
+               : !exists(run.state_file);
   };
   if (std::erase_if(runs_, is_gone) == 0) return;
   service_.set_runs(runs_);

@@ -22,7 +22,8 @@ struct RunFigures {
   Quality quality = {};
   std::string model = {}, best_model = {};
   ModelScore best = {};
-  std::string outcome = {}, problem = {}, id = {};
+  RunStatus outcome = {};
+  std::string problem = {}, id = {};
   bool serving = false;
   ClassResults tested = {};
   std::vector<ColumnDifference> differences = {};

@@ -98,7 +98,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   Conduct conduct = conduct_of(m, machine, status, answer, now);
   if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
-  answer.state = to_string(conduct.state);
+  answer.state = conduct.state;
   answer.odd = is_odd(conduct);
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
@@ -110,7 +110,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
 AgentAnswer absent_agent(const std::string& name) {
   AgentAnswer answer;
   answer.name = name;
-  answer.state = to_string(AgentState::Absent);
+  answer.state = AgentState::Absent;
   return answer;
 }
 
@@ -132,7 +132,8 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
                                 ? absent_agent(name)
                                 : answer_of(member->second, machine, status, now, for_saving));
     if (fleet != nullptr)
-      answer.agents.back().key = fleet->names().contains(name) ? "enrolled" : "revoked";
+      answer.agents.back().key =
+          fleet->names().contains(name) ? KeyState::Enrolled : KeyState::Revoked;
   }
   return answer;
 }

@@ -77,14 +77,14 @@ Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
 
 }  // namespace
 
-const char* saved_state(StoredEnding::How how) {
+RunStatus saved_state(StoredEnding::How how) {
   switch (how) {
-    case StoredEnding::How::Open: return "killed";
-    case StoredEnding::How::Stopped: return "stopped";
-    case StoredEnding::How::Done: return "done";
-    case StoredEnding::How::Failed: return "failed";
+    case StoredEnding::How::Open: return RunStatus::Killed;
+    case StoredEnding::How::Stopped: return RunStatus::Stopped;
+    case StoredEnding::How::Done: return RunStatus::Done;
+    case StoredEnding::How::Failed: return RunStatus::Failed;
   }
-  return "?";
+  return RunStatus::Unknown;
 }
 
 Result<SavedResults> saved_results(Store& store) {
@@ -148,7 +148,7 @@ Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store) {
   std::vector<AgentAnswer> agents;
   for (auto& [name, agent] : by_name) {
     agent.name = name;
-    agent.state = to_string(AgentState::Left);
+    agent.state = AgentState::Left;
     agents.push_back(std::move(agent));
   }
   add_saved(*results, agents);

@@ -10,14 +10,14 @@
 namespace signet {
 
 /// StatusAnswer::state of a run that no coordinator has open.
-const char* saved_state(StoredEnding::How how);
+RunStatus saved_state(StoredEnding::How how);
 
 // Answers from a state file while no coordinator runs. They fail with Missing if it contains no
 // run, and like the store.
 
 Result<SavedResults> saved_results(Store& store);
-/// The state is "done", "failed" (training diverged), "stopped" (by a signal, or by a release that
-/// did not save the ending) or "killed".
+/// The state is Done, Failed (training diverged), Stopped (by a signal, or by a release that
+/// did not save the ending) or Killed.
 Result<StatusAnswer> answer_saved_status(Store& store);
 /// All agents that have taken part or were refused, with their results, sorted by name.
 Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store);

@@ -10,14 +10,14 @@ namespace signet {
 
 namespace {
 
-const char* word_of(RunPhase phase) {
+RunStatus status_of(RunPhase phase) {
   switch (phase) {
-    case RunPhase::Gathering: return "waiting";
-    case RunPhase::Voting: return "collecting";
-    case RunPhase::Finishing: return "ending";
-    case RunPhase::Done: return "ended";
+    case RunPhase::Gathering: return RunStatus::Waiting;
+    case RunPhase::Voting: return RunStatus::Collecting;
+    case RunPhase::Finishing: return RunStatus::Ending;
+    case RunPhase::Done: return RunStatus::Ended;
   }
-  return "?";
+  return RunStatus::Unknown;
 }
 
 void list_awaited(const Roster& roster, StatusAnswer& answer) {
@@ -174,7 +174,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   StatusAnswer answer;
   answer.job = status.job;
   answer.run = to_hex(status.run.value);
-  answer.state = word_of(status.phase);
+  answer.state = status_of(status.phase);
   answer.round = status.round.value;
   answer.rounds = status.rounds;
   answer.agents_wanted = status.agents_wanted;

@@ -29,11 +29,12 @@ AgentsAnswer answer_waiting_agents(std::span<const AgentAnswer> heard,
     const AgentAnswer* here = answer_waiting_detail::named(heard, name);
     AgentAnswer& agent = answer.agents.emplace_back(before != nullptr ? *before : AgentAnswer());
     agent.name = name;
-    agent.state = here != nullptr ? here->state : to_string(AgentState::Absent);
+    agent.state = here != nullptr ? here->state : AgentState::Absent;
     if (here != nullptr) agent.heard_s = here->heard_s;
     if (!agent.remark.empty()) agent.remark.insert(0, "in the last run: ");
     if (here != nullptr && !here->remark.empty()) agent = *here;
-    if (fleet != nullptr) agent.key = fleet->names().contains(name) ? "enrolled" : "revoked";
+    if (fleet != nullptr)
+      agent.key = fleet->names().contains(name) ? KeyState::Enrolled : KeyState::Revoked;
   }
   return answer;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/control/states.hpp"
 #include "core/base/board_budget.hpp"
 #include "core/predict/evaluation/quality.hpp"
 
@@ -48,9 +49,7 @@ struct JobHealth {
 struct StatusAnswer {
   std::string job;
   std::string run;  ///< 16 hexadecimal digits
-  /// "waiting" (has not begun), "collecting", "ending" or "ended". For a run that is not open:
-  /// "done", "failed", "stopped" or "killed". Of `serve` also "idle" (no run yet) and "starting".
-  std::string state;
+  RunStatus state = {};
   std::string waiting;              ///< what it waits for, as a sentence; "" for nothing
   std::uint64_t round = 0;          ///< closed rounds, and thus the number of the open one (from 0)
   std::uint64_t rounds = 0;         ///< total number
@@ -76,8 +75,8 @@ struct StatusAnswer {
   double training_s = 0;                       ///< training time over all restarts
   double uptime_s = 0;                         ///< of the coordinator
   std::string ended;                           ///< reason; "" while the run continues
-  std::string outcome;  ///< in the state "ended", the next state once it is known; else ""
-  std::string model;    ///< path of the exported model; "" if there is none
+  RunStatus outcome = {};  ///< in the state Ended, the next state once it is known
+  std::string model;       ///< path of the exported model; "" if there is none
   /// Last evaluation of the model by boards, on the samples that they hold out:
   ModelScore holdout;
   std::uint64_t holdout_boards = 0;
@@ -111,8 +110,8 @@ inline constexpr std::size_t kAwaitedNamesMax = 16;
 /// State of an agent. Numbers are since the coordinator started.
 struct AgentAnswer {
   std::string name;
-  std::string key;                ///< "enrolled" or "revoked"; "" without keys
-  std::string state;              ///< a name of AgentState
+  KeyState key = {};
+  AgentState state = {};
   std::optional<double> heard_s;  ///< seconds since its last message; none if there was none
   std::uint64_t samples = 0;
   std::uint64_t votes = 0, abstentions = 0;
@@ -140,6 +139,11 @@ struct AgentAnswer {
   std::optional<double> epsilon_spent;  ///< in this run, if the job is private
   BoardBudget budget;                   ///< from its last report
   bool odd = false;                     ///< its data or votes are far from those of the others
+
+  /// For tables, which have one column for the state and a revoked key.
+  const char* shown_state() const {
+    return key == KeyState::Revoked ? to_string(key) : to_string(state);
+  }
 };
 
 /// The saved result of one board.

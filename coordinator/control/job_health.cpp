@@ -22,10 +22,10 @@ std::map<std::string, RunsOfJob> runs_by_job(const HealthFacts& facts) {
   for (const RunResult& run : facts.runs) {
     if (run.job.empty() || run.id.find_first_not_of("0123456789") != std::string::npos) continue;
     RunsOfJob& job = jobs[run.job];
-    if ((run.id == facts.status.id ? facts.status.state : run.state) == "waiting")
+    if ((run.id == facts.status.id ? facts.status.state : run.state) == RunStatus::Waiting)
       job.waiting = &run;
     // A resumed run may have ended after one with a higher number.
-    if ((run.state == "done" || run.state == "failed") &&
+    if ((run.state == RunStatus::Done || run.state == RunStatus::Failed) &&
         (job.last == nullptr || job.last->time <= run.time))
       job.last = &run;
   }
@@ -90,9 +90,9 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
                                          last->id != health.good_run &&
                                          last->time >= health.good_time.value_or(0))
     add_problem("run " + last->id +
-                    (last->state == "failed"  ? " has failed"
-                     : last->withheld.empty() ? " gave no useful model"
-                                              : " is withheld: " + last->withheld),
+                    (last->state == RunStatus::Failed ? " has failed"
+                     : last->withheld.empty()         ? " gave no useful model"
+                                                      : " is withheld: " + last->withheld),
                 health);
   if (job != nullptr) add_boards(facts, *job, health);
   // Only the wait of a first run has no end.

@@ -36,6 +36,10 @@ template <typename T>
 Json to_json_value(const T& value) {
   return value;
 }
+template <WordedState T>
+Json to_json_value(const T& state) {
+  return to_string(state);
+}
 template <typename T>
 Json to_json_value(const std::optional<T>& value) {
   return value ? Json(*value) : Json(nullptr);
@@ -47,6 +51,12 @@ inline bool from_json_value(const Json& json, std::string& value) {
   const auto* text = json.get_ptr<const std::string*>();
   if (text != nullptr) value = *text;
   return text != nullptr;
+}
+template <WordedState T>
+bool from_json_value(const Json& json, T& state) {
+  const auto* word = json.get_ptr<const std::string*>();
+  if (word != nullptr) state = state_named<T>(*word);
+  return word != nullptr;
 }
 template <std::integral T>
 bool from_json_value(const Json& json, T& value) {

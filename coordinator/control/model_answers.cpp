@@ -63,7 +63,7 @@ bool read_board(const Json& json, BoardModelsAnswer& board) {
 }
 
 ModelAnswer in_use(const BoardModel& model) {
-  ModelAnswer answer{model.job, model.unchecked ? "unchecked" : "current"};
+  ModelAnswer answer{model.job, model.unchecked ? ModelState::Unchecked : ModelState::Current};
   if (model.run == RunId{}) return answer;
   answer.id = model.run_name;
   answer.run = to_hex(model.run.value);
@@ -77,20 +77,20 @@ ModelAnswer in_use(const BoardModel& model) {
 }
 
 void set_outcome(const BoardModel& model, ModelAnswer& answer) {
-  if (model.outcome == OfferOutcome::Declined) answer.state = "declined";
-  if (model.outcome == OfferOutcome::Failed) answer.state = "failed";
-  if (model.outcome == OfferOutcome::Private) answer.state = "private";
+  if (model.outcome == OfferOutcome::Declined) answer.state = ModelState::Declined;
+  if (model.outcome == OfferOutcome::Failed) answer.state = ModelState::Failed;
+  if (model.outcome == OfferOutcome::Private) answer.state = ModelState::Private;
   answer.reason = model.reason;
 }
 
 void set_unanswered(ModelSupport support, ModelAnswer& answer) {
-  answer.state = "pending";
+  answer.state = ModelState::Pending;
   if (support == ModelSupport::Older) {
-    answer.state = "older_agent";
+    answer.state = ModelState::OlderAgent;
     answer.reason =
         "its agent is old and uses each run's last model without checking it; update the agent";
   } else if (support == ModelSupport::NoFiles) {
-    answer.state = "no_files";
+    answer.state = ModelState::NoFiles;
     answer.reason = "its agent saves no models, because model.every_s is 0";
   }
 }
@@ -107,17 +107,17 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   std::map<std::string, ModelAnswer> jobs;
   for (const BoardModel& model : known.models) {
     if (model.run != RunId{}) jobs[model.job] = in_use(model);
-    if (model.outcome == OfferOutcome::Private) jobs[model.job] = {model.job, "private"};
+    if (model.outcome == OfferOutcome::Private) jobs[model.job] = {model.job, ModelState::Private};
   }
   for (const auto& [job, newest] : deployments.newest_for(board)) {
-    ModelAnswer& one = jobs.try_emplace(job, ModelAnswer{job, "pending"}).first->second;
+    ModelAnswer& one = jobs.try_emplace(job, ModelAnswer{job}).first->second;
     one.offered = newest->offer.run_name;
     const auto model = std::ranges::find(known.models, job, &BoardModel::job);
     const bool answered = model != known.models.end() && model->offer == newest->offer.id;
     answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
     const JobRecord* of_job = deployments.job(job);
     if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
-      one.state = "other_data";
+      one.state = ModelState::OtherData;
   }
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)

@@ -18,16 +18,8 @@ namespace signet {
 /// The model of one job on one board.
 struct ModelAnswer {
   std::string job;  ///< "" in the only entry of an agent that takes no offers, while there are none
-  /// - "current": the board has taken the newest offer, or there is none.
-  /// - "unchecked": it uses the job's first model, which it wrote during a run without an offer.
-  /// - "pending": it has not answered the newest offer yet.
-  /// - "declined": it keeps its model, or has none, for `reason`.
-  /// - "other_data": it is not one of the job's boards, and its data lack the model's inputs.
-  /// - "failed": it could not take the offer, for `reason`, and will try again.
-  /// - "private": it has received the offer, and does not say which model it uses.
-  /// - "older_agent", "no_files": the agent takes no offers; `reason` says why.
-  std::string state = {};
-  std::string reason = {};
+  ModelState state = {};
+  std::string reason = {};   ///< why the board has not taken the offer
   std::string offered = {};  ///< the run of the newest offer, as in `signet runs`; "": none
   // The model in use; "" and nullopt if there is none, or if it is not known:
   std::string id = {};                     ///< its run, as in `signet runs`

@@ -90,22 +90,6 @@ std::string messages(const Conduct& c) {
 
 }  // namespace
 
-const char* to_string(AgentState state) {
-  switch (state) {
-    case AgentState::Loading: return "loading";
-    case AgentState::Ready: return "ready";
-    case AgentState::Voting: return "voting";
-    case AgentState::Abstaining: return "abstaining";
-    case AgentState::Late: return "late";
-    case AgentState::Lost: return "lost";
-    case AgentState::Left: return "left";
-    case AgentState::Absent: return "absent";
-    case AgentState::Idle: return "idle";
-    case AgentState::Declined: return "declined";
-  }
-  return "?";
-}
-
 bool is_odd(const Conduct& conduct) {
   const FirstVotes::Opinion& opinion = conduct.opinion;
   return !conduct.outlying.empty() ||

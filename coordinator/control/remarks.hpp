@@ -5,25 +5,11 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/control/states.hpp"
 #include "core/vote/dissent.hpp"
 #include "core/vote/first_votes.hpp"
 
 namespace signet {
-
-/// State of an agent as seen by the coordinator.
-enum class AgentState {
-  Loading,     ///< loads its data
-  Ready,       ///< data loaded, but no round has waited for it yet
-  Voting,      ///< rounds wait for its votes
-  Abstaining,  ///< answers rounds, but its last answer was an abstention
-  Late,        ///< sends heartbeats, but rounds do not wait for it any more
-  Lost,        ///< silent beyond the limit, or not back after a restart of the coordinator
-  Left,        ///< left by itself or was removed
-  Absent,      ///< has or had a key, and has not taken part in this run
-  Idle,        ///< connected to a coordinator that has no open run
-  Declined,    ///< the job does not fit it, and it waits for another
-};
-const char* to_string(AgentState state);
 
 // Thresholds of the remarks. Tests check both sides of each.
 

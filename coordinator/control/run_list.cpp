@@ -136,14 +136,14 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
 }
 
 bool is_good_run(const StatusAnswer& status) {
-  return (status.state == "done" || status.outcome == "done") && !status.model.empty() &&
-         status.withheld.empty() && is_useful(status.quality);
+  return (status.state == RunStatus::Done || status.outcome == RunStatus::Done) &&
+         !status.model.empty() && status.withheld.empty() && is_useful(status.quality);
 }
 
 std::string result_model(const StatusAnswer& status) {
   if (status.quality.is_earlier) return status.best_model;
-  const std::string& ending = status.outcome.empty() ? status.state : status.outcome;
-  const bool has_last = ending == "done" || ending == "stopped";
+  const RunStatus ending = status.outcome == RunStatus::Unknown ? status.state : status.outcome;
+  const bool has_last = ending == RunStatus::Done || ending == RunStatus::Stopped;
   return has_last && status.quality.round == status.round ? status.model : "";
 }
 
@@ -198,7 +198,7 @@ std::vector<RunResult> select_runs(std::span<const RunResult> runs, std::string_
   std::vector<RunResult> selected;
   for (const RunResult& run : runs) {
     if (!id.empty() && run.id != id) continue;
-    const bool open = run.id == status.id && is_open_state(status.state);
+    const bool open = run.id == status.id && is_open(status.state);
     selected.push_back(open ? with_figures(run, status, agents) : run);
   }
   return selected;
@@ -224,10 +224,6 @@ Result<std::vector<RunResult>> read_runs(std::string_view answer) {
 
 std::string runs_json(std::span<const RunResult> runs, bool details) {
   return print_json(run_list_detail::list_of(runs, details), 2) + "\n";
-}
-
-bool is_open_state(std::string_view state) {
-  return state == "waiting" || state == "collecting" || state == "ending" || state == "ended";
 }
 
 }  // namespace signet

@@ -37,9 +37,9 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents);
 struct RunResult {
   std::string id;  ///< its number under `serve`, else the name of its state file without .signet
   std::string job = {}, run = {};
-  std::string state = {};  ///< as in StatusAnswer, or "unreadable"
+  RunStatus state = {};    ///< Unknown in the entry of an open run
   std::string ended = {};  ///< the reason, or the error
-  std::string outcome = {};
+  RunStatus outcome = {};
   std::int64_t time = 0;  ///< see SavedResults
   std::uint64_t round = 0, rounds = 0, agents = 0;
   double training_s = 0;
@@ -93,8 +93,5 @@ Result<std::vector<RunResult>> read_runs(std::string_view answer);
 
 /// {"runs": [...]} with a final line break, for programs.
 std::string runs_json(std::span<const RunResult> runs, bool details);
-
-/// True unless the state is that of a run which no coordinator has open.
-bool is_open_state(std::string_view state);
 
 }  // namespace signet

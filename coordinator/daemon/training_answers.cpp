@@ -30,7 +30,7 @@ RunFigures Training::figures(Instant now) const {
           .model = results_.model_path(),
           .best_model = best.path,
           .best = best.score,
-          .outcome = results_.over() ? saved_state(results_.ending().how) : "",
+          .outcome = results_.over() ? saved_state(results_.ending().how) : RunStatus::Unknown,
           .problem = problem(),
           .id = parts_.id,
           .serving = parts_.serving,

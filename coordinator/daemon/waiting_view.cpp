@@ -14,7 +14,7 @@ namespace {
 
 AgentAnswer connected_agent(AgentState state, Duration since_heard) {
   AgentAnswer agent;
-  agent.state = to_string(state);
+  agent.state = state;
   agent.heard_s = seconds(since_heard);
   return agent;
 }
@@ -25,7 +25,7 @@ AgentAnswer failed_agent(const std::string& error, bool declined) {
   conduct.declined = declined;
   conduct.failure = printable(error);
   AgentAnswer agent;
-  agent.state = to_string(conduct.state);
+  agent.state = conduct.state;
   agent.remark = remark_on(conduct);
   return agent;
 }
@@ -45,10 +45,10 @@ StatusAnswer WaitingView::status(Instant now) const {
   answer.agents_live = 0;
   for (const auto& [name, connection] : life_.connections().by_name())
     if (connection.idle && connection.is_open(now)) ++answer.agents_live;
-  if (!starting_ && !last_) answer.state = "idle";
+  if (!starting_ && !last_) answer.state = RunStatus::Idle;
   if (!starting_) return answer;
   const Sizing* sizing = life_.sizing();
-  answer.state = sizing != nullptr ? "waiting" : "starting";
+  answer.state = sizing != nullptr ? RunStatus::Waiting : RunStatus::Starting;
   if (sizing == nullptr) return answer;
   answer.agents_wanted = sizing->awaited().needed();
   answer.agents_known = answer.agents_live = sizing->boards().size();
@@ -103,7 +103,7 @@ std::string WaitingView::status_line(Instant now) const {
   const StatusAnswer answer = status(now);
   if (!problem_.empty()) return "run " + answer.id + " cannot continue: " + problem_;
   if (starting_) return life_.sizing() != nullptr ? answer.waiting : "opening run " + answer.id;
-  return (last_ ? "run " + answer.id + ": " + answer.state : "no run yet") + "; " +
+  return (last_ ? "run " + answer.id + ": " + to_string(answer.state) : "no run yet") + "; " +
          counted(answer.agents_live, "agent") + " connected";
 }
 

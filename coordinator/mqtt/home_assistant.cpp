@@ -95,7 +95,8 @@ std::string discovery(const Entity& entity, const Json& device, const std::strin
 }
 
 bool is_connected(const AgentAnswer& agent) {
-  return agent.state != "lost" && agent.state != "left" && agent.state != "absent";
+  return agent.state != AgentState::Lost && agent.state != AgentState::Left &&
+         agent.state != AgentState::Absent;
 }
 
 }  // namespace
@@ -146,7 +147,7 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
   for (const std::string& topic : std::exchange(retained_, {})) send_config(now, topic, "");
   const std::string& voted = last_vote("", snapshot.rounds_since_start);
   send_state(
-      now, {state_topic, print_json({{"state", s.state},
+      now, {state_topic, print_json({{"state", to_string(s.state)},
                                      {"waiting", s.waiting},
                                      {"ended", s.ended},
                                      {"learning", snapshot.learning.text},
@@ -179,7 +180,7 @@ void HomeAssistant::add_board(Instant now, const AgentAnswer& agent) {
   const std::string& voted = last_vote(agent.name, agent.votes);
   // Home Assistant would take a retained state for a new one after it has expired.
   send_state(now, {state_topic,
-                   print_json({{"state", agent.state},
+                   print_json({{"state", to_string(agent.state)},
                                {"connected", is_connected(agent) ? "ON" : "OFF"},
                                {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)},
                                {"agreement",
@@ -217,7 +218,7 @@ std::vector<MqttMessage> HomeAssistant::new_messages(Instant now, std::int64_t c
   const std::size_t most = messages_per_turn(agents.size());
   for (std::size_t i = 0; i < agents.size() && messages_.size() < most; ++i) {
     const AgentAnswer& agent = agents[(first + i) % agents.size()];
-    agent.key == "revoked" ? remove_board(now, agent.name) : add_board(now, agent);
+    agent.key == KeyState::Revoked ? remove_board(now, agent.name) : add_board(now, agent);
     last_board_ = agent.name;
   }
   return std::exchange(messages_, {});

@@ -39,15 +39,16 @@ struct RankedBoard {
 unsigned problems_of(const ModelAnswer& model) {
   const bool inaccurate =
       model.live_error && model.live_trivial_error && *model.live_error > *model.live_trivial_error;
-  return (model.state == "failed" ? kFailed : 0) | (model.state == "declined" ? kDeclined : 0) |
-         (model.state == "older_agent" ? kOlderAgent : 0) | (inaccurate ? kInaccurate : 0);
+  return (model.state == ModelState::Failed ? kFailed : 0) |
+         (model.state == ModelState::Declined ? kDeclined : 0) |
+         (model.state == ModelState::OlderAgent ? kOlderAgent : 0) | (inaccurate ? kInaccurate : 0);
 }
 
 RankedBoard ranked(const BoardModelsAnswer& board, const std::vector<AgentAnswer>& agents) {
   RankedBoard one{&board, {}, board.connected ? 0 : kAbsent};
   const auto agent = std::ranges::lower_bound(agents, board.name, {}, &AgentAnswer::name);
   if (agent != agents.end() && agent->name == board.name) {
-    if (agent->state == "lost") one.problems = kAbsent;
+    if (agent->state == AgentState::Lost) one.problems = kAbsent;
     if (agent->failed) one = {&board, agent->remark, one.problems | kFailed};
   }
   for (const ModelAnswer& model : board.models) one.problems |= problems_of(model);
@@ -63,7 +64,7 @@ Json names_of(unsigned problems) {
 
 Json model_json(const ModelAnswer& model, const ListedRuns& listed) {
   return {{"job", model.job},
-          {"state", model.state},
+          {"state", to_string(model.state)},
           {"reason", model.reason},
           {"offered", model.offered},
           {"id", model.id.empty() ? model.run : model.id},

@@ -69,9 +69,10 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.begin("info", "gauge", "Job name, run ID and coordinator version, as labels.");
   out.value(std::uint64_t{1}, {{"training", s.job}, {"run", s.run}, {"version", kVersion}});
   out.begin("state", "gauge", "1 for the current state of the run.");
-  for (const std::string_view state : {"waiting", "collecting", "ending", "ended", "idle",
-                                       "starting", "done", "stopped", "failed", "killed"})
-    out.value(std::uint64_t{s.state == state ? 1U : 0U}, {{"state", state}});
+  for (const char* word : kRunStatusWords)
+    if (const auto state = state_named<RunStatus>(word);
+        state != RunStatus::Unknown && state != RunStatus::Unreadable)
+      out.value(std::uint64_t{s.state == state ? 1U : 0U}, {{"state", word}});
   out.one("rounds_total", "counter", "Number of completed rounds, across restarts.", s.round);
   out.one("rounds_wanted", "gauge", "Number of rounds planned by the job.", s.rounds);
   out.one("remaining_seconds", "gauge", "Estimated time until the last round.",
@@ -106,10 +107,10 @@ void write_run(MetricsWriter& out, const PageSnapshot& snapshot) {
 /// 1 if an agent of the run is connected, 0 if it is silent or has failed; nothing if it is not
 /// expected.
 std::optional<double> is_up(const AgentAnswer& agent) {
-  if (agent.key == "revoked" || agent.state == "declined") return std::nullopt;
+  if (agent.key == KeyState::Revoked || agent.state == AgentState::Declined) return std::nullopt;
   if (agent.failed) return 0.0;
-  if (agent.state == "left" || agent.state == "absent") return std::nullopt;
-  return agent.state == "lost" ? 0.0 : 1.0;
+  if (agent.state == AgentState::Left || agent.state == AgentState::Absent) return std::nullopt;
+  return agent.state == AgentState::Lost ? 0.0 : 1.0;
 }
 
 template <typename Number>
@@ -179,7 +180,8 @@ void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
       "State of the board's model for each job, in the label 'state'. The value is always 1.");
   for (const BoardModelsAnswer& board : snapshot.models)
     for (const ModelAnswer& model : board.models)
-      out.value(1.0, {{"board", board.name}, {"training", model.job}, {"state", model.state}});
+      out.value(
+          1.0, {{"board", board.name}, {"training", model.job}, {"state", to_string(model.state)}});
   using M = ModelAnswer;
   write_models(out, snapshot, "board_model_since_timestamp_seconds",
                "Time at which the board began to use its model.",
@@ -198,7 +200,7 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
   if (snapshot.runs == nullptr) return;
   std::map<std::string_view, const RunResult*> last, last_good;
   for (const RunResult& run : *snapshot.runs) {
-    if (run.state != "done" && run.state != "failed") continue;
+    if (run.state != RunStatus::Done && run.state != RunStatus::Failed) continue;
     // A resumed run may have ended after one with a higher number.
     const auto keep_newer = [&run](const RunResult*& kept) {
       if (kept == nullptr || kept->time <= run.time) kept = &run;

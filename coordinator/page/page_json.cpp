@@ -60,7 +60,7 @@ std::optional<double> mean_agreement(const std::vector<AgentAnswer>& agents) {
   int known = 0;
   for (const AgentAnswer& agent : agents) {
     const auto one = agreement(agent);
-    if (!one || agent.state != "voting") continue;
+    if (!one || agent.state != AgentState::Voting) continue;
     sum += *one;
     ++known;
   }
@@ -69,16 +69,15 @@ std::optional<double> mean_agreement(const std::vector<AgentAnswer>& agents) {
 
 Json json_of(const std::vector<AgentAnswer>& agents) {
   using A = AgentAnswer;
-  return {
-      {"name", column(agents, [](const A& a) { return a.name; })},
-      {"state", column(agents, [](const A& a) { return a.key == "revoked" ? a.key : a.state; })},
-      {"agreement", column(agents, [](const A& a) { return figure(agreement(a)); })},
-      {"accuracy", column(agents, [](const A& a) { return figure(a.holdout.accuracy); })},
-      {"loss", column(agents, [](const A& a) { return figure(a.holdout.loss); })},
-      {"mean_error", column(agents, [](const A& a) { return figure(a.holdout.mean_error); })},
-      {"held_out", column(agents, [](const A& a) { return a.holdout_samples; })},
-      {"failed", column(agents, [](const A& a) { return a.failed ? 1 : 0; })},
-      {"remark", column(agents, [](const A& a) { return a.remark; })}};
+  return {{"name", column(agents, [](const A& a) { return a.name; })},
+          {"state", column(agents, [](const A& a) { return a.shown_state(); })},
+          {"agreement", column(agents, [](const A& a) { return figure(agreement(a)); })},
+          {"accuracy", column(agents, [](const A& a) { return figure(a.holdout.accuracy); })},
+          {"loss", column(agents, [](const A& a) { return figure(a.holdout.loss); })},
+          {"mean_error", column(agents, [](const A& a) { return figure(a.holdout.mean_error); })},
+          {"held_out", column(agents, [](const A& a) { return a.holdout_samples; })},
+          {"failed", column(agents, [](const A& a) { return a.failed ? 1 : 0; })},
+          {"remark", column(agents, [](const A& a) { return a.remark; })}};
 }
 
 Json json_of(const std::vector<Evaluated>& evaluations) {

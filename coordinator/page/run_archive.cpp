@@ -27,8 +27,8 @@ const RunResult* listed_run(const PageSnapshot& snapshot, const std::string& id)
 
 /// Changes when the run is trained further.
 std::string version_of(const RunResult& run) {
-  return run.id + "/" + run.run + "/" + run.state + "/" + std::to_string(run.round) + "/" +
-         std::to_string(run.time);
+  return run.id + "/" + run.run + "/" + to_string(run.state) + "/" + std::to_string(run.round) +
+         "/" + std::to_string(run.time);
 }
 
 /// For a run that has no readable state file.
@@ -108,7 +108,7 @@ Result<SharedPageSnapshot> RunArchive::read(const SharedPageSnapshot& now, const
     return Error{ErrorKind::Missing,
                  "there is no run " + quoted_text(id) + "; it may have been deleted"};
   // The entry of an open run has no state. Closing its file here would release the run's lock.
-  if (listed->state.empty()) return in_use();
+  if (listed->state == RunStatus::Unknown) return in_use();
   const std::lock_guard lock(reader_mutex_);
   const std::string version = version_of(*listed);
   auto cached = std::ranges::find_if(cache_, [&](const auto& one) { return one.first == version; });
@@ -127,7 +127,7 @@ Result<SharedPageSnapshot> RunArchive::read(const SharedPageSnapshot& now, const
 Result<ModelDownload> model_download(const PageSnapshot& snapshot) {
   const StatusAnswer& status = snapshot.status;
   const RunResult* listed = run_archive_detail::listed_run(snapshot, status.id);
-  if (listed == nullptr || (is_open_state(status.state) && status.outcome.empty()))
+  if (listed == nullptr || (is_open(status.state) && status.outcome == RunStatus::Unknown))
     return Error{ErrorKind::Missing, "the model cannot be downloaded until the run is over"};
   const auto best = best_model_file(status, *listed);
   if (!best) return best.error();

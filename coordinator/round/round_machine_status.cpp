@@ -11,7 +11,7 @@ namespace signet {
 namespace {
 
 const char* rule_name(const Job& job, const VoteTerms& terms) {
-  if (terms.carry) return "votes with a carry";
+  if (terms.carry) return kCarryRuleName;
   if (job.distribution != Distribution::Auto && vote_plan(job).local_steps > 1)
     return "votes on local steps";
   if (job.weights == VoteWeights::Mismatch) return "weighted majority";

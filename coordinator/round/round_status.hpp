@@ -12,6 +12,9 @@
 
 namespace signet {
 
+/// RoundStatus::rule of a run whose votes have a carry.
+inline constexpr const char* kCarryRuleName = "votes with a carry";
+
 /// Phases of a run.
 enum class RunPhase {
   Gathering,  ///< waits for enough agents

@@ -214,7 +214,7 @@ Result<SavedRun> RunFolders::read(std::uint64_t number) const {
   run.status.job = job->name;
   run.status.rounds = job->stop.rounds;
   run.status.agents_wanted = job->round.agents;
-  run.status.state = failure ? "failed" : "stopped";
+  run.status.state = failure ? RunStatus::Failed : RunStatus::Stopped;
   run.status.ended = failure ? to_text(*failure) : "stopped";
   run.result = with_figures({run.status.id}, run.status, {});
   run.result.time = last_change(folder(number));

@@ -47,7 +47,7 @@ Result<std::shared_ptr<Store>> open_copy(const std::string& state_file) {
 
 RunResult unreadable(const std::string& id, const Error& error) {
   RunResult run{id};
-  run.state = "unreadable";
+  run.state = RunStatus::Unreadable;
   run.ended = error.message;
   return run;
 }

@@ -45,7 +45,7 @@ enum class WhichRuns {
   SetAside,  ///< only state files with a date in their name, which no coordinator uses
 };
 /// The runs in `folder`: its state files, then the numbered runs of `serve`. Those that cannot be
-/// read have the state "unreadable". Does not open the run with the id `except`. Fails like
+/// read have the state Unreadable. Does not open the run with the id `except`. Fails like
 /// names_in().
 Result<std::vector<RunResult>> list_runs(const std::string& folder, WhichRuns which,
                                          const std::string& except = {});

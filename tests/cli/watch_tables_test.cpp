@@ -11,7 +11,7 @@ using test::words_missing;
 TEST_CASE("the status table shows known values and marks unknown ones", "[cli]") {
   StatusAnswer status;
   status.job = "kites";
-  status.state = "waiting";
+  status.state = RunStatus::Waiting;
   status.waiting = "waiting for 2 more agents";
   status.rounds = 705;
   status.agents_wanted = 4;
@@ -24,7 +24,7 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
              "  loss ratio                   -\n"}) == "");
   CHECK(waiting.find("open round") == std::string::npos);
 
-  status.state = "collecting";
+  status.state = RunStatus::Collecting;
   status.waiting = "";
   status.round = 412;
   status.votes = 2;
@@ -48,14 +48,14 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
   status.refused = {{"late vote", 2}, {"malformed", 7}};
   CHECK(words_missing(status_table(status), {"messages refused", "2 late vote, 7 malformed\n"}) ==
         "");
-  status.state = "ending";
+  status.state = RunStatus::Ending;
   status.ended = "705 rounds done";
   CHECK(words_missing(status_table(status), {"ending: 705 rounds done\n"}) == "");
 }
 
 TEST_CASE("a reconstruction's status has a test loss and no accuracy", "[cli]") {
   StatusAnswer status;
-  status.state = "collecting";
+  status.state = RunStatus::Collecting;
   status.test.loss = 4.5e-11;
   const std::string table = status_table(status);
   CHECK(words_missing(table, {"  test loss                    4.50e-11\n"}) == "");
@@ -64,7 +64,7 @@ TEST_CASE("a reconstruction's status has a test loss and no accuracy", "[cli]") 
 
 TEST_CASE("the status of an inactive run shows how it ended, without agents", "[cli]") {
   StatusAnswer status;
-  status.state = "done";
+  status.state = RunStatus::Done;
   status.ended = "60 rounds done";
   status.round = status.rounds = 60;
   status.test.accuracy = 0.975;
@@ -76,13 +76,14 @@ TEST_CASE("the status of an inactive run shows how it ended, without agents", "[
                             "97.50 %\n", "4 known\n", "/home/ada/run.safetensors\n"}) == "");
   for (const char* live : {"live", "bytes", "up for", "loss ratio"})
     CHECK(table.find(live) == std::string::npos);
-  status.state = status.ended = "stopped";
+  status.state = RunStatus::Stopped;
+  status.ended = "stopped";
   CHECK(words_missing(status_table(status), {"  stopped (no coordinator is running)\n"}) == "");
 }
 
 TEST_CASE("the status names the rule, the worst board, classes and columns", "[cli]") {
   StatusAnswer status;
-  status.state = "done";
+  status.state = RunStatus::Done;
   status.serving = true;
   status.rule = "votes with a carry";
   status.holdout_boards = 3;
@@ -101,7 +102,7 @@ TEST_CASE("the status names the rule, the worst board, classes and columns", "[c
 TEST_CASE("the table of agents has a line for each agent, with aligned columns", "[cli]") {
   AgentAnswer good;
   good.name = "attic";
-  good.state = "voting";
+  good.state = AgentState::Voting;
   good.heard_s = 0.25;
   good.samples = 1000;
   good.votes = 7;
@@ -109,7 +110,7 @@ TEST_CASE("the table of agents has a line for each agent, with aligned columns",
   good.mismatch = 0.31;
   AgentAnswer bad;
   bad.name = "kitchen-window";
-  bad.state = "lost";
+  bad.state = AgentState::Lost;
   bad.refused = {{"late vote", 3}, {"wrong digest", 1}};
   bad.remark = "lost 40 s ago";
   const std::string table = agents_table(std::vector<AgentAnswer>{good, bad});

@@ -39,17 +39,17 @@ RoundFixture voting_fixture(Job job = test::round_job()) {
 TEST_CASE("answers show the state of agents, from loading to voting", "[coordinator][control]") {
   RoundFixture fixture;
   fixture.tell(RoundFixture::peer_of("ada"), RoundFixture::hello_of("ada", false));
-  CHECK(agent_of(fixture, "ada").state == "loading");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Loading);
   CHECK(agent_of(fixture, "ada").samples == 0);
   fixture.join("ada");
-  CHECK(agent_of(fixture, "ada").state == "ready");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Ready);
   CHECK(agent_of(fixture, "ada").samples == 10);
   fixture.join_all({"bob", "cid"});
-  CHECK(agent_of(fixture, "ada").state == "voting");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Voting);
   CHECK_FALSE(agent_of(fixture, "ada").response_s);
   CHECK_FALSE(agent_of(fixture, "ada").mismatch);
   fixture.join("dan");  // No round waits for it before it has voted.
-  CHECK(agent_of(fixture, "dan").state == "ready");
+  CHECK(agent_of(fixture, "dan").state == AgentState::Ready);
 }
 
 TEST_CASE("an agent's figures are those of its member", "[coordinator][control]") {
@@ -72,7 +72,7 @@ TEST_CASE("an abstention is shown with its reason until the next vote", "[coordi
   RoundFixture fixture = voting_fixture();
   fixture.abstain("bob");
   AgentAnswer bob = agent_of(fixture, "bob");
-  CHECK(bob.state == "abstaining");
+  CHECK(bob.state == AgentState::Abstaining);
   CHECK(bob.abstentions == 1);
   CHECK(bob.last_abstention == "loss is NaN");
   CHECK(bob.remark == "abstained: loss is NaN");
@@ -80,7 +80,7 @@ TEST_CASE("an abstention is shown with its reason until the next vote", "[coordi
   fixture.vote("cid");
   fixture.vote("bob");
   bob = agent_of(fixture, "bob");
-  CHECK(bob.state == "voting");
+  CHECK(bob.state == AgentState::Voting);
   CHECK(bob.last_abstention == "loss is NaN");
   CHECK(bob.remark.empty());
 }
@@ -100,7 +100,7 @@ TEST_CASE("an agent that rounds close without is late, often late and always lat
     fixture.tell(RoundFixture::peer_of("cid"), stale);
   };
   late_round();
-  CHECK(agent_of(fixture, "cid").state == "late");
+  CHECK(agent_of(fixture, "cid").state == AgentState::Late);
   CHECK(agent_of(fixture, "cid").late == 1);
   CHECK(agent_of(fixture, "cid").refused.at("late vote") == 1);
   late_round();
@@ -110,7 +110,7 @@ TEST_CASE("an agent that rounds close without is late, often late and always lat
   CHECK(agent_of(fixture, "cid").remark == "always late");
   CHECK(agent_of(fixture, "ada").remark.empty());
   fixture.vote("cid");
-  CHECK(agent_of(fixture, "cid").state == "voting");
+  CHECK(agent_of(fixture, "cid").state == AgentState::Voting);
 }
 
 TEST_CASE("an agent that sends heartbeats but no votes has a remark", "[coordinator][control]") {
@@ -126,7 +126,7 @@ TEST_CASE("silence, loss and leaving are three things", "[coordinator][control]"
   live(fixture, seconds(4), {"ada", "bob"});
   CHECK(agent_of(fixture, "cid").remark == "silent for 4 s");
   live(fixture, seconds(36), {"ada", "bob"});
-  CHECK(agent_of(fixture, "cid").state == "lost");
+  CHECK(agent_of(fixture, "cid").state == AgentState::Lost);
   CHECK(*agent_of(fixture, "cid").heard_s == Approx(40));
   CHECK(agent_of(fixture, "cid").remark == "lost 40 s ago");
   CHECK(answer_agents(fixture.machine(), nullptr, "bob", fixture.now, true).agents.at(0).remark ==
@@ -134,26 +134,26 @@ TEST_CASE("silence, loss and leaving are three things", "[coordinator][control]"
 
   fixture.tell(RoundFixture::peer_of("bob"),
                Goodbye{test::kRoundRun, GoodbyeReason::Failed, "no \x1b[2J space", {}, 0, 0, 0});
-  CHECK(agent_of(fixture, "bob").state == "left");
+  CHECK(agent_of(fixture, "bob").state == AgentState::Left);
   CHECK(agent_of(fixture, "bob").remark == "gave up: no ?[2J space");
   fixture.tell(RoundFixture::peer_of("ada"),
                Goodbye{test::kRoundRun, GoodbyeReason::Stopped, "", {}, 0, 0, 0});
-  CHECK(agent_of(fixture, "ada").state == "left");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Left);
   CHECK(agent_of(fixture, "ada").remark.empty());
 
   fixture.join_all({"bob", "cid"});
   CHECK(agent_of(fixture, "bob").remark.empty());
-  CHECK(agent_of(fixture, "cid").state != "lost");
+  CHECK(agent_of(fixture, "cid").state != AgentState::Lost);
 }
 
 TEST_CASE("agents from before a restart are lost until they return", "[coordinator][control]") {
   RoundFixture fixture(test::round_job(), test::restarted_state(5, {"ada", "bob"}));
   const AgentAnswer ada = agent_of(fixture, "ada");
-  CHECK(ada.state == "lost");
+  CHECK(ada.state == AgentState::Lost);
   CHECK_FALSE(ada.heard_s);
   CHECK(ada.remark == "has not reconnected since the coordinator started");
   fixture.join("ada");
-  CHECK(agent_of(fixture, "ada").state == "voting");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Voting);
 }
 
 TEST_CASE("answers show refusals by reason, and wrong replicas", "[coordinator][control]") {
@@ -182,7 +182,7 @@ TEST_CASE("an agent whose data do not fit the job receives the reason", "[coordi
   Hello hello = RoundFixture::hello_of("ada", true);
   hello.data.samples = 0;
   fixture.tell(RoundFixture::peer_of("ada"), hello);
-  CHECK(agent_of(fixture, "ada").state == "left");
+  CHECK(agent_of(fixture, "ada").state == AgentState::Left);
   CHECK(agent_of(fixture, "ada").remark.starts_with("its data were refused: it has 0 samples"));
   CHECK(agent_of(fixture, "ada").failed);
   fixture.join("ada");

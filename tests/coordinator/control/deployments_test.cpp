@@ -89,17 +89,18 @@ TEST_CASE("the repeated end of a run does not offer its model again", "[deployme
 TEST_CASE("the answer states what each board did with the newest offer", "[deployments]") {
   Fleet fleet;
   fleet.hello("old", {"signet 0.2.704", 100, ModelSupport::Older}, true);
-  CHECK(fleet.model_of("old").state == "older_agent");
+  CHECK(fleet.model_of("old").state == ModelState::OlderAgent);
   fleet.offer(1);
   for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
   fleet.offer(2);
   fleet.answer("a", OfferOutcome::Declined, 1);
   fleet.answer("c", OfferOutcome::Private, 0);
   CHECK(fleet.model_of("a") ==
-        ModelAnswer{"room", "declined", "why", "2", "1", "0000000000000001", 0});
-  CHECK(fleet.model_of("b") == ModelAnswer{"room", "pending", "", "2", "1", "0000000000000001", 0});
+        ModelAnswer{"room", ModelState::Declined, "why", "2", "1", "0000000000000001", 0});
+  CHECK(fleet.model_of("b") ==
+        ModelAnswer{"room", ModelState::Pending, "", "2", "1", "0000000000000001", 0});
   CHECK(fleet.model_of("c") == ModelAnswer{"room", "private", "why", "2"});
-  CHECK(fleet.model_of("old").state == "older_agent");
+  CHECK(fleet.model_of("old").state == ModelState::OlderAgent);
 
   const ModelsAnswer answer{{answer_models(fleet, "a"), answer_models(fleet, "never seen")}, true};
   const auto read = read_models(models_answer(answer));
@@ -137,15 +138,15 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   Fleet fleet;
   Connections connections;
   for (const char* board : {"a", "b", "c"}) connections.note({}, {board, Hello{}, board}, {});
-  std::vector<RunResult> runs{{"1", "room", "", "waiting"}};
+  std::vector<RunResult> runs{{"1", "room", "", RunStatus::Waiting}};
   const auto health = [&] { return job_health({fleet, connections, runs, {}, {}, 18'100}).at(0); };
   CHECK(health().text == "no good run yet; run 1 waits for boards");
-  runs[0].state = "done";
+  runs[0].state = RunStatus::Done;
   fleet.add_run({"room", 1, 100, {{"a", Present}, {"b", Present}, {"c", Present}}}, true);
   CHECK(health().text == "last good run 5 h ago (run 1); 3 boards connected");
   CHECK(health().healthy);
 
-  runs.push_back({"2", "room", "", "done", "", "", 200});
+  runs.push_back({"2", "room", "", RunStatus::Done, "", {}, 200});
   fleet.add_run({"room", 2, 200, {{"a", Odd}, {"newcomer", Present}}}, false);
   connections.close("c");
   fleet.report("a", {{.job = "room", .data_age_days = kStaleDays - 1}});
@@ -158,6 +159,16 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   CHECK(health().missing == Names{"shed"});
   fleet.forget("shed");
   CHECK(health().boards == 2);
+}
+
+TEST_CASE("states keep their words, and an unknown word is no error", "[deployments]") {
+  const auto word = [](auto state) { return std::string(to_string(state)); };
+  CHECK(word(RunStatus::Collecting) == "collecting");
+  CHECK(word(RunStatus::Unreadable) == "unreadable");
+  CHECK(word(AgentState::Declined) == "declined");
+  CHECK(word(ModelState::NoFiles) == "no_files");
+  CHECK(state_named<ModelState>("older_agent") == ModelState::OlderAgent);
+  CHECK(state_named<RunStatus>("of a later release") == RunStatus::Unknown);
 }
 
 TEST_CASE("invented names do not fill the coordinator's memory", "[deployments]") {

@@ -25,15 +25,16 @@ TEST_CASE("answers include enrolled agents that are absent, and revoked ones",
   CHECK_FALSE(answer.more);
   const auto check = [&](std::size_t i, const char* name, const char* state, const char* of) {
     CHECK(answer.agents[i].name == name);
-    CHECK(answer.agents[i].state == state);
-    CHECK(answer.agents[i].key == of);
+    CHECK(to_string(answer.agents[i].state) == std::string(state));
+    CHECK(to_string(answer.agents[i].key) == std::string(of));
   };
   check(0, "ada", "absent", "enrolled");
   check(1, "bob", "ready", "enrolled");
   check(2, "cid", "ready", "revoked");
   check(3, "dan", "absent", "revoked");
   CHECK(ask(fixture, fleet, "bob").agents.size() == 2);
-  CHECK(answer_agents(fixture.machine(), nullptr, "", fixture.now).agents[0].key.empty());
+  CHECK(answer_agents(fixture.machine(), nullptr, "", fixture.now).agents[0].key ==
+        KeyState::NoKeys);
 }
 
 TEST_CASE("answers do not include former names of renamed agents", "[coordinator][control]") {

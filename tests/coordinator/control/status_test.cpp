@@ -42,7 +42,7 @@ TEST_CASE("the status of a run that has not begun shows the number of missing ag
   StatusAnswer status = status_of(fixture);
   CHECK(status.job == "patient");
   CHECK(status.run == "000051676e657421");
-  CHECK(status.state == "waiting");
+  CHECK(status.state == RunStatus::Waiting);
   CHECK(status.waiting == "waiting for 3 more agents");
   CHECK(status.agents_wanted == 3);
   CHECK(status.quorum == 2);
@@ -209,7 +209,7 @@ TEST_CASE("the status of an open round shows awaited agents, answers and the dea
           "[coordinator][control]") {
   RoundFixture fixture = voting_fixture();
   StatusAnswer status = status_of(fixture);
-  CHECK(status.state == "collecting");
+  CHECK(status.state == RunStatus::Collecting);
   CHECK(status.round == 0);
   CHECK(status.rounds == fixture.job().stop.rounds);
   CHECK(status.awaited == std::vector<std::string>{"ada", "bob", "cid"});
@@ -290,7 +290,7 @@ TEST_CASE("a restarted coordinator shows that it waits for known agents",
   job.round.rejoin = std::chrono::seconds(30);
   RoundFixture fixture(job, test::restarted_state(5, {"ada", "bob"}));
   const StatusAnswer status = status_of(fixture);
-  CHECK(status.state == "collecting");
+  CHECK(status.state == RunStatus::Collecting);
   CHECK(status.round == 5);
   CHECK(status.waiting == "waiting for 2 agents from before the restart, for 30 s at most");
   CHECK(*status.deadline_s == 30);
@@ -303,13 +303,13 @@ TEST_CASE("a completed run shows its reason and the agents without a goodbye",
   RoundFixture fixture = voting_fixture(job);
   for (const char* name : {"ada", "bob", "cid"}) fixture.vote(name);
   StatusAnswer status = status_of(fixture);
-  CHECK(status.state == "ending");
+  CHECK(status.state == RunStatus::Ending);
   CHECK(status.ended == "1 round done");
   CHECK(status.waiting == "waiting for 3 agents to confirm the final model");
   CHECK_FALSE(status.deadline_s);
   fixture.step(StopRequested{});
   status = status_of(fixture);
-  CHECK(status.state == "ended");
+  CHECK(status.state == RunStatus::Ended);
   CHECK(status.waiting.empty());
 }
 

@@ -109,7 +109,7 @@ TEST_CASE("a revoked board is removed, and texts are not interpreted", "[coordin
   test::PageScene scene;
   PageSnapshot snapshot = *scene.snapshot();
   snapshot.status.job = "{{ states('lock.door') }} \"\xff\n";
-  snapshot.agents[0].key = "revoked";
+  snapshot.agents[0].key = KeyState::Revoked;
   snapshot.agents[1].remark = "abstained: </script>{{ 1 }}\x80";
   HomeAssistant home = assistant();
   const auto new_messages = home.new_messages(scene.fixture.now, kClock, snapshot);

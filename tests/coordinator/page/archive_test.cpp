@@ -20,7 +20,7 @@ TEST_CASE("an earlier run has its rounds and evaluations until it is deleted",
   RunArchive archive;
   const auto run = archive.read(now, "old");
   REQUIRE(run);
-  CHECK((*run)->status.state == "done");
+  CHECK((*run)->status.state == RunStatus::Done);
   REQUIRE((*run)->points.size() == 5);
   CHECK((*run)->points[4].train_loss == 0.25);
   REQUIRE((*run)->evaluations.size() == 1);
@@ -50,7 +50,7 @@ TEST_CASE("the file of a reserved or open run is not opened", "[coordinator][pag
   const TemporaryFolder folder;
   PageScene scene;
   RunResult open = save_run(folder, "open", 1);
-  open.state.clear();
+  open.state = RunStatus::Unknown;
   const auto now = listing(scene, {save_run(folder, "old", 5), save_run(folder, "other", 5), open});
   RunArchive archive;
   {
@@ -111,7 +111,7 @@ TEST_CASE("the download is the best model of a run that is over", "[coordinator]
   REQUIRE_FALSE(model_download(snapshot));
   CHECK(model_download(snapshot).error().message ==
         "the model cannot be downloaded until the run is over");
-  snapshot.status.state = "done";
+  snapshot.status.state = RunStatus::Done;
   const auto model = model_download(snapshot);
   REQUIRE(model);
   CHECK(model->path == best);

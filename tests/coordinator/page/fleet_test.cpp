@@ -28,14 +28,14 @@ TEST_CASE("the fleet lists boards with problems first, and counts each board onc
   boards[0].models[0].live_error = boards[0].models[0].live_trivial_error = 2;
   boards[1].models[0].live_error = 2.5;
   boards[1].models[0].live_trivial_error = 2;
-  boards[2].models[0].state = "older_agent";
-  boards[3].models[0].state = boards[4].models[0].state = "declined";
+  boards[2].models[0].state = ModelState::OlderAgent;
+  boards[3].models[0].state = boards[4].models[0].state = ModelState::Declined;
   boards[4].connected = false;
-  boards[5].models[0].state = "failed";
-  boards[8].models[0].state = "private";
+  boards[5].models[0].state = ModelState::Failed;
+  boards[8].models[0].state = ModelState::Private;
   snapshot.agents.resize(2);
   snapshot.agents[0].name = "g";
-  snapshot.agents[0].state = "lost";
+  snapshot.agents[0].state = AgentState::Lost;
   snapshot.agents[1].name = "h";
   snapshot.agents[1].failed = true;
   snapshot.agents[1].remark = "gave up";
@@ -59,7 +59,7 @@ TEST_CASE("a board's model only leads to a run if both its name and its number a
       std::vector<RunResult>{{"1", "room", "00000000000000ab"}});
   for (const char* name : {"a", "b", "c", "d"}) snapshot.models.push_back(board_with_model(name));
   snapshot.models[0].models[0].run = "00000000000000aa";  // from another coordinator
-  snapshot.models[3].models[0] = {"room", "pending"};
+  snapshot.models[3].models[0] = {"room", ModelState::Pending};
   const json fleet = fleet_of(snapshot);
   CHECK(fleet["in_use"] == json::parse(R"([{"job": "room", "id": "1", "listed": true, "boards": 2},
                                     {"job": "room", "id": "1", "listed": false, "boards": 1}])"));

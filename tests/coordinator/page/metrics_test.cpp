@@ -42,8 +42,8 @@ TEST_CASE("a silent board is down, and one that has left is not in the metrics",
           "[coordinator][page]") {
   PageScene scene;
   PageSnapshot snapshot = *scene.snapshot();
-  snapshot.agents[0].state = "lost";
-  snapshot.agents[1].state = "left";
+  snapshot.agents[0].state = AgentState::Lost;
+  snapshot.agents[1].state = AgentState::Left;
   const std::string text = metrics_text(snapshot);
   CHECK(has_line(text, "signet_board_up{board=\"ada\"} 0"));
   CHECK(text.find("signet_board_up{board=\"bob\"}") == std::string::npos);
@@ -53,7 +53,7 @@ TEST_CASE("a silent board is down, and one that has left is not in the metrics",
 TEST_CASE("metrics have failed and paused boards, and the test loss", "[coordinator][page]") {
   PageScene scene;
   PageSnapshot snapshot = *scene.snapshot();
-  snapshot.agents[0].state = "left";
+  snapshot.agents[0].state = AgentState::Left;
   snapshot.agents[0].failed = true;
   snapshot.agents[1].paused = true;
   snapshot.agents[2].holdout.loss = 0.5;
@@ -68,7 +68,8 @@ TEST_CASE("metrics have failed and paused boards, and the test loss", "[coordina
 
 TEST_CASE("metrics have the boards' models, also of boards that are away", "[coordinator][page]") {
   PageSnapshot snapshot;
-  snapshot.models = {test::board_with_model("ada"), {"bob", "", {}, false, {{"room", "pending"}}}};
+  snapshot.models = {test::board_with_model("ada"),
+                     {"bob", "", {}, false, {{"room", ModelState::Pending}}}};
   snapshot.models[0].models[0].live_error = 2.5;
   snapshot.models[0].models[0].live_trivial_error = 4;
   const std::string text = metrics_text(snapshot);
@@ -87,7 +88,8 @@ TEST_CASE("metrics have the boards' models, also of boards that are away", "[coo
 
 TEST_CASE("a job's last run is the one that was done or failed last", "[coordinator][page]") {
   const auto run = [](const char* job, const char* state, std::int64_t time, bool good) {
-    return RunResult{.id = "1", .job = job, .state = state, .time = time, .good = good};
+    return RunResult{
+        .id = "1", .job = job, .state = state_named<RunStatus>(state), .time = time, .good = good};
   };
   PageSnapshot snapshot;
   snapshot.runs = std::make_shared<const std::vector<RunResult>>(std::vector{

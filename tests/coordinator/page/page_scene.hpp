@@ -48,7 +48,8 @@ inline std::vector<std::string> many_boards() {
 
 /// A connected board that uses the model of run 1 of the job "room".
 inline BoardModelsAnswer board_with_model(const std::string& name) {
-  const ModelAnswer model{"room", "current", "", "1", "1", "00000000000000ab", 3000, {0.9, 0.25}};
+  const ModelAnswer model{"room", ModelState::Current, "",   "1",
+                          "1",    "00000000000000ab",  3000, {0.9, 0.25}};
   return {name, "signet 1.2.3", 4000, true, {model}};
 }
 

@@ -174,7 +174,7 @@ TEST_CASE("a page of 1000 boards and a million rounds is served until the input 
   std::vector<BoardModelsAnswer> boards;
   for (const std::string& name : test::many_boards())
     boards.push_back(test::board_with_model(name));
-  boards[900].models[0].state = "failed";
+  boards[900].models[0].state = ModelState::Failed;
   boards[900].models[0].reason = boards[900].software = "<b>the board's disk is full</b>";
   ModelAnswer& forecast = boards[800].models[0];
   forecast.score = {.mean_error = 12.5};

@@ -1,0 +1,109 @@
+// The states of runs, agents and models, and their words in JSON, metrics and tables.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <span>
+#include <string_view>
+
+namespace signet {
+
+// Each table has the words in the order of the values. The first value also stands for a word of a
+// later release.
+
+enum class RunStatus {
+  Unknown,
+  // The run is open:
+  Waiting,  ///< it has not begun
+  Collecting,
+  Ending,
+  Ended,
+  // Only of `serve`:
+  Idle,  ///< there is no run yet
+  Starting,
+  // No coordinator has the run open:
+  Done,
+  Stopped,
+  Failed,
+  Killed,
+  Unreadable,  ///< only in the list of runs
+};
+inline constexpr std::array kRunStatusWords{"",        "waiting", "collecting", "ending",
+                                            "ended",   "idle",    "starting",   "done",
+                                            "stopped", "failed",  "killed",     "unreadable"};
+
+inline bool is_open(RunStatus status) {
+  return status >= RunStatus::Waiting && status <= RunStatus::Ended;
+}
+
+/// State of an agent as seen by the coordinator.
+enum class AgentState {
+  Unknown,
+  Loading,     ///< loads its data
+  Ready,       ///< data loaded, but no round has waited for it yet
+  Voting,      ///< rounds wait for its votes
+  Abstaining,  ///< answers rounds, but its last answer was an abstention
+  Late,        ///< sends heartbeats, but rounds do not wait for it any more
+  Lost,        ///< silent beyond the limit, or not back after a restart of the coordinator
+  Left,        ///< left by itself or was removed
+  Absent,      ///< has or had a key, and has not taken part in this run
+  Idle,        ///< connected to a coordinator that has no open run
+  Declined,    ///< the job does not fit it, and it waits for another
+};
+inline constexpr std::array kAgentStateWords{"",           "loading", "ready",   "voting",
+                                             "abstaining", "late",    "lost",    "left",
+                                             "absent",     "idle",    "declined"};
+
+enum class KeyState { NoKeys, Enrolled, Revoked };
+inline constexpr std::array kKeyStateWords{"", "enrolled", "revoked"};
+
+/// State of the model of one job on one board.
+enum class ModelState {
+  Unknown,
+  Current,     ///< the board has taken the newest offer, or there is none
+  Unchecked,   ///< it uses the job's first model, which it wrote during a run without an offer
+  Pending,     ///< it has not answered the newest offer yet
+  Declined,    ///< it keeps its model, or has none
+  OtherData,   ///< it is not one of the job's boards, and its data lack the model's inputs
+  Failed,      ///< it could not take the offer, and will try again
+  Private,     ///< it has received the offer, and does not say which model it uses
+  OlderAgent,  ///< its agent knows no offers
+  NoFiles,     ///< its agent saves no models
+};
+inline constexpr std::array kModelStateWords{
+    "",           "current", "unchecked", "pending",     "declined",
+    "other_data", "failed",  "private",   "older_agent", "no_files"};
+
+using StateWords = std::span<const char* const>;
+inline StateWords words_of(RunStatus /*any*/) {
+  return kRunStatusWords;
+}
+inline StateWords words_of(AgentState /*any*/) {
+  return kAgentStateWords;
+}
+inline StateWords words_of(KeyState /*any*/) {
+  return kKeyStateWords;
+}
+inline StateWords words_of(ModelState /*any*/) {
+  return kModelStateWords;
+}
+
+template <typename T>
+concept WordedState = requires(T state) {
+  words_of(state);
+};
+
+template <WordedState T>
+const char* to_string(T state) {
+  return words_of(state)[static_cast<std::size_t>(state)];
+}
+
+template <WordedState T>
+T state_named(std::string_view word) {
+  const StateWords words = words_of(T());
+  const auto found = std::find(words.begin(), words.end(), word);
+  return found == words.end() ? T() : static_cast<T>(found - words.begin());
+}
+
+}  // namespace signet
