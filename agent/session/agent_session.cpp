@@ -242,7 +242,7 @@ void AgentSession::apply_pending(Instant now) {
       if (update->terms != VoteTerms{}) terms_ = std::move(update->terms);
       if (update->merge)
         exchange_.begin(now, *replica_, allowance_.pace == Pace::Paused, out_.actions());
-      if (update->measure && holds_out()) {
+      if (update->measure && evaluates()) {
         holdout_.keep_best(update->best);
         holdout_.begin(*job_, run_, *replica_);
       }

@@ -128,7 +128,7 @@ class AgentSession {
   void rest_after_gradient(Instant now);
   void reconsider(Instant now);
   void abstain_for_now(Instant now, RoundId round);
-  bool holds_out() const;
+  bool evaluates() const;
   void measure_on(Instant now);
   bool may_measure(Instant now) const;
   bool measures_final(Instant now);

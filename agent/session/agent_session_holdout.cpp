@@ -6,8 +6,9 @@
 
 namespace signet {
 
-bool AgentSession::holds_out() const {
-  return job_ && job_->evaluate.holdout && summary_.held_out.value_or(0) >= kGroupMin;
+bool AgentSession::evaluates() const {
+  return job_ && job_->evaluate.holdout &&
+         (summary_.held_out.value_or(0) >= kGroupMin || summary_.only_recall);
 }
 
 /// At the end of the run, Pace::Slow does not delay the evaluation, because others wait for it.
@@ -43,7 +44,8 @@ void AgentSession::on_message(Instant now, const Tensors& merged) {
 /// True if the final parameters still have to be evaluated before the session ends. A paused board
 /// does not evaluate them.
 bool AgentSession::measures_final(Instant now) {
-  if (!holds_out() || !may_measure(now) || !holdout_.begin_final(now, *job_, run_, *replica_))
+  if (!evaluates() || !may_measure(now) ||
+      !holdout_.begin_final(now, *job_, run_, *replica_, !summary_.only_recall))
     return false;
   measure_on(now);
   return true;

@@ -160,6 +160,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   sent.row_interval_ms = exact.row_interval_ms;
   if (job.evaluate.holdout && exact.held_out)
     sent.held_out = *exact.held_out < kGroupMin ? 0 : *exact.held_out;
+  sent.only_recall = job.evaluate.holdout && exact.only_recall;
   if (!begun_) sent.classes = exact.classes;
   if (class_samples_) sent.class_samples = sampled_class_counts(exact);
   trim_counts(sent.class_samples);

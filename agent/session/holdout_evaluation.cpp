@@ -16,11 +16,11 @@ void HoldoutEvaluation::begin(const Job& job, RunId run, const Replica& replica)
   adapts_until_.reset();
 }
 
-bool HoldoutEvaluation::begin_final(Instant now, const Job& job, RunId run,
-                                    const Replica& replica) {
+bool HoldoutEvaluation::begin_final(Instant now, const Job& job, RunId run, const Replica& replica,
+                                    bool holds_out) {
   if (final_digest_ == replica.digest()) return false;
   if (!is_open() || current_digest() != replica.digest()) begin(job, run, replica);
-  if (job.training.adapt && !adapts_until_)
+  if (job.training.adapt && holds_out && !adapts_until_)
     adapts_until_ = now + std::max(kGoodbyeWaitMin, job.round.deadline_max) / 2;
   return true;
 }

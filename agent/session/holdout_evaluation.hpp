@@ -20,7 +20,8 @@ class HoldoutEvaluation {
   /// Replaces an open evaluation. Copies the parameters, because the replica goes on meanwhile.
   void begin(const Job& job, RunId run, const Replica& replica);
   /// Begins or continues the evaluation of the final replica. False if its result has been sent.
-  bool begin_final(Instant now, const Job& job, RunId run, const Replica& replica);
+  /// Only a board that `holds_out` samples evaluates adapted copies.
+  bool begin_final(Instant now, const Job& job, RunId run, const Replica& replica, bool holds_out);
   /// Gives up the result of the adapted copy if it takes so long that the coordinator would stop
   /// waiting for this board. Returns true then.
   bool expire(Instant now);

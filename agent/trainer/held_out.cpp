@@ -124,6 +124,16 @@ std::vector<std::uint32_t> samples_for_recall(const Dataset& data) {
   return samples;
 }
 
+HoldoutSums recall_alone(HoldoutSums recalled) {
+  HoldoutSums sums;
+  sums.samples = recalled.samples;
+  sums.correct = recalled.correct;
+  sums.confusion.resize(recalled.confusion.size());
+  sums.recall_samples = sums.class_samples = std::move(recalled.class_samples);
+  sums.recall_correct = sums.class_correct = std::move(recalled.class_correct);
+  return sums;
+}
+
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
                              LossKind loss, GradientSpace& space) {

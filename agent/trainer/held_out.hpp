@@ -30,6 +30,10 @@ class ReportedSamples {
 /// spread, in whole groups of kGroupMin. A rare class may have no held-out sample.
 std::vector<std::uint32_t> samples_for_recall(const Dataset& data);
 
+/// What a board without held-out samples sends of its result on samples_for_recall(). The other
+/// counts repeat the recall, so that earlier coordinators accept the message, and then ignore it.
+HoldoutSums recall_alone(HoldoutSums recalled);
+
 /// Judges `parameters` on the samples `held` of `data`. Does not change the workspace's gradient.
 /// With LossKind::Reconstruction, it also counts the errors of the samples.
 /// Errors: as Network::judge() and Dataset::gather().

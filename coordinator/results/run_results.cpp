@@ -152,7 +152,9 @@ void RunResults::on_finish(const RunSummary& summary) {
   summary_ = summary;
   stage_ = Stage::Finished;
   if (summary.next_round == RoundId{0}) return;
-  if (last_.classes.empty() && last_.boards == 0) cover(summary.next_round, 0, {});
+  // Without any held-out sample, the boards have still measured the recall.
+  if (last_.boards == 0 && (last_.classes.empty() || !setup_.has_test_data))
+    cover(summary.next_round, 0, machine_.recalls());
   test(TestModel::Reason::End, current_model());
 }
 

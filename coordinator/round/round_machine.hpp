@@ -100,7 +100,7 @@ class RoundMachine {
   const FirstVotes& first_votes() const { return first_votes_; }
   /// Last evaluation by boards since this process started.
   const std::optional<HoldoutResult>& held_out() const { return evaluations_.held_out(); }
-  /// recalls_of() the boards in held_out().
+  /// recalls_of() the boards in the last evaluation, also those without held-out samples.
   const std::vector<ClassRecall>& recalls() const { return evaluations_.recalls(); }
   /// The board with the worst result in held_out(), which must have a value.
   const WorstBoard& worst_board() const { return evaluations_.worst_board(); }

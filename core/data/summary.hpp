@@ -52,6 +52,8 @@ struct DataSummary {
   Directions directions = {};  ///< see main_directions()
   /// For each entry, the tenths of the samples that lack it. Empty unless one is mostly missing.
   std::vector<std::uint8_t> empty_tenths = {};
+  /// The board has too few held-out samples, and evaluates only the recall of its classes.
+  bool only_recall = false;
 
   bool operator==(const DataSummary&) const = default;
 };

@@ -81,7 +81,8 @@ Bytes header_of(const Hello& m) {
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
       m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes,
-      m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths);
+      m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
+      m.data.only_recall);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -331,6 +332,7 @@ Result<Message> read(const fb::Hello& t) {
   m.data.magnitude = numbers_of(t.magnitude());
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.data.empty_tenths = numbers_of(t.empty_tenths());
+  m.data.only_recall = t.only_recall();
   if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
     return sound.error();
   m.late = t.late();

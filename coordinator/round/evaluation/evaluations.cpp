@@ -61,9 +61,10 @@ void Evaluations::open(Instant now, CatchUpServer& snapshots) {
   open_->opened = now;
   open_->due = now + run_.job.round.deadline_max;
   for (const Member* member : run_.roster.participants())
-    if (member->live && member->voted && member->data.held_out.value_or(0) > 0)
+    if (member->live && member->voted && (member->data.held_out > 0U || member->data.only_recall)) {
       open_->missing.insert(member->name);
-  open_->expected = open_->missing.size();
+      open_->expected += member->data.held_out > 0U ? 1U : 0U;
+    }
   // If this model becomes the best one, it is written to a file, which needs the parameters.
   if (boards_decide_ && run_.phase == RunPhase::Voting)
     open_->snapshot = snapshots.freeze(run_.replica);
@@ -84,20 +85,22 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
     kept_.adapted.try_emplace(member.name, BoardHoldout{told, holdout.sums});
   const bool wanted = open_ && holdout.run == run_.id && holdout.round == open_->round &&
                       holdout.digest == open_->digest;
-  if (!wanted || told == 0) return false;  // too late
+  if (!wanted || (told == 0 && (!member.data.only_recall || holdout.adapted)))
+    return false;  // too late
   if (holdout.adapted) {
     add_adapted(member, {told, holdout.sums});
     return false;
   }
-  if (!open_->boards.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second)
-    return false;
-  member.judged = {holdout.round, holdout.sums.samples,
-                   score_of(run_.job.model.loss, holdout.sums)};
+  BoardHoldouts& results = told > 0 ? open_->boards : open_->only_recall;
+  if (!results.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second) return false;
+  if (told > 0)
+    member.judged = {holdout.round, holdout.sums.samples,
+                     score_of(run_.job.model.loss, holdout.sums)};
   open_->missing.erase(member.name);
   if (run_.phase == RunPhase::Finishing) return false;  // the end of the run combines the results
   if (open_->missing.empty()) return close();
   // As for votes, the deadline depends on the time that half of the boards needed.
-  if (2 * open_->boards.size() < open_->expected) return false;
+  if (told == 0 || 2 * open_->boards.size() < open_->expected) return false;
   const Duration more = std::clamp<Duration>(2 * (now - open_->opened), run_.job.round.deadline_min,
                                              run_.job.round.deadline_max);
   open_->due = std::min(open_->due, now + more);
@@ -113,7 +116,6 @@ void Evaluations::add_adapted(Member& member, const BoardHoldout& result) {
 
 void Evaluations::show(const BoardEvaluation& closed) {
   held_out_ = pool_holdouts(run_.job.model.loss, closed.boards);
-  recalls_ = recalls_of(closed.boards);
   held_out_round_ = closed.round;
   worst_board_ = find_worst_board(run_.job.model.loss, closed.boards);
   if (run_.job.training.adapt && run_.phase != RunPhase::Voting)
@@ -163,6 +165,9 @@ void Evaluations::show_kept() {
 bool Evaluations::close() {
   if (!open_) return false;
   const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
+  BoardHoldouts recalling = closed.only_recall;
+  recalling.insert(closed.boards.begin(), closed.boards.end());
+  if (!recalling.empty()) recalls_ = recalls_of(recalling);
   if (closed.boards.empty()) return false;
   show(closed);
   last_ = closed;
@@ -212,7 +217,8 @@ void Evaluations::rename(const std::string& from, const std::string& to) {
   if (worst_board_.name == from) worst_board_.name = to;
   const auto rename_in = [&](BoardEvaluation& evaluation) {
     if (evaluation.missing.erase(from) > 0) evaluation.missing.insert(to);
-    for (BoardHoldouts* results : {&evaluation.boards, &evaluation.adapted})
+    for (BoardHoldouts* results :
+         {&evaluation.boards, &evaluation.adapted, &evaluation.only_recall})
       if (auto board = results->extract(from))
         results->insert_or_assign(to, std::move(board.mapped()));
   };

@@ -62,9 +62,9 @@ class Evaluations {
     std::uint64_t digest = 0;
     SharedSnapshot snapshot;
     Instant opened{}, due = kNever;
-    std::size_t expected = 0;       // boards
-    std::set<std::string> missing;  // of them
-    BoardHoldouts boards, adapted;
+    std::size_t expected = 0;       // boards with held-out samples
+    std::set<std::string> missing;  // of them, and of those with DataSummary::only_recall
+    BoardHoldouts boards, adapted, only_recall;
   };
 
   void add_adapted(Member& member, const BoardHoldout& result);
