@@ -226,7 +226,7 @@ std::string status_table(const StatusAnswer& s) {
                     : s.serving
                         ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
                         : fmt::format("{} known", s.agents_known));
-  for (const std::string& line : s.slow_boards) text += table_row("slow board", line);
+  for (const std::string& line : s.slow_boards) text += table_row("attendance", line);
   if (s.state == RunStatus::Collecting) text += table_row("open round", shown_votes(s));
   return text + optional_row("voting rule", s.rule) + privacy_row(s) +
          table_row("rate", shown("{:.2e}", s.rate)) +

@@ -59,12 +59,18 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
   if (draft.loss == LossKind::Reconstruction)
     keys.push_back({"loss", R"("reconstruction")",
                     "a sample with a large reconstruction error is an anomaly"});
-  keys.push_back({"retrain", R"("continue")", "later runs train the last good model further"});
   std::string layers = "[\n";
   for (const std::string& line : draft.layers) layers += "  " + line + ",\n";
   keys.push_back(
       {"layers", layers + "  { type = \"dense\" },  # the data determine this layer's size\n]"});
   return keys;
+}
+
+/// One board may be alone in knowing a fault or a range of values, which the others would forget.
+const char* retrain_share(const JobDraft& draft) {
+  return draft.horizon.empty() && draft.loss != LossKind::Reconstruction
+             ? "\"all\"  # later runs offer only what all of the job's boards have trained"
+             : "0.5  # later runs accept half of the job's boards";
 }
 
 }  // namespace job_draft_detail
@@ -73,12 +79,12 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
   using namespace job_draft_detail;
   return fmt::format(
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
-             "{}  # number of boards that the first run waits for\nround.retrain_share = 0.5  # "
-             "later runs accept half of the job's boards\nstop.rounds = {}\nstop.early = \"yes\"  "
+             "{}  # number of boards that the first run waits for\nround.retrain_share = {}"
+             "\nstop.rounds = {}\nstop.early = \"yes\"  "
              "# end sooner if more rounds gain nothing\nevaluate.holdout = {} "
              " # fraction of each board's samples held out for evaluation\n",
              draft.given_name.value_or(name_of(draft)), agents > 0 ? agents : RoundSpec().agents,
-             draft.rounds,
+             retrain_share(draft), draft.rounds,
              draft.samples < kFewSamples && !draft.has_few_recordings ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +
          table_text("training", draft.training);

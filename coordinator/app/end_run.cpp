@@ -59,7 +59,7 @@ ExitCode report_end(const Run& run, const Training& training, const Traffic& tra
   report.quality = results.current_quality();
   report.last = results.current_score();
   report.adapted = run.machine->adapted();
-  report.slow_boards = slow_boards(run.machine->roster(), run.machine->status(Instant{}));
+  report.slow_boards = slow_boards(*run.machine, run.machine->status(Instant{}));
   report.best = results.better_model();
   if (results.write_error())
     log_error("the model was not written: {}", results.write_error()->message);

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "coordinator/deployment/withholding.hpp"
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
@@ -24,18 +25,10 @@ RunAttendance attendance_of(const SavedRun& run, std::uint64_t number, const Mod
   RunAttendance attendance{run.status.job, number, run.result.time, {}, classes_of(run)};
   for (const AgentAnswer& agent : run.agents)
     if (run.participants.contains(agent.name) && models.knows(agent.name))
-      attendance.boards[agent.name] = agent.odd ? Attendance::Odd : Attendance::Present;
+      attendance.boards[agent.name] = agent.dropped_out ? Attendance::Absent
+                                      : agent.odd       ? Attendance::Odd
+                                                        : Attendance::Present;
   return attendance;
-}
-
-/// See StatusAnswer::withheld.
-std::string reason_to_withhold(const RunAttendance& run, const Deployments& deployments) {
-  const JobRecord* job = deployments.job(run.job);
-  if (job == nullptr || run.classes.recalls.empty() || job->classes.label != run.classes.label)
-    return "";
-  const std::string lost = lost_classes(job->classes.recalls, run.classes.recalls);
-  if (lost.empty()) return "";
-  return lost + "; `signet deploy " + std::to_string(run.number) + "` accepts this loss for good";
 }
 
 }  // namespace
@@ -54,7 +47,11 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
     if (run->status.round > 0) models.add_run(attendance, false);
     return {};
   }
-  if (const std::string why = reason_to_withhold(attendance, models.deployments()); !why.empty()) {
+  const auto job = parse_job(run->result.settings, run->result.state_file);
+  if (!job) return job.error();
+  if (const std::string why =
+          reason_to_withhold(attendance, job->round.offer_needs_all, models.deployments());
+      !why.empty()) {
     log_warning("the model of run {} is withheld: {}", number, why);
     models.add_run(attendance, false);
     return folders.save_withheld(number, why);
@@ -85,6 +82,8 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
   log_info("offering the model of run {} to {}{}", order.number,
            order.boards.empty() ? "all boards" : names_text(order.boards),
            offer->offer.forced ? ", without a comparison with the model in use" : "");
+  // A trial on some boards accepts no loss for the others.
+  if (!order.boards.empty()) return models.offer(*std::move(offer));
   // Going back to an earlier model does not bring back boards that the job has let go.
   if (const JobRecord* job = models.deployments().job(run->status.job);
       job != nullptr && job->good_run >= order.number && run->status.withheld.empty())
@@ -98,7 +97,7 @@ void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, Mo
   for (std::size_t i = runs.size(); i-- > 0;) {
     const RunResult& run = runs[i];
     const auto is_of_run = [&run](const SavedOffer& one) {
-      return one.offer.run == parse_run_id(run.run);
+      return one.offer.run == parse_run_id(run.run) && one.boards.empty();
     };
     if (deployments.job(run.job) != nullptr ||
         (!run.good && std::ranges::none_of(deployments.record().offers, is_of_run)))

@@ -100,6 +100,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
   answer.odd = is_odd(conduct);
+  answer.dropped_out = machine.rounds_over() && m.known && has_dropped_out(m, status);
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
     answer.remark += (answer.remark.empty() ? "" : "; ") + counted(lines, "line") +

@@ -145,6 +145,8 @@ Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store) {
   for (const BoardResult& board : results->boards)
     if (!board.remark.empty()) by_name[board.name].remark = board.remark;
   for (const StoredAgent& one : *saved) by_name[one.name].samples = one.samples;
+  for (const BoardResult& board : results->boards)
+    if (board.dropped_out) by_name[board.name].dropped_out = true;
   std::vector<AgentAnswer> agents;
   for (auto& [name, agent] : by_name) {
     agent.name = name;

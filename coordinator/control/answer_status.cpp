@@ -208,7 +208,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.training_s = status.elapsed_s;
   answer.uptime_s = seconds(figures.uptime);
   answer.ended = status.why_ended;
-  if (machine.rounds_over()) answer.slow_boards = slow_boards(roster, status);
+  if (machine.rounds_over()) answer.slow_boards = slow_boards(machine, status);
   answer.waiting = waiting_of(answer, status, now);
   if (status.phase == RunPhase::Gathering) add_awaited(machine.awaited_boards(), now, answer);
   return answer;

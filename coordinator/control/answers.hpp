@@ -98,11 +98,12 @@ struct StatusAnswer {
   ModelScore best;         ///< of best_model
   /// The limits of a private job, and the largest epsilon that a board has spent in this run.
   std::optional<double> privacy_epsilon, privacy_delta, privacy_spent;
-  /// After the last round: a sentence for each board that set the pace or missed many rounds.
+  /// After the last round: a sentence for each board that set the pace or missed many rounds, and
+  /// one for the job's boards that the run lacked.
   std::vector<std::string> slow_boards;
   std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
   std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
-  std::string withheld;  ///< the classes that its model has lost, with the remedy; usually ""
+  std::string withheld;  ///< why its model is not offered, with the remedy; usually ""
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
@@ -139,6 +140,7 @@ struct AgentAnswer {
   std::optional<double> epsilon_spent;  ///< in this run, if the job is private
   BoardBudget budget;                   ///< from its last report
   bool odd = false;                     ///< its data or votes are far from those of the others
+  bool dropped_out = false;             ///< after the last round; see has_dropped_out()
 
   /// For tables, which have one column for the state and a revoked key.
   const char* shown_state() const {
@@ -153,7 +155,7 @@ struct BoardResult {
   ModelScore score;  ///< on the samples that it holds out
   std::string remark;
   ModelScore adapted = {};  ///< of its own copy, on the same samples
-  bool odd = false;
+  bool odd = false, dropped_out = false;
 };
 
 /// Agents sorted by name.

@@ -201,6 +201,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("holdout_mean_error", a.holdout.mean_error);
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
+  visit.later("dropped_out", a.dropped_out);
 }
 
 template <typename Answer, typename Visit>
@@ -214,6 +215,7 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit.later("mean_error", a.score.mean_error);
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
+  visit.later("dropped_out", a.dropped_out);
 }
 
 }  // namespace signet

@@ -100,8 +100,9 @@ Result<SavedResults> unpack_results(ByteView saved) {
 std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
-    if (a.samples == 0 && a.remark.empty()) continue;
-    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd});
+    if (a.samples == 0 && a.remark.empty() && !a.dropped_out) continue;
+    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd,
+                      a.dropped_out});
   }
   return boards;
 }

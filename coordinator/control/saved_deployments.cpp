@@ -57,6 +57,7 @@ Json json_of(const std::string& name, const JobRecord& job) {
   return {{"name", name},
           {"good_run", job.good_run},
           {"good_time", job.good_time},
+          {"last_offer", job.last_offer},
           {"boards", boards},
           {"label", job.classes.label},
           {"classes", to_json_value(job.classes.recalls)}};
@@ -71,6 +72,8 @@ bool read_job(const Json& json, DeploymentRecord& record) {
   reader("good_run", job.good_run);
   reader("good_time", job.good_time);
   reader("boards", boards);
+  job.last_offer = record.last_id;
+  reader.later("last_offer", job.last_offer);
   reader.later("label", job.classes.label);
   reader.later("classes", job.classes.recalls);
   for (const auto& [board, attendance] : boards) {

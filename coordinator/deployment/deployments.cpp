@@ -42,6 +42,8 @@ bool Deployments::add(SavedOffer offer, std::int64_t now) {
   record_.last_id = std::max(record_.last_id + 1,
                              static_cast<std::uint64_t>(std::max<std::int64_t>(now, 0)) * 1000);
   offer.offer.id = record_.last_id;
+  if (const auto known = record_.jobs.find(added.job); known != record_.jobs.end())
+    known->second.last_offer = record_.last_id;
   record_.offers.push_back(std::move(offer));
   drop_superseded();
   return true;
@@ -84,7 +86,8 @@ bool Deployments::withdraw(const std::string& run_name) {
 
 void Deployments::add_run(const RunAttendance& run, bool good) {
   if (!good && job(run.job) == nullptr) return;
-  JobRecord& known = record_.jobs[run.job];
+  JobRecord& known =
+      record_.jobs.try_emplace(run.job, JobRecord{.last_offer = record_.last_id}).first->second;
   for (auto& [name, attendance] : known.boards) attendance = Attendance::Absent;
   for (const auto& [name, attendance] : run.boards)
     if (good || known.boards.contains(name)) known.boards[name] = attendance;
@@ -104,6 +107,19 @@ bool Deployments::release(const std::string& board, const std::string& job) {
 const JobRecord* Deployments::job(const std::string& name) const {
   const auto found = record_.jobs.find(name);
   return found == record_.jobs.end() ? nullptr : &found->second;
+}
+
+std::vector<std::string> Deployments::boards_ahead(const std::string& job) const {
+  std::vector<std::string> names;
+  const JobRecord* known = this->job(job);
+  if (known == nullptr) return names;
+  const auto is_ahead = [&](const BoardModel& model) {
+    return model.job == job && model.offer > known->last_offer;
+  };
+  for (const auto& [name, board] : record_.boards)
+    if (known->boards.contains(name) && std::ranges::any_of(board.models, is_ahead))
+      names.push_back(name);
+  return names;
 }
 
 bool Deployments::applies(const SavedOffer& offer, const std::string& board) const {

@@ -61,6 +61,7 @@ struct JobRecord {
   std::int64_t good_time = 0;                     ///< its end, in seconds since 1970
   std::map<std::string, Attendance> boards = {};  ///< those that have taken part in a good run
   KnownClasses classes = {};                      ///< of the last good run
+  std::uint64_t last_offer = 0;                   ///< no offer of this job had a larger id
 
   bool operator==(const JobRecord&) const = default;
 };
@@ -109,6 +110,10 @@ class Deployments {
   bool release(const std::string& board, const std::string& job);
   /// Null before the job's first good run.
   const JobRecord* job(const std::string& name) const;
+
+  /// The boards of a job that have considered a later offer than any in this record, which must
+  /// therefore be an older copy.
+  std::vector<std::string> boards_ahead(const std::string& job) const;
 
   /// False if the offer is for other boards, or older than one that this board has considered. The
   /// later one may have been deleted, or be missing from a restored backup.

@@ -84,6 +84,8 @@ struct Member : Voter {
   std::uint64_t fetched = 0;          ///< successive updates that were not broadcast to it
   Instant last_answer{};              ///< time of its last vote or abstention
   RoundId quiet_from;                 ///< the round after it; 0 if there was none
+  std::uint64_t attended = 0;         ///< rounds in which it has voted or paused
+  RoundId attended_until;             ///< the round after the last of them
   double lateness = 0;                ///< smoothed share of its votes that came too late
   std::string last_failure;           ///< error with which it left, if it could not continue
   bool declined = false;              ///< the job does not fit it, and it waits for another

@@ -101,6 +101,9 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
     member.delay += now - round_.last_answer;
   member.last_answer = round_.last_answer = now;
   member.quiet_from = RoundId{replica_.next_round().value + 1};
+  if (answer != Answer::Abstention &&
+      std::exchange(member.attended_until, member.quiet_from) != member.quiet_from)
+    ++member.attended;
   member.abstaining = answer != Answer::Vote;
   member.vote = vote;
   epsilon_reported_ = std::max(epsilon_reported_, double{vote.epsilon.value_or(0)});

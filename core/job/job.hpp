@@ -95,7 +95,8 @@ struct RoundSpec {
   Duration rejoin = std::chrono::seconds(30);   ///< wait for known agents after a restart
   Duration wait = std::chrono::minutes(5);      ///< for absent boards, under `serve`
   std::optional<double> retrain_share =
-      {};  ///< of the job's boards, which suffices for a retraining
+      {};                        ///< of the job's boards, which suffices for a retraining
+  bool offer_needs_all = false;  ///< a retraining without one of the job's boards is withheld
 
   bool operator==(const RoundSpec&) const = default;
 };

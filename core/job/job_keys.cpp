@@ -314,6 +314,31 @@ void add_rate(Keys& keys) {
       [](auto& job) -> auto& { return job.rate.horizon; });
 }
 
+Key<Job> retrain_share_key() {
+  static const config::NumberRange range{0, 1, "", true};
+  KeyInfo info{"round.retrain_share",
+               "Share of the job's boards that suffices for a retraining, if these are fewer than "
+               "round.agents. Not used with --agents. With \"all\", half of them suffice to train, "
+               "but only a model of all boards is offered (docs/runs.md).",
+               "\"all\""};
+  info.type = "number or word";
+  info.allowed = config::allowed_text(range) + ", or all";
+  return {info,
+          [](Job& job, const Value& value, const Place& place) {
+            const std::vector<std::string> words = {"all"};
+            if (!std::holds_alternative<std::string>(value.data)) {
+              job.round.retrain_share = config::read_number(value, range, place);
+            } else if (config::read_word(value, words, place, "a number")) {
+              job.round.retrain_share = 0.5;
+              job.round.offer_needs_all = true;
+            }
+          },
+          [](const Job& job) {
+            return job.round.offer_needs_all ? config::toml_text("all")
+                                             : config::field_text(job.round.retrain_share);
+          }};
+}
+
 void add_round(Keys& keys) {
   keys.integer(
       {"round.agents", "Number of agents that must join before the first round."},
@@ -349,12 +374,7 @@ void add_round(Keys& keys) {
        .default_text = "300",
        .omit_default = true},
       {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
-  wait(
-      {.path = "round.retrain_share",
-       .description = "Share of the job's boards that suffices for a retraining, if these are "
-                      "fewer than round.agents. Not used with --agents.",
-       .example = "0.5"},
-      {0, 1, "", true}, [](auto& job) -> auto& { return job.round.retrain_share; });
+  keys.custom(retrain_share_key()).may_change = true;
 }
 
 void add_stop(Keys& keys) {

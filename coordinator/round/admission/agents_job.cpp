@@ -13,7 +13,7 @@ namespace signet {
 Job without_coordinator_keys(Job job) {
   job.round.wait = RoundSpec().wait;
   job.round.retrain_share.reset();
-  job.stop.early = job.continues = false;
+  job.round.offer_needs_all = job.stop.early = job.continues = false;
   return job;
 }
 

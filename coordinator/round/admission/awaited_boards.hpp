@@ -50,6 +50,8 @@ class AwaitedBoards {
   const std::set<std::string>& names() const { return names_; }
   /// Those of names() that are not connected.
   const std::set<std::string>& absent() const { return absent_; }
+  /// The job's boards.
+  const std::set<std::string>& own() const { return own_; }
   /// The number of boards without which the run cannot begin.
   std::size_t needed() const;
   /// False for a board that is not expected to have the job's data.
