@@ -51,6 +51,10 @@ std::string state_text(const RunResult& run) {
   return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
 }
 
+std::string rounds_text(const RunResult& run) {
+  return std::to_string(run.round) + (run.continued.empty() ? "" : " after run " + run.continued);
+}
+
 /// Rows with a label and a cell for each run, in the order in which the labels first occur.
 class Section {
  public:
@@ -108,7 +112,7 @@ std::string runs_table(std::span<const RunResult> runs) {
   std::string errors;
   for (const RunResult& run : runs) {
     rows.push_back({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-                    std::to_string(run.round), std::to_string(run.agents), result_text(run),
+                    detail::rounds_text(run), std::to_string(run.agents), result_text(run),
                     score_figure(run.trivial, run.targets), detail::worst_text(run),
                     detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed)
@@ -131,6 +135,8 @@ std::string comparison_table(std::span<const RunResult> runs) {
   add("trained", [](const R& r) { return date_text(r.time); });
   add("state", detail::state_text);
   add("rounds", [](const R& r) { return fmt::format("{} of {}", r.round, r.rounds); });
+  if (std::ranges::any_of(runs, [](const R& r) { return !r.continued.empty(); }))
+    add("continues run", [](const R& r) { return detail::or_dash(r.continued); });
   add("training time", [](const R& r) { return human_time(r.training_s); });
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
   add("result", result_text);

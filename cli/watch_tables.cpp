@@ -217,6 +217,7 @@ std::string status_table(const StatusAnswer& s) {
   std::string text = fleet_rows(s) + table_row("job", s.job) + table_row("run", shown_run(s)) +
                      table_row("state", shown_state(s)) +
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
+  if (!s.continued.empty()) text += table_row("continues", "the model of run " + s.continued);
   if (!s.waiting.empty()) text += table_row("reason", s.waiting);
   text += optional_row("PROBLEM", s.problem) + optional_row("WITHHELD", s.withheld);
   const bool runs = is_open(s.state);

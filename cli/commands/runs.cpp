@@ -5,9 +5,11 @@
 #include "cli/orders.hpp"
 #include "cli/runs_tables.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/runs/run_origin.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
+#include "core/config/text.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -39,6 +41,16 @@ Result<std::vector<RunResult>> all_runs(const Asked& asked, const CoordinatorLin
   return runs;
 }
 
+/// The continued model lies in the run's folder, and not beside the printed job.
+std::string usable_job(const RunResult& run) {
+  std::string job = run.settings;
+  const std::string copy = config::toml_text(kContinuedModel);
+  if (const auto at = job.find(copy); at != std::string::npos && !run.continued.empty())
+    job.replace(at, copy.size(),
+                config::toml_text(folder_of(run.state_file) + "/" + kContinuedModel));
+  return job;
+}
+
 ExitCode run_runs(const RunsCommand& command) {
   const auto coordinator = connect_to(command.asked);
   if (!coordinator && coordinator.error().kind != ErrorKind::Missing)
@@ -62,7 +74,7 @@ ExitCode run_runs(const RunsCommand& command) {
     if (!detailed) return not_done(detailed.error());
     if (!detailed->empty()) chosen.back() = detailed->front();
   }
-  if (command.print_job) return show_answer(chosen.front().settings);
+  if (command.print_job) return show_answer(usable_job(chosen.front()));
   return show_answer(command.asked.json ? runs_json(chosen, true) : comparison_table(chosen));
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "coordinator/control/json_fields.hpp"
 #include "coordinator/daemon/model_server.hpp"
 #include "coordinator/round/round_status.hpp"
 #include "core/export/model_labels.hpp"
@@ -14,17 +13,6 @@
 namespace signet {
 
 namespace {
-
-constexpr const char* kOriginFile = "/origin.json";
-
-template <typename Origin, typename Visit>
-void each_origin_field(Origin& origin, Visit&& visit) {
-  visit("revocations", origin.revocations);
-  visit("run", origin.run);
-  visit("samples", origin.samples);
-  visit("fresh_samples", origin.fresh_samples);
-  visit("carries", origin.carries);
-}
 
 /// The job as it was sent, without the settings that a model does not depend on.
 Result<Job> sent_job(const std::string& folder, const RunRequest& request) {
@@ -70,9 +58,10 @@ Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const Earl
   RunOrigin origin{earlier.revocations, number, 0, before->fresh_samples,
                    last.rule == kCarryRuleName};
   for (const AgentAnswer& agent : saved->agents) origin.samples += agent.samples;
-  if (trained->start.empty()) origin.fresh_samples = origin.samples;
+  if (trained->start != kContinuedModel) origin.fresh_samples = origin.samples;
   // A model keeps the normalisation of its first run, which may hide inputs that a short log lacks.
-  if (origin.samples >= 2 * origin.fresh_samples) return anew("the samples have doubled");
+  if (external_parameters(job.model) == 0 && origin.samples >= 2 * origin.fresh_samples)
+    return anew("the samples have doubled");
   const auto model = read_file(folders.offered_file(number));
   if (!model) return model.error();
   if (auto copied = write_file_atomically(folders.incoming() + "/" + kContinuedModel, *model);
@@ -100,7 +89,9 @@ EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& mod
 Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
                    const RunFolders& folders) {
   const auto job = sent_job(folders.incoming(), request);
-  if (!job || !job->continues || !job->start.empty()) return {};  // read_run() reports an error.
+  if (!job || !job->continues) return {};  // read_run() reports an error.
+  // An external model needs model.start for its first run.
+  if (!job->start.empty() && external_parameters(job->model) == 0) return {};
   RunOrigin origin{earlier.revocations};
   if (const auto last = earlier.offered.find(job->name);
       last != earlier.offered.end() && !request.fresh) {
@@ -108,24 +99,16 @@ Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
     if (found) origin = *found;
     if (!found) log_info("the run trains a new model: {}", found.error().message);
   }
-  Json json;
-  each_origin_field(origin, FieldWriter{json});
-  return write_file_atomically(folders.incoming() + kOriginFile, view_bytes(print_json(json)));
+  return save_origin(folders.incoming(), origin);
 }
 
-std::optional<RunOrigin> read_origin(const std::string& folder) {
-  const auto text = read_file(folder + kOriginFile);
-  if (!text) return std::nullopt;
-  const Json json = parse_json(to_text(*text));
-  RunOrigin origin;
-  FieldReader reader{json, ""};
-  each_origin_field(origin, reader);
-  return reader.wrong.empty() ? std::optional(origin) : std::nullopt;
+Status drop_origin(const std::string& folder) {
+  return save_origin(folder, {read_origin(folder).value_or(RunOrigin()).revocations});
 }
 
 bool can_continue(const std::string& folder, const Job& job, const std::set<std::string>& classes) {
   const auto labels = read_labels(folder + "/" + kContinuedModel);
-  if (!labels) return false;
+  if (!labels || external_parameters(job.model) > 0) return labels.has_value();
   const auto card = card_from_metadata(labels->metadata, nullptr);
   if (!card) return false;
   const std::vector<std::string> known = normalisation_of(*card).classes;
@@ -145,7 +128,9 @@ Job continuing(Job job, const RunOrigin& origin, const JobOverrides& overrides) 
     job = decided(std::move(job), Distribution::Equal);
   }
   job.start = kContinuedModel;
-  job.training.batch = std::max(job.training.batch, kBatchMin);
+  // The memory that a trainer needs for a sample is not known.
+  if (external_parameters(job.model) == 0)
+    job.training.batch = std::max(job.training.batch, kBatchMin);
   if (!overrides.rounds && job.rate.horizon == Horizon::Rounds)
     job.stop.rounds = std::max(job.stop.rounds / 10, std::min(job.stop.rounds, kRoundsMin));
   return job;

@@ -4,29 +4,17 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 #include <span>
 #include <string>
 
 #include "coordinator/runs/run_folders.hpp"
+#include "coordinator/runs/run_origin.hpp"
 #include "core/job/job.hpp"
 
 namespace signet {
 
 class ModelServer;
-
-/// The copy of that model in the run's folder, and the run's model.start.
-inline constexpr const char* kContinuedModel = "continued.model";
-
-/// Where a run's model comes from; origin.json in its folder.
-struct RunOrigin {
-  std::uint64_t revocations = 0;  ///< DeploymentRecord::revocations at the run's start
-  std::uint64_t run = 0;      ///< whose model it continues if that fits the boards' data; 0: none
-  std::uint64_t samples = 0;  ///< of that run
-  std::uint64_t fresh_samples = 0;  ///< of the last run that began with a new model
-  bool carries = false;             ///< that run had votes with a carry
-};
 
 /// What the event loop knows about the earlier runs, as a copy for the worker.
 struct EarlierRuns {
@@ -40,13 +28,13 @@ EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& mod
 /// write_file_atomically().
 Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
                    const RunFolders& folders);
-/// None if the run has no readable one.
-std::optional<RunOrigin> read_origin(const std::string& folder);
+/// Makes the run in `folder` train a new model when it is opened again. Fails like plan_origin().
+Status drop_origin(const std::string& folder);
 
 /// True if the folder's copy has the inputs and outputs of the complete `job`, and the gathered
 /// `classes` if there are any.
 bool can_continue(const std::string& folder, const Job& job, const std::set<std::string>& classes);
-/// `job` with the start, rule and weight decay of `origin`, and larger batches for fewer rounds.
+/// `job` with the start, rule and weight decay of `origin`, and fewer rounds of larger batches.
 Job continuing(Job job, const RunOrigin& origin, const JobOverrides& overrides);
 
 }  // namespace signet

@@ -123,7 +123,16 @@ void EventLoop::opened(std::uint64_t number, Run& run) {
   life_.opened(number, run.job, run.test_sizes, run.machine.get());
 }
 
+/// The boards need another job for a new model, so the run begins again.
+void EventLoop::train_new_model() {
+  log_info("the run trains a new model: {}", run_->machine->misfit_of_start());
+  const Status saved = drop_origin(run_->folder);
+  saved ? life_.reopen() : life_.ended(false, saved.error().message);
+  advance();
+}
+
 void EventLoop::end_training() {
+  if (!run_->machine->misfit_of_start().empty()) return train_new_model();
   const StoredEnding::How how = training_->results().ending().how;
   code_ = training_->exit_code();
   const bool over = code_ != ExitCode::State &&

@@ -63,6 +63,7 @@ class EventLoop {
   void wait();
   void look_at_signals();
   void look_at_connections(Instant now);
+  void train_new_model();
   void end_training();
   void guard_memory(Instant now);
   void show_page(Instant now);

@@ -173,6 +173,7 @@ void continue_if_possible(Run& run) {
   if (!can_continue(run.folder, run.job, run.gathered_classes))
     return log_info("the run trains a new model: the inputs or classes have changed");
   run.job = continuing(run.job, *origin, run.options.overrides);
+  run.continued = origin->run;
   log_info("the run continues the model of run {}; `signet start --fresh` trains a new one",
            origin->run);
 }
@@ -305,8 +306,10 @@ std::optional<Failure> read_run(Run& run) {
   if (!saved) return Failure{ExitCode::State, saved.error()};
   if (!*saved) return std::nullopt;
   if (const auto origin = std::exchange(run.origin, std::nullopt);
-      origin && !(*saved)->start.empty())
+      origin && (*saved)->start == kContinuedModel) {
     run.job = continuing(run.job, *origin, run.options.overrides);
+    run.continued = origin->run;
+  }
   Job complete = continued(run.job, **saved);
   if (check_same_job(**saved, complete)) run.job = std::move(complete);
   return has_open_sizes(run.job) ? check_saved_run(run) : std::nullopt;
@@ -387,6 +390,7 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
     if (auto aligned = run.evaluator->align(*state->normalisation); !aligned)
       return Failure{ExitCode::Data, with_prefix("test data: ", aligned.error())};
   state->start = take_start_terms(run, *state);
+  state->continues = run.continued != 0;
   run.given.reset();
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;
   if (run.job.distribution == Distribution::Auto)

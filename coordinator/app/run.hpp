@@ -34,6 +34,7 @@ struct Run {
   std::optional<Evaluator> evaluator;  // none without test data
   std::optional<GivenModel> given;     // from model.start, until the run is opened
   std::optional<RunOrigin> origin;  // of a model to continue, until the sizes show whether it fits
+  std::uint64_t continued = 0;      // the run of that model if it fits
   std::set<std::string> gathered_classes;  // with the sizes
   std::unique_ptr<Store> store;
   std::unique_ptr<RoundMachine> machine;

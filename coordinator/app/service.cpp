@@ -41,6 +41,7 @@ RunResult entry_of(const Run& run) {
   RunResult entry{id_of_run(state), run.job.name};
   entry.time = unix_time();
   entry.state_file = std::filesystem::absolute(state).lexically_normal();
+  if (run.continued != 0) entry.continued = std::to_string(run.continued);
   entry.settings = canonical_text(run.job);
   return entry;
 }

@@ -103,7 +103,8 @@ struct StatusAnswer {
   std::vector<std::string> slow_boards;
   std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
   std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
-  std::string withheld;  ///< why its model is not offered, with the remedy; usually ""
+  std::string withheld;   ///< why its model is not offered, with the remedy; usually ""
+  std::string continued;  ///< the run whose model it trains further; "": none
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;

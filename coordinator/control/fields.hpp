@@ -76,6 +76,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("jobs", a.jobs);
   visit.later("unknown_boards", a.unknown_boards);
   visit.later("withheld", a.withheld);
+  visit.later("continued", a.continued);
 }
 
 template <typename Answer, typename Visit>

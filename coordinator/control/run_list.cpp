@@ -45,6 +45,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("result_model", r.result_model);
   visit.later("is_untested", r.is_untested);
   visit.later("is_of_network", r.is_of_network);
+  visit.later("continued", r.continued);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);

@@ -1,11 +1,14 @@
 #include "coordinator/daemon/operators.hpp"
 
+#include <algorithm>
+
 #include "coordinator/control/job_health.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/files/disk_use.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/own_addresses.hpp"
 
@@ -61,6 +64,8 @@ ModelsAnswer Operators::models(std::string_view after, std::size_t count_max, In
 
 void Operators::add_fleet(StatusAnswer& status, Instant now) const {
   if (registrar_ != nullptr) status.unknown_boards = registrar_->unknown_boards().list(now);
+  if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end())
+    status.continued = run->continued;
   if (status.serving)
     status.jobs = job_health(
         {models_.deployments(), models_.connections(), *runs_, status, now, unix_time()});

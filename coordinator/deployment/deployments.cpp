@@ -231,7 +231,8 @@ void Deployments::heard(const std::string& board, std::int64_t now) {
 }
 
 void Deployments::rename(const std::string& from, const std::string& to) {
-  forget(to);
+  release(to, "");
+  drop_board(to);
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers) std::ranges::replace(one.boards, from, to);
   for (auto& [name, known] : record_.jobs)

@@ -235,6 +235,11 @@ void Lifecycle::ended(bool over, const std::string& problem) {
   close(false, problem);
 }
 
+void Lifecycle::reopen() {
+  interruption_ = std::max(interruption_, Interruption::Reopens);
+  ended(false, "");
+}
+
 void Lifecycle::close(bool over, const std::string& problem) {
   const bool continues = !over && interruption_ != Interruption::Stopped;
   if (!continues) {
@@ -243,7 +248,7 @@ void Lifecycle::close(bool over, const std::string& problem) {
     unfinished_.push_back(*task_);
   } else {
     unfinished_.push_front(*task_);
-    retry_at_ = now_ + kRetryAfter;
+    if (interruption_ != Interruption::Reopens) retry_at_ = now_ + kRetryAfter;
   }
   dismiss_agents();
   add(RunClosed{task_->number, problem, retries() && !problem.empty()});

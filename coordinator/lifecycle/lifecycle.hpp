@@ -70,6 +70,8 @@ class Lifecycle {
   void fail(Error error);
   /// `over`: the run has come to its end. After a `problem`, it is tried again.
   void ended(bool over, const std::string& problem);
+  /// In place of ended(): the run has stopped before its first round, and is opened again at once.
+  void reopen();
   void offered(const std::string& problem) { close(problem.empty(), problem); }
 
   Phase phase() const { return phase_; }
@@ -91,7 +93,7 @@ class Lifecycle {
 
  private:
   /// Why the current run is closed early; later ones take precedence.
-  enum class Interruption { None, GivesWay, Stopped };
+  enum class Interruption { None, Reopens, GivesWay, Stopped };
 
   void open_next();
   void open(Task task, bool ordered);

@@ -78,7 +78,11 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->address = address_;
   made->points = history_.points();
   made->newest = history_.newest();
-  made->learning = learning_of(made->points);
+  // The loss of a trained model falls by less than it scatters.
+  made->learning = made->status.continued.empty()
+                       ? learning_of(made->points)
+                       : LearningVerdict{Learning::Level, "the run continues the model of run " +
+                                                              made->status.continued};
   made->evaluations = evaluations_;
   made->strips = sampler_.strips();
   made->dimension = dimension_;

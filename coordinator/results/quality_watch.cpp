@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <utility>
 
 #include "coordinator/control/words.hpp"
@@ -72,10 +73,11 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
   return quality;
 }
 
-QualityWatch::QualityWatch(const Job& job)
+QualityWatch::QualityWatch(const Job& job, bool continues)
     : classifies_(has_accuracy(job.model.loss)),
       balanced_(job.training.balance_classes),
       blends_(job.data.series.derive == Derive::Changes),
+      continues_(continues),
       targets_(error_units(job.model, job.data)) {}
 
 void QualityWatch::restore(Quality saved, std::span<const Evaluated> evaluations) {
@@ -98,8 +100,19 @@ void QualityWatch::add_evaluation(RoundId round, Quality result) {
 void QualityWatch::add_round(RoundId round, double loss) {
   if (std::isnan(loss)) return;
   if (round == RoundId{0}) last_.start_train_loss = loss;
+  if (round.value < kRoundsCompared) first_losses_.push_back(loss);
   losses_.push_back(loss);
   if (losses_.size() > kRoundsCompared) losses_.pop_front();
+}
+
+bool QualityWatch::has_learned() const {
+  constexpr double kLossShareMax = 0.8;
+  const auto mean = [](const auto& losses) {
+    return std::accumulate(losses.begin(), losses.end(), 0.0) / static_cast<double>(losses.size());
+  };
+  const double first =
+      first_losses_.empty() ? last_.start_train_loss.value_or(0) : mean(first_losses_);
+  return !losses_.empty() && mean(losses_) < kLossShareMax * first;
 }
 
 Quality QualityWatch::with_warnings(Quality quality) const {
@@ -108,9 +121,13 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   // Without new rounds, the saved warnings still hold.
   if (losses_.empty() && !quality.warnings.empty()) return quality;
   quality.warnings.clear();
+  // The rounds of a continued run may be worse than its start, which it then offers.
+  const ModelScore start = quality.start;
+  if (continues_) quality.start = {};
   add_warnings(quality, curve_);
+  quality.start = start;
   const std::optional<double> first = quality.start_train_loss;
-  if (first && !quality.start.loss && losses_.size() == kRoundsCompared &&
+  if (first && !continues_ && !quality.start.loss && losses_.size() == kRoundsCompared &&
       std::ranges::min(losses_) > kRiseFactor * *first + (classifies_ ? kRiseOfClassifier : 0))
     quality.warnings.push_back(
         "The model is worse than before training: the training loss rose from " +

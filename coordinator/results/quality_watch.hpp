@@ -17,11 +17,12 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
 /// Collects the evaluations and losses of a run, and says whether its model is any good.
 class QualityWatch {
  public:
-  explicit QualityWatch(const Job& job);
+  /// `continues`: the run keeps its starting model unless a later one is better.
+  explicit QualityWatch(const Job& job, bool continues = false);
 
   /// Continues with what an earlier process saved.
   void restore(Quality saved, std::span<const Evaluated> evaluations);
-  /// The starting model's result on the test data.
+  /// The starting model's result.
   void add_start(const ModelScore& score) { last_.start = score; }
   /// An evaluation on the test data, or by boards.
   void add_evaluation(RoundId round, Quality result);
@@ -29,6 +30,9 @@ class QualityWatch {
   void add_round(RoundId round, double loss);
 
   const ModelScore& score() const { return last_.score; }
+  /// True if the training loss has fallen so far that the starting model has not known some
+  /// samples.
+  bool has_learned() const;
   /// The last evaluation with all warnings.
   Quality quality() const { return with_warnings(last_); }
   /// The same, but without an evaluation of another model than that after `round` rounds.
@@ -40,11 +44,12 @@ class QualityWatch {
   Quality with_start(Quality quality) const;
   Quality with_warnings(Quality quality) const;
 
-  bool classifies_, balanced_, blends_;
+  bool classifies_, balanced_, blends_, continues_;
   std::vector<std::string> targets_;
   Quality last_;
   LossCurve curve_;
-  std::deque<double> losses_;  // of the last rounds
+  std::vector<double> first_losses_;  // none after a restart
+  std::deque<double> losses_;         // of the last rounds
 };
 
 }  // namespace signet

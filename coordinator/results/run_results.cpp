@@ -34,7 +34,7 @@ void add_adapted(const AdaptedResults& own, Quality& quality) {
 RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, Instant now)
     : machine_(machine),
       setup_(std::move(setup)),
-      watch_(machine.job()),
+      watch_(machine.job(), machine.continues()),
       samples_(std::move(saved.earlier)),
       samples_logged_(machine.begun()),
       exports_(setup_.best ? setup_.best->score : ModelScore(),
@@ -95,6 +95,7 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
   if (setup_.has_test_data) return;  // they decide, because they are the same for all models
   // To the other boards, a model that has forgotten an absent board's classes looks better.
   const bool competes = judged.absent.empty() || machine_.job().rate.horizon == Horizon::Open;
+  if (machine_.is_start(judged.next_round)) watch_.add_start(judged.score);
   add_evaluation(judged.next_round,
                  with_boards(held_out_quality(machine_.job(), *result, machine_.normalisation())),
                  judged.enough && (competes || !exports_.best().known()));
@@ -274,6 +275,13 @@ void RunResults::save_quality() {
 
 // --- the end --------------------------------------------------------------------------------
 
+/// Small losses against the starting model would add up, night after night. They are worth it only
+/// for new samples, which need not be among the held-out ones.
+bool RunResults::would_wear_out(const Quality& last) const {
+  return machine_.continues() && last.start.known() && !is_better(last.score, last.start) &&
+         !watch_.has_learned();
+}
+
 /// The best model is offered, unless its lead may be chance, or only the last one is useful or
 /// knows a class that may have no held-out rows.
 void RunResults::choose_offer() {
@@ -290,9 +298,9 @@ void RunResults::choose_offer() {
   }
   best_quality_.is_earlier = true;
   // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
-  const bool is_chance =
-      last_.absent.empty() && (is_lead_negligible(best->score, last) ||
-                               2 * best_quality_.by_board.unclear > best_quality_.by_board.judged);
+  const bool is_chance = last_.absent.empty() && !would_wear_out(last) &&
+                         (is_lead_negligible(best->score, last) ||
+                          2 * best_quality_.by_board.unclear > best_quality_.by_board.judged);
   prefers_last_ =
       (current_score().known() && is_useful(last) && (is_chance || !is_useful(best_quality_))) ||
       (best_.round == best->round && !lost_classes(last_.classes, best_.classes).empty());

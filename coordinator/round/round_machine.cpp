@@ -43,12 +43,13 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       controller_(make_rate_controller(job_, replica_)),
       normalisation_(std::move(state.normalisation)),
       start_(std::move(state.start)),
+      continues_(state.continues),
       privacy_(privacy_plan(job_)),
       rule_(make_vote_rule(job_, replica_.signs_count())),
       data_(job_),
       admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,
                  {state.expected, now + job_.round.rejoin}),
-      evaluations_(context(), state.best, state.boards_decide),
+      evaluations_(context(), state.best, state.boards_decide, state.continues),
       end_(context(), state.elapsed_s),
       merger_(job_, run_, std::move(state.tensors)) {
   for (auto& update : state.recent) catch_up_.remember(std::move(update));

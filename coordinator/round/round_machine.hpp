@@ -50,6 +50,7 @@ struct RunState {
   SharedTensors tensors = {};  ///< of an external model; null if none were given or saved
   StartTerms start = {};       ///< of a given model, until the run has begun
   Bytes early_end = {};        ///< see SaveHoldout
+  bool continues = false;      ///< the given model is the job's last good one
 };
 
 /// The coordinator's side of the protocol for one run: it gathers agents, collects their votes,
@@ -87,6 +88,13 @@ class RoundMachine {
   bool begun() const { return normalisation_.has_value(); }
   /// Needs begun().
   const Normalisation& normalisation() const { return *normalisation_; }
+  /// See RunState::continues.
+  bool continues() const { return continues_; }
+  /// True if the model after `done` rounds is the starting model of such a run. Its first round
+  /// takes no step, because boards only evaluate the result of a round.
+  bool is_start(RoundId done) const { return evaluations_.is_of_start(done.value); }
+  /// Why such a run has stopped before its first round: its model does not fit the data. Else "".
+  const std::string& misfit_of_start() const { return misfit_of_start_; }
   bool finished() const { return phase_ == Phase::Done; }
   /// True after the last round, also while the agents have yet to confirm the end.
   bool rounds_over() const { return phase_ == Phase::Finishing || finished(); }
@@ -198,6 +206,8 @@ class RoundMachine {
   std::unique_ptr<RateController> controller_;
   std::optional<Normalisation> normalisation_;
   StartTerms start_;
+  bool continues_;
+  std::string misfit_of_start_;
   std::optional<PrivacyPlan> privacy_;
   double epsilon_reported_ = 0;  // the largest of all votes
 

@@ -1,5 +1,6 @@
 # The saved runs in a coordinator's folder.
-add_library(signet_runs STATIC find_model.cpp run_folders.cpp run_offer.cpp saved_rounds.cpp saved_runs.cpp)
+add_library(signet_runs STATIC find_model.cpp run_folders.cpp run_offer.cpp run_origin.cpp
+  saved_rounds.cpp saved_runs.cpp)
 add_library(signet::runs ALIAS signet_runs)
 target_link_libraries(signet_runs
-  PUBLIC signet::control signet::store PRIVATE signet::export signet::platform signet::warnings)
+  PUBLIC signet::control signet::store PRIVATE signet::export signet::json signet::platform signet::warnings)

@@ -13,6 +13,7 @@
 #include "coordinator/control/answer_saved.hpp"
 #include "coordinator/runs/find_model.hpp"
 #include "coordinator/runs/run_folders.hpp"
+#include "coordinator/runs/run_origin.hpp"
 #include "coordinator/store/set_aside.hpp"
 #include "coordinator/store/sqlite_store.hpp"
 #include "core/base/error.hpp"
@@ -92,6 +93,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   status->best_model = find_model(state_file, status->best_model, status->run);
   status->withheld = RunFolders::withheld_in(folder_of(state_file));
   RunResult result = with_figures({status->id}, *status, *agents);
+  result.continued = status->continued = continued_run(folder_of(state_file), (*header)->job_text);
   result.time = results->time > 0 ? results->time : last_change(state_file);
   result.state_file = std::filesystem::absolute(state_file).lexically_normal();
   result.settings = (*header)->job_text;

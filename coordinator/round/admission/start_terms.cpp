@@ -13,6 +13,8 @@ namespace signet {
 
 namespace {
 
+constexpr float kDeviationsMax = 10;
+
 struct Scale {
   float mean = 0, deviation = 1;
 };
@@ -63,11 +65,15 @@ void keep_scales(const std::vector<bool>& kept, const std::vector<float>& file_m
 
 /// The first input whose values are far outside those that the kept scale was made for.
 std::optional<std::size_t> far_input(const Normalisation& of_data, const Normalisation& kept) {
-  constexpr float kDeviationsMax = 10;
   if (of_data.mean.size() != kept.mean.size()) return std::nullopt;
   for (std::size_t i = 0; i < kept.mean.size(); ++i)
     if (std::abs(of_data.mean[i] - kept.mean[i]) > kDeviationsMax * kept.deviation[i]) return i;
   return std::nullopt;
+}
+
+bool has_moved(Scale kept, Scale now) {
+  return std::hypot(now.mean - kept.mean, now.deviation) > kDeviationsMax * kept.deviation ||
+         kept.deviation > kDeviationsMax * now.deviation;
 }
 
 void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>& notes) {
@@ -129,6 +135,24 @@ std::vector<std::size_t> order_like(const std::vector<std::string>& earlier,
   for (std::size_t& index : order)
     if (index == none) index = *next++;
   return order;
+}
+
+std::string moved_scale(const StartTerms& start, Normalisation of_data) {
+  const Normalisation& file = start.of_file;
+  keep_column_order(file.columns, of_data);
+  if (start.keeps_scales && file.mean.size() == of_data.mean.size())
+    for (std::size_t i = 0; i < file.mean.size(); ++i)
+      if (has_moved(scale_at(file.mean, file.deviation, i),
+                    scale_at(of_data.mean, of_data.deviation, i)))
+        return "the scale of " +
+               (of_data.columns.size() == file.mean.size() ? names_text({of_data.columns[i]})
+                                                           : "the inputs") +
+               " has moved";
+  for (std::size_t i = 0; i < start.keeps_target.size(); ++i)
+    if (has_moved(scale_at(file.target_mean, file.target_deviation, i),
+                  scale_at(of_data.target_mean, of_data.target_deviation, i)))
+      return "the scale of a target has moved";
+  return "";
 }
 
 std::vector<Note> keep_start_terms(const StartTerms& start, std::size_t outputs,

@@ -27,6 +27,10 @@ struct StartTerms {
 std::vector<Note> keep_start_terms(const StartTerms& start, std::size_t outputs,
                                    Normalisation& run);
 
+/// Says which scale of the starting model is over ten times too large or too small for the run's
+/// data, or so far from their mean; "" if there is none. A column without values has a huge scale.
+std::string moved_scale(const StartTerms& start, Normalisation of_data);
+
 /// For each place, the index of the name in `names` that goes there: names of `earlier` keep their
 /// place, and the others fill the rest in order. Both lists have the same length.
 std::vector<std::size_t> order_like(const std::vector<std::string>& earlier,

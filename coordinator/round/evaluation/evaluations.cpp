@@ -32,10 +32,14 @@ Status Evaluations::restore(ByteView state, ByteView early_end) {
   return {};
 }
 
+bool Evaluations::is_due(std::uint64_t done) const {
+  const std::uint64_t every = run_.job.evaluate.every;
+  return every > 0 && done < run_.job.stop.rounds &&
+         (done % every == 0 || (continues_ && done == 1));
+}
+
 void Evaluations::test_if_due(CatchUpServer& snapshots) {
-  const std::uint64_t done = run_.replica.next_round().value;
-  if (run_.job.evaluate.every > 0 && done % run_.job.evaluate.every == 0 && !testing_ &&
-      !boards_decide_ && done < run_.job.stop.rounds) {
+  if (is_due(run_.replica.next_round().value) && !testing_ && !boards_decide_) {
     testing_ = true;
     run_.out.add(Evaluate{snapshots.freeze(run_.replica)});
   }
@@ -49,8 +53,7 @@ void Evaluations::add(const Evaluated& result) {
 /// True if the boards have to evaluate the model after `done` rounds. They get no request while an
 /// earlier evaluation is open.
 bool Evaluations::boards_evaluate_after(std::uint64_t done) const {
-  return run_.job.evaluate.holdout && run_.job.evaluate.every > 0 &&
-         done % run_.job.evaluate.every == 0 && done < run_.job.stop.rounds && !open_;
+  return run_.job.evaluate.holdout && is_due(done) && !open_;
 }
 
 /// Expects results from all agents that voted in the round before these parameters.

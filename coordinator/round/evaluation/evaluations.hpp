@@ -16,9 +16,10 @@ namespace signet {
 /// result. Functions that return a bool after an event tell whether best() was updated.
 class Evaluations {
  public:
-  /// `boards_decide`: there are no test data, and best() follows the boards.
-  Evaluations(const RunContext& run, BestEvaluation best, bool boards_decide)
-      : run_(run), best_(best), boards_decide_(boards_decide) {}
+  /// `boards_decide`: there are no test data, and best() follows the boards. `continues`: see
+  /// RunState.
+  Evaluations(const RunContext& run, BestEvaluation best, bool boards_decide, bool continues)
+      : run_(run), best_(best), boards_decide_(boards_decide), continues_(continues) {}
   /// Reads SaveHoldout::state, which may be empty. Fails with Corrupt.
   Status restore(ByteView state, ByteView early_end);
 
@@ -26,6 +27,8 @@ class Evaluations {
   void test_if_due(CatchUpServer& snapshots);
   void add(const Evaluated& result);
 
+  /// See RoundMachine::is_start().
+  bool is_of_start(std::uint64_t done) const { return continues_ && done == 1 && is_due(done); }
   bool boards_evaluate_after(std::uint64_t done) const;
   /// Waits for the boards' results on the current parameters, in place of earlier ones.
   void open(Instant now, CatchUpServer& snapshots);
@@ -67,6 +70,7 @@ class Evaluations {
     BoardHoldouts boards, adapted, only_recall;
   };
 
+  bool is_due(std::uint64_t done) const;
   void add_adapted(Member& member, const BoardHoldout& result);
   void show(const BoardEvaluation& closed);
   std::vector<std::string> absent_from(const BoardEvaluation& closed) const;
@@ -74,7 +78,7 @@ class Evaluations {
 
   RunContext run_;
   BestEvaluation best_;
-  bool boards_decide_;
+  bool boards_decide_, continues_;
   EarlyEnd early_end_;
   bool testing_ = false;
   std::optional<BoardEvaluation> open_;

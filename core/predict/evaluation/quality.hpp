@@ -75,7 +75,7 @@ struct Quality {
   /// The held-out result of the boards' own models, of which `adapted_boards` are adapted.
   ModelScore adapted;
   std::uint64_t adapted_boards = 0;
-  ModelScore start;                        ///< of model.start, on the test data
+  ModelScore start;  ///< of model.start on the test data, or of a continued model
   std::optional<double> start_train_loss;  ///< of the first round
   std::vector<std::string> warnings;       ///< sentences with a remedy
   BoardVerdicts by_board, adapted_by_board;
