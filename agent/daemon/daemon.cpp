@@ -105,6 +105,8 @@ void AgentDaemon::turn() {
   look_for_trouble();
   look_for_coordinator();
   run_->turn();
+  if (const AgentSession& session = run_->session(); session.votes() > 0 && session.job())
+    offers_.measure_in_use(session.run(), *session.job());
   report_status();
   if (phase_ == Phase::Session && run_->ended()) end_session();
   if (phase_ == Phase::Session || run_finished()) offers_.turn(steady_now());

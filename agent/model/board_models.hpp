@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,6 +11,9 @@
 #include "core/export/model_files.hpp"
 
 namespace signet {
+
+/// True if the file is cut off, or does not match its checksums. Reads all of it.
+bool is_damaged(const ModelLabels& file);
 
 /// The model files of a board. NAME.JOB.safetensors is the model in use of each job, and
 /// NAME.safetensors a copy of the newest one. Without model.file and a service, NAME is the agent's
@@ -32,6 +36,10 @@ class BoardModels {
   /// Saves the model of a run as NAME.JOB.training.safetensors, until one of that run is in use.
   /// Logs the result.
   void write_unused(const TrainedModel& model, const ModelFiles::About& about) const;
+
+  /// Renames the `damaged` files in use to NAME.damaged. Of a job's file and its copy, a sound one
+  /// replaces the other.
+  void mend(const std::function<bool(const ModelLabels&)>& damaged) const;
 
   /// The model in use of a job; none if there is no readable one.
   std::optional<ModelLabels> current(const std::string& job) const;

@@ -39,6 +39,12 @@ std::shared_ptr<const Dataset> data_for(const ModelCard& old, const Contest& con
   return data ? *std::move(data) : nullptr;
 }
 
+/// The parameters of a model, or of its copy that has not trained on held-out samples.
+std::optional<std::vector<float>> reference_of(const StoredModel& old, const BoardModels& files) {
+  return old.model.card.adapted_from.empty() ? std::optional(old.model.parameters)
+                                             : files.read_reference(old.model);
+}
+
 void compare_models(const Contest& contest, const StoredModel& old, Measurement& found) {
   const OwnCandidate& own = contest.own;
   const Job& job = contest.candidate.job;
@@ -47,8 +53,7 @@ void compare_models(const Contest& contest, const StoredModel& old, Measurement&
   if (old_card.data.series.stretch_ms != card.data.series.stretch_ms) return;
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(old.labels).value_or(1));
-  const auto reference = old_card.adapted_from.empty() ? std::optional(old.model.parameters)
-                                                       : contest.files.read_reference(old.model);
+  const auto reference = reference_of(old, contest.files);
   const ErrorScale scale{card, job.training.balance_classes, common_classes(card, old_card)};
   const auto errors =
       held_out_errors(card, own.untrained_on_held_out(), own.data.get(), share, scale);
@@ -90,6 +95,18 @@ void add_old_model(const Contest& contest, const StoredModel& old, Measurement& 
 }
 
 }  // namespace
+
+ModelScore present_score(const Job& job, const StoredModel& in_use, const BoardModels& files,
+                         const LoadSamples& load) {
+  const ModelCard& card = in_use.model.card;
+  const auto reference = reference_of(in_use, files);
+  const auto data = load_samples(load, job);
+  if (!reference || !data || card.data.series.stretch_ms != job.data.series.stretch_ms) return {};
+  const double share =
+      std::min(job.evaluate.holdout.value_or(0), holdout_of(in_use.labels).value_or(1));
+  const auto errors = held_out_errors(card, *reference, data->get(), share, {card});
+  return errors ? errors->score : ModelScore();
+}
 
 Measurement measure_models(const Contest& contest) {
   const OwnCandidate& own = contest.own;

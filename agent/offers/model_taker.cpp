@@ -7,6 +7,7 @@
 
 #include "agent/follow/live_error.hpp"
 #include "agent/model/board_labels.hpp"
+#include "agent/model/measurement.hpp"
 #include "core/base/digest.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -19,6 +20,7 @@ namespace model_taker_detail {
 // The decisions are saved as the bytes of a ModelReport.
 constexpr const char* kDecisionsSuffix = ".offers";
 constexpr std::int64_t kLiveAgeMaxS = std::int64_t{7} * 86'400;
+constexpr std::uintmax_t kRereadBytesMax = 4'000'000;
 constexpr Duration kReportEvery = std::chrono::minutes(5);
 constexpr Duration kLeavingReportEvery = std::chrono::seconds(1);
 // A chunk may take half a minute on a slow link.
@@ -114,7 +116,48 @@ void ModelTaker::take_offers(Instant now, ModelOffers offers) {
 void ModelTaker::use_name(const std::string& name) {
   if (files_ && (name == name_ || client_.decides())) return;
   name_ = name;
-  client_ = OfferClient(model_taker_detail::read_decisions(files_.emplace(config_.model, name)));
+  mend_files(files_.emplace(config_.model, name));
+  client_ = OfferClient(model_taker_detail::read_decisions(*files_));
+}
+
+/// A model that is gone afterwards is fetched again.
+void ModelTaker::mend_files(const BoardModels& files) {
+  // Later on, a run may need the memory that reading a large model takes.
+  const bool is_first = !std::exchange(has_mended_, true);
+  files.mend([&](const ModelLabels& file) {
+    const FileStamp stamp = stamp_of(file.path);
+    if (sound_files_[file.path] == stamp ||
+        (!is_first && stamp.size > model_taker_detail::kRereadBytesMax))
+      return false;
+    if (is_damaged(file)) return true;
+    sound_files_[file.path] = stamp;
+    return false;
+  });
+}
+
+Worker& ModelTaker::worker() {
+  if (!worker_) worker_ = std::make_unique<Worker>(waker_);
+  return *worker_;
+}
+
+void ModelTaker::measure_in_use(RunId run, const Job& job) {
+  if (!files_ || std::exchange(measured_run_, run) == run) return;
+  const auto known = client_.decisions().find(job.name);
+  // An anomaly job trains on other rows than those for a result, and they would be read again.
+  if (known == client_.decisions().end() || known->second.run == RunId{} || !job.evaluate.holdout ||
+      config_.privacy.epsilon_max || job.model.loss == LossKind::Reconstruction ||
+      external_parameters(job.model) > 0)
+    return;
+  worker().post([this, job, files = *files_]() -> Worker::Completion {
+    const auto in_use = read_stored(files.current(job.name));
+    if (!in_use || is_of_private_job(in_use->labels)) return [] {};
+    return [this, name = job.name, of_run = parse_run_id(in_use->labels.run()),
+            score = present_score(job, *in_use, files, load_)] {
+      client_.set_score(name, of_run, score);
+      save_decisions();
+      next_report_ = Instant::min();
+    };
+  });
 }
 
 Instant ModelTaker::due() const {
@@ -134,8 +177,7 @@ void ModelTaker::consider(OfferClient::Fetched fetched) {
   SIGNET_CHECK(files_, "the offers have named the agent");
   prepare_(fetched.offer.run);
   if (left_run_) next_report_ = Instant::min();
-  if (!worker_) worker_ = std::make_unique<Worker>(waker_);
-  worker_->post([this, fetched = std::move(fetched), cancelled = cancelled_,
+  worker().post([this, fetched = std::move(fetched), cancelled = cancelled_,
                  board = OfferedTo{*files_, queue_, load_, config_}]() -> Worker::Completion {
     return [this, offer = fetched.offer, result = consider_offer(fetched, board, [&] {
                                            return cancelled->load();
@@ -188,11 +230,13 @@ void ModelTaker::save_decisions() const {
 /// no file, and no board reports that of a private job.
 std::vector<BoardModel> ModelTaker::models() {
   SIGNET_CHECK(files_, "the offers have named the agent");
+  if (idle()) mend_files(*files_);
   const std::vector<ModelLabels> files = files_->in_use();
   OfferClient::Decisions jobs = client_.decisions();
   std::erase_if(jobs, [&](const auto& entry) {
     const bool is_gone =
-        entry.second.outcome == OfferOutcome::Taken && !files_->current(entry.first);
+        (entry.second.outcome == OfferOutcome::Taken || entry.second.run != RunId{}) &&
+        !files_->current(entry.first);
     if (is_gone) client_.forget(entry.first);
     return is_gone;
   });

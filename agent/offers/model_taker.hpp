@@ -2,12 +2,14 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "agent/config/config.hpp"
+#include "agent/data/file_stamps.hpp"
 #include "agent/offers/offer_client.hpp"
 #include "agent/offers/offered_model.hpp"
 #include "agent/privacy/budget_report.hpp"
@@ -40,6 +42,10 @@ class ModelTaker {
   void turn(Instant now);
   Instant due() const;
 
+  /// Measures the model in use on the data of the job's present run, whose model may be withheld.
+  /// Only the first call for a run counts.
+  void measure_in_use(RunId run, const Job& job);
+
   /// The agent's part in `run` is over. It should stay as long as waits() is true.
   void leave(Instant now, RunId run);
   bool waits(Instant now) const;
@@ -53,6 +59,8 @@ class ModelTaker {
  private:
   void take_offers(Instant now, ModelOffers offers);
   void use_name(const std::string& name);
+  void mend_files(const BoardModels& files);
+  Worker& worker();
   void consider(OfferClient::Fetched fetched);
   void decided(const ModelOffer& offer, const OfferResult& result);
   void save_decisions() const;
@@ -71,8 +79,9 @@ class ModelTaker {
   std::string name_;
   std::optional<BoardModels> files_;  // none until the coordinator has named the agent
   OfferClient client_;
-  bool coordinator_offers_ = false;
-  RunId open_run_;
+  bool coordinator_offers_ = false, has_mended_ = false;
+  std::map<std::string, FileStamp> sound_files_;  // by path
+  RunId open_run_, measured_run_;
   std::optional<RunId> left_run_;
   Instant heard_{}, next_report_ = kNever;
   std::uint64_t reported_ = 0;  // the digest of the report that the coordinator has

@@ -108,6 +108,12 @@ void OfferClient::decide(BoardModel decision) {
   active_.reset();
 }
 
+void OfferClient::set_score(const std::string& job, RunId run, const ModelScore& score) {
+  if (const auto found = decisions_.find(job);
+      found != decisions_.end() && found->second.run == run)
+    found->second.score = score;
+}
+
 void OfferClient::fail(Instant now, std::string reason) {
   using namespace offer_client_detail;
   SIGNET_CHECK(active_, "an offer was being fetched");

@@ -47,6 +47,9 @@ class OfferClient {
   /// The job's newest offer is fetched again, because its model is gone.
   void forget(const std::string& job) { decisions_.erase(job); }
 
+  /// Replaces the result of the job's model in use, if that is still the one of `run`.
+  void set_score(const std::string& job, RunId run, const ModelScore& score);
+
   const Decisions& decisions() const { return decisions_; }
   /// The failed offers that will be tried again, with the outcome Failed.
   std::vector<BoardModel> failures() const;

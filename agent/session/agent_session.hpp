@@ -41,6 +41,8 @@ class AgentSession {
 
   /// The run that the agent takes part in; 0 before it has begun.
   RunId run() const { return run_; }
+  /// None before the welcome.
+  const std::optional<Job>& job() const { return job_; }
   /// Set after the first welcome to a run.
   const std::optional<Replica>& replica() const { return replica_; }
   /// The replica has a wrong digest. It must not be used; a snapshot will replace it.

@@ -71,7 +71,7 @@ std::string board_table(const AdaptedResults& results, const Quality& quality) {
 
 Json board_list(const AdaptedResults& results) {
   auto list = Json::array();
-  for (const auto& [name, samples, shared, adapted] : results.boards)
+  for (const auto& [name, samples, shared, adapted, loses] : results.boards)
     list.push_back({{"name", name},
                     {"holdout_samples", samples},
                     {"accuracy", or_null(shared.accuracy)},

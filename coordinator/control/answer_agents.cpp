@@ -61,7 +61,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
   conduct.outlying = m.outlying;
-  conduct.shares_key = Admission::shares_key(m, now);
+  conduct.shares_key = m.returns.is_shared(now);
   conduct.shares_name = Admission::shares_name(m, now);
   if (m.live) conduct.fetched = m.fetched;
   conduct.update_port = m.one_connection ? 0 : machine.update_port();
@@ -91,6 +91,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (m.judged && m.judged->round >= machine.held_out_round()) {
     answer.holdout = m.judged->score;
     answer.adapted = m.judged->adapted;
+    answer.loses_to_trivial = m.judged->loses_to_trivial;
     answer.holdout_samples = m.judged->samples;
   }
   if (m.heat_c) answer.heat_c = *m.heat_c;
@@ -99,7 +100,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
-  answer.odd = is_odd(conduct);
+  answer.odd = !m.outlying.empty();
   answer.dropped_out = machine.rounds_over() && m.known && has_dropped_out(m, status);
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)

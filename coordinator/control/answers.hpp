@@ -31,7 +31,15 @@ struct ColumnDifference {
   double usual_deviation = 0;  ///< median of the standard deviations within the boards
 };
 
-/// The state of a job between its runs. Each list has at most kAwaitedNamesMax names.
+struct JobProblem {
+  Problem kind = {};
+  std::string text = {};
+  /// None for a problem of the whole job. The JSON has the first kAwaitedNamesMax.
+  std::vector<std::string> boards = {};
+};
+
+/// The state of a job between its runs. `problems` is the source of everything that reports on it.
+/// The other lists repeat some of them, and have at most kAwaitedNamesMax names.
 struct JobHealth {
   std::string name;
   bool healthy = true;
@@ -41,8 +49,9 @@ struct JobHealth {
   std::uint64_t boards = 0;
   std::vector<std::string> missing = {};  ///< not connected
   std::vector<std::string> absent = {};   ///< connected, but not in the last run
-  std::vector<std::string> odd = {};      ///< data or votes far from those of the others
+  std::vector<std::string> odd = {};      ///< data far from those of the others
   std::vector<std::string> stale = {};    ///< their logs no longer grow
+  std::vector<JobProblem> problems = {};  ///< the worst first
 };
 
 /// State of the run.
@@ -140,7 +149,8 @@ struct AgentAnswer {
   bool failed = false;  ///< it has left with an error, or its data were refused
   std::optional<double> epsilon_spent;  ///< in this run, if the job is private
   BoardBudget budget;                   ///< from its last report
-  bool odd = false;                     ///< its data or votes are far from those of the others
+  bool odd = false;                     ///< its data are far from those of the others
+  bool loses_to_trivial = false;        ///< on the samples that it holds out
   bool dropped_out = false;             ///< after the last round; see has_dropped_out()
 
   /// For tables, which have one column for the state and a revoked key.
@@ -156,7 +166,7 @@ struct BoardResult {
   ModelScore score;  ///< on the samples that it holds out
   std::string remark;
   ModelScore adapted = {};  ///< of its own copy, on the same samples
-  bool odd = false, dropped_out = false;
+  bool odd = false, dropped_out = false, loses_to_trivial = false;
 };
 
 /// Agents sorted by name.

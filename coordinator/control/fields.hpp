@@ -98,6 +98,14 @@ void each_health_field(Answer& a, Visit&& visit) {
   visit("absent", a.absent);
   visit("odd", a.odd);
   visit("stale", a.stale);
+  visit.later("problems", a.problems);
+}
+
+template <typename Answer, typename Visit>
+void each_problem_field(Answer& a, Visit&& visit) {
+  visit("problem", a.kind);
+  visit("text", a.text);
+  visit("boards", a.boards);
 }
 
 template <typename Answer, typename Visit>
@@ -203,6 +211,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
   visit.later("dropped_out", a.dropped_out);
+  visit.later("loses_to_trivial", a.loses_to_trivial);
 }
 
 template <typename Answer, typename Visit>
@@ -217,6 +226,7 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
   visit.later("dropped_out", a.dropped_out);
+  visit.later("loses_to_trivial", a.loses_to_trivial);
 }
 
 }  // namespace signet

@@ -1,12 +1,13 @@
 #include "coordinator/control/job_health.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <string>
 
+#include "coordinator/control/board_problems.hpp"
 #include "coordinator/control/words.hpp"
 #include "core/base/text.hpp"
-#include "core/data/names.hpp"
 
 namespace signet {
 
@@ -32,72 +33,61 @@ std::map<std::string, RunsOfJob> runs_by_job(const HealthFacts& facts) {
   return jobs;
 }
 
-BoardModel reported_model(const Deployments& deployments, const std::string& board,
-                          const std::string& job) {
-  const auto known = deployments.record().boards.find(board);
-  if (known == deployments.record().boards.end()) return {};
-  const auto model = std::ranges::find(known->second.models, job, &BoardModel::job);
-  return model == known->second.models.end() ? BoardModel() : *model;
+std::string bad_run_text(const RunResult& run, const Deployments& deployments) {
+  if (run.state == RunStatus::Failed) return "run " + run.id + " has failed";
+  if (run.withheld.empty()) return "run " + run.id + " gave no useful model";
+  const std::string in_use = worst_in_use(deployments, run.job);
+  return "run " + run.id + " is withheld: " + run.withheld + (in_use.empty() ? "" : "; " + in_use);
 }
 
-void add_problem(const std::string& text, JobHealth& health) {
-  health.healthy = false;
-  health.text += "; " + text;
-}
-
-void add_boards(const HealthFacts& facts, const JobRecord& job, JobHealth& health) {
-  std::uint32_t stale_days = 0;  // of the log that stopped last
-  std::vector<std::string> unusual;
-  health.boards = job.boards.size();
-  for (const auto& [board, attendance] : job.boards) {
-    const Connection* connection = facts.connections.find(board);
-    if (connection == nullptr || !connection->is_connected(facts.now)) {
-      health.missing.push_back(board);
-      continue;
-    }
-    if (attendance == Attendance::Absent) health.absent.push_back(board);
-    if (attendance == Attendance::Odd) health.odd.push_back(board);
-    const BoardModel model = reported_model(facts.deployments, board, health.name);
-    if (model.stays_unusual) unusual.push_back(board);
-    if (const std::uint32_t days = model.data_age_days; days >= kStaleDays) {
-      stale_days = health.stale.empty() ? days : std::min(days, stale_days);
-      health.stale.push_back(board);
-    }
+std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::string& name,
+                                        const RunsOfJob& runs) {
+  const JobRecord* job = facts.deployments.job(name);
+  std::vector<JobProblem> problems;
+  if (const RunResult* last = runs.last;
+      last != nullptr && !last->good &&
+      (job == nullptr ||
+       (last->id != std::to_string(job->good_run) && last->time >= job->good_time)))
+    problems.push_back({Problem::BadRun, bad_run_text(*last, facts.deployments)});
+  // Only the wait of a first run has no end.
+  if (job == nullptr && runs.waiting != nullptr)
+    problems.push_back({Problem::WaitsForBoards, "run " + runs.waiting->id + " waits for boards"});
+  if (facts.disk_is_full) {
+    problems.push_back({Problem::CannotSave, "the coordinator's disk is full"});
+  } else if (facts.status.job == name && !facts.status.problem.empty()) {
+    problems.push_back({Problem::CannotSave, "run " + facts.status.id + " cannot be saved"});
   }
-  const auto list = [&health](const std::string& label, std::vector<std::string>& names) {
-    if (!names.empty()) add_problem(label + ": " + names_text(names), health);
-    names.resize(std::min(names.size(), kAwaitedNamesMax));
-  };
-  list("missing", health.missing);
-  list("not in the last run", health.absent);
-  list("odd data or votes", health.odd);
-  list("no new data for " + counted(stale_days, "day"), health.stale);
-  list("a lasting anomaly (see `signet deploy --new-normal`)", unusual);
-  if (health.healthy) health.text += "; " + counted(health.boards, "board") + " connected";
+  if (job != nullptr)
+    std::ranges::move(board_problems(facts, name, *job), std::back_inserter(problems));
+  return problems;
+}
+
+std::vector<std::string> first_boards(const JobHealth& health, Problem kind) {
+  const auto found = std::ranges::find(health.problems, kind, &JobProblem::kind);
+  if (found == health.problems.end()) return {};
+  const auto names =
+      std::span(found->boards).first(std::min(found->boards.size(), kAwaitedNamesMax));
+  return {names.begin(), names.end()};
 }
 
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
   JobHealth health{name, true, "no good run yet"};
-  const JobRecord* job = facts.deployments.job(name);
-  if (job != nullptr) {
+  health.problems = problems_of_job(facts, name, runs);
+  health.healthy = health.problems.empty();
+  if (const JobRecord* job = facts.deployments.job(name)) {
     health.good_run = std::to_string(job->good_run);
     health.good_time = job->good_time;
+    health.boards = job->boards.size();
     health.text = "last good run " +
                   time_text(static_cast<double>(facts.time) - static_cast<double>(job->good_time)) +
                   " ago (run " + health.good_run + ")";
+    if (health.healthy) health.text += "; " + counted(health.boards, "board") + " connected";
   }
-  if (const RunResult* last = runs.last; last != nullptr && !last->good &&
-                                         last->id != health.good_run &&
-                                         last->time >= health.good_time.value_or(0))
-    add_problem("run " + last->id +
-                    (last->state == RunStatus::Failed ? " has failed"
-                     : last->withheld.empty()         ? " gave no useful model"
-                                                      : " is withheld: " + last->withheld),
-                health);
-  if (job != nullptr) add_boards(facts, *job, health);
-  // Only the wait of a first run has no end.
-  if (job == nullptr && runs.waiting != nullptr)
-    add_problem("run " + runs.waiting->id + " waits for boards", health);
+  for (const JobProblem& problem : health.problems) health.text += "; " + problem.text;
+  health.missing = first_boards(health, Problem::Absent);
+  health.absent = first_boards(health, Problem::NotInLastRun);
+  health.odd = first_boards(health, Problem::OddData);
+  health.stale = first_boards(health, Problem::NoNewData);
   return health;
 }
 

@@ -19,7 +19,8 @@ struct HealthFacts {
   std::span<const RunResult> runs;
   const StatusAnswer& status;  ///< of the current run
   Instant now;
-  std::int64_t time = 0;  ///< the same, in seconds since 1970
+  std::int64_t time = 0;      ///< the same, in seconds since 1970
+  bool disk_is_full = false;  ///< that of the coordinator
 };
 
 /// The health of each job that has a numbered run, sorted by name. Cost: O(boards) for each job.

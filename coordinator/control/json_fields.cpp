@@ -1,5 +1,7 @@
 #include "coordinator/control/json_fields.hpp"
 
+#include <algorithm>
+
 #include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
@@ -42,6 +44,21 @@ Json to_json_value(const std::vector<JobHealth>& jobs) {
 bool from_json_value(const Json& json, JobHealth& value) {
   FieldReader reader{json, ""};
   each_health_field(value, reader);
+  return reader.wrong.empty();
+}
+
+Json to_json_value(const std::vector<JobProblem>& problems) {
+  Json list = Json::array();
+  for (JobProblem one : problems) {
+    one.boards.resize(std::min(one.boards.size(), kAwaitedNamesMax));
+    each_problem_field(one, FieldWriter{list.emplace_back(Json::object())});
+  }
+  return list;
+}
+
+bool from_json_value(const Json& json, JobProblem& value) {
+  FieldReader reader{json, ""};
+  each_problem_field(value, reader);
   return reader.wrong.empty();
 }
 

@@ -26,6 +26,8 @@ Json to_json_value(const std::vector<BoardResult>& boards);
 bool from_json_value(const Json& json, BoardResult& value);
 Json to_json_value(const std::vector<JobHealth>& jobs);
 bool from_json_value(const Json& json, JobHealth& value);
+Json to_json_value(const std::vector<JobProblem>& problems);
+bool from_json_value(const Json& json, JobProblem& value);
 Json to_json_value(const std::vector<ClassRecall>& classes);
 bool from_json_value(const Json& json, ClassRecall& value);
 Json to_json_value(const Quality& quality);

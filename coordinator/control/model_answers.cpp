@@ -27,6 +27,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit("live_trivial_error", m.live_trivial_error);
   visit("live_forecasts", m.live_forecasts);
   visit.later("left_out_percent", m.left_out_percent);
+  visit.later("declines", m.declines);
 }
 
 template <typename Board, typename Visit>
@@ -115,6 +116,8 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     const auto model = std::ranges::find(known.models, job, &BoardModel::job);
     const bool answered = model != known.models.end() && model->offer == newest->offer.id;
     answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
+    if (const auto count = known.declines.find(job); count != known.declines.end())
+      one.declines = count->second;
     const JobRecord* of_job = deployments.job(job);
     if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
       one.state = ModelState::OtherData;
@@ -124,6 +127,23 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     set_unanswered(known.support, jobs[""]);
   for (auto& [job, model] : jobs) answer.models.push_back(std::move(model));
   return answer;
+}
+
+std::vector<Problem> problems_of(const ModelAnswer& model) {
+  // Equally good models and blended forecasts differ by chance.
+  constexpr std::uint64_t kDeclinesMin = 3;
+  constexpr double kLiveErrorFactor = 1.1;
+  std::vector<Problem> problems;
+  if (model.state == ModelState::Failed) problems.push_back(Problem::Failed);
+  if (model.state == ModelState::Declined && model.run.empty())
+    problems.push_back(Problem::NoModel);
+  if (model.declines >= kDeclinesMin && !model.run.empty() && model.state != ModelState::OtherData)
+    problems.push_back(Problem::Declined);
+  if (model.state == ModelState::OlderAgent) problems.push_back(Problem::OlderAgent);
+  if (model.live_error && model.live_trivial_error &&
+      *model.live_error > kLiveErrorFactor * *model.live_trivial_error)
+    problems.push_back(Problem::Inaccurate);
+  return problems;
 }
 
 void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards) {

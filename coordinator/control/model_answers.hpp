@@ -29,6 +29,7 @@ struct ModelAnswer {
   std::optional<double> live_error = {}, live_trivial_error = {};  ///< see BoardModel
   std::uint64_t live_forecasts = 0;
   std::uint64_t left_out_percent = 0;  ///< see BoardModel
+  std::uint64_t declines = 0;          ///< offers that it has declined in a row
 
   bool operator==(const ModelAnswer&) const = default;
 };
@@ -51,6 +52,8 @@ struct ModelsAnswer {
 
 /// The jobs that are offered to a board or that it has a model of. Does not set `connected`.
 BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board);
+/// The problems that the entry shows by itself.
+std::vector<Problem> problems_of(const ModelAnswer& model);
 /// Adds the ids that boards do not know, because their models were not offered to them.
 void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards);
 

@@ -90,12 +90,6 @@ std::string messages(const Conduct& c) {
 
 }  // namespace
 
-bool is_odd(const Conduct& conduct) {
-  const FirstVotes::Opinion& opinion = conduct.opinion;
-  return !conduct.outlying.empty() ||
-         (opinion.known && (tosses_coins(opinion) || opinion.standing <= kAgainstStanding));
-}
-
 std::string remark_on(const Conduct& conduct) {
   std::string all;
   for (const auto look :

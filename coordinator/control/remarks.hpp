@@ -69,9 +69,6 @@ struct Conduct {
   std::uint16_t update_port = 0;  ///< the port of its updates; 0: the same connection
 };
 
-/// True if the agent's data or votes point to a fault.
-bool is_odd(const Conduct& conduct);
-
 /// Remarks for the operator, most important first, separated by "; "; "" if there are none.
 std::string remark_on(const Conduct& conduct);
 

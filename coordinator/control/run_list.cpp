@@ -103,7 +103,7 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   for (const AgentAnswer& a : agents) {
     if (a.samples == 0 && a.remark.empty() && !a.dropped_out) continue;
     boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd,
-                      a.dropped_out});
+                      a.dropped_out, a.loses_to_trivial});
   }
   return boards;
 }
@@ -133,6 +133,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
     agent.holdout_samples = board->holdout_samples;
     agent.holdout = board->score;
     agent.adapted = board->adapted;
+    agent.loses_to_trivial = board->loses_to_trivial;
     agent.odd = agent.odd || board->odd;
   }
 }

@@ -94,6 +94,7 @@ Json json_of(const std::string& name, const BoardRecord& board) {
             {"heard", board.heard},
             {"support", static_cast<unsigned>(board.support)},
             {"models", std::move(models)}};
+  if (!board.declines.empty()) json["declines"] = board.declines;
   if (board.budget.limit) each_budget_field(board.budget, FieldWriter{json});
   return json;
 }
@@ -123,6 +124,7 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("software", board.software);
   reader("heard", board.heard);
   reader("support", support);
+  reader.later("declines", board.declines);
   each_budget_field(board.budget, reader);
   if (!reader.wrong.empty() || support > static_cast<unsigned>(ModelSupport::NoFiles)) return false;
   board.support = static_cast<ModelSupport>(support);

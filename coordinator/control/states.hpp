@@ -1,4 +1,5 @@
-// The states of runs, agents and models, and their words in JSON, metrics and tables.
+// The states of runs, agents and models, the problems of jobs, and their words in JSON, metrics and
+// tables.
 #pragma once
 
 #include <algorithm>
@@ -75,6 +76,31 @@ inline constexpr std::array kModelStateWords{
     "",           "current", "unchecked", "pending",     "declined",
     "other_data", "failed",  "private",   "older_agent", "no_files"};
 
+/// What a job or a board needs attention for, the worst first; docs/runs.md has the remedies.
+enum class Problem {
+  Unknown,
+  BadRun,          ///< the last run has failed, is withheld, or gave no useful model
+  WaitsForBoards,  ///< the first run has not begun
+  CannotSave,      ///< the coordinator cannot write its files
+  Failed,          ///< the board could not take a model
+  Absent,          ///< it is not connected
+  NotInLastRun,
+  OddData,
+  NoNewData,
+  LastingAnomaly,
+  SharedKey,
+  NoModel,
+  NotArrived,  ///< it is connected, and has not answered an offer for long
+  Declined,    ///< it has declined several models in a row
+  OlderAgent,
+  Inaccurate,  ///< the trivial answer is clearly better there
+};
+inline constexpr std::array kProblemWords{
+    "",           "bad_run",         "waits_for_boards", "cannot_save", "failed",
+    "absent",     "not_in_last_run", "odd_data",         "no_new_data", "lasting_anomaly",
+    "shared_key", "no_model",        "not_arrived",      "declined",    "older_agent",
+    "inaccurate"};
+
 using StateWords = std::span<const char* const>;
 inline StateWords words_of(RunStatus /*any*/) {
   return kRunStatusWords;
@@ -87,6 +113,9 @@ inline StateWords words_of(KeyState /*any*/) {
 }
 inline StateWords words_of(ModelState /*any*/) {
   return kModelStateWords;
+}
+inline StateWords words_of(Problem /*any*/) {
+  return kProblemWords;
 }
 
 template <typename T>

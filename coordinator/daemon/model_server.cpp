@@ -12,6 +12,7 @@
 #include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/dated_name.hpp"
+#include "core/platform/files/disk_use.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
@@ -177,6 +178,12 @@ void ModelServer::drop_missing_files() {
 bool ModelServer::knows(const std::string& board) const {
   return fleet_ != nullptr ? fleet_->names().contains(board)
                            : deployments_.record().boards.contains(board);
+}
+
+bool ModelServer::disk_is_full() const {
+  constexpr std::uint64_t kRoomMin = 1'000'000;
+  return !folder_.empty() &&
+         room_for(folder_ + "/" + kDeploymentsFile).value_or(kRoomMin) < kRoomMin;
 }
 
 ModelsAnswer ModelServer::answer(std::string_view after, std::size_t count_max, Instant now) const {

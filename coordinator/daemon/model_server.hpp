@@ -47,6 +47,8 @@ class ModelServer {
   const Deployments& deployments() const { return deployments_; }
   const Connections& connections() const { return connections_; }
   bool knows(const std::string& board) const;
+  /// True if the folder has no room for even a small run.
+  bool disk_is_full() const;
   bool boards_fetch(Instant now) const { return server_.boards_fetch(now); }
   /// The boards after a name, `count_max` at most.
   ModelsAnswer answer(std::string_view after, std::size_t count_max, Instant now) const;

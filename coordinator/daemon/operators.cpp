@@ -8,7 +8,6 @@
 #include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
 #include "core/platform/clock.hpp"
-#include "core/platform/files/disk_use.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/own_addresses.hpp"
 
@@ -67,8 +66,8 @@ void Operators::add_fleet(StatusAnswer& status, Instant now) const {
   if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end())
     status.continued = run->continued;
   if (status.serving)
-    status.jobs = job_health(
-        {models_.deployments(), models_.connections(), *runs_, status, now, unix_time()});
+    status.jobs = job_health({models_.deployments(), models_.connections(), *runs_, status, now,
+                              unix_time(), models_.disk_is_full()});
 }
 
 void Operators::answer_question(RunView& view) {

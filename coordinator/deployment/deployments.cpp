@@ -18,6 +18,20 @@ std::vector<BoardModel> without_live_errors(std::vector<BoardModel> models) {
   return models;
 }
 
+/// `board` still has its last report.
+void count_declines(const std::vector<BoardModel>& models, BoardRecord& board) {
+  std::map<std::string, std::uint64_t> declines;
+  for (const BoardModel& model : models) {
+    const auto last = std::ranges::find(board.models, model.job, &BoardModel::job);
+    const bool is_new =
+        last == board.models.end() || last->offer != model.offer || last->outcome != model.outcome;
+    const std::uint64_t count =
+        board.declines[model.job] + (is_new && model.outcome == OfferOutcome::Declined ? 1 : 0);
+    if (count > 0 && model.outcome != OfferOutcome::Taken) declines[model.job] = count;
+  }
+  board.declines = std::move(declines);
+}
+
 }  // namespace deployments_detail
 
 bool SavedOffer::is_for(const std::string& board) const {
@@ -219,6 +233,7 @@ bool Deployments::report(const std::string& board, std::vector<BoardModel> model
   for (const BoardModel& model : models)
     if (model.offer < deployments_detail::kReportedIdMax)
       record_.last_id = std::max(record_.last_id, model.offer);
+  deployments_detail::count_declines(models, known);
   count(known, false);
   known.models = std::move(models);
   count(known, true);

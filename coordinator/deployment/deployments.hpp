@@ -36,6 +36,7 @@ struct BoardRecord {
   ModelSupport support = ModelSupport::Offers;
   std::vector<BoardModel> models = {};
   BoardBudget budget = {};
+  std::map<std::string, std::uint64_t> declines = {};  ///< offers in a row, by job
 
   bool operator==(const BoardRecord&) const = default;
 };
@@ -43,7 +44,7 @@ struct BoardRecord {
 /// How a board did in the last finished run of a job. These numbers are saved.
 enum class Attendance : std::uint8_t {
   Present = 0,
-  Odd = 1,  ///< its data or votes were far from those of the others
+  Odd = 1,  ///< its data were far from those of the others
   Absent = 2,
 };
 

@@ -53,8 +53,15 @@ Connections::Entry* Connections::greet(Instant now, const PeerMessage& message, 
     return nullptr;
   Connection connection{message.peer, Connection::State::Open, now};
   connection.takes_offers = hello.takes_models;
-  if (is_same && holder->state == Connection::State::Open)
+  connection.since = now;
+  if (is_same && holder->state == Connection::State::Open) {
     connection.report_digest = holder->report_digest;
+    connection.since = holder->since;
+  }
+  if (has_key && holder != nullptr) {
+    connection.returns = holder->returns;
+    if (!is_same && holder->is_open(now)) connection.returns.note(now, holder->peer, message.peer);
+  }
   forget(name);
   names_[message.peer] = name;
   return &*by_name_.emplace(name, std::move(connection)).first;

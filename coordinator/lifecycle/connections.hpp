@@ -7,6 +7,7 @@
 #include <string>
 #include <unordered_map>
 
+#include "coordinator/roster/key_returns.hpp"
 #include "coordinator/round/events.hpp"
 #include "core/wire/model_messages.hpp"
 
@@ -33,6 +34,8 @@ struct Connection {
   bool takes_offers = false;
   AgentStage stage = AgentStage::Staying;
   std::uint64_t report_digest = 0;  ///< 0: it has not reported its models yet
+  Instant since{};                  ///< of the first hello over this connection
+  KeyReturns returns = {};
 
   bool is_open(Instant now) const { return state == State::Open && now - heard < kSilence; }
   bool is_returning(Instant now) const { return now < returns_until; }

@@ -1,8 +1,6 @@
 #include "coordinator/page/fleet_json.hpp"
 
 #include <algorithm>
-#include <array>
-#include <bit>
 #include <cctype>
 #include <map>
 #include <set>
@@ -16,49 +14,62 @@
 namespace signet {
 namespace fleet_json_detail {
 
-// A set of problems has a bit for each of these names. The lowest bit is the worst problem.
-constexpr std::array kProblems{"failed", "absent", "declined", "older_agent", "inaccurate"};
-constexpr unsigned kFailed = 1, kAbsent = 2, kDeclined = 4, kOlderAgent = 8, kInaccurate = 16;
 // Boards may report any number of different models.
 constexpr std::size_t kModelsInUseMax = 20;
 
 /// The pairs of id and run in the list of runs.
 using ListedRuns = std::set<std::pair<std::string_view, std::string_view>>;
 
+using Problems = std::set<Problem>;
+
 struct RankedBoard {
   const BoardModelsAnswer* board = nullptr;
-  std::string_view failure;  ///< why its agent has ended
-  unsigned problems = 0;
+  bool connected = false;
+  std::string_view failure = {};  ///< why its agent has ended
+  Problems problems = {};
 
-  /// The index in kProblems, or its size if there is none.
+  /// The number of its worst problem; that of none is the largest.
   std::size_t worst() const {
-    return std::min(static_cast<std::size_t>(std::countr_zero(problems)), kProblems.size());
+    return problems.empty() ? kProblemWords.size() : static_cast<std::size_t>(*problems.begin());
   }
 };
 
-unsigned problems_of(const ModelAnswer& model) {
-  const bool inaccurate =
-      model.live_error && model.live_trivial_error && *model.live_error > *model.live_trivial_error;
-  return (model.state == ModelState::Failed ? kFailed : 0) |
-         (model.state == ModelState::Declined ? kDeclined : 0) |
-         (model.state == ModelState::OlderAgent ? kOlderAgent : 0) | (inaccurate ? kInaccurate : 0);
-}
-
+/// With the problems that the board shows by itself.
 RankedBoard ranked(const BoardModelsAnswer& board, const std::vector<AgentAnswer>& agents) {
-  RankedBoard one{&board, {}, board.connected ? 0 : kAbsent};
+  RankedBoard one{&board, board.connected};
   const auto agent = std::ranges::lower_bound(agents, board.name, {}, &AgentAnswer::name);
   if (agent != agents.end() && agent->name == board.name) {
-    if (agent->state == AgentState::Lost) one.problems = kAbsent;
-    if (agent->failed) one = {&board, agent->remark, one.problems | kFailed};
+    if (agent->state == AgentState::Lost) one.connected = false;
+    if (agent->failed) one = {&board, one.connected, agent->remark, {Problem::Failed}};
   }
-  for (const ModelAnswer& model : board.models) one.problems |= problems_of(model);
+  if (!one.connected) one.problems.insert(Problem::Absent);
+  for (const ModelAnswer& model : board.models)
+    for (const Problem problem : problems_of(model)) one.problems.insert(problem);
   return one;
 }
 
-Json names_of(unsigned problems) {
+/// From the first good run on, the jobs know their boards, and only their problems count.
+std::vector<RankedBoard> ranked_boards(const PageSnapshot& snapshot) {
+  std::map<std::string_view, Problems> of_jobs;
+  bool has_good_run = false;
+  for (const JobHealth& job : snapshot.status.jobs) {
+    has_good_run = has_good_run || !job.good_run.empty();
+    for (const JobProblem& problem : job.problems)
+      for (const std::string& board : problem.boards) of_jobs[board].insert(problem.kind);
+  }
+  std::vector<RankedBoard> boards;
+  boards.reserve(snapshot.models.size());
+  for (const BoardModelsAnswer& board : snapshot.models) {
+    boards.push_back(ranked(board, snapshot.agents));
+    if (has_good_run) boards.back().problems = of_jobs[board.name];
+  }
+  return boards;
+}
+
+template <typename List>
+Json names_of(const List& problems) {
   Json names = Json::array();
-  for (std::size_t i = 0; i < kProblems.size(); ++i)
-    if ((problems >> i & 1U) != 0) names.push_back(kProblems[i]);
+  for (const Problem problem : problems) names.push_back(to_string(problem));
   return names;
 }
 
@@ -83,20 +94,17 @@ Json ranked_json(const RankedBoard& one, const ListedRuns& listed) {
   const BoardModelsAnswer& board = *one.board;
   Json models = Json::array();
   for (const ModelAnswer& model : board.models) models.push_back(model_json(model, listed));
-  return {{"name", board.name},
-          {"software", board.software},
-          {"connected", (one.problems & kAbsent) == 0},
-          {"heard", to_json_value(board.heard)},
-          {"failure", one.failure},
-          {"problems", names_of(one.problems)},
+  return {{"name", board.name},         {"software", board.software},
+          {"connected", one.connected}, {"heard", to_json_value(board.heard)},
+          {"failure", one.failure},     {"problems", names_of(one.problems)},
           {"models", std::move(models)}};
 }
 
 Json problem_counts(const std::vector<RankedBoard>& boards) {
   Json counts = Json::array();
-  for (std::size_t i = 0; i < kProblems.size(); ++i)
+  for (std::size_t i = 0; i < kProblemWords.size(); ++i)
     if (const auto count = std::ranges::count(boards, i, &RankedBoard::worst); count > 0)
-      counts.push_back({{"problem", kProblems[i]}, {"boards", count}});
+      counts.push_back({{"problem", kProblemWords.at(i)}, {"boards", count}});
   return counts;
 }
 
@@ -142,11 +150,9 @@ std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selec
       const bool is_current = run.id == snapshot.status.id;
       listed.emplace(run.id, is_current ? snapshot.status.run : run.run);
     }
-  std::vector<RankedBoard> boards;
-  boards.reserve(snapshot.models.size());
-  for (const BoardModelsAnswer& board : snapshot.models)
-    boards.push_back(ranked(board, snapshot.agents));
+  std::vector<RankedBoard> boards = ranked_boards(snapshot);
   Json problems = problem_counts(boards);
+  const auto connected = std::ranges::count(boards, true, &RankedBoard::connected);
   std::erase_if(boards,
                 [&](const RankedBoard& one) { return !is_selected(one.board->name, selection); });
   std::ranges::stable_sort(boards, {}, &RankedBoard::worst);
@@ -155,6 +161,7 @@ std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selec
     list.push_back(ranked_json(boards[i], listed));
   return print_json({{"total", snapshot.models.size()},
                      {"matching", boards.size()},
+                     {"connected", connected},
                      {"problems", std::move(problems)},
                      {"in_use", models_in_use(snapshot.models, listed)},
                      {"boards", std::move(list)}});

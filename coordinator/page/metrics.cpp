@@ -222,6 +222,13 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
             "0 if the job's line in signet status asks for attention, otherwise 1.");
   for (const JobHealth& job : snapshot.status.jobs)
     out.value(job.healthy ? 1.0 : 0.0, {{"training", job.name}});
+  out.begin("job_problem", "gauge",
+            "Number of boards that have a problem of the job's line, or 1 for a problem of the "
+            "whole job.");
+  for (const JobHealth& job : snapshot.status.jobs)
+    for (const JobProblem& problem : job.problems)
+      out.value(std::max<std::uint64_t>(1, problem.boards.size()),
+                {{"training", job.name}, {"problem", to_string(problem.kind)}});
 }
 
 }  // namespace

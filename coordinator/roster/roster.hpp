@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/roster/key_returns.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
@@ -57,9 +58,7 @@ struct Member : Voter {
   bool one_connection = false;  ///< wants updates over the connection of `peer`
   bool sends_tensors = false;   ///< knows the message Tensors
   bool carries = false;         ///< knows votes with a carry
-  PeerId displaced = {};        ///< the connection that used the name before `peer`
-  unsigned returns = 0;         ///< how often a displaced connection has taken the name back
-  Instant returned{};           ///< time of the last return
+  KeyReturns returns = {};
   // Others that want to join under this name, while it is taken:
   std::optional<Instant> claimed;  ///< time of the first request
   Instant last_claim{};            ///< time of the last request
@@ -96,7 +95,8 @@ struct Member : Voter {
     RoundId round;
     std::uint64_t samples = 0;
     ModelScore score;
-    ModelScore adapted = {};  ///< of its own copy of the final model
+    ModelScore adapted = {};        ///< of its own copy of the final model
+    bool loses_to_trivial = false;  ///< with that copy, if there is one
   };
   std::optional<Judged> judged;
 };

@@ -37,7 +37,8 @@ class Absence(FleetCase):
         self.open("a", "b", "c", keys=True)
         self.assertRegex(self.train(BRIEF), r"\nj: last good run \d+ s ago \(run 1\); 3 boards connected\n$")
         self.fleet.switch_off("c")
-        self.assertRegex(self.train(BRIEF), r"\nj needs attention: .*\(run 2\); missing: 'c'\n$")
+        self.assertRegex(self.train(BRIEF), r"\nthe run lacked 'c', so its model may not know .*"
+                                            r"\nj needs attention: .*\(run 2\); missing: 'c'\n$")
         self.assertIn("it needs 3 boards, and had 2", self.train(BRIEF, code=FAILED, options=("--agents", "3")))
         self.fleet.switch_off("b")
         self.assertIn("round.wait_s; missing: 'b', 'c'", self.train(BRIEF, code=FAILED))
@@ -159,7 +160,7 @@ class Absence(FleetCase):
         os.utime(self.fleet.log("stopped"), (time.time() - 5.5 * 86400,) * 2)
         header, *lines = rows(1500, 3).splitlines()
         self.add("wrong", text="\n".join([header, *(line.replace(",", "e4,", 1) for line in lines)]) + "\n")
-        self.assertIn("; odd data or votes: 'wrong'; no new data for 5 days: 'stopped'\n", self.train())
+        self.assertIn("; odd data: 'wrong'; no new data for 5 days: 'stopped'\n", self.train())
 
     def test_the_result_names_a_board_that_missed_many_rounds(self):
         self.open("a", "b")

@@ -151,8 +151,6 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     startAgent("cellar");
     await soon("rounds", async () => (await fleet.run()).status.round > 600);
     await shows(pages, "training", "#quality", /Accuracy on held-out samples[^]*much worse on cellar/);
-    // docs/page.png
-    if (pictures) await pages.laptop.screenshot({ path: join(pictures, "page.png"), fullPage: true, clip: { x: 0, y: 0, width: 1180, height: 1500 } });
     assert.match(await text(page, "#waiting"), /Running, .* per second\s+Voting rule: majority/);
     assert.deepEqual(await page.locator("#boards .name").allInnerTexts(), ["shed", "cellar", "attic", "kitchen"]);
     assert.equal(await page.locator("#boards li:nth-child(2) .good").count(), 0);
@@ -231,14 +229,16 @@ round = { agents = 2, heartbeat_s = 0.2 }
     assert.equal(await page.locator("#state.good, #waiting .good, #quality .good, #run-list li:first-child .good").count(), 0);
     assert.match(await text(page, "#model"), /To offer it anyway: signet deploy 2$/m);
 
+    await shows(pages, "useless", "#fleet-summary", /1 job needs attention/);
+
     await fleet.signet("deploy", "2", "cellar");
-    await shows(pages, "declined", "#fleet-list li:first-child", /cellar[^]*room: run 1[^]*Declined run 2: .*[^]*signet deploy 2 cellar --force/);
+    await shows(pages, "declined", "#fleet-list li:nth-child(2)", /cellar[^]*room: run 1[^]*Declined run 2: .*[^]*signet deploy 2 cellar --force/);
     await services[2].stop();
     await train("heat", "temperature");
     await shows(pages, "two-jobs", "#in-use", /heat\s+run 3\s+2[^]*room\s+run 1\s+3/);
-    await shows(pages, "absent", "#fleet-summary", /2 of 3 boards need attention\s+1 is not connected, 1 has declined a model/);
+    await shows(pages, "absent", "#fleet-summary", /1 of 3 boards needs attention\s+1 is not connected$/);
     assert.match(await text(page, "#fleet-list li:first-child"), /kitchen\s+– not connected[^]*last contact .*\d:\d\d[^]*Run 3 is offered/);
-    await shows(pages, "health", "#health", /^! room: last good run .* ago \(run 2\); missing: 'kitchen'.*\s+✓ heat: .*\(run 3\); 2 boards connected/);
+    await shows(pages, "health", "#health", /^! room: last good run .* ago \(run 1\); run 2 gave no useful model; missing: 'kitchen'.*\s+✓ heat: .*\(run 3\); 2 boards connected/);
     const timesListed = () => page.locator(".name:visible", { hasText: "attic" }).count();
     assert.equal(await timesListed(), 1);
     await page.locator("#to-results a").click();
@@ -261,11 +261,15 @@ round = { agents = 2, heartbeat_s = 0.2 }
 
     const metrics = await (await fetch(`${fleet.address}/metrics`)).text();
     assert.match(metrics, /^signet_job_last_run_good{training="room"} 0$/m);
+    assert.match(metrics, /^signet_job_problem{training="room",problem="absent"} 1$/m);
     assert.match(metrics, /^signet_board_model_state{board="cellar",training="room",state="declined"} 1$/m);
 
     // A run can continue while a browser shows it.
     await fleet.signet("resume", "1", "--rounds", "400");
     await shows({ phone: page }, "resumed", "#progress-text", /^400 of 400/);
+    await soon("its end", async () => (await fleet.run()).status.state === "done");
+    await train("heat", "temperature");
+    await shows(pages, "nights", "#run-charts", /^heat: accuracy of the offered models[^]*run 4$/);
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
 
     await page.goto(`${fleet.address}/#run/2`);

@@ -20,9 +20,6 @@ namespace {
 constexpr std::uint64_t kFailuresLogged = 64;
 // Limits the messages that hellos of one agent cause to another one.
 constexpr Duration kCheckEvery = std::chrono::milliseconds(100);
-// A board does not return to its old connection after it has opened a new one. Up to two returns
-// may be delayed messages.
-constexpr unsigned kReturnsOfTwo = 3;
 constexpr Duration kTwoFor = std::chrono::minutes(5);
 constexpr std::uint16_t kDeclinesSince = 4;  // Hello::job_version
 
@@ -97,23 +94,14 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
   return *joined;
 }
 
-bool Admission::shares_key(const Member& member, Instant now) {
-  return member.returns >= kReturnsOfTwo && now - member.returned < kTwoFor;
-}
-
 /// If two connections with one key repeatedly take the name from each other, the current one keeps
 /// it from the third time on, as long as it sends messages.
 bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& name) {
   Member* member = run_.roster.find_name(name);
   if (member == nullptr || !member->live || member->peer == peer) return false;
-  if (shares_key(*member, now)) {
-    member->returned = now;
-    return true;
-  }
-  if (now - member->returned >= kTwoFor) member->returns = 0;
-  if (std::exchange(member->displaced, member->peer) != peer) return false;
-  member->returned = now;
-  if (++member->returns != kReturnsOfTwo) return false;
+  const bool was_shared = member->returns.is_shared(now);
+  member->returns.note(now, member->peer, peer);
+  if (was_shared || !member->returns.is_shared(now)) return was_shared;
   run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
                          "two boards use the key of agent " + name +
                              " (perhaps an SD card was copied), so only one of them can vote; "

@@ -71,8 +71,6 @@ class Admission {
   ExpectedAgents& expected() { return expected_; }
   const ExpectedAgents& expected() const { return expected_; }
   std::uint16_t update_port() const { return update_port_; }
-  /// True if two boards use this agent's key, and thus take its name from each other.
-  static bool shares_key(const Member& member, Instant now);
   /// True if another board wants to join under this agent's name, which it cannot while this one is
   /// connected.
   static bool shares_name(const Member& member, Instant now);

@@ -97,8 +97,11 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   BoardHoldouts& results = told > 0 ? open_->boards : open_->only_recall;
   if (!results.try_emplace(member.name, BoardHoldout{told, holdout.sums}).second) return false;
   if (told > 0)
-    member.judged = {holdout.round, holdout.sums.samples,
-                     score_of(run_.job.model.loss, holdout.sums)};
+    member.judged = {holdout.round,
+                     holdout.sums.samples,
+                     score_of(run_.job.model.loss, holdout.sums),
+                     {},
+                     loses_to_trivial(run_.job.model.loss, holdout.sums)};
   open_->missing.erase(member.name);
   if (run_.phase == RunPhase::Finishing) return false;  // the end of the run combines the results
   if (open_->missing.empty()) return close();
@@ -112,9 +115,14 @@ bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
 
 /// Such results are only shown, beside the board's result of the shared model.
 void Evaluations::add_adapted(Member& member, const BoardHoldout& result) {
-  if (run_.job.training.adapt && run_.phase == RunPhase::Finishing && member.judged &&
-      open_->boards.contains(member.name) && open_->adapted.try_emplace(member.name, result).second)
-    member.judged->adapted = score_of(run_.job.model.loss, result.sums);
+  const auto shared = open_->boards.find(member.name);
+  if (!run_.job.training.adapt || run_.phase != RunPhase::Finishing || !member.judged ||
+      shared == open_->boards.end() || !open_->adapted.try_emplace(member.name, result).second)
+    return;
+  const AdaptedResults::Row row =
+      adapted_results(run_.job.model.loss, {*shared}, {{member.name, result}}).boards.front();
+  member.judged->adapted = row.adapted;
+  member.judged->loses_to_trivial = row.loses_to_trivial;
 }
 
 void Evaluations::show(const BoardEvaluation& closed) {
@@ -162,7 +170,7 @@ void Evaluations::show_kept() {
   show(kept_);
   for (const auto& row : adapted_results(run_.job.model.loss, kept_.boards, kept_.adapted).boards)
     if (Member* member = run_.roster.find_name(row.board))
-      member->judged = {kept_.round, row.samples, row.shared, row.adapted};
+      member->judged = {kept_.round, row.samples, row.shared, row.adapted, row.loses_to_trivial};
 }
 
 bool Evaluations::close() {

@@ -93,7 +93,7 @@ double trivial_error(LossKind loss, const HoldoutSums& sums) {
              : sums.trivial.mean_error.value_or(std::sqrt(sums.trivial.loss.value_or(0)));
 }
 
-void add_verdict(LossKind loss, const HoldoutSums& sums, BoardVerdicts& verdicts) {
+Quality quality_of_board(LossKind loss, const HoldoutSums& sums) {
   Quality own;
   own.score = score_of(loss, sums);
   own.samples = sums.samples;
@@ -103,7 +103,11 @@ void add_verdict(LossKind loss, const HoldoutSums& sums, BoardVerdicts& verdicts
   for (std::size_t i = 0; i < classes.size(); ++i)
     classes[i] = {sums.class_samples[i], 0, sums.class_correct[i]};
   add_classes(classes, {}, own);
-  const Verdict verdict = verdict_of(own);
+  return own;
+}
+
+void add_verdict(LossKind loss, const HoldoutSums& sums, BoardVerdicts& verdicts) {
+  const Verdict verdict = verdict_of(quality_of_board(loss, sums));
   if (verdict == Verdict::Unknown) return;
   ++verdicts.judged;
   verdicts.better += verdict == Verdict::Better ? 1 : 0;
@@ -118,6 +122,17 @@ ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
   if (has_accuracy(loss)) score.accuracy = static_cast<double>(sums.correct) / samples;
   if (is_regression(loss) && sums.error_sum) score.mean_error = *sums.error_sum / samples;
   return score;
+}
+
+bool loses_to_trivial(LossKind loss, const HoldoutSums& sums) {
+  constexpr std::uint64_t kSamplesMin = 100;
+  constexpr double kErrorFactor = 1.25, kMoreMistakes = 0.05;
+  const Quality own = quality_of_board(loss, sums);
+  if (sums.samples < kSamplesMin || verdict_of(own) != Verdict::NoBetter) return false;
+  if (own.score.accuracy && own.trivial.accuracy)
+    return *own.score.accuracy + kMoreMistakes < *own.trivial.accuracy;
+  return own.score.mean_error && own.trivial.mean_error &&
+         *own.score.mean_error > kErrorFactor * *own.trivial.mean_error;
 }
 
 HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> boards) {
@@ -179,6 +194,7 @@ AdaptedResults adapted_results(LossKind loss, const BoardHoldouts& shared,
       board.sums.trivial = trivial;
       row.adapted = score_of(loss, board.sums);
     }
+    row.loses_to_trivial = loses_to_trivial(loss, board.sums);
     results.all.samples += row.samples;
     results.boards.push_back(std::move(row));
   }

@@ -57,12 +57,16 @@ HoldoutResult pool_holdouts(LossKind loss, const BoardHoldouts& boards);
 
 ModelScore score_of(LossKind loss, const HoldoutSums& sums);
 
+/// True if a board's trivial answer is better than the model by more than chance usually explains.
+bool loses_to_trivial(LossKind loss, const HoldoutSums& sums);
+
 /// The results of the final model and of the boards' adapted copies, on the same held-out samples.
 struct AdaptedResults {
   struct Row {
     std::string board;
     std::uint64_t samples = 0;
-    ModelScore shared, adapted;  ///< `adapted` is empty without such a result
+    ModelScore shared, adapted;     ///< `adapted` is empty without such a result
+    bool loses_to_trivial = false;  ///< with the adapted copy, if there is one
   };
   std::vector<Row> boards;  ///< sorted by name
   /// Combined as by pool_holdouts(). A board without an adapted result counts with the shared one.

@@ -4,6 +4,7 @@
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/deployment/withholding.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 #include "tests/support/catch.hpp"
 
@@ -95,8 +96,19 @@ TEST_CASE("the answer states what each board did with the newest offer", "[deplo
   fleet.offer(2);
   fleet.answer("a", OfferOutcome::Declined, 1);
   fleet.answer("c", OfferOutcome::Private, 0);
-  CHECK(fleet.model_of("a") ==
-        ModelAnswer{"room", ModelState::Declined, "why", "2", "1", "0000000000000001", 0});
+  CHECK(fleet.model_of("a") == ModelAnswer{"room",
+                                           ModelState::Declined,
+                                           "why",
+                                           "2",
+                                           "1",
+                                           "0000000000000001",
+                                           0,
+                                           {},
+                                           {},
+                                           {},
+                                           0,
+                                           0,
+                                           1});
   CHECK(fleet.model_of("b") ==
         ModelAnswer{"room", ModelState::Pending, "", "2", "1", "0000000000000001", 0});
   CHECK(fleet.model_of("c") == ModelAnswer{"room", "private", "why", "2"});
@@ -153,7 +165,7 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   fleet.report("b", {{.job = "room", .data_age_days = kStaleDays}});
   CHECK(health().text ==
         "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; not in the last "
-        "run: 'b'; odd data or votes: 'a'; no new data for 3 days: 'b'");
+        "run: 'b'; odd data: 'a'; no new data for 3 days: 'b'");
   CHECK_FALSE(health().healthy);
   fleet.rename("c", "shed");
   CHECK(health().missing == Names{"shed"});
@@ -161,11 +173,137 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   CHECK(health().boards == 2);
 }
 
+/// Three connected boards that use the model of a good run 1.
+struct GoodFleet : Fleet {
+  GoodFleet() {
+    offer(1);
+    add_run(run_of({"a", "b", "c"}, 1), true);
+    for (const char* board : {"a", "b", "c"}) {
+      greet(board, board);
+      answer(board, OfferOutcome::Taken, 1);
+    }
+  }
+  static RunAttendance run_of(const Names& boards, std::uint64_t number = 2) {
+    RunAttendance run{"room", number, 100, {}, {"state", {{"ok", 1.0}, {"clog", 0.9, {"c"}}}}};
+    for (const std::string& board : boards) run.boards[board] = Attendance::Present;
+    return run;
+  }
+  void greet(const std::string& peer, const std::string& board) {
+    connections.note(now, {peer, Hello{}, board}, {});
+  }
+  /// The boards stay connected.
+  void pass(std::chrono::seconds time) {
+    now += time;
+    calendar += time.count();
+    for (const char* board : {"a", "b", "c"}) greet(board, board);
+  }
+  std::string problems(bool disk_is_full = false) const {
+    const JobHealth health =
+        job_health({*this, connections, runs, {}, now, calendar, disk_is_full}).at(0);
+    std::string text;
+    for (const JobProblem& problem : health.problems)
+      text += (text.empty() ? "" : "; ") + problem.text;
+    CHECK(health.healthy == text.empty());
+    CHECK(health.text.ends_with(text));
+    return text;
+  }
+
+  Connections connections;
+  std::vector<RunResult> runs{{.id = "1", .job = "room", .state = RunStatus::Done, .good = true}};
+  Instant now{};
+  std::int64_t calendar = 100;
+};
+
+TEST_CASE("a job's health names the boards that do not get its models", "[deployments]") {
+  GoodFleet fleet;
+  CHECK(fleet.problems().empty());
+  for (std::uint64_t run = 2; run <= 4; ++run) {
+    CHECK(fleet.problems().empty());
+    fleet.offer(run);
+    for (int report = 0; report < 2; ++report) fleet.answer("a", OfferOutcome::Declined, 1);
+  }
+  fleet.answer("b", OfferOutcome::Failed, 1);
+  fleet.pass(std::chrono::minutes(59));
+  CHECK(fleet.problems() ==
+        "the model was not taken (why): 'b'; several models in a row were declined: 'a'");
+  CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 4);
+  fleet.pass(std::chrono::minutes(1));
+  CHECK(fleet.problems() == "the model has not arrived: 'c'");
+  fleet.greet("a new connection", "c");
+  CHECK(fleet.problems().empty());
+  fleet.answer("c", OfferOutcome::Declined, 0);
+  CHECK(fleet.problems() == "no model: 'c'");
+}
+
+TEST_CASE("a job's health names a full disk, a cloned card and a board that loses",
+          "[deployments]") {
+  GoodFleet fleet;
+  CHECK(fleet.problems(true) == "the coordinator's disk is full");
+  for (const char* peer : {"1", "2", "3", "4", "5"}) fleet.greet(peer, "a");
+  CHECK(fleet.problems().empty());
+  for (const char* peer : {"clone", "5", "clone", "5"}) fleet.greet(peer, "a");
+  CHECK(fleet.problems() == "two boards use one key: 'a'");
+  fleet.pass(std::chrono::minutes(5));
+  fleet.runs[0].boards = {{.name = "b", .score = {}, .remark = "", .loses_to_trivial = true}};
+  CHECK(fleet.problems() == "worse than the trivial answer: 'b'");
+}
+
+TEST_CASE("a withheld run is shown with the worst result of the model in use", "[deployments]") {
+  GoodFleet fleet;
+  fleet.runs.push_back(
+      {.id = "2", .job = "room", .state = RunStatus::Done, .time = 200, .withheld = "why"});
+  for (const auto& [board, accuracy] :
+       {std::pair("a", 0.9), std::pair("b", 0.44), std::pair("c", 1.0)}) {
+    std::vector<BoardModel> models = fleet.record().boards.at(board).models;
+    models.at(0).score.accuracy = accuracy;
+    fleet.report(board, models);
+  }
+  CHECK(fleet.problems() == "run 2 is withheld: why; the model in use is worst on 'b', with 44 %");
+}
+
+TEST_CASE("a run is withheld if it lacks a board, a class, or the fleet's last model",
+          "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c", "new"});
+  CHECK(reason_to_withhold(run, true, fleet).empty());
+  SECTION("a board") {
+    run.boards["c"] = Attendance::Absent;
+    CHECK(reason_to_withhold(run, false, fleet).empty());
+    CHECK(reason_to_withhold(run, true, fleet) ==
+          "it was trained without 'c'; `signet deploy 2` offers it anyway, `signet forget c` gives "
+          "up the board, and round.retrain_share = 0.5 in the job accepts such runs");
+    fleet.release("c", "");
+    CHECK(reason_to_withhold(run, true, fleet).empty());
+  }
+  SECTION("a class") {
+    run.classes.recalls.pop_back();
+    CHECK(reason_to_withhold(run, false, fleet).starts_with("the class 'clog' of 'c' is absent"));
+  }
+  SECTION("the last model") {
+    fleet.report("a", {{"room", 900'000, OfferOutcome::Taken, "", RunId{6}, "6"}});
+    fleet.add({{0, "other job", RunId{9}, "9", 9, 10}}, 100);
+    CHECK(reason_to_withhold(run, false, fleet)
+              .starts_with("the coordinator does not know the last model of 'a'"));
+    fleet.offer(2);
+    CHECK(reason_to_withhold(run, false, fleet).empty());
+  }
+}
+
+TEST_CASE("a rename is no revocation", "[deployments]") {
+  GoodFleet fleet;
+  fleet.rename("a", "attic");
+  CHECK(fleet.record().revocations == 0);
+  fleet.forget("attic");
+  CHECK(fleet.record().revocations == 1);
+}
+
 TEST_CASE("states keep their words, and an unknown word is no error", "[deployments]") {
   const auto word = [](auto state) { return std::string(to_string(state)); };
   CHECK(word(RunStatus::Collecting) == "collecting");
   CHECK(word(RunStatus::Unreadable) == "unreadable");
   CHECK(word(AgentState::Declined) == "declined");
+  CHECK(word(Problem::Inaccurate) == "inaccurate");
   CHECK(word(ModelState::NoFiles) == "no_files");
   CHECK(state_named<ModelState>("older_agent") == ModelState::OlderAgent);
   CHECK(state_named<RunStatus>("of a later release") == RunStatus::Unknown);

@@ -30,6 +30,7 @@ TEST_CASE("the fleet lists boards with problems first, and counts each board onc
   boards[1].models[0].live_trivial_error = 2;
   boards[2].models[0].state = ModelState::OlderAgent;
   boards[3].models[0].state = boards[4].models[0].state = ModelState::Declined;
+  boards[3].models[0].declines = boards[4].models[0].declines = 3;
   boards[4].connected = false;
   boards[5].models[0].state = ModelState::Failed;
   boards[8].models[0].state = ModelState::Private;
@@ -50,6 +51,20 @@ TEST_CASE("the fleet lists boards with problems first, and counts each board onc
   CHECK(fleet["boards"][2]["heard"] == 4000);
   CHECK(fleet["boards"][3]["connected"] == false);
   CHECK(fleet["boards"][6]["models"][0]["live_trivial_error"] == 2);
+}
+
+TEST_CASE("after a good run, the fleet has exactly the problems of the jobs",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  for (const char* name : {"a", "b", "forgotten"})
+    snapshot.models.push_back(board_with_model(name));
+  snapshot.models[2].connected = false;
+  snapshot.status.jobs = {{.name = "room", .good_run = "1"}};
+  CHECK(fleet_of(snapshot)["problems"].empty());
+  CHECK(fleet_of(snapshot)["connected"] == 2);
+  snapshot.status.jobs[0].problems = {{Problem::OddData, "", {"b"}}};
+  CHECK(fleet_of(snapshot)["problems"] == json::parse(R"([{"problem": "odd_data", "boards": 1}])"));
+  CHECK(each(fleet_of(snapshot)["boards"], "name") == json({"b", "a", "forgotten"}));
 }
 
 TEST_CASE("a board's model only leads to a run if both its name and its number are listed",

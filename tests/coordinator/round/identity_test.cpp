@@ -65,7 +65,7 @@ TEST_CASE("two boards with one key are named on both sides, and one of them vote
     fixture.step(proven(peer, RoundFixture::hello_of("", true), "ada"));
   };
   for (const char* peer : {"p1", "p2", "p1", "p2"}) hello(peer);
-  CHECK_FALSE(Admission::shares_key(fixture.member("ada"), fixture.now));
+  CHECK_FALSE(fixture.member("ada").returns.is_shared(fixture.now));
   CHECK(fixture.last<Refuse>("p2") == nullptr);
   hello("p1");
   REQUIRE(fixture.last<Refuse>("p1") != nullptr);
@@ -74,20 +74,20 @@ TEST_CASE("two boards with one key are named on both sides, and one of them vote
         std::string::npos);
   CHECK(fixture.last<Refuse>("p1")->text.find("signet token") != std::string::npos);
   CHECK(fixture.warned("two boards use the key of agent ada"));
-  CHECK(Admission::shares_key(fixture.member("ada"), fixture.now));
+  CHECK(fixture.member("ada").returns.is_shared(fixture.now));
   CHECK(fixture.member("ada").peer == "p2");
   // The other one has its turn when this one is gone.
   fixture.pass(fixture.job().round.heartbeat * 3);
   hello("p1");
   CHECK(fixture.member("ada").peer == "p1");
   fixture.now += std::chrono::minutes(6);
-  CHECK_FALSE(Admission::shares_key(fixture.member("ada"), fixture.now));
+  CHECK_FALSE(fixture.member("ada").returns.is_shared(fixture.now));
 }
 
 TEST_CASE("a board that reconnects repeatedly counts once", "[coordinator][round][identity]") {
   RoundFixture fixture(test::round_job(1));
   for (int i = 0; i < 20; ++i) join_by_key(fixture, "p" + std::to_string(i), "ada");
-  CHECK_FALSE(Admission::shares_key(fixture.member("ada"), fixture.now));
+  CHECK_FALSE(fixture.member("ada").returns.is_shared(fixture.now));
   CHECK(fixture.member("ada").peer == "p19");
 }
 

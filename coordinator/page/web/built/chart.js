@@ -23,15 +23,17 @@ export class Chart {
     title;
     format;
     kind;
+    step;
     element = make("figure", "chart");
     output = make("output");
     svg = shape("svg", { role: "img", tabindex: 0 });
     series = { x: [], y: [] };
     cursor = null;
-    constructor(title, format, kind = "number") {
+    constructor(title, format, kind = "number", step = "round") {
         this.title = title;
         this.format = format;
         this.kind = kind;
+        this.step = step;
         this.element.style.margin = "0";
         const heading = make("div", "row");
         heading.append(make("h3", "", title), this.output);
@@ -63,7 +65,7 @@ export class Chart {
         if (high === low)
             high = low + 1;
         if (this.kind === "share")
-            high = Math.min(1, high);
+            [low, high] = [Math.min(low, Math.max(0, Math.min(1, high) - 0.005)), Math.min(1, high)];
         const first = this.series.x[0] ?? 0;
         const last = this.series.x.at(-1) ?? 1;
         const right = width - margin.right;
@@ -82,7 +84,7 @@ export class Chart {
             label(this.format(mark), margin.left - 5, atY(mark) + 4, "end");
         }
         label(first.toLocaleString("en"), margin.left, height - 5, "start");
-        label(`round ${last.toLocaleString("en")}`, right, height - 5, "end");
+        label(`${this.step} ${last.toLocaleString("en")}`, right, height - 5, "end");
         shapes.push(shape("path", { class: "curve", d: this.path(atX, atY) }));
         this.drawCursor(shapes, atX, atY, bottom);
         this.svg.replaceChildren(...shapes);
@@ -113,9 +115,9 @@ export class Chart {
     say(known) {
         const value = this.cursor === null ? (known.at(-1) ?? null) : (this.series.y[this.cursor] ?? null);
         const text = value === null ? "–" : this.format(value);
-        const at = this.cursor === null ? "" : `round ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
+        const at = this.cursor === null ? "" : `${this.step} ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
         setText(this.output, at + text);
-        this.svg.setAttribute("aria-label", `${this.title}, ${at}${text}. Arrow keys read other rounds.`);
+        this.svg.setAttribute("aria-label", `${this.title}, ${at}${text}. Arrow keys read other ${this.step}s.`);
     }
     moveTo(cursor) {
         if (cursor === this.cursor)

@@ -6,9 +6,16 @@ const listedPerClick = 100;
 const problemWords = {
     failed: { mood: "bad", one: "has failed", many: "have failed" },
     absent: { mood: "wait", one: "is not connected", many: "are not connected" },
-    declined: { mood: "wait", one: "has declined a model", many: "have declined a model" },
+    not_in_last_run: { mood: "wait", one: "was not in the last run", many: "were not in the last run" },
+    odd_data: { mood: "wait", one: "has odd data", many: "have odd data" },
+    no_new_data: { mood: "wait", one: "has no new data", many: "have no new data" },
+    lasting_anomaly: { mood: "wait", one: "has a lasting anomaly", many: "have a lasting anomaly" },
+    shared_key: { mood: "wait", one: "shares its key with another board", many: "share their keys with other boards" },
+    no_model: { mood: "wait", one: "has no model", many: "have no model" },
+    not_arrived: { mood: "wait", one: "has not received its model", many: "have not received their models" },
+    declined: { mood: "wait", one: "has declined several models", many: "have declined several models" },
     older_agent: { mood: "wait", one: "has an older agent", many: "have an older agent" },
-    inaccurate: { mood: "wait", one: "forecasts badly", many: "forecast badly" },
+    inaccurate: { mood: "wait", one: "loses to the trivial answer", many: "lose to the trivial answer" },
 };
 const find = byId("fleet-find");
 const more = byId("fleet-more");
@@ -20,7 +27,7 @@ function line(className, ...parts) {
     return element;
 }
 function advice(problem, text, remedy, words) {
-    return [line(problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
+    return [line(problem === null ? "note" : problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
 }
 function runOf({ id, listed: isListed }) {
     return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
@@ -33,10 +40,10 @@ function inUse(model) {
     const score = result(model, []);
     return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
 }
-function offerLines(run, board, { state, offered, reason }) {
+function offerLines(run, board, { state, offered, reason, problems }) {
     switch (state) {
         case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
-        case "declined": return advice("declined", `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+        case "declined": return advice(problems[0] ?? null, `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
         case "pending": return [line("note", `Run ${offered} is offered`)];
         case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
         case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
@@ -59,6 +66,8 @@ function boardLines(run, board) {
         lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
     else if (!board.connected)
         lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
+    for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one) && !board.models.some(({ problems }) => problems.includes(one))))
+        lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
     if (board.problems.includes("older_agent"))
         lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
     const models = board.models.filter(({ state }) => state !== "other_data");
@@ -67,7 +76,7 @@ function boardLines(run, board) {
     return lines.concat(models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
 }
 function connection({ connected, problems: [worst] }) {
-    return make("span", worst === undefined ? "good" : problemWords[worst].mood, connected ? "● connected" : "– not connected");
+    return make("span", worst === undefined ? (connected ? "good" : "off") : problemWords[worst].mood, connected ? "● connected" : "– not connected");
 }
 function row(run, board) {
     const [item, head] = [make("li"), make("div", "row")];
@@ -75,13 +84,16 @@ function row(run, board) {
     item.append(head, ...boardLines(run, board));
     return item;
 }
-function showSummary({ total, problems }, isOpen) {
+function showSummary({ status }, { total, connected, problems }, isOpen) {
     const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
     const why = problems.map(({ problem, boards }) => `${boards.toLocaleString("en")} ${problemWords[problem][boards === 1 ? "one" : "many"]}`);
     const worst = problems[0]?.problem;
     byId("fleet-summary").hidden = total === 0 || (isOpen && worst === undefined);
-    if (worst === undefined)
-        showAnswer("fleet-summary", "good", "No problems", `${count(total, "board")} connected`);
+    const sick = status.jobs.filter(({ healthy }) => !healthy).length;
+    if (worst === undefined && sick > 0)
+        showAnswer("fleet-summary", "wait", `${count(sick, "job")} need${sick === 1 ? "s" : ""} attention`, "No single board has a problem");
+    else if (worst === undefined)
+        showAnswer("fleet-summary", "good", "No problems", `${count(connected, "board")} connected`);
     else
         showAnswer("fleet-summary", problemWords[worst].mood, `${troubled.toLocaleString("en")} of ${count(total, "board")} need${troubled === 1 ? "s" : ""} attention`, why.join(", "));
 }
@@ -115,7 +127,7 @@ export function showFleet(run, visible, isOpen, lists) {
         byId("fleet-summary").hidden = true;
     if (!visible || fleet === null)
         return;
-    showSummary(fleet, isOpen);
+    showSummary(run, fleet, isOpen);
     showModelsInUse(fleet);
     update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
     byId("fleet-list").hidden = !lists || fleet.boards.length === 0;

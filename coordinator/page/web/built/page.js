@@ -4,7 +4,7 @@ import { NoAnswer, askBoard, askFleet, askRun, isOver } from "./data.js";
 import { byId, make, setMood, setText, showAnswer } from "./dom.js";
 import { onFleetSelection, refreshFleet, showBoardModels, showFleet, showHealth } from "./fleet.js";
 import { showResults } from "./results.js";
-import { onSelection, refreshRuns } from "./runs.js";
+import { onSelection, refreshRuns, showRunCharts } from "./runs.js";
 import { standings } from "./standing.js";
 import { bytes, capital, count, number, percent, runState, signet, time } from "./words.js";
 const every = 2000;
@@ -34,7 +34,7 @@ function showLearning({ learning, status }) {
         unknown: ["off", "Too early to tell"],
     };
     const [mood, word] = words[learning.state] ?? ["off", learning.state];
-    byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null;
+    byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null || status.continued !== "";
     showAnswer("learning", mood, word, capital(learning.text));
 }
 function nextStep(shown, state) {
@@ -46,7 +46,8 @@ function nextStep(shown, state) {
 }
 function showWaiting(shown) {
     const { status, newest: rounds, good, earlier } = shown;
-    const rule = status.rule === "" ? "" : `Voting rule: ${status.rule}`;
+    const origin = status.continued === "" ? "" : `It continues the model of run ${status.continued}. `;
+    const rule = status.rule === "" ? "" : `${origin}Voting rule: ${status.rule}`;
     const say = (mood, word, ...why) => {
         showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
     };
@@ -191,6 +192,7 @@ function showRun() {
     showJoining(run);
     showAgreement(run);
     showCharts(run);
+    showRunCharts();
     showBytes(run);
     showDisk(run);
     const name = asked("board");
@@ -279,6 +281,7 @@ onFleetSelection(() => void refresh());
 window.addEventListener("resize", () => {
     for (const chart of Object.values(charts))
         chart.draw();
+    showRunCharts();
 });
 window.addEventListener("hashchange", () => {
     showView();

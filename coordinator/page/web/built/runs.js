@@ -1,12 +1,14 @@
+import { Chart } from "./chart.js";
 import { askRuns, scoreOf } from "./data.js";
 import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, fileName, percent, result, runState, time } from "./words.js";
+import { count, date, fileName, number, percent, result, runState, time } from "./words.js";
 const listed = 6;
 const runsPerRefresh = 20;
 const verdicts = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
 const more = byId("more-runs");
 const selected = new Set();
+const charts = new Map();
 let listsAll = false;
 let runs = [];
 let fetchedAfter = "";
@@ -20,7 +22,7 @@ function row(run) {
     box.value = run.id;
     box.checked = selected.has(run.id);
     const [mood, state] = runState(run, run.good);
-    const about = [mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+    const about = [mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
     if (run.trivial_accuracy !== null || run.trivial_loss !== null)
         about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
     if (run.worst_board !== "")
@@ -35,6 +37,25 @@ function row(run) {
     const item = make("li");
     item.append(label);
     return item;
+}
+export function showRunCharts() {
+    const good = runs.filter((run) => run.good && !run.is_untested && /^\d+$/.test(run.id));
+    const shown = new Set();
+    for (const [job, last] of new Map(good.map((run) => [run.job, run]))) {
+        const measure = last.accuracy !== null ? "accuracy" : last.mean_error !== null ? "mean_error" : "loss";
+        const points = good.filter((run) => run.job === job && run[measure] !== null);
+        if (points.length < 2)
+            continue;
+        const title = `${job}: ${measure.replace("_", " ")} of the offered models`;
+        const chart = charts.get(title) ?? (measure === "accuracy" ? new Chart(title, (value) => percent(value, 1), "share", "run") : new Chart(title, (value) => number(value), "number", "run"));
+        if (!charts.has(title))
+            byId("run-charts").append(chart.element);
+        charts.set(title, chart);
+        shown.add(chart);
+        chart.show({ x: points.map(({ id }) => Number(id)), y: points.map((run) => run[measure]) });
+    }
+    for (const chart of charts.values())
+        chart.element.hidden = !shown.has(chart);
 }
 function draw() {
     const newest = [...runs].reverse();

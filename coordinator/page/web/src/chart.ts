@@ -1,7 +1,7 @@
 import { make, setText } from "./dom.js";
 
 export interface Series {
-  /** Rounds, rising. */
+  /** Rounds or runs, rising. */
   x: number[];
   /** null: not known; the curve has a gap there. */
   y: (number | null)[];
@@ -28,7 +28,7 @@ export function ticks(low: number, high: number, least = 0): number[] {
   return marks;
 }
 
-/** One curve over the rounds. A finger, the mouse or the arrow keys read its values. */
+/** One curve over the rounds or the runs. A finger, the mouse or the arrow keys read its values. */
 export class Chart {
   readonly element = make("figure", "chart");
   private readonly output = make("output");
@@ -41,6 +41,7 @@ export class Chart {
     private readonly format: (value: number) => string,
     /** A count has whole numbers from 0 on its axis; a share stays between 0 and 1. */
     private readonly kind: "number" | "count" | "share" = "number",
+    private readonly step: "round" | "run" = "round",
   ) {
     this.element.style.margin = "0";
     const heading = make("div", "row");
@@ -70,7 +71,8 @@ export class Chart {
     if (this.kind === "count") [low, high] = [0, Math.ceil(high)];
     if (high - low < 1e-9 * Math.abs(high)) [low, high] = [low - Math.abs(low) / 2, high + Math.abs(high) / 2];
     if (high === low) high = low + 1;
-    if (this.kind === "share") high = Math.min(1, high);
+    // Shares are labelled in tenths of a per cent.
+    if (this.kind === "share") [low, high] = [Math.min(low, Math.max(0, Math.min(1, high) - 0.005)), Math.min(1, high)];
     const first = this.series.x[0] ?? 0;
     const last = this.series.x.at(-1) ?? 1;
     const right = width - margin.right;
@@ -90,7 +92,7 @@ export class Chart {
       label(this.format(mark), margin.left - 5, atY(mark) + 4, "end");
     }
     label(first.toLocaleString("en"), margin.left, height - 5, "start");
-    label(`round ${last.toLocaleString("en")}`, right, height - 5, "end");
+    label(`${this.step} ${last.toLocaleString("en")}`, right, height - 5, "end");
     shapes.push(shape("path", { class: "curve", d: this.path(atX, atY) }));
     this.drawCursor(shapes, atX, atY, bottom);
     this.svg.replaceChildren(...shapes);
@@ -123,9 +125,9 @@ export class Chart {
   private say(known: number[]): void {
     const value = this.cursor === null ? (known.at(-1) ?? null) : (this.series.y[this.cursor] ?? null);
     const text = value === null ? "–" : this.format(value);
-    const at = this.cursor === null ? "" : `round ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
+    const at = this.cursor === null ? "" : `${this.step} ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
     setText(this.output, at + text);
-    this.svg.setAttribute("aria-label", `${this.title}, ${at}${text}. Arrow keys read other rounds.`);
+    this.svg.setAttribute("aria-label", `${this.title}, ${at}${text}. Arrow keys read other ${this.step}s.`);
   }
 
   private moveTo(cursor: number | null): void {

@@ -69,6 +69,7 @@ export interface Status extends Score<"best_"> {
   ended: string;
   outcome: string;
   withheld: string;
+  continued: string;
   quality: Quality;
   holdout_share: number | null;
   holdout_classes: ClassResult[];
@@ -162,6 +163,7 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   ended: string;
   outcome: string;
   withheld: string;
+  continued: string;
   time: number;
   round: number;
   training_s: number;
@@ -179,7 +181,10 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
   settings?: string;
 }
 
-export type Problem = "failed" | "absent" | "declined" | "older_agent" | "inaccurate";
+/** Those of a board. */
+export type Problem =
+  | "failed" | "absent" | "not_in_last_run" | "odd_data" | "no_new_data" | "lasting_anomaly" | "shared_key" | "no_model" | "not_arrived"
+  | "declined" | "older_agent" | "inaccurate";
 
 export interface FleetModel extends Score {
   job: string;
@@ -208,6 +213,7 @@ export interface FleetBoard {
 export interface Fleet {
   total: number;
   matching: number;
+  connected: number;
   problems: { problem: Problem; boards: number }[];
   in_use: { job: string; id: string; listed: boolean; boards: number }[];
   boards: FleetBoard[];

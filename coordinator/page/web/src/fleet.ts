@@ -8,9 +8,16 @@ const listedPerClick = 100;
 const problemWords: Record<Problem, { mood: Mood; one: string; many: string }> = {
   failed: { mood: "bad", one: "has failed", many: "have failed" },
   absent: { mood: "wait", one: "is not connected", many: "are not connected" },
-  declined: { mood: "wait", one: "has declined a model", many: "have declined a model" },
+  not_in_last_run: { mood: "wait", one: "was not in the last run", many: "were not in the last run" },
+  odd_data: { mood: "wait", one: "has odd data", many: "have odd data" },
+  no_new_data: { mood: "wait", one: "has no new data", many: "have no new data" },
+  lasting_anomaly: { mood: "wait", one: "has a lasting anomaly", many: "have a lasting anomaly" },
+  shared_key: { mood: "wait", one: "shares its key with another board", many: "share their keys with other boards" },
+  no_model: { mood: "wait", one: "has no model", many: "have no model" },
+  not_arrived: { mood: "wait", one: "has not received its model", many: "have not received their models" },
+  declined: { mood: "wait", one: "has declined several models", many: "have declined several models" },
   older_agent: { mood: "wait", one: "has an older agent", many: "have an older agent" },
-  inaccurate: { mood: "wait", one: "forecasts badly", many: "forecast badly" },
+  inaccurate: { mood: "wait", one: "loses to the trivial answer", many: "lose to the trivial answer" },
 };
 
 const find = byId("fleet-find") as HTMLInputElement;
@@ -25,8 +32,8 @@ function line(className: string, ...parts: (string | HTMLElement)[]): HTMLElemen
 }
 
 /** A problem, and the command that helps. */
-function advice(problem: Problem, text: string, remedy: string, words: string): HTMLElement[] {
-  return [line(problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
+function advice(problem: Problem | null, text: string, remedy: string, words: string): HTMLElement[] {
+  return [line(problem === null ? "note" : problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
 }
 
 function runOf({ id, listed: isListed }: { id: string; listed: boolean }): HTMLElement {
@@ -41,10 +48,10 @@ function inUse(model: FleetModel): HTMLElement {
   return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
 }
 
-function offerLines(run: Run, board: string, { state, offered, reason }: FleetModel): HTMLElement[] {
+function offerLines(run: Run, board: string, { state, offered, reason, problems }: FleetModel): HTMLElement[] {
   switch (state) {
     case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
-    case "declined": return advice("declined", `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+    case "declined": return advice(problems[0] ?? null, `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
     case "pending": return [line("note", `Run ${offered} is offered`)];
     case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
     case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
@@ -65,6 +72,9 @@ function boardLines(run: Run, board: FleetBoard): HTMLElement[] {
   const lines = [line("note", [board.software, contact].filter((part) => part !== "").join(" · "))];
   if (board.failure !== "") lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
   else if (!board.connected) lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
+  // The lines of its models explain their own problems.
+  for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one) && !board.models.some(({ problems }) => problems.includes(one))))
+    lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
   if (board.problems.includes("older_agent"))
     lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
   const models = board.models.filter(({ state }) => state !== "other_data");
@@ -74,7 +84,7 @@ function boardLines(run: Run, board: FleetBoard): HTMLElement[] {
 
 /** A connected board is only green if it has no problem. */
 function connection({ connected, problems: [worst] }: FleetBoard): HTMLElement {
-  return make("span", worst === undefined ? "good" : problemWords[worst].mood, connected ? "● connected" : "– not connected");
+  return make("span", worst === undefined ? (connected ? "good" : "off") : problemWords[worst].mood, connected ? "● connected" : "– not connected");
 }
 
 function row(run: Run, board: FleetBoard): HTMLElement {
@@ -84,12 +94,14 @@ function row(run: Run, board: FleetBoard): HTMLElement {
   return item;
 }
 
-function showSummary({ total, problems }: Fleet, isOpen: boolean): void {
+function showSummary({ status }: Run, { total, connected, problems }: Fleet, isOpen: boolean): void {
   const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
   const why = problems.map(({ problem, boards }) => `${boards.toLocaleString("en")} ${problemWords[problem][boards === 1 ? "one" : "many"]}`);
   const worst = problems[0]?.problem;
   byId("fleet-summary").hidden = total === 0 || (isOpen && worst === undefined);
-  if (worst === undefined) showAnswer("fleet-summary", "good", "No problems", `${count(total, "board")} connected`);
+  const sick = status.jobs.filter(({ healthy }) => !healthy).length;
+  if (worst === undefined && sick > 0) showAnswer("fleet-summary", "wait", `${count(sick, "job")} need${sick === 1 ? "s" : ""} attention`, "No single board has a problem");
+  else if (worst === undefined) showAnswer("fleet-summary", "good", "No problems", `${count(connected, "board")} connected`);
   else showAnswer("fleet-summary", problemWords[worst].mood, `${troubled.toLocaleString("en")} of ${count(total, "board")} need${troubled === 1 ? "s" : ""} attention`, why.join(", "));
 }
 
@@ -125,7 +137,7 @@ export function showFleet(run: Run, visible: boolean, isOpen: boolean, lists: bo
   byId("fleet").hidden = byId("fleet-summary").hidden = !visible;
   if (fleet === null) byId("fleet-summary").hidden = true;
   if (!visible || fleet === null) return;
-  showSummary(fleet, isOpen);
+  showSummary(run, fleet, isOpen);
   showModelsInUse(fleet);
   update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
   byId("fleet-list").hidden = !lists || fleet.boards.length === 0;

@@ -4,7 +4,7 @@ import { NoAnswer, askBoard, askFleet, askRun, isOver, type Board, type FleetBoa
 import { byId, make, setMood, setText, showAnswer } from "./dom.js";
 import { onFleetSelection, refreshFleet, showBoardModels, showFleet, showHealth } from "./fleet.js";
 import { showResults } from "./results.js";
-import { onSelection, refreshRuns } from "./runs.js";
+import { onSelection, refreshRuns, showRunCharts } from "./runs.js";
 import { standings, type Standing } from "./standing.js";
 import { bytes, capital, count, number, percent, runState, signet, time, type Mood, type RunMood } from "./words.js";
 
@@ -38,7 +38,7 @@ function showLearning({ learning, status }: Run): void {
     unknown: ["off", "Too early to tell"],
   };
   const [mood, word] = words[learning.state] ?? ["off", learning.state];
-  byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null;
+  byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null || status.continued !== "";
   showAnswer("learning", mood, word, capital(learning.text));
 }
 
@@ -50,7 +50,8 @@ function nextStep(shown: Run, state: string): string {
 
 function showWaiting(shown: Run): void {
   const { status, newest: rounds, good, earlier } = shown;
-  const rule = status.rule === "" ? "" : `Voting rule: ${status.rule}`;
+  const origin = status.continued === "" ? "" : `It continues the model of run ${status.continued}. `;
+  const rule = status.rule === "" ? "" : `${origin}Voting rule: ${status.rule}`;
   const say = (mood: RunMood, word: string, ...why: string[]) => {
     showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
   };
@@ -206,6 +207,7 @@ function showRun(): void {
   showJoining(run);
   showAgreement(run);
   showCharts(run);
+  showRunCharts();
   showBytes(run);
   showDisk(run);
   const name = asked("board");
@@ -290,6 +292,7 @@ onSelection(() => void refresh());
 onFleetSelection(() => void refresh());
 window.addEventListener("resize", () => {
   for (const chart of Object.values(charts)) chart.draw();
+  showRunCharts();
 });
 window.addEventListener("hashchange", () => {
   showView();

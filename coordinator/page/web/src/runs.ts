@@ -1,7 +1,8 @@
 // The list of runs, and the comparison of those that are selected.
+import { Chart } from "./chart.js";
 import { askRuns, scoreOf, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, fileName, percent, result, runState, time } from "./words.js";
+import { count, date, fileName, number, percent, result, runState, time } from "./words.js";
 
 const listed = 6;
 /** The number of runs that are fetched in a refresh, on average. */
@@ -10,6 +11,8 @@ const verdicts: Record<string, string> = { hardly_better: "hardly better than th
 const list = byId("run-list");
 const more = byId("more-runs");
 const selected = new Set<string>();
+/** By their titles. */
+const charts = new Map<string, Chart>();
 let listsAll = false;
 let runs: RunResult[] = [];
 let fetchedAfter = "";
@@ -25,7 +28,7 @@ function row(run: RunResult): HTMLElement {
   box.value = run.id;
   box.checked = selected.has(run.id);
   const [mood, state] = runState(run, run.good);
-  const about = [mood === "bad" ? run.ended : count(run.round, "round"), date(run.time)];
+  const about = [mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
   if (run.trivial_accuracy !== null || run.trivial_loss !== null) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
   if (run.worst_board !== "") about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
   if (run.result_model !== "") about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
@@ -37,6 +40,24 @@ function row(run: RunResult): HTMLElement {
   const item = make("li");
   item.append(label);
   return item;
+}
+
+/** The result of each job over its good runs, in the measure of the last one. */
+export function showRunCharts(): void {
+  const good = runs.filter((run) => run.good && !run.is_untested && /^\d+$/.test(run.id));
+  const shown = new Set<Chart>();
+  for (const [job, last] of new Map(good.map((run) => [run.job, run]))) {
+    const measure = last.accuracy !== null ? "accuracy" : last.mean_error !== null ? "mean_error" : "loss";
+    const points = good.filter((run) => run.job === job && run[measure] !== null);
+    if (points.length < 2) continue;
+    const title = `${job}: ${measure.replace("_", " ")} of the offered models`;
+    const chart = charts.get(title) ?? (measure === "accuracy" ? new Chart(title, (value) => percent(value, 1), "share", "run") : new Chart(title, (value) => number(value), "number", "run"));
+    if (!charts.has(title)) byId("run-charts").append(chart.element);
+    charts.set(title, chart);
+    shown.add(chart);
+    chart.show({ x: points.map(({ id }) => Number(id)), y: points.map((run) => run[measure]) });
+  }
+  for (const chart of charts.values()) chart.element.hidden = !shown.has(chart);
 }
 
 function draw(): void {

@@ -1,0 +1,114 @@
+#!/usr/bin/python3
+"""What a retraining may lose is not offered, and a board mends its model files; with real processes.
+
+    tests/lifecycle/withholding_test.py build/dev"""
+
+import os
+import shutil
+import sys
+import time
+
+from processes import wait_for
+from retrained_fleet import content, write
+from retraining_test import USELESS, FleetCase, main, rows
+
+ALL = {"round.agents": "3", "round.retrain_share": '"all"', "round.wait_s": "2", "round.silence_s": "2",
+       "round.heartbeat_s": "0.25", "round.deadline_min_s": "0.3"}
+RARE = "9,9,party\n" * 60
+
+
+class Withholding(FleetCase):
+    command = ("serve",)
+
+    def health(self):
+        return self.fleet.ask("status")["jobs"][0]
+
+    def test_a_run_without_a_board_is_withheld_until_all_boards_get_it(self):
+        self.open("a", "b", "c")
+        self.train(ALL)
+        self.fleet.switch_off("c")
+        write(self.fleet.log("b"), rows(1500, "b", wrong=0.6))
+        text = self.train(ALL, code=USELESS)
+        self.assertRegex(text, "trained without 'c'; `signet deploy 2`.*`signet forget c`.*retrain_share")
+        self.assertEqual(self.states(), {"a": ("current", "1"), "b": ("current", "1")})
+        wait_for("the present result", lambda: self.fleet.models()["b"]["accuracy"] < 0.7, 0.05)
+        self.assertRegex(self.health()["text"], r"the model in use is worst on 'b', with [56]\d %; missing: 'c'$")
+        self.fleet.ask("deploy", "2", "a")
+        self.assertEqual([one["problem"] for one in self.health()["problems"]], ["bad_run", "absent"])
+        self.fleet.ask("deploy", "2")
+        self.assertEqual([one["problem"] for one in self.health()["problems"]], ["absent"])
+        self.fleet.ask("forget", "c")
+        self.train(ALL)
+
+    def test_a_board_that_is_lost_midway_is_absent_and_one_that_pauses_is_not(self):
+        self.open("a", "b", "c")
+        self.train(ALL)
+        self.write_job(ALL, {"stop.rounds": "100000000", "stop.wall_time_s": "3"})
+        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
+            wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting", 0.02)
+            self.fleet.switch_off("c")
+            self.assertIn("it was trained without 'c'", waiting.stdout.read())
+        os.remove(self.fleet.path("c", "agent.toml"))
+        hour = (time.localtime().tm_hour + 12) % 24
+        self.fleet.switch_on("c", f'guest.hours = "{hour:02}:00-{hour:02}:30"')
+        self.train(ALL)
+        self.assertIn("'c' missed 200 of 200 rounds", self.fleet.ask("status")["slow_boards"])
+
+    def test_the_class_of_a_board_without_held_out_samples_is_guarded(self):
+        self.open()
+        for board, text in ("a", rows(1500, 1)), ("b", "u,level,state\n" + RARE):
+            self.add(board, text=text)
+        self.train()
+        self.assertEqual([one["holdout_samples"] > 0 for one in self.fleet.ask("agents")["agents"]], [True, False])
+        self.train()
+        self.fleet.switch_off("b")
+        self.assertIn("the class 'party' of 'b' is absent", self.train({"round.wait_s": "1"}, code=USELESS))
+
+    def test_a_rare_class_is_kept_in_a_file_of_its_own(self):
+        self.open()
+        folder = os.path.dirname(self.fleet.log("a"))
+        write(self.fleet.path("a", "agent.toml"),
+              f'name = "a"\ncoordinator = "{self.fleet.address}"\ndata.path = "{folder}"\n')
+        self.add("a", text=rows(1500, 1) + RARE)
+        self.train()
+        write(self.fleet.log("a"), rows(1500, 2))
+        self.assertIn("copy its rows to a file of their own", self.train(code=USELESS))
+        write(folder + "/rare.csv", "u,level,state\n" + RARE)
+        self.train()
+        self.assertIn("party", self.fleet.signet("predict", self.fleet.model("a"), folder + "/rare.csv").stdout)
+
+    def test_the_first_run_after_a_restore_is_withheld(self):
+        self.open("a")
+        self.train()
+        self.fleet.coordinator.stop()
+        backup = content(self.fleet.path("signet.deployments"))
+        self.fleet.serve()
+        self.add("b", text=rows(600, 1) + RARE)
+        self.train()
+        self.fleet.switch_off("b")
+        self.fleet.coordinator.stop()
+        shutil.rmtree(self.fleet.path("runs", "2"))
+        write(self.fleet.path("signet.deployments"), backup.decode())
+        self.fleet.serve()
+        self.assertIn("does not know the last model of 'a'", self.train(code=USELESS))
+        self.fleet.ask("deploy", "3")
+        self.train()
+
+    def test_a_damaged_model_is_replaced(self):
+        self.open("a")
+        self.train()
+        paths = own, copy = self.fleet.model("a"), self.fleet.path("a", "model.safetensors")
+        sound = content(own)
+        cut, zeros, headless = sound[:-9], sound[:-200] + bytes(200), bytes(64) + sound[64:]
+        for damage in ({own: cut}, {copy: zeros}, {own: headless}, {copy: headless}, {own: zeros, copy: cut}):
+            self.fleet.switch_off("a")
+            for path, broken in damage.items():
+                with open(path, "wb") as file:
+                    file.write(broken)
+            self.fleet.switch_on("a")
+            wait_for("sound files", lambda: all(os.path.exists(one) and content(one) == sound for one in paths), 0.05)
+        self.assertEqual(content(own + ".damaged"), zeros)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
