@@ -106,7 +106,7 @@ void QualityWatch::add_round(RoundId round, double loss) {
 }
 
 bool QualityWatch::has_learned() const {
-  constexpr double kLossShareMax = 0.8;
+  constexpr double kLossShareMax = 2.0 / 3;
   const auto mean = [](const auto& losses) {
     return std::accumulate(losses.begin(), losses.end(), 0.0) / static_cast<double>(losses.size());
   };

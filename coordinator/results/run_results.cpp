@@ -275,11 +275,16 @@ void RunResults::save_quality() {
 
 // --- the end --------------------------------------------------------------------------------
 
-/// Small losses against the starting model would add up, night after night. They are worth it only
-/// for new samples, which need not be among the held-out ones.
-bool RunResults::would_wear_out(const Quality& last) const {
-  return machine_.continues() && last.start.known() && !is_better(last.score, last.start) &&
-         !watch_.has_learned();
+/// True if the last model is to be offered although `best` has a better result.
+bool RunResults::is_lead_void(const KeptModel& best, const Quality& last) const {
+  if (!last_.absent.empty()) return false;
+  // Small losses against the starting model would add up, night after night. But the held-out
+  // samples may lack what is new in the data.
+  if (machine_.is_start(RoundId{best.round})) return watch_.has_learned();
+  if (machine_.continues() && !is_better(last.score, last.start)) return false;
+  // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
+  return is_lead_negligible(best.score, last) ||
+         2 * best_quality_.by_board.unclear > best_quality_.by_board.judged;
 }
 
 /// The best model is offered, unless its lead may be chance, or only the last one is useful or
@@ -297,12 +302,9 @@ void RunResults::choose_offer() {
     run_results_detail::add_adapted(machine_.kept_adapted(), best_quality_);
   }
   best_quality_.is_earlier = true;
-  // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
-  const bool is_chance = last_.absent.empty() && !would_wear_out(last) &&
-                         (is_lead_negligible(best->score, last) ||
-                          2 * best_quality_.by_board.unclear > best_quality_.by_board.judged);
   prefers_last_ =
-      (current_score().known() && is_useful(last) && (is_chance || !is_useful(best_quality_))) ||
+      (current_score().known() && is_useful(last) &&
+       (is_lead_void(*best, last) || !is_useful(best_quality_))) ||
       (best_.round == best->round && !lost_classes(last_.classes, best_.classes).empty());
   best_quality_.is_earlier = !prefers_last_;
   if (prefers_last_) return;

@@ -124,7 +124,7 @@ class RunResults {
 
   void plan(Instant now);
   void plan_end();
-  bool would_wear_out(const Quality& last) const;
+  bool is_lead_void(const KeptModel& best, const Quality& last) const;
   void choose_offer();
   Quality last_quality() const { return with_boards(with_samples(watch_.quality())); }
   void test_start();
