@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""Retrains a fleet of real processes every week, with seeded faults, and checks that no board loses what it learned.
+"""Retrains a fleet of real processes every week, with seeded faults, and checks the boards' models.
+
+Each model must be as good as a new one of all boards' rows, unless the health line says why not, and no board may lose
+what it has learned. Odd seeds play the jobs that version 0.4 wrote.
 
     tests/lifecycle/year_test.py build/dev                          the short form, and that it can fail
     tests/lifecycle/year_test.py build/dev --seeds 1-20 --weeks 52  a year for each seed"""
@@ -28,8 +31,10 @@ from year_score import WORSE, Scorer
 from year_world import KINDS, OPTIONS, WEEKS_KEPT, World, in_wrong_unit, job_of, write_log, write_logs
 
 PYTHON = Path(__file__).resolve().parents[2] / "python"
-EVENTS = ("away", "stall", "new card", "new log", "wrong unit", "liars", "stop", "kills", "new board")
+EVENTS = ("away", "stall", "new card", "new log", "wrong unit", "liars", "stop", "kills", "new board",
+          "repaired unit")
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
+NEW_MODEL_EVERY = 3  # weeks
 FIRST_WEEK = max(WEEKS_KEPT.values())
 
 
@@ -37,6 +42,7 @@ class Year:
     def __init__(self, programs, seed, weeks, compares):
         self.dice = random.Random(seed)
         self.kind = KINDS[seed % len(KINDS)]
+        self.is_older = seed % 2 == 1
         self.world = World(self.kind, seed)
         trainer = ("--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {programs}/line.py")
         self.fleet = RetrainedFleet(programs, tempfile.mkdtemp(prefix=f"seed-{seed}-", dir=programs), "keep_runs = 3",
@@ -51,7 +57,6 @@ class Year:
         self.excused = set()
         self.counts = collections.Counter()
         self.complaints = []
-        self.worst_ratio = 0.0
         self.run_s = 1.0
         self.week = 0
 
@@ -70,7 +75,7 @@ class Year:
             write_log(self.fleet.path("boards", board + ".csv"), [row for rows in weeks for row in rows])
         written = self.fleet.signet("init", "boards", "--name", "j", *OPTIONS.get(self.kind, ["--target", "y"]))
         require(written.returncode == 0, written.stderr)
-        write(self.fleet.path("job.toml"), job_of(self.kind, written.stdout))
+        write(self.fleet.path("job.toml"), job_of(self.kind, written.stdout, self.is_older))
         header = json.dumps({"parameters": {"dtype": "F32", "shape": [3], "data_offsets": [0, 12]}}).encode()
         Path(self.fleet.path("start.safetensors")).write_bytes(
             struct.pack("<Q", len(header)) + header + struct.pack("<3f", 1, 1, -1))
@@ -79,11 +84,15 @@ class Year:
         """A board's first anomaly model needs normal rows."""
         return self.world.rows(board, week, faults=self.kind != "anomalies" or not is_first)
 
+    def begin_logs(self):
+        for board in "large", "medium", "small":
+            kept = self.world.weeks_kept(board)
+            self.history[board] = [self.rows(board, week, True) for week in range(FIRST_WEEK - kept, FIRST_WEEK)]
+        self.write_job()
+
     def play(self):
         self.fleet.serve()
-        for board in "large", "medium", "small":
-            self.history[board] = [self.rows(board, week, True) for week in range(FIRST_WEEK)][-WEEKS_KEPT[board]:]
-        self.write_job()
+        self.begin_logs()
         first_errors = {}
         for self.week, event in enumerate(self.plan(), FIRST_WEEK):
             self.world.drift(event == "change")
@@ -97,6 +106,8 @@ class Year:
                 require(self.errors[board] < 2 * first + 0.08,
                         f"{board} has not followed the change: {self.errors[board]} after {first}")
         require(len(self.fleet.ask("runs")["runs"]) <= 3 + 2 + len(WEEKS_KEPT), "old runs were not deleted")
+        require(bool(self.counts["continued"]) == (self.is_older and self.kind != "private"),
+                "model.retrain has not acted")
         require(self.counts["replaced"] >= self.weeks, "the boards hardly take new models")
 
     def accept_new_normal(self):
@@ -122,11 +133,13 @@ class Year:
             self.excused.add(struck)
         for board, weeks in self.history.items():
             weeks.append(self.rows(board, self.week, board not in self.in_use or event == "change"))
-            del weeks[:-WEEKS_KEPT[board]]
+            del weeks[:-self.world.weeks_kept(board)]
             if board == struck and event in ("new card", "new log"):
                 weeks[:] = [weeks[-1][-len(weeks[-1]) * 3 // 7:]]
             if board == struck and event == "wrong unit":  # The log is repaired a week later.
                 weeks = weeks[:-1] + [in_wrong_unit(weeks[-1])]
+            if event == "repaired unit" and self.kind not in ("anomalies", "private"):  # These have fixed ranges.
+                weeks = [in_wrong_unit(rows, sensor=True) for rows in weeks]
             write_logs(self.fleet.log(board), weeks, 1 + self.week % 2)
             if board not in self.fleet.agents and (board != struck or event != "away"):
                 self.fleet.switch_on(board)
@@ -147,11 +160,11 @@ class Year:
                 self.fleet.ask("stop") if event == "stop" else self.stall()
             if event == "kills":
                 self.kill_at_random()
-            _, errors = run.communicate(timeout=300)
+            said, errors = run.communicate(timeout=300)
         for liar in liars:
             liar.end(signal.SIGKILL)
-        allowed = {"stop": [STOPPED], "kills": [0, NO_COORDINATOR]}.get(event, [0, FAILED])
-        require(run.returncode in allowed + [USELESS], f"the run ended with {run.returncode}: {errors}")
+        allowed = {"stop": [STOPPED], "kills": [0, USELESS, NO_COORDINATOR], "": [0]}.get(event, [0, USELESS, FAILED])
+        require(run.returncode in allowed, f"the run ended with {run.returncode}: {said}{errors}")
         self.fleet.await_coordinator()
         wait_for("the end", lambda: self.fleet.ask("status")["state"] in ("done", "failed", "stopped"), 0.05)
         for number in range(len(liars)):
@@ -159,7 +172,9 @@ class Year:
         self.counts["good runs" if run.returncode == 0 else "other runs"] += 1
         if not event:
             self.run_s = time.monotonic() - begun
-        number = self.fleet.ask("status")["id"]
+        status = self.fleet.ask("status")
+        number = status["id"]
+        self.counts["continued"] += bool(status.get("continued"))
         if run.returncode in (0, USELESS) and not self.compares:
             self.fleet.ask("deploy", number, "--force")
         offered = self.fleet.path("runs", number, "offered")
@@ -196,8 +211,17 @@ class Year:
     def check_models(self, event, offered):
         self.fleet.await_boards()
         if offered and not event:
-            self.excused = {board for board in self.excused if len(self.history[board]) < 3}
-        for board, decision in self.fleet.decisions().items():
+            self.excused = {board for board in self.excused
+                            if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
+        decisions = self.fleet.decisions()
+        health = self.fleet.ask("status")["jobs"][0]
+        if not event and not health["healthy"]:
+            self.complain(event, "a quiet week is not healthy: " + health["text"])
+        # A stopped run is the operator's choice, and the logs of a repaired unit are not those of the history.
+        is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1
+        compares = is_due and health["healthy"] and self.kind != "external" and event not in ("stop", "repaired unit")
+        new = self.scorer.new_models(self.history, 0) if compares else {}
+        for board, decision in decisions.items():
             model = self.fleet.model(board)
             if board in self.excused and not os.path.exists(model):
                 continue
@@ -208,16 +232,25 @@ class Year:
             self.counts["kept" if earlier == self.in_use[board] else "replaced"] += 1
             if self.kind == "external":  # Signet cannot predict with it.
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
-                continue
-            complaint = self.scorer.complaint(board, self.week, self.in_use[board], offered)
-            self.errors[board] = self.scorer.error
-            if board in self.excused:
-                self.counts["excused"] += 1
-                continue
-            self.worst_ratio = max(self.worst_ratio, self.scorer.ratio)
+            elif event != "repaired unit":
+                self.judge(board, event, decision, new.get(board))
+
+    def judge(self, board, event, decision, new):
+        self.scorer.look_at(board, self.week, self.in_use[board])
+        self.errors[board] = self.scorer.error
+        if board in self.excused:
+            self.counts["excused"] += 1
+            return
+        # With round.retrain_share = 0.5, the run only says what it risks.
+        may_lose = self.is_older and event in ("away", "stall", "kills")
+        self.counts["compared"] += bool(new)
+        for complaint in (new and self.scorer.against_new(board, new),
+                          not may_lose and self.scorer.against_earlier(board, self.in_use[board])):
             if complaint:
-                self.complaints.append(f"week {self.week - FIRST_WEEK + 1} ({event or 'quiet'}): {complaint}; "
-                                       f"{decision['state']}, {decision['reason']}")
+                self.complain(event, f"{complaint}; {decision['state']}, {decision['reason']}")
+
+    def complain(self, event, text):
+        self.complaints.append(f"week {self.week - FIRST_WEEK + 1} ({event or 'quiet'}): {text}")
 
 
 def play(programs, seed, weeks, compares):
@@ -231,19 +264,38 @@ def play(programs, seed, weeks, compares):
         year.fleet.close()
     complaint = "".join("\n  " + line for line in year.complaints)
     counts = ", ".join(f"{count} {what}" for what, count in sorted(year.counts.items()))
-    print(f"seed {seed}, {year.world.kind}{'' if compares else ', without the comparison'}: {counts}; "
-          f"worst ratio {year.worst_ratio:.2f}; {complaint or 'passed'}", flush=True)
+    about = f"{year.kind}{' of 0.4' if year.is_older else ''}{'' if compares else ', without the comparison'}"
+    print(f"seed {seed}, {about}: {counts}; worst against a new model {year.scorer.worst:.3f}; {complaint or 'passed'}",
+          flush=True)
     if not complaint:
         shutil.rmtree(year.fleet.folder)
     return complaint
+
+
+def print_scatter(programs, seed, weeks):
+    """Without a fleet: the largest difference between two new models of the same rows."""
+    year = Year(programs, seed, weeks, True)
+    year.begin_logs()
+    for week in range(FIRST_WEEK, FIRST_WEEK + weeks if year.kind != "external" else 0):
+        year.world.drift(False)
+        for board, history in year.history.items():
+            history[:] = history[1:] + [year.rows(board, week, False)]
+        if week % NEW_MODEL_EVERY == 0:
+            pair = [year.scorer.new_models(year.history, one) for one in (0, week)]
+            for board in year.history:
+                for one, other in pair, reversed(pair):
+                    year.scorer.look_at(board, week, one[board])
+                    year.scorer.against_new(board, other[board])
+    print(f"seed {seed}, {year.kind}: {year.scorer.worst:.3f}", flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs")
     parser.add_argument("--seeds", type=seed_range, help="N or FIRST-LAST")
-    parser.add_argument("--weeks", type=int, default=12, help="at least 12")
+    parser.add_argument("--weeks", type=int, default=13, help="at least 13")
     parser.add_argument("--without-comparison", action="store_true", help="force each run's model on the boards")
+    parser.add_argument("--scatter", action="store_true", help="only compare new models with each other")
     parser.add_argument("--jobs", type=int, default=4, help="seeds at a time")
     parser.add_argument("--keep", action="store_true", help="keep the folders of failed seeds")
     options = parser.parse_args()
@@ -257,6 +309,9 @@ def main():
             shutil.copy(PYTHON / name, folder)
         become_ordinary_user(folder)
         with ThreadPoolExecutor(options.jobs) as pool:
+            if options.scatter:
+                list(pool.map(lambda case: print_scatter(folder, case[0], options.weeks), cases))
+                return 0
             complaints = list(pool.map(lambda case: play(folder, case[0], options.weeks, case[1]), cases + must_fail))
     finally:
         if options.keep:

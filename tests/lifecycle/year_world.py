@@ -9,32 +9,41 @@ import re
 
 from retrained_fleet import write
 
-# The last three have the logs of a regression.
-KINDS = ("classes", "regression", "forecast", "anomalies", "private", "external", "no holdout")
-OPTIONS = {"classes": ["--label", "y"], "forecast": ["--forecast", "y", "--ahead", "6h"], "anomalies": ["--anomalies"]}
+# In "faults" and "frost", one board is alone in knowing something that has no class name. "external", "no holdout"
+# and "private" have the logs of a regression.
+KINDS = ("classes", "regression", "faults", "forecast", "frost", "external", "anomalies", "no holdout", "private")
+OPTIONS = {"classes": ["--label", "y"], "faults": ["--label", "y"], "forecast": ["--forecast", "y", "--ahead", "6h"],
+           "anomalies": ["--anomalies"]}
 WEEKS_KEPT = {"large": 10, "medium": 5, "small": 3, "late": 4}
 MINUTES = {"large": 10, "medium": 30, "small": 60, "late": 30}  # between the rows of jobs without windows
 SIZE = {"large": 40, "medium": 2, "small": 1, "late": 3}  # of a forecast's load
 OWN_CLASS = {"large": "bearing", "medium": "dry", "small": "clog"}
 CENTRES = {"normal": (0, 0, 0), "idle": (-4, -4, 0), "bearing": (6, 0, 0), "dry": (0, 6, 0), "clog": (0, 0, 6)}
 START = datetime.datetime(2025, 1, 6)
-QUICK = """state.durability = "snapshot"
-round = { agents = 3, retrain_share = 0.5, heartbeat_s = 0.25, silence_s = 4, rejoin_s = 4, wait_s = 2, """ \
-    """deadline_min_s = 0.3, deadline_max_s = 4 }
-stop.rounds = 400
-"""
+TIMES = {"heartbeat_s": 0.25, "silence_s": 4, "rejoin_s": 4, "wait_s": 2, "deadline_min_s": 0.3, "deadline_max_s": 4}
+QUICK = "".join(f"round.{key} = {seconds}\n" for key, seconds in TIMES.items()) + "stop.rounds = 400\n"
 # The noise has no seed, so it is kept small.
 PRIVACY = "privacy = { epsilon = 32, ranges = { u = [7, 13], v = [7, 13], w = [7, 13], y = [-2, 6] } }\n"
-EXTERNAL = 'name = "j"\nmodel = { type = "external", parameters = 3, start = "start.safetensors" }\n'
+EXTERNAL = """name = "j"
+round.agents = 3
+round.retrain_share = "all"
+[model]
+type = "external"
+parameters = 3
+start = "start.safetensors"
+"""
 
 
-def job_of(kind, written):
-    """The job that `init` has `written`, with fewer rounds and shorter waits."""
+def job_of(kind, written, is_older):
+    """The job that `init` has `written`, with fewer rounds and shorter waits. `is_older`: as version 0.4 wrote it."""
+    dropped = {"private": "|stop.early|evaluate|time", "no holdout": "|stop.early|evaluate"}.get(kind, "")
+    job = QUICK + re.sub(rf"(?m)^(stop.rounds{dropped})[. ].*\n", "", written)
     if kind == "external":
-        return EXTERNAL + QUICK.replace("400", "60")
-    dropped = {"private": "|evaluate|time", "no holdout": "|evaluate"}.get(kind, "")
-    job = re.sub(rf"(?m)^(round|stop{dropped})[. ].*\n", "", written)
-    return (PRIVACY if kind == "private" else "") + QUICK + job
+        job = QUICK.replace("400", "60") + EXTERNAL
+    if is_older:
+        job = job.replace('retrain_share = "all"', "retrain_share = 0.5")
+        job = job.replace("[model]", '[model]\nretrain = "continue"')
+    return (PRIVACY if kind == "private" else "") + job
 
 
 class World:
@@ -45,12 +54,16 @@ class World:
         self.angle = random.Random(seed).uniform(0, 2 * math.pi)
         self.changed = False
 
+    def weeks_kept(self, board):
+        """A log of one week often has no held-out day."""
+        return 1 if board == "medium" and self.kind in ("classes", "faults") else WEEKS_KEPT[board]
+
     def drift(self, lasting_change):
         self.angle += 1.5 if lasting_change else 0.01
         self.changed |= lasting_change
 
     def rows(self, board, week, later=False, faults=True):
-        """One week of [time, u, v, w, y, fault]. `later` rows are for scoring: four weeks, with every class."""
+        """One week of [time, u, v, w, y, fault or 0]. `later` rows are for scoring: four weeks, with every class."""
         dice = random.Random(f"{self.seed} {board} {week} {later}")
         minutes = 20 if self.kind == "anomalies" else 60 if later or self.kind == "forecast" else MINUTES[board]
         keep = 0.85 ** (minutes / 60)
@@ -63,15 +76,17 @@ class World:
             fault = faults and 0 <= hours % 168 - begin < 14
             name = list(OWN_CLASS.values())[int(hours // 168) % 3] if later else OWN_CLASS.get(board)
             u, v, w, y = self.readings(board, hours, slow, fault and (name or "normal"), dice)
-            rows.append([START + datetime.timedelta(weeks=week, hours=hours), 10 + u, 10 + v, 10 + w, y, int(fault)])
+            rows.append([START + datetime.timedelta(weeks=week, hours=hours), 10 + u, 10 + v, 10 + w, y,
+                         name if fault else 0])
         return rows
 
     def readings(self, board, hours, slow, fault, dice):
         day = math.sin(hours * math.pi / 12)
-        if self.kind == "classes":
+        if self.kind in ("classes", "faults"):
             state = fault or ("idle" if hours % 24 < 6 else "normal")
+            label = "fault" if self.kind == "faults" and state in OWN_CLASS.values() else state
             return [centre + 0.6 * one + dice.gauss(0, 0.5) + 0.3 * day - 3 * self.changed
-                    for centre, one in zip(CENTRES[state], slow)] + [state]
+                    for centre, one in zip(CENTRES[state], slow)] + [label]
         if self.kind == "anomalies":
             load = day + 0.4 * slow[0]
             return (2 * load + dice.gauss(0, 0.2) + 3 * self.changed, load + dice.gauss(0, 0.1) - 1.5 * bool(fault),
@@ -81,12 +96,14 @@ class World:
             return *slow, SIZE[board] * (usual + 5 * (dice.random() < 0.02))
         along = slow[0] * math.cos(self.angle) + slow[1] * math.sin(self.angle)
         offset = random.Random(f"{self.seed} {board}").uniform(-0.3, 0.3)
-        return *slow, abs(along) + 0.7 * along + 0.2 * day + offset + dice.gauss(0, 0.15) + 3 * (dice.random() < 0.01)
+        frost = self.kind == "frost" and fault == OWN_CLASS["medium"]
+        noise = dice.gauss(0, 0.7 if self.kind == "regression" else 0.15) + 3 * (dice.random() < 0.01)
+        return *slow[:2], slow[2] - 6 * frost, abs(along) + 0.7 * along + 0.2 * day + offset + 4 * frost + noise
 
 
-def in_wrong_unit(rows):
+def in_wrong_unit(rows, sensor=False):
     """The target, or else a sensor, is a thousand times as large."""
-    column = 1 if isinstance(rows[0][4], str) else 4
+    column = 1 if sensor or isinstance(rows[0][4], str) else 4
     return [row[:column] + [1000 * row[column]] + row[column + 1:] for row in rows]
 
 

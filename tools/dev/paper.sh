@@ -23,7 +23,7 @@ run_paper() { # STUDY [ARGUMENT...]
     fig2 | unequal | combinations | batches | liars | absence | distribution | traffic | optimisers)
       need_packages build paper demo
       ;;
-    sets)
+    sets | nights)
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper digits
       ;;
@@ -31,7 +31,7 @@ run_paper() { # STUDY [ARGUMENT...]
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, traffic, sets, curves"
+        "smoothness, estimates, liars, absence, distribution, traffic, sets, nights, curves"
       ;;
   esac
   build_preset release "${targets[@]}"
