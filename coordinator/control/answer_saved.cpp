@@ -43,7 +43,7 @@ Status add_last_round(Store& store, StatusAnswer& answer) {
   if (!last) return last.error();
   if (!*last) return {};
   answer.round = (*last)->value + 1;
-  return store.rounds_from(**last, [&](const StoredRound& round) {
+  return store.figures_from(**last, [&](const StoredRound& round) {
     answer.rate = double{round.rate};
     answer.train_loss = known(round.train_loss);
     answer.training_s = round.elapsed_s;

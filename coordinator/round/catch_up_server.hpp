@@ -32,6 +32,9 @@ class CatchUpServer {
   std::vector<std::vector<Bytes>> answer(const CatchUpRequest& request, const Replica& replica,
                                          std::uint32_t deadline_ms);
 
+  /// Call it when nobody reads a snapshot.
+  void release_snapshots() { serving_ = before_ = nullptr; }
+
   /// A copy of `replica`. Repeated calls in the same round share one copy, which is released with
   /// its last user.
   SharedSnapshot freeze(const Replica& replica);

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <variant>
@@ -144,12 +145,15 @@ struct SaveRound {
   SharedBytes controller;  ///< state for the next rates, weights and outcomes
   RoundReport report;
   std::vector<std::string> agents;
+  Bytes votes = {};  ///< if there are any, they are saved in place of controller.rest()
 };
 /// `parameters` is a view of the machine's replica, valid until the next step().
 struct SaveSnapshot {
   RoundId next_round;
   std::uint64_t digest = 0;
   std::span<const float> parameters;
+  /// Set if the run ends or is stopped: SaveRound::controller of its last round.
+  std::optional<SharedBytes> last_controller = {};
 };
 /// Evaluate the parameters on the test data, if there are any, then send the event Evaluated.
 struct Evaluate {

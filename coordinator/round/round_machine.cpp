@@ -162,7 +162,7 @@ void RoundMachine::on(Instant now, const RunAbandoned& event) {
 }
 
 void RoundMachine::break_off(const char* why) {
-  if (begun()) save_snapshot();
+  if (begun()) save_last_snapshot();
   publish(
       Goodbye{run_, GoodbyeReason::Stopped, why, replica_.next_round(), replica_.digest(), 0, 0});
   finish();
@@ -205,7 +205,7 @@ void RoundMachine::check_stop(Instant now) {
                                    counted(rounds, "round"));
   if (phase_ != Phase::Voting || !end_.begin_if_due(now, evaluations_.best())) return;
   phase_ = Phase::Finishing;
-  save_snapshot();
+  save_last_snapshot();
   if (job_.evaluate.holdout)
     evaluations_.open(now, catch_up_);  // agents evaluate the final parameters
   if (merger_.tensors()) merger_.open_final(now, catch_up_.freeze(replica_));
@@ -239,8 +239,15 @@ void RoundMachine::publish(const Message& message) {
   out_.add(Publish{encode(message), std::move(peers)});
 }
 
-void RoundMachine::save_snapshot() {
-  out_.add(SaveSnapshot{replica_.next_round(), replica_.digest(), replica_.parameters()});
+/// The snapshot after the last round is left to check_stop().
+bool RoundMachine::is_snapshot_due(RoundId next_round) const {
+  return next_round.value % std::max<std::uint64_t>(1, job_.state.snapshot_every) == 0 &&
+         next_round.value < job_.stop.rounds;
+}
+
+void RoundMachine::save_last_snapshot() {
+  out_.add(SaveSnapshot{replica_.next_round(), replica_.digest(), replica_.parameters(),
+                        rule_->state(controller_->state())});
 }
 
 namespace {

@@ -176,7 +176,8 @@ class RoundMachine {
   void try_finish(Instant now);
 
   void publish(const Message& message);
-  void save_snapshot();
+  bool is_snapshot_due(RoundId next_round) const;
+  void save_last_snapshot();
   void break_off(const char* why);
   void finish();
   Welcome welcome_for(const Member& member) const;

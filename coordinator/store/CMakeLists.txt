@@ -1,6 +1,6 @@
 # The state file of a run, and a store in memory for the simulation, which does not need SQLite.
 add_library(signet_store STATIC fleet_file.cpp round_journal.cpp set_aside.cpp sqlite_handle.cpp sqlite_round_rows.cpp
-  sqlite_schema.cpp sqlite_store.cpp thinning.cpp)
+  sqlite_schema.cpp sqlite_store.cpp thinning.cpp vote_journal.cpp)
 add_library(signet::store ALIAS signet_store)
 target_link_libraries(signet_store
   PUBLIC signet::base signet::identity

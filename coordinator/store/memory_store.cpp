@@ -20,6 +20,7 @@ std::shared_ptr<const StoredRound> pruned_round(const StoredRound& round) {
   figures.ties.clear();
   figures.controller = {};
   figures.agents.clear();
+  figures.votes.clear();
   return std::make_shared<const StoredRound>(std::move(figures));
 }
 
@@ -128,24 +129,44 @@ Status MemoryStore::save_round(const StoredRound& round) {
   return {};
 }
 
-void MemoryStore::prune() {
-  auto& rounds = disk_->written_.rounds;
-  auto& snapshots = disk_->written_.snapshots;
-  while (snapshots.size() > 2) snapshots.erase(snapshots.begin());
-  if (snapshots.size() < 2) return;
-  for (auto& [id, round] : rounds) {
-    if (id >= snapshots.begin()->first) break;
-    if (!round->signs.empty()) round = pruned_round(*round);
+void MemoryStore::prune_before(RoundId oldest) {
+  for (auto& [id, round] : disk_->written_.rounds) {
+    if (id < oldest && !round->signs.empty()) round = pruned_round(*round);
+    if (round->votes.empty()) continue;
+    StoredRound without = *round;
+    without.votes.clear();
+    round = std::make_shared<const StoredRound>(std::move(without));
   }
 }
 
-Status MemoryStore::save_snapshot(const SnapshotView& snapshot) {
-  if (auto room = take_room(); !room) return room;
+void MemoryStore::add_snapshot(const SnapshotView& snapshot) {
   disk_->written_.snapshots[snapshot.next_round] = std::make_shared<const StoredSnapshot>(
       StoredSnapshot{snapshot.next_round,
                      snapshot.digest,
                      {snapshot.parameters.begin(), snapshot.parameters.end()}});
-  prune();
+}
+
+Status MemoryStore::save_snapshot(const SnapshotView& snapshot) {
+  if (auto room = take_room(); !room) return room;
+  add_snapshot(snapshot);
+  auto& snapshots = disk_->written_.snapshots;
+  while (snapshots.size() > 2) snapshots.erase(snapshots.begin());
+  prune_before(snapshots.size() < 2 ? RoundId{0} : snapshots.begin()->first);
+  synchronise();
+  return {};
+}
+
+Status MemoryStore::save_last_snapshot(const SnapshotView& snapshot,
+                                       const SharedBytes& controller) {
+  if (auto room = take_room(); !room) return room;
+  disk_->written_.snapshots.clear();
+  add_snapshot(snapshot);
+  if (auto& rounds = disk_->written_.rounds; !rounds.empty()) {
+    StoredRound last = *rounds.rbegin()->second;
+    if (!last.votes.empty()) last.controller = controller;
+    rounds.rbegin()->second = std::make_shared<const StoredRound>(std::move(last));
+    prune_before(rounds.rbegin()->first);
+  }
   synchronise();
   return {};
 }

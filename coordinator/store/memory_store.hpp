@@ -65,6 +65,7 @@ class MemoryStore final : public Store {
   Status save_round(const StoredRound& round) override;
   Status tidy() override { return {}; }
   Status save_snapshot(const SnapshotView& snapshot) override;
+  Status save_last_snapshot(const SnapshotView& snapshot, const SharedBytes& controller) override;
   Status save_evaluation(const Evaluated& evaluation) override;
   Status save_ending(const StoredEnding& ending) override;
   Status save_blob(Blob which, ByteView content) override;
@@ -82,7 +83,8 @@ class MemoryStore final : public Store {
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk) : disk_(std::move(disk)) {}
   Status take_room();
   void synchronise();
-  void prune();
+  void prune_before(RoundId oldest);
+  void add_snapshot(const SnapshotView& snapshot);
 
   std::shared_ptr<MemoryDisk> disk_;
 };

@@ -11,6 +11,7 @@
 #include "core/base/digest.hpp"
 #include "core/model/network.hpp"
 #include "core/model/spec.hpp"
+#include "core/rules/table.hpp"
 #include "core/wire/tensors_codec.hpp"
 
 namespace signet {
@@ -50,12 +51,30 @@ Status check_job(Store& store, const RunHeader& header, const Job& job, std::siz
   return {};
 }
 
+/// Turns `controller` from the state before a round that was saved with its votes into that after
+/// it.
+Status recount(const Job& job, const StoredRound& stored, const SignVector& signs,
+               Bytes& controller) {
+  const auto rule = make_vote_rule(job, signs.dimension());
+  const auto restored = rule->restore(controller);
+  const auto counted = restored ? rule->recount(stored.round, stored.votes) : restored.error();
+  if (!counted || *counted != signs)
+    return Error{ErrorKind::Corrupt,
+                 "the state file is damaged: the saved votes of round " +
+                     std::to_string(stored.round.value) +
+                     " do not lead to its update; restore a copy or start over with --fresh"};
+  const SharedBytes after = rule->state({});
+  controller.assign(stored.controller.first().begin(), stored.controller.first().end());
+  controller.insert(controller.end(), after.rest().begin(), after.rest().end());
+  return {};
+}
+
 // Updates before the newest snapshot are only added to the log; newer ones are applied, and their
 // digests checked.
-Status replay(Store& store, const ModelSpec& model, RunState& state) {
+Status replay(Store& store, const Job& job, RunState& state) {
   const RoundId from = state.next_round;
   const std::uint64_t back = std::min<std::uint64_t>(from.value, kLogRounds);
-  Replica replica(std::move(state.parameters), from, frozen_part(model));
+  Replica replica(std::move(state.parameters), from, frozen_part(job.model));
   auto replayed =
       store.rounds_from(RoundId{from.value - back}, [&](const StoredRound& stored) -> Status {
         const bool before = stored.round < from;
@@ -70,9 +89,14 @@ Status replay(Store& store, const ModelSpec& model, RunState& state) {
                              "copy or start over with --fresh"};
           replica.apply((*update)->rate, (*update)->signs, (*update)->ties);
         }
+        if (stored.votes.empty()) {
+          state.controller = stored.controller.joined();
+        } else if (auto counted = recount(job, stored, (*update)->signs, state.controller);
+                   !counted) {
+          return counted;
+        }
         state.recent.push_back(std::move(*update));
         if (state.recent.size() > kLogRounds) state.recent.erase(state.recent.begin());
-        state.controller = stored.controller.joined();
         state.expected = stored.agents;
         state.elapsed_s = stored.elapsed_s;
         return {};
@@ -179,7 +203,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
     if (auto taken = take_given(plan, state); !taken) return taken.error();
     if (auto done = save_given(store, state); !done) return done.error();
   }
-  if (auto replayed = replay(store, plan.job.model, state); !replayed) return replayed.error();
+  if (auto replayed = replay(store, plan.job, state); !replayed) return replayed.error();
 
   auto agents = store.agents();
   if (!agents) return agents.error();
@@ -241,7 +265,9 @@ Status save(Store& store, const SaveRound& action) {
   stored.digest = update.digest;
   stored.signs = to_bytes(update.signs.bytes());
   if (!update.ties.empty()) stored.ties = to_bytes(update.ties.bytes());
-  stored.controller = action.controller;
+  stored.votes = action.votes;
+  stored.controller =
+      action.votes.empty() ? action.controller : SharedBytes(to_bytes(action.controller.first()));
   stored.train_loss = action.report.train_loss;
   stored.elapsed_s = action.report.elapsed_s;
   stored.voters = update.voters;
@@ -252,7 +278,9 @@ Status save(Store& store, const SaveRound& action) {
 }
 
 Status save(Store& store, const SaveSnapshot& action) {
-  return store.save_snapshot({action.next_round, action.digest, action.parameters});
+  const SnapshotView snapshot{action.next_round, action.digest, action.parameters};
+  return action.last_controller ? store.save_last_snapshot(snapshot, *action.last_controller)
+                                : store.save_snapshot(snapshot);
 }
 
 Status save(Store& store, const SaveHoldout& action) {

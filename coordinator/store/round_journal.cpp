@@ -16,7 +16,8 @@
 namespace signet {
 namespace round_journal {
 
-constexpr std::uint64_t kMagic = 0x31646e756f726773;  // "sground1"
+constexpr std::uint64_t kMagic = 0x31646e756f726773;           // "sground1"
+constexpr std::uint64_t kMagicWithVotes = 0x32646e756f726773;  // "sground2"
 
 // Synchronising a file that has grown also writes some blocks of the file system's own journal. Up
 // to this size of a record, zeros that are written ahead cost the disk less than that.
@@ -39,6 +40,7 @@ std::uint64_t checksum_of(const Head& head) {
 
 Head head_of(const StoredRound& round, RunId run, ByteView names) {
   Head head;
+  if (!round.votes.empty()) head.magic = kMagicWithVotes;
   head.run = run.value;
   head.round = round.round.value;
   head.rate = std::bit_cast<std::uint32_t>(round.rate);
@@ -86,13 +88,14 @@ std::optional<std::uint64_t> size_of(const Head& head, std::uint64_t room) {
 /// valid record of `run`.
 Result<std::optional<std::uint64_t>> read_record(const PlainFile& file, std::uint64_t at,
                                                  std::uint64_t end, RunId run,
-                                                 RoundJournal::Part part, StoredRound& round) {
+                                                 RoundJournal::Part part, Head& head,
+                                                 StoredRound& round) {
   using None = std::optional<std::uint64_t>;
-  Head head;
   if (end - at < sizeof head) return None();
   const auto got = file.read_at(at, std::as_writable_bytes(std::span(&head, 1)));
   if (!got) return got.error();
-  if (!*got || head.magic != kMagic || head.run != run.value || head.checksum != checksum_of(head))
+  if (!*got || (head.magic != kMagic && head.magic != kMagicWithVotes) || head.run != run.value ||
+      head.checksum != checksum_of(head))
     return None();
   const auto size = size_of(head, end - at);
   if (!size) return None();
@@ -120,7 +123,7 @@ Result<std::optional<std::uint64_t>> read_record(const PlainFile& file, std::uin
 }  // namespace round_journal
 
 RoundJournal::RoundJournal(const std::string& path, std::optional<std::uint64_t> bytes_max)
-    : bytes_max_(bytes_max) {
+    : bytes_max_(bytes_max), votes_(path + "-votes") {
   const auto names = paths(path);
   for (std::size_t i = 0; i < names.size(); ++i) segments_.at(i).path = names.at(i);
 }
@@ -143,11 +146,14 @@ Status RoundJournal::take_from(const std::string& link) {
   return {};
 }
 
-Status RoundJournal::open(RunId run, std::optional<RoundId> in_file) {
+Status RoundJournal::open(RunId run, std::optional<RoundId> in_file, RoundId snapshot) {
   run_ = run;
+  if (auto opened = votes_.open(snapshot); !opened) return opened;
   for (Segment& segment : segments_)
     if (exists(segment.path))
-      if (auto opened = open(segment); !opened) return opened;
+      if (auto opened = open(segment, snapshot); !opened) return opened;
+  // The last process may have ended between a snapshot and their deletion.
+  if (auto gone = has_votes_ ? Status() : remove_votes(); !gone) return gone;
   const auto& [a, b] = segments_;
   current_ = !b.empty() && (a.empty() || b.first > a.first) ? 1 : 0;
   Segment& earlier = segments_[1 - current_];
@@ -171,16 +177,22 @@ Status RoundJournal::empty_out(Segment& segment) {
   return segment.file->synchronise();
 }
 
-Status RoundJournal::open(Segment& segment) {
+Status RoundJournal::open(Segment& segment, RoundId snapshot) {
   auto file = PlainFile::open(segment.path);
   if (!file) return file.error();
   const auto size = file->size();
   if (!size) return size.error();
+  round_journal::Head head;
   StoredRound round;
   for (;;) {
-    const auto next = round_journal::read_record(*file, segment.end, *size, run_, Part::All, round);
+    const auto next =
+        round_journal::read_record(*file, segment.end, *size, run_, Part::All, head, round);
     if (!next) return next.error();
     if (!*next || (!segment.empty() && round.round != segment.next)) break;
+    if (head.magic == round_journal::kMagicWithVotes && round.round >= snapshot) {
+      if (!votes_.has(round.round, head.checksum)) break;
+      has_votes_ = true;
+    }
     if (segment.empty()) segment.first = round.round;
     segment.next = round.round.next();
     segment.end = **next;
@@ -220,9 +232,10 @@ Status RoundJournal::visit(const Segment& segment, RoundId first, Part part,
                            const Visit& visit) const {
   std::uint64_t at = 0;
   for (RoundId expected = segment.first; expected < segment.next; expected = expected.next()) {
+    round_journal::Head head;
     StoredRound round;
-    const auto next = round_journal::read_record(*segment.file, at, segment.end, run_,
-                                                 expected < first ? Part::Figures : part, round);
+    const auto next = round_journal::read_record(
+        *segment.file, at, segment.end, run_, expected < first ? Part::Figures : part, head, round);
     if (!next) return next.error();
     if (!*next || round.round != expected)
       return error_in({segment.path}, ErrorKind::Corrupt,
@@ -230,6 +243,11 @@ Status RoundJournal::visit(const Segment& segment, RoundId first, Part part,
                       "restore a copy");
     at = **next;
     if (expected < first) continue;
+    if (part == Part::All && votes_.has(expected, head.checksum)) {
+      auto votes = votes_.read(expected);
+      if (!votes) return votes.error();
+      round.votes = *std::move(votes);
+    }
     if (auto visited = visit(round); !visited) return visited;
   }
   return {};
@@ -254,6 +272,9 @@ Status RoundJournal::append(const StoredRound& round) {
   for (const ByteView part : parts) end += part.size();
   if (bytes_max_ && end > *bytes_max_)
     return system_error(ENOSPC, segment.path, "cannot be written");
+  if (!round.votes.empty())
+    if (auto written = votes_.append(round.round, head.checksum, round.votes); !written)
+      return written;
   if (auto written = segment.file->write_at(segment.end, parts); !written) {
     // Removes old data after the record: otherwise a partially written record could look complete
     // after a power cut.
@@ -261,6 +282,7 @@ Status RoundJournal::append(const StoredRound& round) {
     if (segment.file->resize(segment.end)) std::ignore = segment.file->synchronise();
     return written;
   }
+  has_votes_ = has_votes_ || !round.votes.empty();
   last_size_ = end - segment.end;
   segment.end = end;
   segment.size = std::max(segment.size, end);
@@ -273,12 +295,13 @@ Status RoundJournal::synchronise() {
   for (Segment& segment : segments_)
     if (segment.file)
       if (auto done = segment.file->synchronise(); !done) return done;
-  return {};
+  return votes_.synchronise();
 }
 
 Status RoundJournal::synchronise_newest() {
   Segment& segment = segments_[current_];
   if (!segment.file) return {};
+  if (auto done = votes_.synchronise(); !done) return done;
   if (last_size_ <= round_journal::kSmallRecord && segment.end + last_size_ > segment.size) {
     const Bytes zeros(round_journal::kZerosAhead);
     // A disk without room for them may still have room for rounds, which then make the file grow.
@@ -297,7 +320,13 @@ void RoundJournal::turn(RoundId oldest) {
   current_ = 1 - current_;
 }
 
+Status RoundJournal::remove_votes() {
+  has_votes_ = false;
+  return votes_.remove();
+}
+
 Status RoundJournal::remove() {
+  if (auto gone = remove_votes(); !gone) return gone;
   for (Segment& segment : segments_) {
     segment = Segment{std::move(segment.path), std::nullopt, 0, 0, {}, {}};
     if (auto gone = remove_file(segment.path); !gone) return gone;

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "coordinator/store/store.hpp"
+#include "coordinator/store/vote_journal.hpp"
 #include "core/platform/files/plain_file.hpp"
 
 // Internal to coordinator/store: rounds that are not in the state file yet.
@@ -26,6 +27,9 @@ namespace signet {
 /// rounds; a partially written or old record ends it. After a power cut, an overwritten file may
 /// contain old records. The rounds between them and the other file are in the state file then.
 ///
+/// The votes of rounds are in a third file (VoteJournal), which each snapshot deletes. After the
+/// newest snapshot, a record whose votes were lost is not valid.
+///
 /// All methods fail like PlainFile, or with Corrupt if a record was damaged.
 class RoundJournal {
  public:
@@ -42,12 +46,16 @@ class RoundJournal {
   /// earlier versions wrote it, to this one's place. The state file must be locked.
   Status take_from(const std::string& link);
   /// Finds the saved rounds of `run` and removes invalid data after them. `in_file`: the last round
-  /// in the state file.
-  Status open(RunId run, std::optional<RoundId> in_file = std::nullopt);
+  /// in the state file. `snapshot`: the round after its newest snapshot.
+  Status open(RunId run, std::optional<RoundId> in_file = std::nullopt, RoundId snapshot = {});
   /// Records that are appended from now on belong to this run.
   void set_run(RunId run) { run_ = run; }
   std::optional<RoundId> first() const;
   std::optional<RoundId> last() const;
+  /// The size of the rounds in bytes, without their votes.
+  std::uint64_t bytes() const { return segments_[0].end + segments_[1].end; }
+  /// True if a round has votes.
+  bool has_votes() const { return has_votes_; }
   /// Calls `visit` for the rounds from `first` on, in order, until it returns an error.
   Status visit(RoundId first, Part part, const Visit& visit) const;
 
@@ -60,6 +68,8 @@ class RoundJournal {
   Status synchronise_newest();
   /// Call after a snapshot, when all rounds before `oldest` are in the state file and on the disk.
   void turn(RoundId oldest);
+  /// Call when a snapshot is on the disk.
+  Status remove_votes();
   /// Deletes the files. All rounds must be in the state file and on the disk.
   Status remove();
 
@@ -72,7 +82,7 @@ class RoundJournal {
     RoundId first, next;     ///< equal if there are no rounds
     bool empty() const { return first == next; }
   };
-  Status open(Segment& segment);
+  Status open(Segment& segment, RoundId snapshot);
   static Status empty_out(Segment& segment);
   Status visit(const Segment& segment, RoundId first, Part part, const Visit& visit) const;
 
@@ -81,6 +91,8 @@ class RoundJournal {
   std::uint64_t last_size_ = 0;  ///< of the last record that was appended
   std::array<Segment, 2> segments_;
   std::size_t current_ = 0;  ///< the file for new rounds; the other one has earlier rounds
+  VoteJournal votes_;
+  bool has_votes_ = false;
 };
 
 }  // namespace signet

@@ -10,8 +10,8 @@
 namespace signet {
 namespace set_aside_detail {
 
-// Suffixes of the files of a state: SQLite's and those of RoundJournal::paths().
-constexpr std::array kParts{"", "-wal", "-shm", "-rounds-a", "-rounds-b"};
+// Suffixes of the files of a state: SQLite's and those of RoundJournal.
+constexpr std::array kParts{"", "-wal", "-shm", "-rounds-a", "-rounds-b", "-votes"};
 
 /// Checks that this is an unused state file; closing it merges its log. Returns false if its run
 /// never began.

@@ -15,6 +15,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
 
 namespace signet {
 namespace sqlite_store {
@@ -25,6 +26,10 @@ constexpr std::size_t kPartFloats = (1U << 20U) / sizeof(float);  // 1 MiB
 constexpr std::size_t kRowSize = std::size_t{2} << 12;
 // Size at which the log is merged into the file, while no agent waits.
 constexpr std::size_t kLogMax = std::size_t{32} << 20;
+// A larger journal stays beside the closed file, because the event loop may be waiting.
+constexpr std::uint64_t kSettledMax = std::uint64_t{32} << 20;
+// After the last snapshot, the file is rewritten if so many pages are free, and an eighth of all.
+constexpr std::int64_t kFreePagesMin = 256;
 
 const char* table_of(Blob blob) {
   switch (blob) {
@@ -46,6 +51,9 @@ class SqliteStore final : public Store {
     // If it fails, the next opening uses the journal. Not after a failed start(), because the
     // journal may belong to another process.
     if (has_journal_) std::ignore = settle();
+    if (!shrinks_) return;
+    if (auto shrunk = shrink(); !shrunk)
+      log_warning("the state file keeps its unused space: {}", shrunk.error().message);
   }
 
   Status start(Durability durability, const SqliteOptions& options);
@@ -70,6 +78,7 @@ class SqliteStore final : public Store {
   Status save_round(const StoredRound& round) override;
   Status tidy() override;
   Status save_snapshot(const SnapshotView& snapshot) override;
+  Status save_last_snapshot(const SnapshotView& snapshot, const SharedBytes& controller) override;
   Status save_evaluation(const Evaluated& evaluation) override {
     logged_ += kRowSize;
     return file_.run(
@@ -107,7 +116,10 @@ class SqliteStore final : public Store {
   Result<RoundId> oldest_needed();
   Status check_follows(RoundId round);
   Status move_rounds(RoundId oldest, RoundId end);
+  Status move_last_round(RoundId last, const SharedBytes& controller);
+  Result<std::int64_t> number(std::string_view sql);
   Status settle();
+  Status shrink();
   Status drop_journal();
   Status open_journal();
   Result<bool> has_table(std::string_view name);
@@ -122,17 +134,18 @@ class SqliteStore final : public Store {
   Thinning thinning_;
   bool has_journal_ = false;  // this process has the lock
   bool each_round_ = false;   // rounds must survive a power cut
+  bool shrinks_ = false;      // the last snapshot has freed pages
   std::size_t logged_ = 0;    // approximate size of the log in bytes
 };
 
 Status SqliteStore::start(Durability durability, const SqliteOptions& options) {
   // Without the exclusive mode, SQLite would need shared memory beside the file. The rollback
   // journal of a new file must be deleted permanently: if it reappeared after a power cut, SQLite
-  // would undo the run.
+  // would undo the run. Some builds of SQLite would overwrite each deleted snapshot with zeros.
   if (auto set =
           file_.execute("PRAGMA busy_timeout = " + std::to_string(options.lock_wait.count()) +
                         "; PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = EXTRA;"
-                        " PRAGMA fullfsync = ON");
+                        " PRAGMA fullfsync = ON; PRAGMA secure_delete = OFF");
       !set)
     return set;
   if (file_.read_only())
@@ -169,7 +182,12 @@ Status SqliteStore::open_journal() {
   if (!last) return last.error();
   if (given_ != file_.path())
     if (auto taken = journal_.take_from(given_); !taken) return taken;
-  if (auto opened = journal_.open(*run ? (*run)->run : RunId{}, *last); !opened) return opened;
+  const auto snapshot = number("SELECT max(next_round) FROM snapshots");
+  if (!snapshot) return snapshot.error();
+  if (auto opened = journal_.open(*run ? (*run)->run : RunId{}, *last,
+                                  RoundId{static_cast<std::uint64_t>(*snapshot)});
+      !opened)
+    return opened;
   // Rounds of this run that do not follow those in the file: the file is an older copy.
   const auto first = journal_.first();
   if (first && *last && *first > (*last)->next())
@@ -262,15 +280,22 @@ Status SqliteStore::save_round(const StoredRound& round) {
   return each_round_ ? journal_.synchronise_newest() : Status();
 }
 
-/// The first round that may have to be replayed; see the comment on pruning in store.hpp.
-Result<RoundId> SqliteStore::oldest_needed() {
-  auto rows = file_.query(
-      "SELECT CASE WHEN count(DISTINCT next_round) >= 2 THEN min(next_round) ELSE 0 END"
-      " FROM snapshots");
+/// The result of a statement with one row and one column; 0 for NULL.
+Result<std::int64_t> SqliteStore::number(std::string_view sql) {
+  auto rows = file_.query(sql);
   if (!rows) return rows.error();
   const auto any = rows->next();
   if (!any) return any.error();
-  return RoundId{rows->unsigned_integer(0)};
+  return rows->integer(0);
+}
+
+/// The first round that may have to be replayed; see the comment on pruning in store.hpp.
+Result<RoundId> SqliteStore::oldest_needed() {
+  const auto oldest = number(
+      "SELECT CASE WHEN count(DISTINCT next_round) >= 2 THEN min(next_round) ELSE 0 END"
+      " FROM snapshots");
+  if (!oldest) return oldest.error();
+  return RoundId{static_cast<std::uint64_t>(*oldest)};
 }
 
 /// Moves the rounds before `end` from the journal to the file; only their figures for those before
@@ -292,9 +317,31 @@ Status SqliteStore::move_rounds(RoundId oldest, RoundId end) {
   return journal_.visit(std::max(first, oldest), RoundJournal::Part::All, rows);
 }
 
-/// Moves all rounds from the journal, so that the state is a single file.
+/// Moves the round `last` from the journal to the file, unless it is there.
+Status SqliteStore::move_last_round(RoundId last, const SharedBytes& controller) {
+  const auto in_file = last_in_file();
+  if (!in_file) return in_file.error();
+  if (*in_file == last) return {};
+  return journal_.visit(last, RoundJournal::Part::All, [&](const StoredRound& round) {
+    if (round.votes.empty()) return insert_round_rows(file_, round);
+    StoredRound whole = round;
+    whole.controller = controller;
+    return insert_round_rows(file_, whole);
+  });
+}
+
+Status SqliteStore::shrink() {
+  const auto pages = number("PRAGMA page_count"), unused = number("PRAGMA freelist_count");
+  if (!pages || !unused) return pages ? unused.error() : pages.error();
+  if (*unused < std::max(kFreePagesMin, *pages / 8)) return {};
+  if (auto rewritten = file_.execute("VACUUM"); !rewritten) return rewritten;
+  return synchronise();
+}
+
+/// Moves all rounds from the journal, so that the state is a single file. Votes never go there.
 Status SqliteStore::settle() {
   if (!journal_.last()) return journal_.remove();
+  if (journal_.has_votes() || journal_.bytes() > kSettledMax) return {};
   SqliteTransaction transaction(file_);
   if (auto begun = transaction.begin(); !begun) return begun;
   const auto oldest = oldest_needed();
@@ -377,7 +424,28 @@ Status SqliteStore::save_snapshot(const SnapshotView& snapshot) {
   if (auto committed = transaction.commit(); !committed) return committed;
   if (auto done = synchronise(); !done) return done;
   journal_.turn(*oldest);
-  return {};
+  return journal_.remove_votes();
+}
+
+Status SqliteStore::save_last_snapshot(const SnapshotView& snapshot,
+                                       const SharedBytes& controller) {
+  const auto saved = last_round();
+  if (!saved) return saved.error();
+  const RoundId last = saved->value_or(RoundId{0});
+  SqliteTransaction transaction(file_);
+  if (auto begun = transaction.begin(); !begun) return begun;
+  const auto oldest_before = oldest_needed();
+  if (!oldest_before) return oldest_before.error();
+  // First, so that their pages are used again.
+  if (auto gone = file_.run("DELETE FROM snapshots"); !gone) return gone;
+  if (auto gone = file_.run("DELETE FROM updates WHERE round < ?", last.value); !gone) return gone;
+  if (auto inserted = insert_parts(snapshot); !inserted) return inserted;
+  if (auto moved = move_rounds(last, last); !moved) return moved;
+  if (auto moved = move_last_round(last, controller); !moved) return moved;
+  if (auto thinned = thinning_.step(file_, *oldest_before, last); !thinned) return thinned;
+  if (auto committed = transaction.commit(); !committed) return committed;
+  shrinks_ = true;
+  return drop_journal();
 }
 
 Result<StoredSnapshot> SqliteStore::load_snapshot(RoundId next_round,

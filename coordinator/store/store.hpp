@@ -31,6 +31,9 @@ struct StoredRound {
   double elapsed_s = 0;      ///< training time of the run so far, over all restarts
   std::uint32_t voters = 0, abstained = 0, refused = 0;
   std::vector<std::string> agents;  ///< names of the live agents at the end of the round
+  /// SaveRound::votes; with them, `controller` lacks its second part. They can reveal samples, so
+  /// only the owner may read them, and the next snapshot deletes them.
+  Bytes votes = {};
 };
 
 /// A snapshot to be saved. A view, because it is large.
@@ -91,12 +94,12 @@ struct RunHeader {
 /// round is on the disk with Durability::Round. With Durability::Snapshot, it survives the end of
 /// the process, but rounds since the last snapshot may be lost in a power cut. While the file is
 /// open, and after a crash, the newest rounds are in plain files beside it (see RoundJournal);
-/// closing merges them.
+/// save_last_snapshot() deletes those, and closing merges them if they are small.
 ///
 /// All methods can fail with Missing (folder), Full (disk), Denied (read-only, permissions),
 /// Unavailable (locked by another process, device), or Corrupt (SQLite's check, a digest, or a call
 /// that contradicts the saved state). The message names the file and a remedy. A failed method
-/// changes nothing. Exception: if only the final synchronisation of save_snapshot() fails, call it
+/// changes nothing. Exception: if only the final synchronisation of a snapshot fails, save it
 /// again.
 class Store {
  public:
@@ -136,8 +139,13 @@ class Store {
   /// agent waits. Does not change the content.
   virtual Status tidy() = 0;
   /// Returns when the snapshot and everything before it are on the disk. Prunes old rounds; see
-  /// below.
+  /// below. The last round must have no votes.
   virtual Status save_snapshot(const SnapshotView& snapshot) = 0;
+  /// The same for a run that ends or is stopped: only this snapshot stays, and all rounds but the
+  /// last are pruned. If that one has votes, `controller` takes the place of them and of its own.
+  /// The time does not depend on the size of the earlier rounds.
+  virtual Status save_last_snapshot(const SnapshotView& snapshot,
+                                    const SharedBytes& controller) = 0;
   /// Replaces an earlier evaluation of the same parameters. The mean error is not saved.
   virtual Status save_evaluation(const Evaluated& evaluation) = 0;
   /// Replaces the saved ending.

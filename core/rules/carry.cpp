@@ -19,6 +19,9 @@ namespace {
 
 // A board counts at most as this many times the samples of the median board.
 constexpr std::uint64_t kSamplesMost = 32;
+// Votes are saved in place of the means, which have 16 bits for each parameter, if that halves the
+// writes. They need a file of their own, which costs more than it saves with a small model.
+constexpr std::size_t kSavedVotesMax = 8, kSavedVotesDimensionMin = std::size_t{1} << 16U;
 
 /// Uses another encoder until the terms ask for a carry. Memory: d floats from then on.
 class CarryEncoder final : public VoteEncoder {
@@ -89,6 +92,7 @@ class CarryRule final : public CountingRule {
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
+    votes_.clear();
     RoundOutcome outcome =
         state_.carries() && step ? close_carried(round, voters) : close_plain(round, voters);
     if (!step) return outcome;
@@ -118,6 +122,21 @@ class CarryRule final : public CountingRule {
   }
   SharedBytes state(Bytes other) const override { return state_.state(other); }
   Result<ByteView> restore(ByteView state) override { return state_.restore(state); }
+
+  Bytes take_votes() override { return std::exchange(votes_, {}); }
+  Result<SignVector> recount(RoundId round, ByteView votes) override {
+    const std::size_t size = sign_bytes(state_.dimension), count = votes.size() / size;
+    if (!state_.carries() || count == 0 || count > kSavedVotesMax || votes.size() % size != 0)
+      return VoteRule::recount(round, votes);
+    std::vector<SignVector> signs(count, SignVector(state_.dimension));
+    std::vector<const SignVector*> counted;
+    for (SignVector& one : signs) {
+      if (auto read = one.assign(votes.subspan(size * counted.size(), size)); !read)
+        return read.error();
+      counted.push_back(&one);
+    }
+    return state_.means->decide(counted, state_.dither(round)).signs;
+  }
 
  private:
   std::vector<Note> note_older(const Voter& voter) {
@@ -154,6 +173,7 @@ class CarryRule final : public CountingRule {
     }
     RoundOutcome outcome{state_.means->decide(votes, state_.dither(round)),
                          carried_statistics_of(round, trusted)};
+    keep_votes(votes);
     for (const std::string& name : state_.pulls.observe(pulling, outcome.majority.signs))
       outcome.notes.push_back(
           {NoteLevel::Warning,
@@ -162,6 +182,13 @@ class CarryRule final : public CountingRule {
                "ignored until it stops doing so. Check that agent's data and program",
            true});
     return outcome;
+  }
+
+  void keep_votes(std::span<const SignVector* const> votes) {
+    if (votes.size() > kSavedVotesMax || state_.dimension < kSavedVotesDimensionMin) return;
+    votes_.reserve(votes.size() * sign_bytes(state_.dimension));
+    for (const SignVector* vote : votes)
+      votes_.insert(votes_.end(), vote->bytes().begin(), vote->bytes().end());
   }
 
   /// A trainer that does not tell its number of samples counts in full.
@@ -221,6 +248,7 @@ class CarryRule final : public CountingRule {
 
   Job job_;
   CarryState state_;
+  Bytes votes_;  // for take_votes()
   bool older_logged_ = false;
 };
 

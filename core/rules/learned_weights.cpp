@@ -82,6 +82,10 @@ class LearnedWeightsRule final : public VoteRule {
     if (auto restored = trust_.restore(parts->second); !restored) return restored.error();
     return parts->first;
   }
+  Bytes take_votes() override { return inner_->take_votes(); }
+  Result<SignVector> recount(RoundId round, ByteView votes) override {
+    return inner_->recount(round, votes);
+  }
 
  private:
   std::unique_ptr<VoteRule> inner_;

@@ -4,6 +4,10 @@
 
 namespace signet {
 
+Result<SignVector> VoteRule::recount(RoundId /*round*/, ByteView /*votes*/) {
+  return Error{ErrorKind::Corrupt, "the saved votes do not fit the voting rule"};
+}
+
 Bytes join_state(ByteView other, ByteView own) {
   const auto size = static_cast<std::uint32_t>(other.size());
   Bytes state;

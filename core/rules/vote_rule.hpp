@@ -52,6 +52,13 @@ class VoteRule {
   virtual SharedBytes state(Bytes other) const { return other; }
   /// Reads state(), and returns its part `other`. Fails with Corrupt.
   virtual Result<ByteView> restore(ByteView state) { return state; }
+
+  /// The signs that the last close() has counted, one vote after another, if they may be saved in
+  /// place of the much larger state().rest(). Otherwise empty.
+  virtual Bytes take_votes() { return {}; }
+  /// Given the state before `round` and the result of take_votes() after it, computes
+  /// state().rest() again, and returns the signs of the step. Fails with Corrupt.
+  virtual Result<SignVector> recount(RoundId round, ByteView votes);
 };
 
 /// [size of `other`, u32 | other | own]. split_state() fails with Corrupt.

@@ -7,6 +7,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/wire/codec.hpp"
+#include "tests/coordinator/store/store_samples.hpp"
 #include "tests/coordinator/store/store_sites.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/sign_patterns.hpp"
@@ -32,11 +33,10 @@ Job saving_job() {
   return job;
 }
 
-RunPlan plan_of(const Job& job) {
+RunPlan plan_of(const Job& job, std::size_t dimension = kSavedDimension) {
   RunPlan plan{job, kSavedRun, {}};
   Rng rng(5);
-  for (std::size_t i = 0; i < kSavedDimension; ++i)
-    plan.initial_parameters.push_back(rng.uniform());
+  for (std::size_t i = 0; i < dimension; ++i) plan.initial_parameters.push_back(rng.uniform());
   return plan;
 }
 
@@ -51,6 +51,7 @@ class SavingRun {
 
   RoundMachine& machine() { return *machine_; }
   std::vector<float> rates;
+  SharedBytes controller;  ///< after the last round
 
   void join(const std::string& name) {
     Hello hello;
@@ -65,7 +66,7 @@ class SavingRun {
   void vote(const std::string& name) {
     const Replica& replica = machine_->replica();
     const std::uint64_t seed = mix(hash_text(name), replica.next_round().value);
-    const SignVector signs = test::random_signs(kSavedDimension, seed);
+    const SignVector signs = test::random_signs(replica.dimension(), seed);
     Vote vote;
     vote.run = kSavedRun;
     vote.round = replica.next_round();
@@ -104,7 +105,10 @@ class SavingRun {
     CoordinatorActions actions;
     machine_->step(now_, event, actions);
     for (const auto& action : actions) {
-      if (const auto* round = std::get_if<SaveRound>(&action)) rates.push_back(round->update->rate);
+      if (const auto* round = std::get_if<SaveRound>(&action)) {
+        rates.push_back(round->update->rate);
+        controller = round->controller;
+      }
       std::visit([this](const auto& a) { perform(a); }, action);
     }
   }
@@ -220,6 +224,52 @@ TEMPLATE_TEST_CASE("a run that is recovered after any round continues as if it h
     run.run_rounds(1);
     CHECK(run.machine().replica().digest() == expected.digests[round + 1]);
   }
+}
+
+TEMPLATE_TEST_CASE("the state of a large carry follows from the saved votes, bit for bit",
+                   "[coordinator][store]", MemorySite, SqliteSite) {
+  constexpr std::size_t kLarge = 70'001;
+  Job job = saving_job();
+  job.feedback = FeedbackKind::Carry;
+  job.state.snapshot_every = 10;
+  RunState first;
+  first.run = kSavedRun;
+  first.parameters = plan_of(job, kLarge).initial_parameters;
+  SavingRun expected(job, std::move(first), nullptr);
+  expected.join_all();
+  TestType site;
+  for (std::uint64_t round = 0; round < 26; ++round) {
+    INFO("recovered at round " << round);
+    auto store = site.open();
+    auto state = recover(**store, plan_of(job, kLarge));
+    REQUIRE(state);
+    REQUIRE((state->controller == expected.controller.joined()));
+    SavingRun run(job, *std::move(state), store->get());
+    run.join_all();
+    run.run_rounds(1);
+    expected.run_rounds(1);
+    REQUIRE(run.machine().replica().digest() == expected.machine().replica().digest());
+    const StoredRound saved = test::rounds_of(**store, round).front();
+    if (round >= 6 && round % 10 != 9) {
+      CHECK(saved.votes.size() == (round % 4 == 1 ? 2 : 3) * sign_bytes(kLarge));
+      CHECK(saved.controller.size() < kLarge / 6);
+    }
+    if (round == 13) run.step(StopRequested{});
+  }
+
+  MemorySite other;
+  auto store = other.open();
+  SavingRun run(job, *recover(**store, plan_of(job, kLarge)), store->get());
+  run.join_all();
+  run.run_rounds(9);
+  MemorySite copy;
+  const auto damaged = changed_copy(**store, copy, 7, [](StoredRound& stored) {
+    for (std::byte& signs : stored.votes) signs = ~signs;
+  });
+  const auto refused = recover(*damaged, plan_of(job, kLarge));
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().message.find("the saved votes of round 7 do not lead") !=
+        std::string::npos);
 }
 
 TEST_CASE("a recovered coordinator sends earlier rounds to agents that missed them",

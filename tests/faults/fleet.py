@@ -33,6 +33,7 @@ rate = {{ controller = "guarded", horizon = "open" }}
 stop = {{ rounds = 1000000000 }}
 state = {{ snapshot_every = {snapshot_every}, durability = "{durability}" }}
 evaluate = {{ every = {evaluate_every} }}
+{more}
 
 [model]
 input = [1, 8, 8]
@@ -49,7 +50,8 @@ silence_s = {silence_s}
 rejoin_s = {rejoin_s}
 """
 KNOBS = dict(seed=7, units=64, batch=64, agents=4, deadline_min_s=2, deadline_max_s=120,
-             heartbeat_s=1, silence_s=10, rejoin_s=30, snapshot_every=100, durability="round", evaluate_every=200)
+             heartbeat_s=1, silence_s=10, rejoin_s=30, snapshot_every=100, durability="round", evaluate_every=200,
+             more="")
 
 
 class Broken(Exception):

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """kill -9 at random instants: coordinators, agents, both. See ./dev help and docs/reliability.md.
 
-Half of the kills hit the coordinator alone, a quarter each with state.durability "round" and "snapshot". No vote is
-lost then, so the digest must be that of a run to which nothing happened. The other half hits agents, and both.
+A fifth of the kills each hit the coordinator alone with state.durability "round", with "snapshot", and with a carry. No
+vote is lost then, so the digest must be that of a run to which nothing happened. The others hit agents, and both.
 Between any two processes' lives: no round goes back, no agent is ahead of what was saved, replicas are equal.
 """
 import random
@@ -15,6 +15,9 @@ from fleet import Fleet, options_of, require, run, text_of, undisturbed, wait_un
 # No board misses a round while the coordinator is away, however busy this machine is.
 PATIENT = dict(units=256, deadline_min_s=100, deadline_max_s=100, rejoin_s=60, heartbeat_s=0.2, silence_s=20)
 QUICK = dict(units=256, deadline_min_s=0.3, heartbeat_s=0.1, silence_s=2, rejoin_s=1)
+
+# So many parameters that the coordinator saves votes in place of the carry's state.
+CARRY = PATIENT | dict(units=1024, batch=16, more='vote.feedback = "carry"')
 
 
 def await_instant(fleet, rng, since):
@@ -128,11 +131,12 @@ def phase(options, rows, name, whom, count, **knobs):
 
 
 def body(options, rows):
-    quarter = options.count // 4
+    fifth = options.count // 5
     for durability in ("round", "snapshot"):
-        phase(options, rows, f"coordinator-{durability}", "coordinator", quarter, durability=durability, **PATIENT)
-    phase(options, rows, "agents", "agents", quarter, **QUICK)
-    phase(options, rows, "both", "both", options.count - 3 * quarter, **QUICK)
+        phase(options, rows, f"coordinator-{durability}", "coordinator", fifth, durability=durability, **PATIENT)
+    phase(options, rows, "coordinator-carry", "coordinator", fifth, **CARRY)
+    phase(options, rows, "agents", "agents", fifth, **QUICK)
+    phase(options, rows, "both", "both", options.count - 4 * fifth, **QUICK)
     paces = [row["undisturbed_rounds_per_second"] for row in rows[:2]]
     return (f"{options.count} kills, seed {options.seed}: no round lost, replicas equal, digests as undisturbed; "
             f"undisturbed {paces[0]:.0f} rounds a second with durability 'round', {paces[1]:.0f} with 'snapshot'")

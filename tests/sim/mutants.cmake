@@ -47,9 +47,9 @@ signet_mutant(publish-before-save "an update is told before it is saved"
 ]])
 signet_mutant(no-replay "a restart begins at the snapshot and forgets the rounds after it"
   coordinator/store/persistence.cpp
-[[if (auto replayed = replay(store, plan.job.model, state); !replayed) return replayed.error();]]
+[[if (auto replayed = replay(store, plan.job, state); !replayed) return replayed.error();]]
 [[if (state.next_round == RoundId{0})
-    if (auto replayed = replay(store, plan.job.model, state); !replayed) return replayed.error();]])
+    if (auto replayed = replay(store, plan.job, state); !replayed) return replayed.error();]])
 signet_mutant(round-not-synchronised "durability 'round' does not synchronise the round"
   coordinator/store/sqlite_store.cpp
 [[return each_round_ ? journal_.synchronise_newest() : Status();]] [[return {};]])
@@ -207,7 +207,7 @@ signet_mutant(carry-overflows-of-one "only the last voter's overflows change the
 [[any[i] |= own[i];]] [[any[i] = own[i];]])
 signet_mutant(carry-not-dithered "the means are rounded in the same way in every round"
   core/rules/carry.cpp
-[[state_.dither(round)]] [[0]])
+[[votes, state_.dither(round)]] [[votes, 0]])
 signet_mutant(carry-step-without-quorum "a round without a step changes the means"
   core/rules/carry.cpp
 [[state_.carries() && step ?]] [[state_.carries() ?]])

@@ -32,7 +32,7 @@ agent_files() {
 }
 coordinator_files() {
   files 0123456789abcdef.features
-  files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,.control} "windows.$date.signet" "small.$date.signet" \
+  files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,-votes,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged
   files runs/{active,last} runs/incoming/job.toml runs/{1,12}/{job.toml,request.json,windows.signet,files/1-a.onnx,data/t/test.csv}

@@ -77,6 +77,12 @@ TEST_CASE("a killed process leaves its completed writes, and perhaps a part of t
   CHECK(disk.size(kFile) >= 4);
 }
 
+/// The round before a snapshot has no votes, unless that is the last one.
+StoredRound round_to_save(std::uint64_t number) {
+  const bool is_whole = (number + 1) % kSnapshotEvery == 0 && number + 1 < kRounds;
+  return is_whole ? sample_round(number) : round_with_votes(number);
+}
+
 /// Saves all rounds, or as many as it gets to; how many the store said are saved, and of which
 /// rounds the newest snapshot that it said so of is.
 struct Saved {
@@ -87,10 +93,15 @@ Saved save_all(Durability durability) {
   auto store = Store::open(kState, durability);
   if (!store || !(*store)->begin_run(sample_header())) return saved;
   for (; saved.rounds < kRounds; ++saved.rounds) {
-    if (!(*store)->save_round(sample_round(saved.rounds))) return saved;
+    if (!(*store)->save_round(round_to_save(saved.rounds))) return saved;
     const std::uint64_t next = saved.rounds + 1;
     if (next % kSnapshotEvery != 0) continue;
-    if (!(*store)->save_snapshot(sample_snapshot(next).view())) return ++saved.rounds, saved;
+    const StoredSnapshot snapshot = sample_snapshot(next);
+    const Status done =
+        next < kRounds
+            ? (*store)->save_snapshot(snapshot.view())
+            : (*store)->save_last_snapshot(snapshot.view(), sample_round(saved.rounds).controller);
+    if (!done) return ++saved.rounds, saved;
     saved.snapshot = next;
   }
   return saved;
@@ -105,15 +116,18 @@ void check_kept(const Saved& saved, Durability durability, bool power_cut) {
   const bool all = durability == Durability::Round || !power_cut;
   CHECK(rounds.size() >= (all ? saved.rounds : saved.snapshot));
   CHECK(rounds.size() <= saved.rounds + 1);
+  const auto snapshot = (*store)->latest_snapshot();
+  if (!snapshot) FAIL(snapshot.error().message);
+  const std::uint64_t replayed_from = *snapshot ? (*snapshot)->next_round.value : 0;
+  CHECK(rounds.size() >= replayed_from);
   for (std::uint64_t k = 0; k < rounds.size(); ++k) {
-    const StoredRound expected = sample_round(k);
+    const StoredRound expected = round_to_save(k);
     REQUIRE(rounds[k].round == RoundId{k});
     CHECK((is_pruned(rounds[k]) ? same_figures(rounds[k], expected)
                                 : same_round(rounds[k], expected)));
-    if (k >= saved.snapshot) CHECK_FALSE(is_pruned(rounds[k]));
+    if (k + 1 >= replayed_from) CHECK_FALSE(is_pruned(rounds[k]));
+    CHECK(rounds[k].votes == (k < replayed_from ? Bytes() : expected.votes));
   }
-  const auto snapshot = (*store)->latest_snapshot();
-  if (!snapshot) FAIL(snapshot.error().message);
   if (saved.snapshot == 0) return;
   REQUIRE(snapshot->has_value());
   CHECK((*snapshot)->next_round >= RoundId{saved.snapshot});

@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "core/base/check.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/system_error.hpp"
@@ -70,6 +71,13 @@ Status PlainFile::synchronise() {
   if (done == CrashDisk::Outcome::Done) return {};
   errno = errno_of(done);
   return failed("cannot be synchronised");
+}
+
+// The store creates only empty files in this way.
+Status write_file_atomically(const std::string& path, ByteView content, unsigned /*permissions*/) {
+  SIGNET_CHECK(content.empty() && !exists(path), "a new, empty file");
+  CrashDisk::mounted().create(path, true);
+  return {};
 }
 
 Status remove_file(const std::string& path) {

@@ -7,6 +7,7 @@
 #include "coordinator/store/sqlite_handle.hpp"
 #include "coordinator/store/sqlite_schema.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/files/plain_file.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/core/platform/words.hpp"
@@ -109,6 +110,68 @@ TEST_CASE("a closed state file is one file", "[coordinator][store]") {
     REQUIRE((*store)->save_evaluation({RoundId{1}, {0, 0}}));
   }
   CHECK(files_in(folder.path()) == std::vector<std::string>{"state"});
+}
+
+TEST_CASE("only the owner can read votes, and a snapshot deletes their file",
+          "[coordinator][store]") {
+  using std::filesystem::perms;
+  const TemporaryFolder folder;
+  REQUIRE((*Store::open(folder / "state", Durability::Round))->save_round(round_with_votes(0)));
+  CHECK(std::filesystem::status(folder / "state-votes").permissions() ==
+        (perms::owner_read | perms::owner_write));
+  const auto store = Store::open(folder / "state", Durability::Round);
+  REQUIRE((*store)->save_round(sample_round(1)));
+  REQUIRE((*store)->save_snapshot(sample_snapshot(2).view()));
+  for (const std::string& name : files_in(folder.path()))
+    CHECK(to_text(*read_file(folder / name)).find(to_text(round_with_votes(0).votes)) ==
+          std::string::npos);
+}
+
+TEST_CASE("damaged votes are named while the store is open, and end the journal afterwards",
+          "[coordinator][store]") {
+  const TemporaryFolder folder;
+  {
+    const auto store = Store::open(folder / "state", Durability::Round);
+    for (std::uint64_t k = 0; k < 3; ++k) REQUIRE((*store)->save_round(round_with_votes(k)));
+    REQUIRE(PlainFile::open(folder / "state-votes")->write_at(1000, {{view_bytes("damage")}}));
+    const auto read =
+        (*store)->rounds_from(RoundId{0}, [](const StoredRound&) { return Status(); });
+    REQUIRE_FALSE(read);
+    CHECK(words_missing(read.error().message, {"state-votes", "votes of round 1", "checksum"}) ==
+          "");
+  }
+  CHECK(rounds_of(**Store::open(folder / "state", Durability::Round)).size() == 1);
+}
+
+TEST_CASE("a finished state file has the size of one snapshot and one round",
+          "[coordinator][store]") {
+  constexpr std::size_t kParameters = 500'000;
+  const TemporaryFolder folder;
+  {
+    const auto store = Store::open(folder / "state", Durability::Snapshot);
+    for (std::uint64_t k = 0; k < 35; ++k) {
+      REQUIRE((*store)->save_round(sample_round(k, kParameters / 8)));
+      if (k % 10 == 9) REQUIRE((*store)->save_snapshot(sample_snapshot(k + 1, kParameters).view()));
+    }
+    REQUIRE((*store)->save_last_snapshot(sample_snapshot(35, kParameters).view(), {}));
+  }
+  CHECK(files_in(folder.path()) == std::vector<std::string>{"state"});
+  CHECK(std::filesystem::file_size(folder / "state") < 4 * kParameters + 200'000);
+  const auto store = Store::open(folder / "state", Durability::Round);
+  CHECK(same_snapshot((*store)->latest_snapshot()->value(), sample_snapshot(35, kParameters)));
+}
+
+TEST_CASE("a large journal is not copied when its store is closed", "[coordinator][store]") {
+  const TemporaryFolder folder;
+  {
+    const auto store = Store::open(folder / "state", Durability::Snapshot);
+    StoredRound round = sample_round(1);
+    round.signs.resize(std::size_t{12} << 20U);
+    for (; round.round < RoundId{4}; round.round = round.round.next())
+      REQUIRE((*store)->save_round(round));
+  }
+  CHECK(std::filesystem::file_size(folder / "state") < 100'000);
+  CHECK(**(*Store::open(folder / "state", Durability::Round))->last_round() == RoundId{3});
 }
 
 TEST_CASE("a name that SQLite could take for more than a name is a name", "[coordinator][store]") {

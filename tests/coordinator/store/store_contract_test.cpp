@@ -293,6 +293,46 @@ TEMPLATE_TEST_CASE("two snapshots stay, and the figures of the rounds before the
   CHECK((*store)->save_round(sample_round(40)));
 }
 
+TEMPLATE_TEST_CASE("votes stay until the next snapshot, and their rounds longer",
+                   "[coordinator][store]", SqliteSite, MemorySite) {
+  TestType site;
+  for (std::uint64_t k = 0; k < 8; ++k) {
+    const auto store = site.open();
+    REQUIRE((*store)->save_round(k == 4 ? sample_round(k) : round_with_votes(k)));
+    if (k == 4) REQUIRE((*store)->save_snapshot(sample_snapshot(5).view()));
+    const auto rounds = rounds_of(**store);
+    REQUIRE(rounds.size() == k + 1);
+    for (std::uint64_t i = 0; i <= k; ++i) {
+      CHECK(same_round(rounds[i], sample_round(i)));
+      CHECK(rounds[i].votes == (k < 4 || i > 4 ? round_with_votes(i).votes : Bytes()));
+    }
+  }
+}
+
+TEMPLATE_TEST_CASE("the last snapshot leaves the figures and one whole round",
+                   "[coordinator][store]", SqliteSite, MemorySite) {
+  const bool has_votes = GENERATE(false, true);
+  StoredRound last = sample_round(24);
+  const SharedBytes whole = sample_bytes(5000, 1);
+  if (has_votes) last.controller = whole;
+  TestType site;
+  for (int start = 0; start < 2; ++start) {
+    const auto store = site.open();
+    for (std::uint64_t k = 0; start == 0 && k < 25; ++k) {
+      REQUIRE((*store)->save_round(has_votes && k > 19 ? round_with_votes(k) : sample_round(k)));
+      if (k % 10 == 9) REQUIRE((*store)->save_snapshot(sample_snapshot(k + 1).view()));
+    }
+    REQUIRE((*store)->save_last_snapshot(sample_snapshot(25).view(), whole));
+    const auto rounds = rounds_of(**store);
+    REQUIRE(rounds.size() == 25);
+    for (std::uint64_t k = 0; k < 24; ++k)
+      CHECK((is_pruned(rounds[k]) && same_figures(rounds[k], sample_round(k))));
+    CHECK((same_round(rounds.back(), last) && rounds.back().votes.empty()));
+    CHECK(same_snapshot((*store)->latest_snapshot()->value(), sample_snapshot(25)));
+  }
+  CHECK((*site.open())->save_round(sample_round(25)));
+}
+
 TEMPLATE_TEST_CASE("when no snapshot matches its digest, the error names the newest",
                    "[coordinator][store]", SqliteSite, MemorySite) {
   TestType site;

@@ -53,6 +53,12 @@ inline StoredRound sample_round(std::uint64_t number, std::size_t signs = 100) {
   return round;
 }
 
+inline StoredRound round_with_votes(std::uint64_t number) {
+  StoredRound round = sample_round(number);
+  round.votes = sample_bytes(700, number);
+  return round;
+}
+
 inline bool same_number(double a, double b) {
   return a == b || (std::isnan(a) && std::isnan(b));
 }
