@@ -8,6 +8,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/model/network.hpp"
+#include "core/optim/smoothness.hpp"
 #include "core/rules/table.hpp"
 
 namespace signet {
@@ -202,6 +203,7 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
   s.change_rms = (sizes[(sizes.size() - 1) / 2] + sizes[sizes.size() / 2]) / 2;
   s.change_rms = std::max(s.change_rms, rule_->least_change(round, local));
   s.loss = fair_mean(loss, 100);
+  s.density = median_density(curvature, s.voters);
   std::ranges::sort(curvature);
   if (!curvature.empty()) s.curvature = curvature[curvature.size() / 2];
   return rate_->rate(s);

@@ -1,4 +1,4 @@
-add_library(signet_optim STATIC rate_controller.cpp replica.cpp sign_statistics.cpp
+add_library(signet_optim STATIC gradient_density.cpp rate_controller.cpp replica.cpp sign_statistics.cpp
   smoothness.cpp)
 add_library(signet::optim ALIAS signet_optim)
 target_link_libraries(signet_optim PUBLIC signet::core_model signet::signs PRIVATE signet::warnings)

@@ -27,6 +27,7 @@ struct RoundStatistics {
   /// of its root mean square. Both have a lower bound, see statistics_of().
   double change_mean = 0, change_rms = 0;
   bool carried = false;  ///< the votes had a carry
+  double density = 1;    ///< see median_density()
 };
 
 /// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,

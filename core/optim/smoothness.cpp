@@ -16,8 +16,16 @@ constexpr double kMemory = 16;
 
 }  // namespace
 
+double median_density(std::vector<double> curvatures, std::size_t voters) {
+  std::erase_if(curvatures, [](double value) { return !(value > 0 && value < 1); });
+  std::ranges::sort(curvatures);
+  return voters / 2 < curvatures.size() ? curvatures[voters / 2] : 1;
+}
+
 SmoothnessEstimate::SmoothnessEstimate(const Smoothness& given, std::size_t dimension)
-    : secant_(std::holds_alternative<BySecant>(given)), given_(static_cast<double>(dimension)) {
+    : secant_(std::holds_alternative<BySecant>(given)),
+      by_dimension_(std::holds_alternative<ByDimension>(given)),
+      given_(static_cast<double>(dimension)) {
   if (const double* number = std::get_if<double>(&given)) given_ = *number;
 }
 
@@ -27,7 +35,8 @@ void SmoothnessEstimate::add(std::optional<double> curvature) {
   mean_ += (std::abs(*curvature) - mean_) / std::min(seen_, kMemory);
 }
 
-double SmoothnessEstimate::value() const {
+double SmoothnessEstimate::value(double density) const {
+  if (by_dimension_) return given_ * density;
   return mean_ > 0 ? given_ * mean_ : given_;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/median.hpp"
+#include "core/optim/smoothness.hpp"
 
 namespace signet {
 
@@ -56,6 +57,7 @@ RoundStatistics statistics_of(RoundId round, Voters voters, double first_change)
   s.local = bounded_mean(local, kStatisticMost);
   s.cross = bounded_mean(cross, kStatisticMost);
   s.loss = bounded_mean(loss, kLossMost);
+  s.density = median_density(curvature, voters.size());
   if (!curvature.empty()) s.curvature = median_of(std::move(curvature), Middle::Upper);
   const double least = least_change(local, first_change);
   s.change_mean = std::max(voters.empty() ? 0 : median_of(std::move(local)), least);
