@@ -170,6 +170,11 @@ std::string socket_path(const std::string& given) {
   return path != nullptr && *path != '\0' ? path : "/run/signet-agent/trainer.sock";
 }
 
+bool is_restarted() {
+  const char* restarts = std::getenv("SIGNET_TRAINER_RESTARTS");
+  return restarts != nullptr && std::string_view(restarts) == "1";
+}
+
 bool is_absent(const Error& error) {
   return error.kind == ErrorKind::Missing || error.kind == ErrorKind::Unavailable;
 }
@@ -195,6 +200,7 @@ std::uint64_t Trainer::run(std::uint64_t rounds) {
   const auto serve = [&]() -> Status {
     auto connection = LocalConnection::connect(settings_.socket);
     if (!connection) return connection.error();
+    if (waits && detail::is_restarted()) return {};
     detail::Session session(settings_, stopped_, *std::move(connection));
     if (auto greeted = session.greet(); !greeted) return greeted;
     waits = false;

@@ -94,11 +94,19 @@ class Trainer:
 
     def run(self, rounds: Optional[int] = None) -> int:
         """Trains until interrupted, or for so many rounds; their number. Waits for the agent where
-        it is not there, also after a restart. Raises SignetError if the agent refuses it."""
+        it is not there, also after a restart. Raises SignetError if the agent refuses it.
+
+        With SIGNET_TRAINER_RESTARTS=1, as in the service, a program that has waited raises
+        SystemExit when the agent is there, so that it is started again and reads its data anew.
+        """
         done, waits = 0, False
         while rounds is None or done < rounds:
             try:
                 with _Agent(self._path) as agent:
+                    if waits and os.environ.get("SIGNET_TRAINER_RESTARTS") == "1":
+                        print("signet: a run needs this trainer; it ends, so that its service "
+                              "starts it with the present data", flush=True)
+                        raise SystemExit(0)
                     about = self._greet(agent)
                     waits = False
                     while rounds is None or done < rounds:

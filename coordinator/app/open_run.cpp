@@ -362,7 +362,8 @@ std::optional<Failure> prepare_run(Run& run) {
         "there are no test data, so the model will not be evaluated: {}set evaluate.holdout = 0.1 "
         "in the job",
         external_parameters(run.job.model) > 0 ? "" : "give test data with --data, or ");
-  if (!run.evaluator && !run.job.evaluate.holdout && run.job.model.loss == LossKind::Reconstruction)
+  if (!run.evaluator && !run.job.evaluate.holdout &&
+      run.job.model.loss == LossKind::Reconstruction && external_parameters(run.job.model) == 0)
     log_warning(
         "without test data or evaluate.holdout, the coordinator's model file gets no anomaly "
         "threshold; only the boards' copies of the model get a threshold");

@@ -1,5 +1,6 @@
 #include <chrono>
 #include <cmath>
+#include <cstdlib>
 #include <functional>
 #include <string>
 #include <thread>
@@ -117,6 +118,22 @@ TEST_CASE("a trainer sends the parts of its gradient, also after its agent resta
   CHECK(first.values == std::vector<float>{3, 1});
   CHECK(second.message.type == TrainerMessageType::Last);
   CHECK(second.values == std::vector<float>{4, 2});
+}
+
+TEST_CASE("under its service, a trainer that has waited returns when the agent is there",
+          "[library]") {
+  ::setenv("SIGNET_TRAINER_RESTARTS", "1", 1);
+  FakeAgent agent;
+  std::thread talk([&] {
+    agent.welcome();
+    agent.send(TrainerMessageType::Train, kPayload);
+    agent.receive();
+    agent.receive();
+    agent.close();
+  });
+  CHECK(Trainer(settings_for(agent)).run() == 1);
+  talk.join();
+  ::unsetenv("SIGNET_TRAINER_RESTARTS");
 }
 
 TEST_CASE("a trainer judges held-out samples when the agent asks", "[library]") {

@@ -187,10 +187,16 @@ struct OwnScene {
 TEST_CASE("an agent says why its trainer does not train, and votes when it does", "[system]") {
   OwnScene own;
   const OwnTrainer good(own.socket(0));
-  own.await_abstention("no trainer is connected");
+  require_soon(own.scene,
+               [&] { return own.coordinator.says(Scene::name_of(1) + " waits for its trainer"); });
+  CHECK(status(own.scene).at("state") == "waiting");
+  auto trainer = std::make_unique<OwnTrainer>(own.socket(1));
+  own.await_vote();
+  trainer.reset();
+  own.await_abstention("the trainer closed the connection");
   const auto alone = await_rounds(own.scene, own.coordinator, 0, 5);
 
-  auto trainer = std::make_unique<OwnTrainer>(own.socket(1), "another");
+  trainer = std::make_unique<OwnTrainer>(own.socket(1), "another");
   own.await_abstention("a trainer was refused; see the board's log");
   CHECK(own.agents[1].says("this trainer is for the job 'another', the agent's job is 'own'"));
   trainer = std::make_unique<OwnTrainer>(own.socket(1));
@@ -214,7 +220,6 @@ TEST_CASE("an agent says why its trainer does not train, and votes when it does"
   const auto figures = stop_here(own.scene, own.coordinator);
   CHECK(figures.at("rounds") > alone);
   CHECK(own.coordinator.says("the test data are not used, because the job's model is external"));
-  CHECK(own.coordinator.says("joined; its trainer is not connected yet"));
   CHECK_FALSE(own.coordinator.says(" 0 samples"));
   CHECK_FALSE(own.agents[1].says(" 0 samples"));
   auto saved = ask(own.scene, {"agents", "--json", "--state", own.scene.state()});

@@ -198,7 +198,22 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
   return true;
 }
 
+/// Until its trainer has connected, a board is like one that reads its data. It then sends another
+/// hello. Every agent's service listens for a trainer, so boards of other jobs are not awaited.
+bool Admission::lacks_trainer(const Member& member, const Hello& hello) {
+  if (run_.phase != RunPhase::Gathering || external_parameters(run_.job.model) == 0 ||
+      run_.job.privacy.enabled() || hello.data.samples > 0)
+    return false;
+  if (!awaited_.may_blame(member.name)) awaited_.remove(member.name);
+  if (without_trainer_.size() < kAgentsMax && without_trainer_.insert(member.name).second)
+    run_.out.note_on_agent(
+        AgentTopic::Joined, NoteLevel::Info,
+        "agent " + member.name + " waits for its trainer; if that takes long, see the board's log");
+  return true;
+}
+
 bool Admission::defer_data(Member& member, const Hello& hello) {
+  if (lacks_trainer(member, hello)) return true;
   if (deferred_.erase(member.name) == 0 && !awaited_.has(member.name)) return false;
   const auto fit = fit_to_run(hello.data, data_terms(run_.job, {}, ready_data_.others(member)));
   if (fit || fit.error().cause != Cause::OtherColumns ||

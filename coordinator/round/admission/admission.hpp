@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -50,7 +51,8 @@ class Admission {
   bool accept_data(Instant now, Member& member, const Hello& hello,
                    const std::optional<Normalisation>& begun_with);
   /// True if the member has other columns than the ready ones, while boards are awaited. It is not
-  /// yet known which columns most boards have, so is_complete() decides on its data.
+  /// yet known which columns most boards have, so is_complete() decides on its data. Also true
+  /// if the run has not begun, and the member's trainer is not connected.
   bool defer_data(Member& member, const Hello& hello);
   /// Before the run has begun: true if enough boards are ready, and no other is awaited.
   bool is_complete(Instant now);
@@ -82,6 +84,7 @@ class Admission {
   void check_holder(Instant now, const std::string& name);
   void note_claim(Instant now, Member& holder);
   void refuse_data(Instant now, Member& member, std::string why);
+  bool lacks_trainer(const Member& member, const Hello& hello);
   void decide_columns(Instant now);
   void note_failure(Instant now, const std::string& name, const std::string& why);
   void note_no_holdout(const Member& member);
@@ -95,7 +98,8 @@ class Admission {
   AwaitedBoards awaited_;
   std::map<std::string, Hello> deferred_;  // see defer_data()
   ReadyData ready_data_;
-  std::uint64_t too_old_ = 0;  // hellos of agents that cannot follow the job
+  std::set<std::string> without_trainer_;  // agents for which that was logged
+  std::uint64_t too_old_ = 0;              // hellos of agents that cannot follow the job
   bool old_agent_logged_ = false, no_adaptation_logged_ = false;
 };
 

@@ -36,7 +36,8 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
     terms.samples_min = 0;
     return terms;
   }
-  terms.samples_min = external_parameters(job.model) > 0 ? 0 : 1;
+  // A board may join a run that has begun before its trainer has connected.
+  terms.samples_min = external_parameters(job.model) > 0 && begun_with ? 0 : 1;
   terms.entries = normalised_count(job);
   terms.classes_max = job.data.classes;
   terms.begun = begun_with.has_value();
@@ -94,7 +95,7 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
 DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job) {
   DataSummary all;
   for (const DataSummary& part : parts) all.samples += part.samples;
-  if (job.privacy.enabled() || (all.samples == 0 && external_parameters(job.model) > 0)) return all;
+  if (job.privacy.enabled()) return all;
   auto pooled = pool(parts);
   SIGNET_CHECK(pooled, "every ready agent has samples and the same number of entries");
   return *std::move(pooled);

@@ -69,6 +69,10 @@ class Trainer {
   /// Trains for so many rounds, or until stop(), and returns their number. Waits for the agent if
   /// there is none, also after a restart. Throws SignetError if the agent refuses this trainer or a
   /// gradient has the wrong size, and whatever your functions throw.
+  ///
+  /// With SIGNET_TRAINER_RESTARTS=1, as in the service signet-trainer, it also returns when the
+  /// agent is there after a wait. The program should then end, or read its data anew and call run()
+  /// again.
   std::uint64_t run(std::uint64_t rounds = std::numeric_limits<std::uint64_t>::max());
 
   /// Ends run() after the current request, within about a second. Any thread or signal handler may
