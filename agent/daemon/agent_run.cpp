@@ -6,6 +6,7 @@
 #include "core/job/open_sizes.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 
@@ -66,7 +67,13 @@ bool AgentRun::finish_models(bool must_stop) {
   const bool external = trainer_ && trainer_->external();
   const bool patient =
       steady_now() - ended_at_ < kWaitForWorker || (parts_.model.needs_worker() && !must_stop);
-  return parts_.model.finish(patient && !external);
+  if (!parts_.model.finish(patient && !external)) return false;
+  // The offered model needs the trainer's memory.
+  if (trainer_ && worker_.idle()) {
+    trainer_.reset();
+    return_freed_memory();
+  }
+  return true;
 }
 
 void AgentRun::look_at_trainer() {
@@ -150,9 +157,11 @@ void AgentRun::perform_one(LoadData& action) {
   parts_.model.store(std::exchange(last, {}), worker_);
   // Before the new one is created, because the memory may not suffice for both.
   trainer_.reset();
-  worker_.post([this, job = std::move(action.job),
+  auto held = parts_.model.held_start(action.job, action.name, action.digest);
+  worker_.post([this, held = std::move(held), job = std::move(action.job),
                 name = std::move(action.name)]() mutable -> Worker::Completion {
     if (auto answer = prepare(job)) return [this, event = *std::move(answer)] { step(event); };
+    std::vector<float> start = held ? held() : std::vector<float>();
     auto made = parts_.make_trainer(job, name);
     if (!made) return [this, error = made.error()] { step(DataFailed{error}); };
     std::shared_ptr<Trainer> trainer = std::move(*made);
@@ -160,6 +169,8 @@ void AgentRun::perform_one(LoadData& action) {
     auto problem = trainer->problem();
     auto event =
         std::make_shared<DataLoaded>(DataLoaded{trainer->summary(), trainer->initial_parameters()});
+    if (start.size() == event->initial_parameters.size())
+      event->initial_parameters = std::move(start);
     return [this, job, name, trainer, event, problem = std::move(problem)] {
       parts_.model.begin(job, name);
       trainer_ = trainer;
@@ -225,14 +236,14 @@ void AgentRun::train(const Train& due) {
     brief_ = steady_now() - begun < kBrief;
     return handle(Trained{&contribution});
   }
-  // The session does not change its replica before the event Trained.
+  // Before the event Trained, the session neither changes its replica nor asks for a new trainer.
   worker_.post([this, trainer = trainer_, due]() -> Worker::Completion {
     const Instant begun = steady_now();
     trainer->use_run(due.run);
     trainer->use_terms(due.terms, due.agent);
     const Contribution& contribution = trainer->learn(due.round, session_.replica()->parameters());
     const bool brief = steady_now() - begun < kBrief;
-    return [this, trainer, brief, &contribution] {
+    return [this, brief, &contribution] {
       brief_ = brief;
       // Before the session tries again: it is to know whether that has a point.
       if (contribution.retry) look_at_trainer();

@@ -6,7 +6,7 @@ target_link_libraries(signet_own_model
 
 # The model files of the board.
 add_library(signet_agent_model STATIC board_labels.cpp board_models.cpp comparison.cpp decision.cpp
-  local_layers.cpp measurement.cpp normal_rows.cpp stored_model.cpp
+  held_model.cpp local_layers.cpp measurement.cpp normal_rows.cpp stored_model.cpp
   model_choice.cpp model_keeper.cpp own_candidate.cpp private_model.cpp unfinished_model.cpp write_queue.cpp)
 add_library(signet::agent_model ALIAS signet_agent_model)
 target_link_libraries(signet_agent_model

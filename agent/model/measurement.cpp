@@ -47,14 +47,15 @@ void compare_models(const Contest& contest, const StoredModel& old, Measurement&
   if (old_card.data.series.stretch_ms != card.data.series.stretch_ms) return;
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(old.labels).value_or(1));
-  const auto reference = old_card.adapted_from.empty() ? std::optional(old.model.parameters)
-                                                       : contest.files.read_reference(old.model);
+  const bool is_adapted = !old_card.adapted_from.empty();
+  const auto reference = is_adapted ? contest.files.read_reference(old.model) : std::nullopt;
   const ErrorScale scale{card, job.training.balance_classes, common_classes(card, old_card)};
   const auto errors =
       held_out_errors(card, own.untrained_on_held_out(), own.data.get(), share, scale);
-  if (!errors || !reference) return;
+  if (!errors || (is_adapted && !reference)) return;
   const auto data = data_for(old_card, contest);
-  const auto old_errors = held_out_errors(old_card, *reference, data.get(), share, scale);
+  const auto old_errors = held_out_errors(old_card, reference ? *reference : old.model.parameters,
+                                          data.get(), share, scale);
   if (!old_errors) return;
   found.evidence.compared = errors->errors.size();
   found.evidence.error = errors->mean();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "agent/model/held_model.hpp"
 #include "agent/model/local_layers.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
@@ -59,6 +60,15 @@ void ModelKeeper::resume(const std::string& agent_name, TrainerFactory make_trai
     done->set_value();
     return [] {};
   });
+}
+
+std::function<std::vector<float>()> ModelKeeper::held_start(const Job& job,
+                                                            const std::string& agent_name,
+                                                            std::uint64_t digest) const {
+  if (rules_.every == Duration::zero() || job.privacy.enabled() || digest == 0) return {};
+  return [files = BoardModels(rules_, agent_name), job, digest] {
+    return held_parameters(files, job, digest);
+  };
 }
 
 void ModelKeeper::begin(const Job& job, const std::string& agent_name) {

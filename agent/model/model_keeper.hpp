@@ -23,7 +23,7 @@ namespace signet {
 /// during training, and a run without a planned end renews the model in use. Used by the daemon's
 /// loop; its worker writes the files, because only that may use the trainer.
 ///
-/// Memory: two more copies of the parameters while a file is written, and see adapt().
+/// Memory: a copy of the parameters while a file is written, and see choose_model().
 class ModelKeeper {
  public:
   /// The model as the loop knows it.
@@ -43,6 +43,10 @@ class ModelKeeper {
   /// At the start of the process: has the worker complete the adaptations that an earlier process
   /// has left unfinished.
   void resume(const std::string& agent_name, TrainerFactory make_trainer, Worker& worker);
+  /// Returns a function for another thread that calls held_parameters(); null if the board stores
+  /// no models, or the job is private.
+  std::function<std::vector<float>()> held_start(const Job& job, const std::string& agent_name,
+                                                 std::uint64_t digest) const;
   /// Sets the job and the normalisation of the run.
   void begin(const Job& job, const std::string& agent_name);
   void use(RunId run, const Normalisation& normalisation);

@@ -62,24 +62,24 @@ Result<std::shared_ptr<const Dataset>> load_samples(const LoadSamples& load, con
   return Error{ErrorKind::Missing, "this board has no data", Cause::NoDataPath};
 }
 
-Result<OwnCandidate> own_candidate(const Candidate& candidate, const LoadSamples& load,
+Result<OwnCandidate> own_candidate(Candidate& candidate, const LoadSamples& load,
                                    const Cancelled& cancelled) {
   using namespace own_candidate_detail;
   const Job& job = candidate.job;
   ModelCard card = candidate.card;
   if (external_parameters(job.model) > 0)
-    return OwnCandidate{own_model(std::move(card), candidate.parameters, nullptr)};
+    return OwnCandidate{own_model(std::move(card), std::move(candidate.parameters), nullptr)};
   const auto data = load_samples(load, job);
   const auto in_order = data ? in_order_of(card, job, *data) : data.error();
   if (!in_order) {
     log_info("the data of job '{}' cannot be used: {}", job.name, in_order.error().message);
     if (candidate.card.scales_on_boards)
       return Error{ErrorKind::Mismatch, in_order.error().message, in_order.error().cause};
-    OwnCandidate shared{own_model(std::move(card), candidate.parameters, nullptr)};
+    OwnCandidate shared{own_model(std::move(card), std::move(candidate.parameters), nullptr)};
     shared.data_error = in_order.error();
     return shared;
   }
-  OwnCandidate own{own_model(std::move(card), candidate.parameters, (*in_order)->data()),
+  OwnCandidate own{own_model(std::move(card), std::move(candidate.parameters), (*in_order)->data()),
                    std::nullopt, *data, *in_order};
   if (const Status adapted = job.training.adapt ? adapt_to_board(job, own, cancelled) : Status();
       !adapted) {

@@ -26,8 +26,8 @@ struct OwnCandidate {
 
 /// Gives the candidate the board's normalisation and figures, and adapts it. Without usable data,
 /// it stays the shared model. Fails with Mismatch if it cannot be used without them, and with
-/// Unavailable if it was cancelled.
-Result<OwnCandidate> own_candidate(const Candidate& candidate, const LoadSamples& load,
+/// Unavailable if it was cancelled. Takes the parameters out of `candidate`.
+Result<OwnCandidate> own_candidate(Candidate& candidate, const LoadSamples& load,
                                    const Cancelled& cancelled);
 
 /// Fails like `load`.

@@ -20,8 +20,8 @@ namespace {
 
 using Claim = WriteQueue::Claim;
 
-Candidate candidate_of(const WriteQueue::Order& order) {
-  Candidate candidate{order.job, order.card, order.parameters, order.about.more};
+Candidate candidate_of(const WriteQueue::Order& order, std::vector<float> parameters) {
+  Candidate candidate{order.job, order.card, std::move(parameters), order.about.more};
   candidate.origin =
       order.claim == Claim::None ? Candidate::Origin::First : Candidate::Origin::Renewal;
   return candidate;
@@ -29,25 +29,29 @@ Candidate candidate_of(const WriteQueue::Order& order) {
 
 /// For a job without another model. If the process may end before the adaptation does, the shared
 /// model goes into use with a mark, and the next process adapts it.
-void choose_first(const WriteQueue::Order& order, const Trainer* trainer,
-                  const Cancelled& cancelled) {
+void choose_first(WriteQueue::Order order, const Trainer* trainer, const Cancelled& cancelled) {
   const Dataset* data = trainer != nullptr ? trainer->data() : nullptr;
   LoadSamples load;
   if (data != nullptr)
     load = [&](const Job& /*job*/) { return std::shared_ptr<const Dataset>(order.trainer, data); };
   const auto choose_unfinished = [&] {
-    Candidate shared = candidate_of(order);
+    Candidate shared = candidate_of(order, order.parameters);
     shared.origin = Candidate::Origin::First;
     shared.job.training.adapt = false;
     shared.labels.emplace_back(kJobToAdaptKey, canonical_text(order.job));
     choose_model(std::move(shared), order.files, load, {});
   };
-  const bool adapts = order.job.training.adapt;
-  const bool may_end = adapts && (trainer == nullptr || order.is_last);
+  if (!order.job.training.adapt) {
+    choose_model(candidate_of(order, std::exchange(order.parameters, {})), order.files, load,
+                 cancelled);
+    return;
+  }
+  const bool may_end = trainer == nullptr || order.is_last;
   if (may_end) choose_unfinished();
-  if (trainer != nullptr || !adapts) {
-    const Choice choice = choose_model(candidate_of(order), order.files, load, cancelled);
-    if (choice.outcome != OfferOutcome::Failed || !adapts || !cancelled()) return;
+  if (trainer != nullptr) {
+    const Choice choice =
+        choose_model(candidate_of(order, order.parameters), order.files, load, cancelled);
+    if (choice.outcome != OfferOutcome::Failed || !cancelled()) return;
     if (!may_end) choose_unfinished();
   }
   log_info("the model will be adapted when the agent starts again");
@@ -82,10 +86,11 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
   if (order.claim == Claim::Renewal && order.is_last && !same_run) order.claim = Claim::None;
   const bool is_first = !in_use || is_unchecked(*in_use, order.card.run);
   about.diverged =
-      about.diverged || has_diverged(finished_model(order.card, order.parameters, nullptr));
-  if (is_first && !about.diverged) return choose_first(order, trainer, cancelled);
+      about.diverged || has_diverged({order.card, network_of(order.card), order.parameters});
+  if (is_first && !about.diverged) return choose_first(std::move(order), trainer, cancelled);
   if (order.claim != Claim::None && !about.diverged) {
-    const Choice choice = choose_model(candidate_of(order), order.files, load, cancelled);
+    const Choice choice =
+        choose_model(candidate_of(order, order.parameters), order.files, load, cancelled);
     log_choice("the model of round " + std::to_string(order.card.round), choice);
     if (choice.outcome == OfferOutcome::Taken) return;
   }

@@ -144,7 +144,7 @@ void ModelTaker::consider(OfferClient::Fetched fetched) {
 }
 
 void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
-  if (result.needs_backbone) return client_.fetch_backbone();
+  if (result.needs_more) return client_.fetch_more();
   const Choice& choice = result.choice;
   log_choice("the model of run " + offer.run_name, choice);
   next_report_ = Instant::min();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/model/file/safetensors.hpp"
 
 namespace signet {
 namespace offer_client_detail {
@@ -49,7 +50,7 @@ const ModelOffer* OfferClient::next_offer(Instant now) const {
 
 bool OfferClient::fetches(Instant now) const {
   if (!active_) return next_offer(now) != nullptr;
-  return active_->stage == Stage::Fetching || active_->end < active_->offer.bytes ||
+  return active_->stage == Stage::Fetching || active_->file->size() < active_->offer.bytes ||
          std::ranges::any_of(offers_, [&](const ModelOffer& one) {
            return one.id != active_->offer.id && ready_at(one) <= now;
          });
@@ -86,7 +87,10 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
   if (chunk.offset == 0) active_->job_text = chunk.job_text;
   active_->file->insert(active_->file->end(), chunk.data.begin(), chunk.data.end());
   active_->request_at = Instant::min();
-  if (active_->file->size() == active_->end) active_->stage = Stage::Fetched;
+  const bool had_header =
+      std::exchange(active_->has_header, header_bytes(*active_->file).has_value());
+  if (active_->file->size() == active_->end || had_header != active_->has_header)
+    active_->stage = Stage::Fetched;
 }
 
 std::optional<OfferClient::Fetched> OfferClient::take_fetched() {
@@ -95,9 +99,10 @@ std::optional<OfferClient::Fetched> OfferClient::take_fetched() {
   return Fetched{active_->offer, active_->job_text, active_->file};
 }
 
-void OfferClient::fetch_backbone() {
-  SIGNET_CHECK(active_ && active_->end < active_->offer.bytes, "the backbone is missing");
-  active_->end = active_->offer.bytes;
+void OfferClient::fetch_more() {
+  SIGNET_CHECK(active_ && active_->file->size() < active_->offer.bytes, "a part is missing");
+  if (active_->file->size() == active_->end) active_->end = active_->offer.bytes;
+  active_->file->reserve(static_cast<std::size_t>(active_->end));
   active_->stage = Stage::Fetching;
 }
 

@@ -19,7 +19,8 @@ class OfferClient {
   /// The last decision of each job, by its name.
   using Decisions = std::map<std::string, BoardModel>;
 
-  /// An offer whose file has arrived, except perhaps its backbone.
+  /// An offer whose file has arrived up to the end of its header, of its parameters, or of its
+  /// backbone. The board may hold the rest.
   struct Fetched {
     ModelOffer offer;
     std::string job_text;
@@ -38,8 +39,8 @@ class OfferClient {
 
   /// Returns each fetched offer once. One of the next three functions must follow.
   std::optional<Fetched> take_fetched();
-  /// Continues the download with the backbone.
-  void fetch_backbone();
+  /// Continues the download with the parameters, or after them with the backbone.
+  void fetch_more();
   /// `decision` has the id of the offer. The offer is not fetched again.
   void decide(BoardModel decision);
   /// The offer is fetched again: the first time at once, then after waits that grow to an hour.
@@ -64,6 +65,7 @@ class OfferClient {
     Stage stage = Stage::Fetching;
     Instant request_at = Instant::min();
     Duration wait{};
+    bool has_header = false;
   };
   struct Failure {
     std::string reason;

@@ -5,6 +5,7 @@
 
 #include "agent/data/backbone_store.hpp"
 #include "agent/model/board_labels.hpp"
+#include "agent/model/held_model.hpp"
 #include "agent/model/local_layers.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
@@ -68,6 +69,18 @@ bool add_local_layers(Candidate& candidate, const BoardModels& files) {
   return true;
 }
 
+void await_own_files(const OfferedTo& board, const Cancelled& cancelled) {
+  while (!cancelled() && !board.queue->wait_until_empty(kQueueWait)) continue;
+}
+
+/// None if the board has not stored the backbone.
+std::optional<Bytes> with_backbone(ByteView start, MediaSpec media) {
+  if (!keep_backbone(media)) return std::nullopt;
+  Bytes file = to_bytes(start);
+  file.insert(file.end(), media.backbone_file->begin(), media.backbone_file->end());
+  return file;
+}
+
 /// A private board cannot ask for a model again after its choice, so it tests its disk before.
 bool has_room_for(ByteView file, const BoardModels& files) {
   const std::string path = files.path_with(".offered");
@@ -86,20 +99,22 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   if (!job || job->name != offer.job)
     return result_of(OfferOutcome::Failed,
                      "the agent cannot read the job that trained this model; update the agent");
+  const bool is_private = board.config.privacy.epsilon_max || job->privacy.enabled();
   ByteView file = *fetched.file;
-  Bytes with_backbone;
+  std::optional<Bytes> completed;
   if (file.size() < offer.bytes) {
-    MediaSpec media = job->data.media;
-    if (!keep_backbone(media)) return {.needs_backbone = true};
-    with_backbone = *fetched.file;
-    with_backbone.insert(with_backbone.end(), media.backbone_file->begin(),
-                         media.backbone_file->end());
-    file = with_backbone;
+    if (file.size() == offer.bytes - offer.backbone_bytes) {
+      completed = with_backbone(file, job->data.media);
+    } else if (!is_private) {
+      await_own_files(board, cancelled);
+      completed = held_file(board.files, file, offer.bytes, offer.digest);
+    }
+    if (!completed) return {.needs_more = true};
+    file = *completed;
   }
   if (digest(file) != offer.digest)
     return result_of(OfferOutcome::Failed,
                      "the file is damaged: its checksum is wrong after the download");
-  const bool is_private = board.config.privacy.epsilon_max || job->privacy.enabled();
   auto candidate = read_candidate(file, *std::move(job));
   if (!candidate)
     return result_of(OfferOutcome::Failed,
@@ -111,9 +126,10 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   };
   if (is_private && !has_room_for(file, board.files))
     return result_of(OfferOutcome::Failed, "the board cannot write its model file; see its log");
+  completed.reset();
 
   const bool has_own_layers = has_local_layers(candidate->job.model);
-  while (has_own_layers && !cancelled() && !board.queue->wait_until_empty(kQueueWait)) continue;
+  if (has_own_layers) await_own_files(board, cancelled);
   const auto writing = board.queue->hold();
   if (has_own_layers && !add_local_layers(*candidate, board.files))
     return {{OfferOutcome::Declined,

@@ -18,10 +18,11 @@ struct OfferResult {
   Choice choice = {};
   /// The coordinator must not learn the choice, not even from a second download.
   bool is_private = false;
-  bool needs_backbone = false;  ///< nothing was decided
+  bool needs_more = false;  ///< of the file; nothing was decided
 };
 
-/// Checks the digest of the file, and calls choose_model(). Takes long: not for the event loop.
+/// Completes the file from what the board holds, checks its digest, and calls choose_model(). Takes
+/// long: not for the event loop.
 OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo& board,
                            const Cancelled& cancelled);
 

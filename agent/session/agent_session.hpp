@@ -157,9 +157,10 @@ class AgentSession {
 
   // Job and data:
   Loading loading_ = Loading::Nothing;
-  RunId offered_;                    // by the last welcome; 0 for a job with open sizes
-  std::optional<RunId> loaded_for_;  // none if the data have to be loaded again
-  bool serving_ = false;             // Welcome::serving
+  RunId offered_;                     // by the last welcome; 0 for a job with open sizes
+  std::uint64_t offered_digest_ = 0;  // of that welcome
+  std::optional<RunId> loaded_for_;   // none if the data have to be loaded again
+  bool serving_ = false;              // Welcome::serving
   DeclinedJob declined_;
   std::string job_text_;
   std::optional<Job> job_;

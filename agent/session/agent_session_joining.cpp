@@ -79,6 +79,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                                           std::to_string(kProtocol) + "; update the older one");
   serving_ = welcome.serving;
   offered_ = welcome.run;
+  offered_digest_ = welcome.digest;
   if (serving_ && declined_.holds(now, welcome.run)) return stay_out(now);
   const bool renamed = !welcome.name.empty() && welcome.name != joining_.name();
   const std::optional<double> holdout =
@@ -192,7 +193,7 @@ void AgentSession::load_data() {
   epsilon_.reset();
   private_problem_.clear();
   normalised_ = false;  // for the new learner
-  out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {})});
+  out_.add(LoadData{*job_, joining_.name(), std::exchange(last_model_, {}), offered_digest_});
 }
 
 /// Samples of classes that the run does not know are left out. Fails if these are all samples.
@@ -248,9 +249,11 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
     normalised_ = false;
   }
   if (!replica_) {
-    replica_.emplace(std::exchange(initial_, {}), RoundId{0}, frozen_part(job_->model));
-    // The run began with a given model, so the agent needs a snapshot.
-    if (welcome.digest != 0 && welcome.digest != replica_->digest()) replica_bad_ = true;
+    // If the run began with a given model, the agent needs a snapshot, unless it holds that model.
+    const bool holds = given_start_ && welcome.digest == digest(std::span<const float>(initial_));
+    replica_.emplace(std::exchange(initial_, {}), holds ? welcome.round : RoundId{0},
+                     frozen_part(job_->model));
+    if (given_start_ && !holds) replica_bad_ = true;
   }
   if (joining_.take_echo()) return;
   broadcast_.settle();     // reports from before this welcome are obsolete

@@ -102,6 +102,9 @@ struct LoadData {
     SharedTensors tensors;
   };
   LastModel last = {};
+  /// Welcome::digest. If the board holds these parameters, DataLoaded may have them in place of
+  /// x_0.
+  std::uint64_t digest = 0;
 };
 /// The session has a valid replica when it gives this.
 struct UseNormalisation {

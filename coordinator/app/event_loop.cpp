@@ -6,6 +6,7 @@
 #include "coordinator/control/words.hpp"
 #include "coordinator/daemon/log_note.hpp"
 #include "coordinator/daemon/memory_allowance.hpp"
+#include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/platform/clock.hpp"
@@ -129,6 +130,7 @@ void EventLoop::end_training() {
   const bool over = code_ != ExitCode::State &&
                     (how == StoredEnding::How::Done || how == StoredEnding::How::Failed);
   if (training_->summary()) code_ = report_end(*run_, *training_, service_.transport().traffic());
+  counted_run_ = to_hex(run_->machine->status(Instant{}).run.value);
   life_.ended(over, training_->problem());
   advance();
 }
@@ -169,6 +171,12 @@ void EventLoop::report_status(Instant now) {
 void EventLoop::complete_status(StatusAnswer& status) const {
   if (const auto left = life_.wait_left(); left && !status.waiting.empty())
     status.waiting += "; the wait ends in " + time_text(seconds(*left));
+  // Boards fetch the model of a run after its figures were saved.
+  if (!training_ && !counted_run_.empty() && status.run == counted_run_) {
+    const Traffic traffic = service_.transport().traffic();
+    status.bytes_up = traffic.received;
+    status.bytes_down = traffic.sent;
+  }
   service_.operators().add_fleet(status, steady_now());
 }
 
@@ -188,6 +196,7 @@ void EventLoop::perform(const Note& note) {
 }
 
 void EventLoop::reconnect_agents(std::size_t dimension) {
+  counted_run_.clear();
   ports_ = service_.transport().reconnect_agents(frame_max(dimension));
 }
 

@@ -96,6 +96,7 @@ class EventLoop {
   Status ports_;
   Lifecycle::Phase shown_phase_ = Lifecycle::Phase::Idle;  // on the page
   Instant looked_at_{};                                    // for closed connections
+  std::string counted_run_;  // StatusAnswer::run of the finished run that the traffic belongs to
   bool working_ = false;
   MemoryGuard guard_;
   SleepGuard sleep_;

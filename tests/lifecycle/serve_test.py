@@ -77,7 +77,7 @@ class Serve(unittest.TestCase):
         self.served.refuses(REFUSED, other, "start", "job.toml", "--data", "other.csv")
         self.served.refuses(REFUSED, "set --rounds to more than 6", "resume")
         self.served.refuses(REFUSED, "has done 6 rounds", "resume", "--rounds", "6")
-        ageing = {"uptime_s": 0, "jobs": []}
+        ageing = {"uptime_s": 0, "jobs": [], "bytes_up": 0, "bytes_down": 0}
         self.assertEqual({**self.served.ask("status"), **ageing}, {**before, **ageing})
         self.assertEqual(self.numbers(), ["1"])
 

@@ -84,21 +84,34 @@ Status add_saved_buffers(ByteView file, ExternalTensors& tensors) {
   return {};
 }
 
+/// Converts a piece at a time, because one tensor may be the whole model.
+Status add_floats(const TensorView& tensor, std::vector<float>& values) {
+  constexpr std::size_t kPieceBytes = std::size_t{1} << 16U;
+  TensorView piece = tensor;
+  ByteView rest = tensor.data;
+  do {  // also checks the dtype of an empty tensor
+    piece.data = rest.first(std::min(rest.size(), kPieceBytes));
+    rest = rest.subspan(piece.data.size());
+    const auto floats = floats_of(piece);
+    if (!floats) return floats.error();
+    values.insert(values.end(), floats->begin(), floats->end());
+  } while (!rest.empty());
+  return {};
+}
+
 Result<ExternalFile> split_tensors(std::vector<TensorView> views, std::size_t dimension) {
   std::erase_if(views, is_integer);
   std::ranges::stable_sort(views, {}, [](const TensorView& view) { return view.data.data(); });
   std::uint64_t count = 0;
   for (const TensorView& view : views) count += count_elements(view.shape).value_or(0);
   ExternalFile model;
-  for (TensorView& view : views) {
-    auto values = floats_of(view);
-    if (!values) return values.error();
-    if (count != dimension && is_statistic(view)) {
-      model.tensors.buffers.push_back({view.name, view.shape, *std::move(values)});
-    } else {
-      model.tensors.parameters.push_back({view.name, view.shape});
-      model.parameters.insert(model.parameters.end(), values->begin(), values->end());
-    }
+  if (count >= dimension) model.parameters.reserve(dimension);
+  for (const TensorView& view : views) {
+    const bool is_buffer = count != dimension && is_statistic(view);
+    NamedTensor tensor{view.name, view.shape};
+    if (auto added = add_floats(view, is_buffer ? tensor.values : model.parameters); !added)
+      return added.error();
+    (is_buffer ? model.tensors.buffers : model.tensors.parameters).push_back(std::move(tensor));
   }
   return model;
 }
@@ -125,12 +138,28 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
   return model;
 }
 
-Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
-                     Metadata metadata, const SharedTensors& tensors) {
+std::vector<ByteView> ModelParts::views() const {
+  std::vector<ByteView> all{header};
+  all.insert(all.end(), values.begin(), values.end());
+  return all;
+}
+
+Bytes ModelParts::joined() const {
+  std::size_t size = header.size();
+  for (const ByteView part : values) size += part.size();
+  Bytes file;
+  file.reserve(size);
+  for (const ByteView part : views()) file.insert(file.end(), part.begin(), part.end());
+  return file;
+}
+
+ModelParts safetensors_parts(const std::vector<ParameterBlock>& blocks,
+                             std::span<const float> parameters, Metadata metadata,
+                             const SharedTensors& tensors) {
   if (!tensors || tensors->parameters.empty() || tensors->matching == TensorMatching::ByPosition)
-    return to_safetensors(blocks, parameters, metadata);
+    return {safetensors_header(blocks, metadata, 0), {view_bytes(parameters)}};
   std::vector<ParameterBlock> named;
-  std::vector<float> values(parameters.begin(), parameters.end());
+  std::vector<ByteView> values;
   std::size_t offset = 0;
   const auto add_block = [&](const NamedTensor& tensor) {
     ParameterBlock& block = named.emplace_back();
@@ -141,17 +170,20 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
     offset += block.size;
   };
   for (const NamedTensor& tensor : tensors->parameters) {
-    const std::size_t row = offset + tensor.fixed_row * tensor.values.size();
-    std::ranges::copy(tensor.values, std::span(values).subspan(row).begin());
+    const auto own = parameters.subspan(offset, elements_of(tensor.shape));
+    const std::span<const float> fixed = tensor.values;
+    const std::size_t row = tensor.fixed_row * fixed.size();
+    for (const auto part : {own.first(row), fixed, own.subspan(row + fixed.size())})
+      values.push_back(view_bytes(part));
     add_block(tensor);
   }
   for (const NamedTensor& tensor : tensors->buffers) {
-    values.insert(values.end(), tensor.values.begin(), tensor.values.end());
+    values.push_back(view_bytes(std::span<const float>(tensor.values)));
     add_block(tensor);
   }
   if (!tensors->buffers.empty())
     metadata.emplace_back("buffers_round", std::to_string(tensors->buffers_round));
-  return to_safetensors(named, values, metadata);
+  return {safetensors_header(named, metadata, 0), std::move(values)};
 }
 
 std::string tensors_to_json(const ExternalTensors& tensors) {

@@ -21,10 +21,22 @@ struct ExternalFile {
 /// parameters.
 Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension);
 
-/// Like to_safetensors(), but with the names, fixed rows and buffers of `tensors`, which must have
-/// passed check_tensors(). `blocks` are used if `tensors` is null or the trainers ignore its names.
-Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,
-                     Metadata metadata, const SharedTensors& tensors);
+/// A model file whose values are not copied. They must outlive it.
+struct ModelParts {
+  Bytes header;
+  std::vector<ByteView> values;
+
+  /// The file is these bytes, one after another.
+  std::vector<ByteView> views() const;
+  Bytes joined() const;
+};
+
+/// The parts of to_safetensors(), but with the names, fixed rows and buffers of `tensors`, which
+/// must have passed check_tensors(). `blocks` are used if `tensors` is null or the trainers ignore
+/// its names.
+ModelParts safetensors_parts(const std::vector<ParameterBlock>& blocks,
+                             std::span<const float> parameters, Metadata metadata,
+                             const SharedTensors& tensors);
 
 /// The JSON of the trainer protocol (docs/trainer.md).
 std::string tensors_to_json(const ExternalTensors& tensors);

@@ -235,6 +235,14 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
   return file;
 }
 
+std::optional<std::size_t> header_bytes(ByteView start) {
+  std::uint64_t size = 0;
+  if (start.size() <= sizeof size || start[sizeof size] != std::byte{'{'}) return std::nullopt;
+  std::memcpy(&size, start.data(), sizeof size);
+  if (size > start.size() - sizeof size) return std::nullopt;
+  return sizeof size + static_cast<std::size_t>(size);
+}
+
 Result<Metadata> metadata_from_safetensors(ByteView file) {
   const auto split = split_file(file);
   if (!split) return split.error();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -32,6 +33,9 @@ Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const 
 /// The bytes of to_safetensors() before the parameters.
 Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
                          std::size_t backbone_bytes);
+
+/// The number of bytes before the values of a file; none unless `start` has all of them.
+std::optional<std::size_t> header_bytes(ByteView start);
 
 /// The texts in "__metadata__" of a file in their order; empty if it has none. Fails with Malformed
 /// if the file is not a safetensors file; the message names the actual format if it is known.

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "core/model/file/external_file.hpp"
 #include "core/model/file/safetensors.hpp"
 
 namespace signet {
@@ -18,12 +17,17 @@ ByteView backbone_bytes_of(const ModelCard& card) {
   return *media.backbone_file;
 }
 
-Bytes model_file_with(const Metadata& metadata, const ModelCard& card,
+ModelParts parts_with(const Metadata& metadata, const ModelCard& card,
                       const std::vector<ParameterBlock>& blocks,
                       std::span<const float> parameters) {
-  return card.data.media.has_backbone()
-             ? to_safetensors(blocks, parameters, metadata, backbone_bytes_of(card))
-             : to_safetensors(blocks, parameters, metadata, card.tensors);
+  SIGNET_CHECK(
+      parameters.size() == (blocks.empty() ? 0 : blocks.back().offset + blocks.back().size),
+      "a model has all parameters");
+  if (!card.data.media.has_backbone())
+    return safetensors_parts(blocks, parameters, metadata, card.tensors);
+  const ByteView backbone = backbone_bytes_of(card);
+  return {safetensors_header(blocks, metadata, backbone.size()),
+          {view_bytes(parameters), backbone}};
 }
 
 Result<TrainedModel> with_parameters(ModelCard card, ByteView file) {
@@ -59,20 +63,15 @@ Result<TrainedModel> with_parameters(ModelCard card, ByteView file) {
 
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters) {
-  return model_file_with(to_metadata(card), card, blocks, parameters);
+  return parts_with(to_metadata(card), card, blocks, parameters).joined();
 }
 
 Bytes to_model_file(const ModelView& model, const Metadata& metadata) {
-  return model_file_with(metadata, model.card, model.network.blocks(), model.parameters);
+  return model_parts(model, metadata).joined();
 }
 
 ModelParts model_parts(const ModelView& model, const Metadata& metadata) {
-  // The file of an external model has other values than its parameters.
-  if (model.card.tensors) return {to_model_file(model, metadata)};
-  SIGNET_CHECK(model.parameters.size() == model.network.dimension(), "a model has all parameters");
-  const ByteView backbone = backbone_bytes_of(model.card);
-  return {safetensors_header(model.network.blocks(), metadata, backbone.size()),
-          view_bytes(model.parameters), backbone};
+  return parts_with(metadata, model.card, model.network.blocks(), model.parameters);
 }
 
 Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {

@@ -1,11 +1,11 @@
 #pragma once
 
-#include <array>
 #include <span>
 #include <vector>
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
+#include "core/model/file/external_file.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/model/network.hpp"
 
@@ -30,22 +30,13 @@ struct ModelView {
   std::span<const float> parameters;
 };
 
-/// A model file without a copy of its parameters and its backbone. The model must outlive it.
-struct ModelParts {
-  Bytes start;
-  ByteView parameters = {}, backbone = {};
-
-  /// The file is these bytes, one after another.
-  std::array<ByteView, 3> views() const { return {start, parameters, backbone}; }
-};
-
 /// Writes a model file: safetensors with the card as metadata, and its backbone. `blocks` must be
 /// those of the card's network.
 Bytes to_model_file(const ModelCard& card, const std::vector<ParameterBlock>& blocks,
                     std::span<const float> parameters);
 /// The same with `metadata` in place of those of its card, from which they must come.
 Bytes to_model_file(const ModelView& model, const Metadata& metadata);
-/// The same bytes in parts.
+/// The same bytes in parts, which the model must outlive.
 ModelParts model_parts(const ModelView& model, const Metadata& metadata);
 
 /// Reads a model file; for `known` see card_from_metadata(). Fails with Malformed, Mismatch or

@@ -51,7 +51,8 @@ constexpr int kKept = 256 << 20, kKeptUnasked = 128 << 10;  // bytes; the second
 // Only glibc has these options; with other libraries, these functions do nothing.
 void keep_freed_memory() {
 #ifdef __GLIBC__
-  ::mallopt(M_MMAP_THRESHOLD, 32 << 20);  // glibc's maximum; rejected on 32-bit systems
+  // Larger blocks are copies of a model. Kept in the heaps of several threads, they would add up.
+  ::mallopt(M_MMAP_THRESHOLD, 9 << 20);  // rejected on 32-bit systems
   ::mallopt(M_TRIM_THRESHOLD, kKept);
 #endif
 }

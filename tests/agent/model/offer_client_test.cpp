@@ -68,11 +68,32 @@ TEST_CASE("the backbone is only fetched if the board lacks it", "[agent][offers]
   OfferClient client;
   client.set_offers({offer_of(5, 10, 6)});
   CHECK(fetch(client) == 5);
-  client.fetch_backbone();
+  client.fetch_more();
   CHECK((client.next_request(kStart) == ModelRequest{5, 4}));
   client.add_chunk(kStart, {5, 4, Bytes(6)});
   const auto fetched = client.take_fetched();
   CHECK((fetched && fetched->file->size() == 10));
+}
+
+TEST_CASE("a download pauses once after the header, because the board may hold the rest",
+          "[agent][offers]") {
+  Bytes header(16);
+  header[0] = std::byte{8};
+  header[8] = std::byte{'{'};
+  OfferClient client;
+  client.set_offers({offer_of(5, 30, 6)});
+  REQUIRE(client.next_request(kStart));
+  client.add_chunk(kStart, {5, 0, to_bytes(ByteView(header).first(12))});
+  CHECK_FALSE(client.take_fetched());
+  client.add_chunk(kStart, {5, 12, Bytes(4)});
+  REQUIRE(client.take_fetched());
+  CHECK(client.fetches(kStart));
+  client.fetch_more();
+  CHECK((client.next_request(kStart) == ModelRequest{5, 16}));
+  client.add_chunk(kStart, {5, 16, Bytes(4)});
+  CHECK_FALSE(client.take_fetched());
+  client.add_chunk(kStart, {5, 20, Bytes(4)});
+  CHECK(client.take_fetched());
 }
 
 TEST_CASE("a file that is cut off, or withdrawn, is not considered", "[agent][offers]") {

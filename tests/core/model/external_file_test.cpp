@@ -38,8 +38,10 @@ TEST_CASE("an external model's file has names unless its trainers ignore them", 
   ExternalTensors tensors{{{"scale", {}}, {"words", {2, 2}, {0, 0}, 1}},
                           {{"running_mean", {1}, {8}}}};
   const auto written = [&] {
-    const Bytes file = to_safetensors({{"0.external.parameters", {5}, 0, 5}}, Floats{1, 2, 3, 4, 5},
-                                      {}, std::make_shared<const ExternalTensors>(tensors));
+    const Bytes file =
+        safetensors_parts({{"0.external.parameters", {5}, 0, 5}}, Floats{1, 2, 3, 4, 5}, {},
+                          std::make_shared<const ExternalTensors>(tensors))
+            .joined();
     auto model = read_external_file(file, 5);
     REQUIRE(model);
     return *model;
