@@ -40,6 +40,13 @@ bench_fleet() { # ARGUMENT...
   /usr/bin/python3 "$root/tests/bench/fleet.py" --build "$root/build/$bench_preset" "$@"
 }
 
+# Measures a whole run of a large external model.
+bench_large() { # ARGUMENT...
+  need_packages rounds peer
+  build_preset "$bench_preset" signet-coordinator signet signet-agent
+  /usr/bin/python3 "$root/tests/bench/large.py" --build "$root/build/$bench_preset" "$@"
+}
+
 # Measures the cost of the page of a run.
 bench_page() { # ARGUMENT...
   need_packages rounds
@@ -88,6 +95,7 @@ gradients --seconds 0.01 --repeats 1 --json REPORT
 table --rows 20000 --repeats 1 --no-peer --json REPORT
 predict --rows 20 --old 2000
 rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
+large --parameters 100000 --rounds 20 --json REPORT
 page --seconds 1 --repeats 1 --starts 1 --json REPORT
 fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
 QUICK
@@ -133,7 +141,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | fleet | page | table | gradients | predict | quick)
+    rounds | fleet | large | page | table | gradients | predict | quick)
       "bench_$name" "${arguments[@]}"
       return
       ;;

@@ -1,0 +1,210 @@
+"""Boards with external trainers under `serve`, and what their runs cost in memory, disk and traffic."""
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from pathlib import Path
+from typing import Any, Callable, Sequence
+
+from ports import free_ports
+
+ROOT = Path(__file__).resolve().parents[2]
+WAIT_S = 240
+
+#: Pulls all parameters towards the number in target.txt, which it reads once. Arguments: the number of
+#: parameters, and the seconds that reading takes. BOARD.rounds gets each round and target.
+TRAINER = """
+import os, sys, time, numpy, signet
+size, target = int(sys.argv[1]), float(open("target.txt").read())
+time.sleep(float(sys.argv[2]))
+def gradient(weights, about):
+    with open(os.environ["BOARD"] + ".rounds", "a") as file:
+        print(about.number, target, file=file)
+    error = weights - numpy.float32(target)
+    return [signet.Part(error, float(error[:100] @ error[:100]), 32)] * 2
+signet.Trainer(gradient, parameters=size, samples=1000).run()
+"""
+
+
+def wait_for(condition: Callable[[], object], what: str) -> None:
+    end = time.monotonic() + WAIT_S
+    while not condition():
+        if time.monotonic() > end:
+            raise TimeoutError(f"waited in vain for {what}")
+        time.sleep(0.05)
+
+
+def figure_of(process: subprocess.Popen[bytes], file: str, key: str) -> int:
+    """A number in /proc/PID/FILE."""
+    found = re.search(rf"^{key}:\s*(\d+)", Path(f"/proc/{process.pid}/{file}").read_text(), re.MULTILINE)
+    assert found, key
+    return int(found[1])
+
+
+def peak_bytes(process: subprocess.Popen[bytes]) -> int:
+    return 1024 * figure_of(process, "status", "VmHWM")
+
+
+class CountingProxy:
+    """Passes connections on to a port of this machine, and counts their bytes."""
+
+    def __init__(self, port: int) -> None:
+        self._server = socket.create_server(("127.0.0.1", 0))
+        self.address = f"tcp://127.0.0.1:{self._server.getsockname()[1]}"
+        self._lock = threading.Lock()
+        self.bytes = {"up": 0, "down": 0}
+        threading.Thread(target=self._accept, args=(port,), daemon=True).start()
+
+    def _accept(self, port: int) -> None:
+        while True:
+            threading.Thread(target=self._serve, args=(self._server.accept()[0], port), daemon=True).start()
+
+    def _serve(self, board: socket.socket, port: int) -> None:
+        # The port is closed for a moment before each run. The board then tries again.
+        with board, contextlib.suppress(ConnectionError), socket.create_connection(("127.0.0.1", port)) as coordinator:
+            up = threading.Thread(target=self._copy, args=(board, coordinator, "up"), daemon=True)
+            up.start()
+            self._copy(coordinator, board, "down")
+            up.join()
+
+    def _copy(self, source: socket.socket, target: socket.socket, way: str) -> None:
+        with contextlib.suppress(OSError):
+            target.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            while data := source.recv(1 << 20):
+                with self._lock:
+                    self.bytes[way] += len(data)
+                target.sendall(data)
+        with contextlib.suppress(OSError):
+            target.shutdown(socket.SHUT_RDWR)
+
+
+class Watchdog:
+    """Takes the messages that a service sends to systemd, and notes the longest time without one."""
+
+    def __init__(self, path: str) -> None:
+        self._socket = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+        self._socket.bind(path)
+        self.variables = {"NOTIFY_SOCKET": path, "WATCHDOG_USEC": "200000"}
+        self.silence_s = 0.0
+        threading.Thread(target=self._listen, daemon=True).start()
+
+    def _listen(self) -> None:
+        self._socket.recv(4096)
+        while True:
+            since = time.monotonic()
+            self._socket.recv(4096)
+            self.silence_s = max(self.silence_s, time.monotonic() - since)
+
+
+class OwnFleet:
+    """A coordinator with keys in a scratch folder below `parent`. `programs`: the folders of the three programs."""
+
+    def __init__(self, programs: Sequence[str], parent: str | None = None) -> None:
+        self.folder = Path(tempfile.mkdtemp(prefix="signet-own-", dir=parent)).resolve()
+        self.sockets = tempfile.mkdtemp(prefix="signet-")  # their paths must be short
+        self.control = self.sockets + "/control"
+        self.environment = os.environ | {
+            "PATH": ":".join([os.path.abspath(folder) for folder in programs] + [os.environ["PATH"]]),
+            "OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", "PYTHONPATH": str(ROOT / "python"),
+            "PYTHONDONTWRITEBYTECODE": "1", "XDG_CACHE_HOME": str(self.folder / "cache")}
+        self.processes: list[subprocess.Popen[bytes]] = []
+        self.agents: dict[str, subprocess.Popen[bytes]] = {}
+        port = free_ports()
+        self.proxy, self.watchdog = CountingProxy(port), Watchdog(self.sockets + "/notify")
+        self.write("train.py", TRAINER)
+        self.write("target.txt", "1")
+        self.write("coordinator.toml", f'page = ""\nencryption = "on"\ncontrol = "{self.control}"\n')
+        self.coordinator = self.start("coordinator", "signet-coordinator", "serve", "--config", "coordinator.toml",
+                                      "--listen", f"tcp://127.0.0.1:{port}", **self.watchdog.variables)
+
+    def __enter__(self) -> OwnFleet:
+        wait_for(lambda: os.path.exists(self.control), "the coordinator")
+        return self
+
+    def __exit__(self, error: object, *_: object) -> None:
+        for process in self.processes:
+            process.terminate()
+        for process in self.processes:
+            process.wait()
+        for log in sorted(self.folder.glob("*.log")) if error else []:
+            print(f"--- {log.name}\n{log.read_text()[-4000:]}", file=sys.stderr)
+        shutil.rmtree(self.folder)
+        shutil.rmtree(self.sockets)
+
+    def write(self, name: str, text: str) -> None:
+        (self.folder / name).write_text(text)
+
+    def start(self, name: str, *command: str, **variables: str) -> subprocess.Popen[bytes]:
+        """Its output goes to NAME.log."""
+        with open(self.folder / f"{name}.log", "ab") as log:
+            self.processes.append(
+                subprocess.Popen(command, cwd=self.folder, env=self.environment | variables, stdout=log, stderr=log))
+        return self.processes[-1]
+
+    def run(self, *command: str) -> str:
+        done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True,
+                              timeout=WAIT_S, check=False)
+        assert done.returncode == 0, f"{command}: exit code {done.returncode}\n{done.stdout}{done.stderr}"
+        return done.stdout
+
+    def signet(self, *command: str) -> str:
+        return self.run("signet", *command, "--control", self.control)
+
+    def ask(self, question: str) -> Any:
+        return json.loads(self.signet(question, "--json"))
+
+    def add_board(self, name: str, *options: str, settings: str = "") -> None:
+        """Its agent connects through the proxy, and has its files in the folder NAME."""
+        (self.folder / name).mkdir()
+        config = self.folder / name / "agent.toml"
+        token = self.signet("token", "--name", name, "--json")
+        self.run("signet-agent", "join", json.loads(token)["token"], "--config", str(config), "--no-start")
+        keys = config.read_text().split("\n[")[0]
+        config.write_text(f'{keys}\ntrainer.socket = "{self.sockets}/{name}"\nguest.too_hot_c = 150\n{settings}\n')
+        self.agents[name] = self.start(name, "signet-agent", "serve", "--config", str(config), "--coordinator",
+                                       self.proxy.address, *options, BOARD=name,
+                                       STATE_DIRECTORY=str(self.folder / name))
+
+    def start_service(self, board: str, command: str) -> None:
+        """Runs a trainer as signet-trainer.service does: with its variables, and again when it ends."""
+        unit = (ROOT / "agent/deploy/signet-trainer.service").read_text()
+        variables = dict(re.findall(r"^Environment=(\w+)=(.*)$", unit, re.MULTILINE))
+        loop = f"trap 'kill $!; exit' TERM; while :; do {command} & wait $!; sleep 0.2; done"
+        self.start(f"{board}-trainer", "sh", "-c", loop, BOARD=board, SIGNET_TRAINER=f"{self.sockets}/{board}",
+                   **variables)
+
+    def write_job(self, parameters: int, rounds: int, *lines: str, start: str = "start.safetensors") -> None:
+        if not (self.folder / start).exists():
+            self.run(sys.executable, "-c",
+                     f"import numpy, signet; signet.save(numpy.full({parameters}, 0.5, 'f4'), '{start}')")
+        self.write("job.toml", "\n".join([
+            'name = "own"', 'model.type = "external"', f"model.parameters = {parameters}", f'model.start = "{start}"',
+            f"stop.rounds = {rounds}", f"round.agents = {len(self.agents)}", *lines, ""]))
+
+    def train(self, number: int) -> None:
+        """Returns when all boards use the model of this run."""
+        self.signet("start", "job.toml", "--wait")
+        self.await_model(number)
+
+    def await_model(self, number: int) -> None:
+        log = self.folder / "coordinator.log"
+        wait_for(lambda: all(f"{name} uses the model of run {number}" in log.read_text() for name in self.agents),
+                 f"the model of run {number} on all boards")
+
+    def rounds_of(self, board: str) -> list[tuple[int, float]]:
+        """The rounds of TRAINER, with its target."""
+        path = self.folder / f"{board}.rounds"
+        lines = path.read_text().split("\n")[:-1] if path.exists() else []
+        return [(int(number), float(target)) for number, target in map(str.split, lines)]
+
+    def folder_bytes(self, number: int) -> int:
+        return sum(file.stat().st_size for file in (self.folder / f"runs/{number}").rglob("*") if file.is_file())
