@@ -39,12 +39,6 @@ std::shared_ptr<const Dataset> data_for(const ModelCard& old, const Contest& con
   return data ? *std::move(data) : nullptr;
 }
 
-/// The parameters of a model, or of its copy that has not trained on held-out samples.
-std::optional<std::vector<float>> reference_of(const StoredModel& old, const BoardModels& files) {
-  return old.model.card.adapted_from.empty() ? std::optional(old.model.parameters)
-                                             : files.read_reference(old.model);
-}
-
 void compare_models(const Contest& contest, const StoredModel& old, Measurement& found) {
   const OwnCandidate& own = contest.own;
   const Job& job = contest.candidate.job;
@@ -53,13 +47,15 @@ void compare_models(const Contest& contest, const StoredModel& old, Measurement&
   if (old_card.data.series.stretch_ms != card.data.series.stretch_ms) return;
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(old.labels).value_or(1));
-  const auto reference = reference_of(old, contest.files);
+  const bool is_adapted = !old_card.adapted_from.empty();
+  const auto reference = is_adapted ? contest.files.read_reference(old.model) : std::nullopt;
   const ErrorScale scale{card, job.training.balance_classes, common_classes(card, old_card)};
   const auto errors =
       held_out_errors(card, own.untrained_on_held_out(), own.data.get(), share, scale);
-  if (!errors || !reference) return;
+  if (!errors || (is_adapted && !reference)) return;
   const auto data = data_for(old_card, contest);
-  const auto old_errors = held_out_errors(old_card, *reference, data.get(), share, scale);
+  const auto old_errors = held_out_errors(old_card, reference ? *reference : old.model.parameters,
+                                          data.get(), share, scale);
   if (!old_errors) return;
   found.evidence.compared = errors->errors.size();
   found.evidence.error = errors->mean();
@@ -99,12 +95,16 @@ void add_old_model(const Contest& contest, const StoredModel& old, Measurement& 
 ModelScore present_score(const Job& job, const StoredModel& in_use, const BoardModels& files,
                          const LoadSamples& load) {
   const ModelCard& card = in_use.model.card;
-  const auto reference = reference_of(in_use, files);
+  const bool is_adapted = !card.adapted_from.empty();
+  const auto reference = is_adapted ? files.read_reference(in_use.model) : std::nullopt;
   const auto data = load_samples(load, job);
-  if (!reference || !data || card.data.series.stretch_ms != job.data.series.stretch_ms) return {};
+  if ((is_adapted && !reference) || !data ||
+      card.data.series.stretch_ms != job.data.series.stretch_ms)
+    return {};
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(in_use.labels).value_or(1));
-  const auto errors = held_out_errors(card, *reference, data->get(), share, {card});
+  const auto errors = held_out_errors(card, reference ? *reference : in_use.model.parameters,
+                                      data->get(), share, {card});
   return errors ? errors->score : ModelScore();
 }
 
