@@ -28,7 +28,7 @@ struct SimulateArguments {
   std::optional<std::string> threads, rate, momentum, mu, local_steps;
   std::optional<std::string> schedule, split, liars, presence, away, combine, batches;
   std::string progress = "auto";
-  bool eight_bits = false;
+  bool eight_bits = false, four_bits = false;
 };
 
 void add_usual_options(Command& command, SimulateArguments& raw) {
@@ -87,6 +87,7 @@ void add_research_options(Command& command, SimulateArguments& raw) {
   command.option("--mu", raw.mu, "X", "Weight of FedProx's proximal term; default: 0.01");
   command.flag("--eight-bits", raw.eight_bits,
                "Send the updates of fedavg and its variants with 8 bits in both directions");
+  command.flag("--four-bits", raw.four_bits, "Like --eight-bits, but with 4 bits");
   command.option("--liars", raw.liars, "SPEC",
                  "Simulate malicious agents. SPEC is SHARE:KIND, such as 0.33:flip. Kinds that "
                  "falsify votes or model updates: flip, random, constant, collude, bias, reverse. "
@@ -125,11 +126,12 @@ struct Settings {
   std::optional<std::int64_t> local_steps;
   std::optional<Schedule> schedule;
   std::optional<Combine> combine;
-  bool eight_bits = false;
+  bool eight_bits = false, four_bits = false;
 };
 
 void check_vote(const Settings& settings, SimulateCommand& command, std::string& errors) {
   refuse(settings.eight_bits, "--eight-bits", "is for --method fedavg and its variants", errors);
+  refuse(settings.four_bits, "--four-bits", "is for --method fedavg and its variants", errors);
   refuse(settings.mu.has_value(), "--mu", "is for --method fedprox", errors);
   refuse(settings.local_steps.has_value(), "--local-steps", kForLocalSteps, errors);
   refuse(settings.combine.has_value(), "--combine", kForLocalSteps, errors);
@@ -157,7 +159,10 @@ void check_baseline(const Settings& settings, Method method, SimulateCommand& co
   if (settings.rate) spec.rate = *settings.rate;
   if (settings.momentum) spec.momentum = *settings.momentum;
   if (settings.mu) spec.mu = *settings.mu;
-  spec.in_bytes = settings.eight_bits;
+  refuse(settings.eight_bits && settings.four_bits, "--four-bits",
+         "cannot be combined with --eight-bits", errors);
+  if (settings.eight_bits) spec.bits = 8;
+  if (settings.four_bits) spec.bits = 4;
   if (settings.schedule) spec.schedule = *settings.schedule;
   if (settings.combine && has_local_steps(method)) spec.combine = *settings.combine;
   // Negative numbers are invalid even if the option has no other limit.
@@ -226,6 +231,7 @@ SimulateCommand check_arguments(SimulateArguments& raw, std::string& errors) {
   parse_number("--rate", raw.rate, settings.rate, errors);
   parse_number("--momentum", raw.momentum, settings.momentum, errors);
   settings.eight_bits = raw.eight_bits;
+  settings.four_bits = raw.four_bits;
   parse_number("--mu", raw.mu, settings.mu, errors);
   parse_integer("--local-steps", raw.local_steps, settings.local_steps, errors);
   read_option("--schedule", raw.schedule, parse_schedule, settings.schedule, errors);

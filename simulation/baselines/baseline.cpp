@@ -101,8 +101,9 @@ Status check(const BaselineSpec& spec) {
         spec,
         "local steps are only for the methods fedavg, fedprox, fedavgm, fedadam and scaffold");
   if (!std::isfinite(spec.mu) || spec.mu < 0) return wrong(spec, "mu must not be negative");
-  if (spec.in_bytes && (!has_local_steps(spec.method) || spec.method == Method::Scaffold))
-    return wrong(spec, "8 bits are for fedavg, fedavgm, fedadam and fedprox");
+  if (spec.bits && (!has_local_steps(spec.method) || spec.method == Method::Scaffold))
+    return wrong(spec,
+                 std::to_string(*spec.bits) + " bits are for fedavg, fedavgm, fedadam and fedprox");
   if (spec.mu > 0 && spec.method != Method::FedProx) return wrong(spec, "only fedprox has a mu");
   const bool all_honest_and_there =
       spec.combine == Combine::Mean && spec.liars.share == 0 && spec.presence == PresenceSpec{};

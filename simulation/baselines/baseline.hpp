@@ -71,7 +71,8 @@ struct BaselineSpec {
   LiarSpec liars = {};  ///< not Boast
   PresenceSpec presence = {};
   std::vector<float> start = {};  ///< x_0 of the model; empty: from the job's seed
-  bool in_bytes = false;          ///< changes travel with 8 bits each way; not Scaffold
+  /// Changes travel with 2 to 8 bits each way; not Scaffold. None: as floats.
+  std::optional<unsigned> bits = {};
 };
 
 /// `method` with its usual settings.

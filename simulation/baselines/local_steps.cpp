@@ -14,12 +14,13 @@ namespace signet {
 
 namespace {
 
-/// Rounds at random to 8 bits, with a unit for each 1,024 values.
-void round_to_bytes(std::span<float> values, Rng rng) {
+/// Rounds at random to `bits`, with a unit for each 1,024 values.
+void round_to_bits(unsigned bits, std::span<float> values, Rng rng) {
+  const auto largest = static_cast<float>((1U << (bits - 1)) - 1);
   for (std::size_t first = 0; first < values.size(); first += 1024) {
     const auto block = values.subspan(first, std::min<std::size_t>(1024, values.size() - first));
     const auto [low, high] = std::ranges::minmax(block);
-    const float unit = std::max(-low, high) / 127;
+    const float unit = std::max(-low, high) / largest;
     if (!std::isnormal(unit)) continue;
     for (float& value : block)
       value = unit * std::floor(value / unit + static_cast<float>(rng.below(1024)) / 1024);
@@ -30,7 +31,7 @@ class LocalStepsMethod final : public BaselineMethod {
  public:
   LocalStepsMethod(const BaselineSpec& spec, Cohort& cohort, std::uint64_t seed)
       : cohort_(cohort),
-        in_bytes_(spec.in_bytes),
+        bits_(spec.bits),
         steps_(spec.local_steps),
         momentum_(static_cast<float>(spec.momentum)),
         mu_(static_cast<float>(spec.mu)),
@@ -61,14 +62,14 @@ class LocalStepsMethod final : public BaselineMethod {
       Change& change = changes_[i];
       change.values.resize(x.size());
       losses_[i] = go(change.agent, round, eta, x, workers_[worker], worker, change.values);
-      if (in_bytes_) round_to_bytes(change.values, Rng(mix(round.value, change.agent)));
+      if (bits_) round_to_bits(*bits_, change.values, Rng(mix(round.value, change.agent)));
     });
     liars_.apply(round, changes_);
     combine(combine_, changes_, cohort_.pool(), mean_change_);
-    std::vector<float> step(in_bytes_ ? x.size() : 0);
-    const std::span<float> moved = in_bytes_ ? std::span(step) : x;
+    std::vector<float> step(bits_ ? x.size() : 0);
+    const std::span<float> moved = bits_ ? std::span(step) : x;
     squares_.empty() ? step_with_momentum(moved) : step_with_adam(round, moved);
-    round_to_bytes(step, Rng(round.value));
+    if (bits_) round_to_bits(*bits_, step, Rng(round.value));
     for (std::size_t i = 0; i < step.size(); ++i) x[i] += step[i];
     // c + W mean_j (c_j+ - c_j), where every c_j+ - c_j is (x - y_j) / (K eta) - c, and W is the
     // weight of the agents that are there.
@@ -160,7 +161,7 @@ class LocalStepsMethod final : public BaselineMethod {
   }
 
   Cohort& cohort_;
-  bool in_bytes_;
+  std::optional<unsigned> bits_;
   std::uint64_t steps_;
   float momentum_, mu_;
   bool clips_;

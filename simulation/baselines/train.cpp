@@ -98,7 +98,7 @@ class Training {
       }
     const std::uint64_t bytes =
         visits * vectors_sent(spec_.method) * sizeof(float) * x_.size() / cohort_.size();
-    trace_.bytes_up_per_agent = trace_.bytes_down_per_agent = spec_.in_bytes ? bytes / 4 : bytes;
+    trace_.bytes_up_per_agent = trace_.bytes_down_per_agent = bytes * spec_.bits.value_or(32) / 32;
   }
 
   const Job& job_;

@@ -171,12 +171,15 @@ class SmallStudiesTest(unittest.TestCase):
 
     def test_traffic_has_the_same_samples_and_the_bytes_of_each_method(self):
         job = JOB.replace("[model]", 'normalise = "whiten"\n[model]')
-        with mock.patch.multiple(traffic, JOB=job, SAMPLES=6400, VOTE_ROUNDS=[100], OTHER_ROUNDS=[20]):
+        with mock.patch.multiple(traffic, JOB=job, SAMPLES=6400, VOTE_ROUNDS=[100], UNEQUAL_ROUNDS=[25],
+                                 OTHER_ROUNDS=[20]):
             found = traffic.rows_of(traffic.measure(self.options(only=["equal"]), SmallRunner.data))
         rows = {row["method"]: row for row in found}
         self.assertEqual({row["samples"] for row in found}, {10 * 6400})
         self.assertEqual(rows["FedAdam"]["megabytes"], 20 * 8 * DIMENSION / 1e6)
         self.assertEqual(rows["FedAdam, 8 bits"]["megabytes"], 20 * 2 * DIMENSION / 1e6)
+        self.assertEqual(rows["FedAvgM, 4 bits"]["megabytes"], 20 * DIMENSION / 1e6)
+        self.assertLess(rows[traffic.UNEQUAL]["megabytes"], rows[traffic.OURS]["megabytes"] / 2)
         for name, row in rows.items():
             self.assertGreater(row["by_seed"][0], 0.8, name)
         self.assertIn("FedAvgM, 8 bits", traffic.table_of(found))

@@ -1,5 +1,5 @@
-"""Accuracy against bytes and against rounds: Signet's defaults beside tuned FedAvgM and FedAdam, in floats and in
-8 bits. All methods train on the same number of samples, and all get whitened inputs."""
+"""Accuracy against bytes and against rounds: Signet's default and its rule "unequal" beside tuned FedAvgM and FedAdam,
+in floats and quantised. All methods train on the same number of samples, and all get whitened inputs."""
 
 import argparse
 import gzip
@@ -15,9 +15,9 @@ from study import Arm, Study, add_only, add_seeds, chosen, seeds_of
 
 FASHION = "/usr/share/datasets/fashion-mnist"
 AGENTS, SAMPLES, BATCH = 10, 64_000, 64
-SPLITS = ["equal", "dirichlet:0.1", "classes:1"]
-VOTE_ROUNDS, OTHER_ROUNDS = [50, 100, 200, 500], [4, 10, 100]
-OURS, IN_BYTES = "Signet", ", 8 bits"
+SPLITS = ["equal", "dirichlet:1", "dirichlet:0.1", "classes:1"]
+VOTE_ROUNDS, UNEQUAL_ROUNDS, OTHER_ROUNDS = [40, 60, 100, 200, 500], [25, 50, 100], [4, 10, 25, 100]
+OURS, UNEQUAL, IN_BYTES, IN_FOUR_BITS = "Signet", 'Signet, "unequal"', ", 8 bits", "FedAvgM, 4 bits"
 FIRST_RATES = {"FedAvgM": 0.1, "FedAdam": 0.02}
 JOB = """name = "traffic"
 [data]
@@ -58,12 +58,18 @@ def run_of(data: str, cell: tuple, arm: Arm, seed: int) -> Run:
                  "--rounds", str(rounds)]
     if arm.name == OURS:
         return Run(jobs.with_keys(JOB, {"training.batch": SAMPLES // rounds}), arguments)
-    arguments += ["--method", arm.name.removesuffix(IN_BYTES).lower(), "--schedule", "cosine", "--rate", repr(arm.rate),
-                  "--local-steps", str(SAMPLES // BATCH // rounds)]
+    steps = SAMPLES // BATCH // rounds
+    if arm.name == UNEQUAL:
+        keys = {"data.distribution": "unequal", "training.batch": BATCH, "training.local_steps": steps}
+        return Run(jobs.with_keys(JOB, keys), arguments)
+    arguments += ["--method", arm.name.partition(",")[0].lower(), "--schedule", "cosine", "--rate", repr(arm.rate),
+                  "--local-steps", str(steps)]
     if rounds <= 10:  # A high momentum overshoots in so few rounds.
         arguments += ["--momentum", "0.5"]
     if arm.name.endswith(IN_BYTES):
         arguments.append("--eight-bits")
+    if arm.name == IN_FOUR_BITS:
+        arguments.append("--four-bits")
     return Run(jobs.with_keys(JOB, {"training.batch": BATCH}), arguments)
 
 
@@ -73,8 +79,10 @@ def measure(options: argparse.Namespace, data: str) -> Study:
     splits = [split for (split,) in chosen([(split,) for split in SPLITS], options.only)]
     cells = [(split, rounds) for split in splits for rounds in OTHER_ROUNDS]
     study.tune({cell: [Arm(name, rate) for name, rate in FIRST_RATES.items()] for cell in cells})
-    study.try_arms({(split, rounds): [Arm(OURS)] for split in splits for rounds in VOTE_ROUNDS})
-    study.repeat()
+    # The noise of 4 bits can move the best rate.
+    study.tune({cell: [Arm(IN_FOUR_BITS, study.best(cell, "FedAvgM").rate)] for cell in cells})
+    for name, lengths in (OURS, VOTE_ROUNDS), (UNEQUAL, UNEQUAL_ROUNDS):
+        study.try_arms({(split, rounds): [Arm(name)] for split in splits for rounds in lengths})
     study.try_arms({cell: [Arm(name + IN_BYTES, study.best(cell, name).rate) for name in FIRST_RATES]
                     for cell in cells})
     study.repeat()
@@ -101,8 +109,8 @@ def table_of(rows: list[dict]) -> str:
 
 def plot(rows: list[dict], folder: str) -> list[str]:
     splits = list(dict.fromkeys(row["split"] for row in rows))
-    methods = [OURS, *(name + bits for name in FIRST_RATES for bits in ("", IN_BYTES))]
-    figure, axes = plots.panels(2 * len(splits), width=3.8, height=3.3, columns=len(splits))
+    methods = [OURS, UNEQUAL, IN_FOUR_BITS, *(name + bits for name in FIRST_RATES for bits in (IN_BYTES, ""))]
+    figure, axes = plots.panels(2 * len(splits), width=3.2, height=3.3, columns=len(splits))
     for number, panel in enumerate(axes):
         split = splits[number % len(splits)]
         key, label = ("megabytes", "MB of an agent, both ways") if number < len(splits) else ("rounds", "rounds")
