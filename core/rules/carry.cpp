@@ -208,14 +208,14 @@ class CarryRule final : public CountingRule {
     const bool throughout = disagreement.own - disagreement.between > Disagreement::kMeanExcess;
     notes.push_back(
         {NoteLevel::Info,
-         "the agents' data differ: " + mismatch_text(disagreement.between) +
-             " of the gradient signs differ between agents, but only " +
+         mismatch_text(disagreement.between) +
+             " of the gradient signs differ between agents, and " +
              mismatch_text(throughout ? disagreement.own : disagreement.highest) +
              " differ within a single agent " +
              (throughout ? "(between the halves of its batch, averaged over all agents)"
                          : "(between the halves of its batch, for the most consistent agent)") +
              ". From round " + std::to_string(round.value + 1 + VoteMeans::kProbes) +
-             ", the run uses the voting rule for unequal data (\"votes with a carry\") "
+             ", the run therefore uses the voting rule \"votes with a carry\" "
              "instead of plain majority voting"});
   }
 

@@ -77,7 +77,7 @@ TEST_CASE("the same seed repeats a run with a carry, whatever the order of joini
                    [&] { return coordinator.err().find(name + " joined") != std::string::npos; });
     }
     const auto figures = require_finish(scene, coordinator, agents);
-    CHECK(words_missing(coordinator.err(), {"the voting rule for unequal data"}) == "");
+    CHECK(words_missing(coordinator.err(), {"uses the voting rule \"votes with a carry\""}) == "");
     return figures.at("digest");
   };
   CHECK(digest_after({0, 1, 2, 3}) == digest_after({2, 3, 1, 0}));

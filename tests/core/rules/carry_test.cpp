@@ -116,7 +116,8 @@ TEST_CASE("boards that agree keep the plain majority, until one of them changes"
   boards.specs[2].goal = -4;
   boards.play(40);
   CHECK(boards.carries());
-  CHECK(boards.noted("the agents' data differ"));
+  CHECK(boards.noted("of the gradient signs differ between agents, and "));
+  CHECK_FALSE(boards.noted("data differ"));  // Large batches of equal data cause the same.
   boards.play(400);
   CHECK(boards.position() == Approx(0).margin(0.05));  // the median is 1
   CHECK_FALSE(boards.noted("keeps pulling"));
