@@ -20,6 +20,7 @@
 #include "core/data/holdout/holdout.hpp"
 #include "core/job/job_card.hpp"
 #include "core/job/open_sizes.hpp"
+#include "core/job/short_run.hpp"
 #include "core/model/network.hpp"
 #include "core/model/spec.hpp"
 #include "core/platform/clock.hpp"
@@ -313,7 +314,9 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
     return end_with(ExitCode::Configuration, about_job(command, possible.error()));
   warn_of_small_boards(job, network, data->boards);
   warn_of_odd_holdout(job, data->boards);
-  return train_on(*std::move(data), command, job, network);
+  if (command.options.baseline) return train_on(*std::move(data), command, job, network);
+  return train_on(*std::move(data), command, with_short_run_defaults(job, network.trained_count()),
+                  network);
 }
 
 /// For a job that leaves sizes to the data.
@@ -339,7 +342,10 @@ ControllerKind controller_for(std::optional<Schedule> schedule) {
 }  // namespace
 
 Job with_vote_settings(Job job, const SimulateCommand& command) {
-  if (command.vote_momentum) job.training.momentum = *command.vote_momentum;
+  if (command.vote_momentum) {
+    job.training.momentum = *command.vote_momentum;
+    job.momentum_follows = false;
+  }
   if (!command.vote_rate) return job;
   job.rate.controller = controller_for(command.vote_schedule);
   job.rate.value = *command.vote_rate;

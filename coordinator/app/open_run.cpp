@@ -16,6 +16,7 @@
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
 #include "core/job/open_sizes.hpp"
+#include "core/job/short_run.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/disk_use.hpp"
@@ -332,6 +333,7 @@ std::optional<Failure> prepare_run(Run& run) {
   if (!network)
     return Failure{ExitCode::Configuration,
                    {ErrorKind::Mismatch, run.options.job_file + ": " + network.error().message}};
+  run.job = with_short_run_defaults(std::move(run.job), network->trained_count());
   run.network.emplace(std::move(*network));
   auto evaluator = load_evaluator(run.job, run.config.data_path);
   if (!evaluator) return Failure{ExitCode::Data, evaluator.error()};

@@ -182,8 +182,9 @@ VotePlan vote_plan(const Job& job) {
 
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, distribution_follows, model,
-               start, training, tie, weights, feedback, feedback_follows, local_rate_follows, rate,
-               round, stop, state, evaluate, privacy, continues] = a;
+               start, training, tie, weights, feedback, feedback_follows, local_rate_follows,
+               momentum_follows, smoothness_follows, rate, round, stop, state, evaluate, privacy,
+               continues] = a;
   return data == b.data && privacy == b.privacy && continues == b.continues &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,
@@ -220,6 +221,8 @@ Result<Job> parse(std::string_view text, const std::string& file,
   if (job.distribution_follows) job.distribution = job_detail::usual_distribution(job);
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.local_rate_follows = !given.has("training.local_rate");
+  job.momentum_follows = job.normalise == Normalise::Whiten && !given.has("training.momentum");
+  job.smoothness_follows = job.normalise == Normalise::Whiten && !given.has("rate.smoothness");
   job_detail::derive_classes(job, given.has("data.classes"));
   derive_privacy(job);
   derive_last_units(job);
@@ -248,6 +251,9 @@ Job continued(Job job, const Job& saved) {
   job.feedback_follows = false;
   if (job.local_rate_follows) job.training.local_rate = saved.training.local_rate;
   job.local_rate_follows = false;
+  if (job.momentum_follows) job.training.momentum = saved.training.momentum;
+  if (job.smoothness_follows) job.rate.smoothness = saved.rate.smoothness;
+  job.momentum_follows = job.smoothness_follows = false;
   if (job.distribution == Distribution::Auto) job.distribution = saved.distribution;
   return job;
 }

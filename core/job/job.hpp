@@ -168,6 +168,9 @@ struct Job {
   bool feedback_follows = false;
   /// The job file has no `training.local_rate`. A saved run keeps its own.
   bool local_rate_follows = false;
+  /// The job is whitened, and its file omits `training.momentum` or `rate.smoothness`; see
+  /// with_short_run_defaults(). A saved run keeps its own.
+  bool momentum_follows = false, smoothness_follows = false;
   RateSpec rate;
   RoundSpec round;
   StopSpec stop;
@@ -177,8 +180,8 @@ struct Job {
   bool continues = false;  ///< a retraining starts from the last good model
 };
 
-/// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version keep
-/// the values of the run.
+/// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version or on
+/// the number of rounds keep the values of the run.
 Job continued(Job job, const Job& saved);
 
 /// True if the run begins with the plain majority and may change to votes with a carry: the job has

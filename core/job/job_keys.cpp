@@ -215,7 +215,8 @@ void add_training(Keys& keys) {
       {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.training.adapt; });
   keys.number(
       research({"training.momentum",
-                "Weight of earlier gradients in a vote; only used with local_steps = 1."}),
+                "Weight of earlier gradients in a vote; only used with local_steps = 1. A whitened "
+                "run of under 200 rounds has a lower default (docs/voting.md)."}),
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
   keys.word<ZeroRule>(
       research({"training.zero", "How to vote when a gradient is exactly 0."}),
@@ -253,7 +254,8 @@ Key<Job> smoothness_key() {
   KeyInfo info{"rate.smoothness",
                "Smoothness constant L in the learning rate equation (docs/voting.md), used if "
                "rate.controller is \"guarded\" or \"paper\". Give a number, \"dimension\" (L is "
-               "the number of parameters) or \"secant\" (the agents measure L)."};
+               "the number of parameters) or \"secant\" (the agents measure L). A whitened run of "
+               "under 200 rounds has a lower default."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
   return {research(info),

@@ -71,6 +71,20 @@ class Defaults(Workbench):
         self.write("job.toml", WIDE + "privacy.epsilon = 3\n")
         self.assertIn("data.normalise", self.signet("simulate", "job.toml", "--boards", "boards", code=3).stderr)
 
+    def test_a_short_whitened_run_has_the_momentum_and_the_rate_of_its_length(self):
+        inputs = np.random.RandomState(1).normal(size=(600, 20)).round(2)
+        self.write_table("boards/a.csv", [*map("c{}".format, range(20)), "kind"],
+                         [[*row, int(row[0] * row[1] > 0)] for row in inputs])
+
+        def digest(keys, *options):
+            self.write("job.toml", WIDE + keys)
+            return self.simulate("--boards", "boards", "--rounds", "40", *options)["digest"]
+
+        smoothness = f"rate.smoothness = {(21 * 16 + 17 * 2) / 25}\n"
+        self.assertEqual(digest(""), digest("training.momentum = 0.5\n" + smoothness))
+        self.assertNotEqual(digest(""), digest('rate.smoothness = "dimension"\n'))
+        self.assertEqual(digest("", "--momentum", "0.9"), digest("training.momentum = 0.9\n" + smoothness))
+
     def test_a_run_ends_early_unless_its_rounds_are_given(self):
         self.write_table("boards/a.csv", ["x", "y"], [(x, x + self.dice.gauss(0, 1)) for x in (
             self.dice.gauss(0, 1) for _ in range(4000))])

@@ -1,0 +1,23 @@
+#include "core/job/short_run.hpp"
+
+#include <algorithm>
+#include <cstdint>
+
+namespace signet {
+
+Job with_short_run_defaults(Job job, std::size_t dimension) {
+  constexpr std::uint64_t kUsualRounds = 200;
+  constexpr double kHasteMax = 5;
+  if (job.stop.rounds >= kUsualRounds || !job.start.empty() || vote_plan(job).local_steps > 1 ||
+      job.rate.controller != ControllerKind::Guarded || job.rate.horizon != Horizon::Rounds)
+    return job;
+  const double haste =
+      std::min(static_cast<double>(kUsualRounds) / static_cast<double>(job.stop.rounds), kHasteMax);
+  if (job.momentum_follows) job.training.momentum = 1 - (1 - TrainingSpec().momentum) * haste;
+  // The guarded rate follows 1 / sqrt(L), so it grows by `haste`.
+  if (job.smoothness_follows)
+    job.rate.smoothness = static_cast<double>(dimension) / (haste * haste);
+  return job;
+}
+
+}  // namespace signet
