@@ -88,6 +88,9 @@ TEST_CASE("signet simulate names options that it cannot use", "[cli]") {
   check_refused({"--rows"}, "--rows: needs --json");
   check_refused({"--threads", "0"}, "--threads: is 0");
   check_refused({"--mu", "0.1"}, "--mu: is for --method fedprox");
+  check_refused({"--four-bits"}, "--four-bits: is for --method fedavg");
+  check_refused({"--method", "sgd", "--four-bits"}, "4 bits are for fedavg");
+  check_refused({"--method", "fedavg", "--four-bits", "--eight-bits"}, "cannot be combined");
   check_refused({"--local-steps", "3"}, "--local-steps: is for --method");
   check_refused({"--method", "sgd", "--liars", "0.1:flip"}, "--liars: is for --method vote");
   check_refused({"--method", "adam", "--presence", "0.5"}, "--presence: is for --method vote");
