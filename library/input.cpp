@@ -13,8 +13,9 @@ inline namespace v1 {
 
 std::vector<float> read_samples(const Model& model, const std::string& path) {
   const auto trained = trained_inputs(model.state_->predictor.card());
-  auto features = read_features(input_settings(model.state_->predictor.card()), path, plain_files(),
-                                trained ? &*trained : nullptr);
+  DataSpec spec = input_settings(model.state_->predictor.card());
+  spec.table.logarithms.clear();  // Model::predict() takes them.
+  auto features = read_features(spec, path, plain_files(), trained ? &*trained : nullptr);
   if (!features) throw SignetError(features.error().message);
   return *std::move(features);
 }

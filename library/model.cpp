@@ -80,6 +80,7 @@ std::vector<float> Model::predict(std::span<const float> inputs) {
     for (const std::vector<float>& code : state_->missing_codes)
       for (std::size_t i = 0; i < values.size(); ++i)
         if (values[i] == code[i % width]) values[i] = NAN;
+    take_logarithms(state_->logarithms, width, values);
     const Dataset data({width}, std::move(values), {}, {});
     const Predictions& found = state_->predictor.predict(data, 0, count);
     if (state_->reconstructs()) {

@@ -19,7 +19,6 @@
 namespace signet {
 namespace column_uses_detail {
 
-constexpr std::size_t kWordsMax = 32;      // of a category that nobody has asked for
 constexpr std::size_t kRowsPerWord = 10;   // with fewer, a network learns chance
 constexpr std::size_t kDescribedMax = 60;  // columns
 
@@ -138,7 +137,7 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
     const auto is_long = [](const auto& word) { return word.first.size() > kCategoryWordBytesMax; };
     if (std::ranges::any_of(column.words, is_long)) return "its texts are too long for a category";
     if (words == 0) return "it has no values";
-    if (words > kWordsMax) return "too many different values for a category";
+    if (words > kCategoryWordsMax) return "too many different values for a category";
     if (words > 2 && kRowsPerWord * words > rows)
       return "too many different values for the number of rows";
     return "";
@@ -152,6 +151,18 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   if (values.size() > 1 && values.front() == values.back() && values.front() != 0)
     return "it is constant";
   return "";
+}
+
+/// As with counts of bytes: divided by their standard deviation, most values would be about equal.
+/// Single extreme values make no tail, and signed_log() does not spread values below 1.
+bool has_long_tail(const SurveyedColumn& column) {
+  constexpr std::size_t kValuesMin = 50;
+  constexpr double kTailOfMedian = 30;
+  std::vector<double> values = column.sorted_values();
+  std::erase(values, 0.0);
+  if (values.size() < kValuesMin || values.front() < 0) return false;
+  const double median = values[values.size() / 2];
+  return median >= 1 && values[(values.size() - 1) * 99 / 100] > kTailOfMedian * median;
 }
 
 bool is_mostly_empty(const SurveyedColumn& column) {
@@ -193,7 +204,9 @@ class Chooser {
     uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
                              label ? label : first(ColumnUse::Target));
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
+    uses_.has_rare_classes = 5 * rows < survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
+    if (!series) choose_logarithms();
     return std::move(uses_);
   }
 
@@ -290,6 +303,14 @@ class Chooser {
     uses_.reasons.push_back(std::move(reason));
   }
 
+  /// A target with a long tail probably grows in proportion to such inputs.
+  void choose_logarithms() {
+    const auto is_long = [this](std::size_t i) { return has_long_tail(survey_.columns[i]); };
+    if (std::ranges::any_of(uses_.with(ColumnUse::Target), is_long)) return;
+    for (const std::size_t i : uses_.with(ColumnUse::Feature))
+      if (is_long(i)) uses_.logarithms.push_back(i);
+  }
+
   const InitCommand& command_;
   const TableSurvey& survey_;
   bool is_sparse_ = is_sparse(command_, survey_);
@@ -328,6 +349,8 @@ std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::s
     return interval > 0 ? "usually " + rough_span_text(interval) + " between rows" : "";
   std::string contents = contents_of(survey.columns[i]);
   if (std::ranges::count(uses.known, i) > 0) return contents + "; known in advance";
+  if (std::ranges::count(uses.logarithms, i) > 0)
+    return contents + "; a long tail, so its logarithm is used";
   if (uses.reasons[i].empty()) return contents;
   return uses.reasons[i] + (contents.empty() ? "" : " (" + contents + ")");
 }

@@ -19,7 +19,9 @@ struct ColumnUses {
   std::vector<std::string> reasons;  ///< why a column is left out; "" for others
   std::vector<std::string> warnings;
   TableTimes times;
-  std::vector<std::size_t> known;  ///< the features and categories of --known
+  std::vector<std::size_t> known;       ///< the features and categories of --known
+  std::vector<std::size_t> logarithms;  ///< the features with a long tail
+  bool has_rare_classes = false;  ///< all classes but one have under a fifth of the rows together
 
   /// The indices of the columns with this use.
   std::vector<std::size_t> with(ColumnUse use) const;

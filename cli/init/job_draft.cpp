@@ -85,9 +85,15 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
 }
 
 std::string toml_list(std::span<const std::string> texts) {
+  std::vector<std::string> items;
+  items.reserve(texts.size());
+  for (const std::string& text : texts) items.push_back(config::toml_text(text));
+  return toml_items(items);
+}
+
+std::string toml_items(std::span<const std::string> items) {
   std::vector<std::string> lines{""};
-  for (const std::string& text : texts) {
-    const std::string item = config::toml_text(text);
+  for (const std::string& item : items) {
     if (!lines.back().empty() && lines.back().size() + item.size() > job_draft_detail::kListWidth)
       lines.emplace_back();
     lines.back() += (lines.back().empty() ? "" : ", ") + item;

@@ -46,5 +46,7 @@ std::string job_text(const JobDraft& draft, std::size_t agents);
 
 /// A TOML list of texts, in several lines if it is long.
 std::string toml_list(std::span<const std::string> texts);
+/// The same for `items` that are TOML already.
+std::string toml_items(std::span<const std::string> items);
 
 }  // namespace signet

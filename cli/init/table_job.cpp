@@ -17,12 +17,14 @@
 #include "core/data/whitening.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/table/date_order.hpp"
+#include "core/job/data_values.hpp"
 
 namespace signet {
 namespace table_job_detail {
 
 constexpr std::int64_t kDayMs = 86'400'000;
 constexpr std::size_t kListedMax = 60;  // features that a job names one by one
+constexpr std::size_t kWideMin = 100;   // features
 constexpr std::size_t kPastMin = 24, kPastMax = 48, kAnomalyRows = 64;
 constexpr std::uint64_t kForecastRounds = 1500, kSmallClassifierRounds = 1500;
 constexpr std::size_t kRowsPerWindow = 20;     // of a short log
@@ -154,10 +156,13 @@ class TableDrafter {
       const auto targets = names(ColumnUse::Target);
       listed.insert(listed.begin(), targets.begin(), targets.end());
     }
+    std::vector<std::string> logarithms;
+    logarithms.reserve(uses_.logarithms.size());
+    for (const std::size_t i : uses_.logarithms) logarithms.push_back(survey_.columns[i].name);
     // Sensors come and go, so they are always listed.
-    if (!listed.empty() &&
-        (listed.size() <= kListedMax || survey_.table.interval_ms > 0 || command_.known_file)) {
-      add("features", toml_list(listed));
+    if (!listed.empty() && (listed.size() <= kListedMax || survey_.table.interval_ms > 0 ||
+                            command_.known_file || !logarithms.empty())) {
+      add("features", toml_items(toml_features(listed, logarithms)));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);
       const bool times_are_used =
@@ -241,8 +246,15 @@ class TableDrafter {
            std::ranges::all_of(uses_.with(ColumnUse::Feature), is_complete);
   }
 
-  void add_whitened_inputs() {
-    add("normalise", R"("whiten")", "saves rounds; each board sends its main directions");
+  /// Among so many columns, ramps cost many bytes and gain little, except for rare classes.
+  bool is_wide() const {
+    return window() == 0 && features() >= kWideMin && !uses_.has_rare_classes;
+  }
+
+  void add_wide_classifier() {
+    if (gains_by_whitening())
+      add("normalise", R"("whiten")", "saves rounds; each board sends its main directions");
+    draft_.layers = dense_network();
     draft_.training.push_back({"batch", "320"});
     draft_.rounds /= 5;
   }
@@ -250,10 +262,11 @@ class TableDrafter {
   void add_network() {
     if (draft_.loss == LossKind::Reconstruction) {
       draft_.layers = autoencoder(3 * (features() + 2 * time_features().size()));
+    } else if (command_.classifies() && (is_wide() || gains_by_whitening())) {
+      add_wide_classifier();
     } else if (command_.classifies()) {
       draft_.layers = classifier_network(inputs());
       if (inputs() <= kFewInputs) draft_.rounds = kSmallClassifierRounds;
-      if (gains_by_whitening()) add_whitened_inputs();
     } else {
       draft_.layers = command_.forecast.is_curve() ? curve_network() : dense_network();
     }

@@ -34,6 +34,12 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
     warnings.emplace_back(
         "this job's data.sound or model.backbone settings differ from those of the starting model; "
         "use the same settings, or the model's layers will need retraining");
+  if (!std::ranges::is_permutation(job.data.table.logarithms, card.data.table.logarithms)) {
+    warnings.emplace_back(
+        "this job has other logarithms in data.features than the starting model; use the same "
+        "ones, or the model's layers will need retraining");
+    return;
+  }
   const std::size_t columns = card.columns_count();
   const bool same_count = columns == columns_count(job);
   if (!same_count && card.normalisation.mean.size() > 1) return;

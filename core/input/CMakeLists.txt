@@ -8,7 +8,7 @@ add_library(signet_input STATIC
   derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
-  features/known_columns.cpp features/recordings.cpp features/resample.cpp
+  features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
   resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp

@@ -48,6 +48,20 @@ void numbers_to_texts(config::List& list) {
   }
 }
 
+/// Replaces each { log = "a" } by "a", and returns these names.
+std::vector<std::string> unwrap_logarithms(config::List& list) {
+  std::vector<std::string> names;
+  for (Value& item : list) {
+    const auto* table = std::get_if<config::Table>(&item.data);
+    if (table == nullptr || table->size() != 1 || table->front().key != "log") continue;
+    const auto* name = std::get_if<std::string>(&table->front().value.data);
+    if (name == nullptr) continue;
+    names.push_back(*name);
+    item.data = names.back();
+  }
+  return names;
+}
+
 void read_category(const config::Entry& entry, const Place& place, std::vector<Category>& all) {
   const config::TextRule word_rule{
       "a word of 1 to " + std::to_string(kCategoryWordBytesMax) + " bytes",
@@ -84,9 +98,9 @@ struct Reader {
     const bool single = type.single != key_type::Texts::Single::Refused &&
                         std::holds_alternative<std::string>(value.data);
     Value list = single ? Value{config::List{value}, value.line} : value;
-    if (auto* items = std::get_if<config::List>(&list.data);
-        items != nullptr && type.accepts_numbers)
-      numbers_to_texts(*items);
+    auto* items = std::get_if<config::List>(&list.data);
+    if (items != nullptr && type.accepts_numbers) numbers_to_texts(*items);
+    if (items != nullptr && type.logarithms) type.logarithms->in(data) = unwrap_logarithms(*items);
     auto texts = config::read_texts(list, rule_of(type.limit), place);
     if (!texts) return;
     if (texts->size() > type.count_max)
@@ -171,7 +185,9 @@ struct Writer {
   std::string operator()(const key_type::Texts& type) const {
     const std::vector<std::string>& texts = type.field.in(data);
     const bool single = type.single == key_type::Texts::Single::Written && texts.size() == 1;
-    return single ? config::toml_text(texts.front()) : config::toml_texts(texts);
+    if (single) return config::toml_text(texts.front());
+    if (!type.logarithms) return config::toml_texts(texts);
+    return "[" + config::join(toml_features(texts, type.logarithms->in(data))) + "]";
   }
   std::string operator()(const key_type::Integer& type) const {
     return std::to_string(type.field.in(data));
@@ -284,6 +300,16 @@ config::Key<Job> job_key(const DataKey& key) {
         std::visit(data_values_detail::Reader{key, value, place, job.data}, key.type);
       },
       [&key](const Job& job) { return key.is_written(job.data) ? toml_value(key, job.data) : ""; }};
+}
+
+std::vector<std::string> toml_features(const std::vector<std::string>& columns,
+                                       const std::vector<std::string>& logarithms) {
+  std::vector<std::string> items;
+  for (const std::string& column : columns) {
+    const std::string text = config::toml_text(column);
+    items.push_back(std::ranges::count(logarithms, column) > 0 ? "{ log = " + text + " }" : text);
+  }
+  return items;
 }
 
 std::string toml_value(const DataKey& key, const DataSpec& data) {

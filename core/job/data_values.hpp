@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/config/key_table.hpp"
 #include "core/data/settings/keys.hpp"
@@ -13,5 +14,9 @@ config::Key<Job> job_key(const DataKey& key);
 
 /// The value of a key in TOML, also if it is not set; "" if it has none.
 std::string toml_value(const DataKey& key, const DataSpec& data);
+
+/// The items of data.features as TOML, such as "celsius" and { log = "bytes" }.
+std::vector<std::string> toml_features(const std::vector<std::string>& columns,
+                                       const std::vector<std::string>& logarithms);
 
 }  // namespace signet

@@ -278,6 +278,21 @@ void check_series(const Job& job, Rules& rules) {
              "does not fit windows of " + rows + " rows: give it as [features, " + rows + "]");
 }
 
+void check_logarithms(const Job& job, Rules& rules) {
+  const DataSpec& data = job.data;
+  if (data.table.logarithms.empty()) return;
+  rules.need(!data.series.windows() && !data.series.forecasts() &&
+                 job.model.loss != LossKind::Reconstruction,
+             {"data.features", "data.window", "model.loss"},
+             "has a logarithm, which is only for classifiers and regressions of single rows: list "
+             "the column by its name");
+  const std::vector<std::string> numbers = numeric_features(data);
+  for (const std::string& column : data.table.logarithms)
+    rules.need(std::ranges::count(numbers, column) > 0, {"data.features", "data.categories"},
+               "has the logarithm of " + quoted_text(column) +
+                   ", which is no column of numbers: list the column by its name");
+}
+
 void check_whitening(const Job& job, Rules& rules) {
   const auto first = std::ranges::find_if(job.model.layers, [](const LayerSpec& layer) {
     return layer.kind != LayerKind::Flatten && layer.kind != LayerKind::Dropout;
@@ -416,6 +431,7 @@ void check_job(const Job& job, const config::Given& given, config::Problems& pro
   job_checks_detail::check_formats(job, rules);
   job_checks_detail::check_tables(job.data, rules);
   job_checks_detail::check_series(job, rules);
+  job_checks_detail::check_logarithms(job, rules);
   job_checks_detail::check_model(job, rules);
   job_checks_detail::check_training(job, rules);
   job_checks_detail::check_round(job, rules);

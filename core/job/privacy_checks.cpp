@@ -107,6 +107,8 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
   conflicts.refuse(job.normalise == Normalise::Board || job.normalise == Normalise::Whiten,
                    "data.normalise", "one sample would affect how all other samples are normalised",
                    "remove the key");
+  conflicts.refuse(!job.data.table.logarithms.empty(), "data.features",
+                   "privacy.ranges cannot scale logarithms", "list the columns by their names");
   conflicts.refuse(job.data.outliers == OutlierRule::Replace, "data.outliers",
                    "one sample would affect the others",
                    "remove the key; clipping limits outliers");

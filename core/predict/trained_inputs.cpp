@@ -4,6 +4,7 @@
 
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/logarithms.hpp"
 #include "core/input/formats/format.hpp"
 
 namespace signet {
@@ -56,6 +57,10 @@ std::optional<TrainedInputs> trained_inputs(const ModelCard& card) {
   }
   for (std::size_t column = 0; column < card.columns_count(); ++column)
     inputs.ranges.push_back(range_of_input(card, column * std::max<std::size_t>(1, series.rows)));
+  for (const std::size_t column : logarithm_places(card.data.table, card.feature_names)) {
+    TrainedRange& range = inputs.ranges[column];
+    range = {signed_exp(range.low), signed_exp(range.high)};
+  }
   return inputs;
 }
 

@@ -101,6 +101,8 @@ struct Texts {
   Single single = Single::Refused;
   bool accepts_numbers = false;  ///< in place of their texts
   std::size_t count_max = SIZE_MAX;
+  /// If it is set, a job may have { log = "a" } in place of "a", which also adds "a" to this list.
+  std::optional<Field<std::vector<std::string>>> logarithms = {};
 };
 
 struct Integer {

@@ -45,9 +45,10 @@ std::vector<DataKey> make_keys() {
        .example = R"(["timestamp"])",
        .written = Always},
       {.path = "data.features",
-       .type = Texts{&DataSpec::feature_columns},
+       .type = Texts{.field = &DataSpec::feature_columns, .logarithms = &TableSpec::logarithms},
        .formats = {"csv"},
-       .help = "Input columns; by default, all columns that have no other role.",
+       .help = "Input columns; by default, all columns that have no other role. Write { log = "
+               "\"NAME\" } for the logarithm of a column with a long tail.",
        .example = R"(["celsius", "pascal"])",
        .in_model = false},
       {.path = "data.missing",

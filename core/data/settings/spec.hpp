@@ -81,6 +81,9 @@ struct Category {
   bool operator==(const Category&) const = default;
 };
 
+/// The first Hello::job_version that knows TableSpec::logarithms.
+inline constexpr std::uint16_t kLogarithmsSince = 6;
+
 /// Where the rows of a table get their label.
 enum class LabelSource { Column, File, Folder };
 
@@ -94,6 +97,8 @@ struct TableSpec {
   std::vector<std::string> sensor_columns = {};
   std::string value_column = {};
   bool resamples = false;  ///< the rows of `interval_ms` are means over time
+  /// The features that the model gets as logarithms; see core/data/derived/logarithms.hpp.
+  std::vector<std::string> logarithms = {};
 
   bool operator==(const TableSpec&) const = default;
 };

@@ -10,7 +10,7 @@ namespace signet {
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
 MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
-    make_row_order, make_windows, make_categories, make_forecast, make_recordings;
+    make_row_order, make_windows, make_categories, make_forecast, make_recordings, make_logarithms;
 
 std::span<const FeatureStep> feature_steps() {
   static constexpr FeatureStep kTable[] = {
@@ -29,6 +29,7 @@ std::span<const FeatureStep> feature_steps() {
       {"recordings", make_recordings},
       {"forecast", make_forecast},
       {"model_checks", make_model_checks},
+      {"logarithms", make_logarithms},
   };
   return kTable;
 }

@@ -20,6 +20,8 @@ constexpr std::array<std::string_view, 13> kFirstKeys{
     "label", "targets",     "ignore",  "window",   "group",     "gap_s",   "time",
     "dates", "time_column", "missing", "channels", "bad_lines", "outliers"};
 
+constexpr const char* kLogarithms = "logarithms";
+
 /// The members of "backbone", and their keys.
 constexpr std::array<std::pair<const char*, const char*>, 4> kBackboneMembers{
     {{"file", "backbone"},
@@ -184,6 +186,7 @@ void read_format(CardReader& card, DataSpec& data) {
   for (const DataKey& key : data_keys())
     for (const std::string_view format : key.formats)
       if (key.changes_inputs && data.format == format_with(key.since, format)) data.format = format;
+  if (data.format == format_with(kLogarithmsSince, "csv")) data.format = "csv";
   if (card.find(kName) != nullptr)
     card.word(kName, data.format, std::get<key_type::Word>(data_key("format").type).words);
 }
@@ -203,6 +206,7 @@ std::string format_in_model(const DataSpec& data, int version_min) {
   int version = version_min;
   for (const DataKey& key : data_keys())
     if (key.changes_inputs && key.is_set(data)) version = std::max<int>(version, key.since);
+  if (!data.table.logarithms.empty()) version = std::max<int>(version, kLogarithmsSince);
   return version < 2 ? data.format : data_card_detail::format_with(version, data.format);
 }
 
@@ -221,6 +225,8 @@ void add_data_settings(Metadata& metadata, DataSpec data) {
     metadata.emplace_back(detail::name_in_model(*key) + (rows ? "_rows" : ""),
                           json.is_string() ? json.get<std::string>() : print_json(json));
   }
+  if (!data.table.logarithms.empty())
+    metadata.emplace_back(detail::kLogarithms, print_json(Json(data.table.logarithms)));
   if (!media.has_backbone()) return;
   // The folders are those of the coordinator, and no concern of those who get the model.
   media.backbone_path.erase(0, media.backbone_path.rfind('/') + 1);
@@ -234,6 +240,8 @@ void read_data_settings(CardReader& reader, DataSpec& data) {
   namespace detail = data_card_detail;
   detail::read_format(reader, data);
   for (const DataKey* key : detail::keys_in_model()) detail::read_key(reader, *key, data);
+  if (reader.find(detail::kLogarithms) != nullptr)
+    data.table.logarithms = reader.names(detail::kLogarithms, reader.json(detail::kLogarithms));
   detail::read_backbone(reader, data);
   SoundSpec& sound = data.media.sound;
   if (sound.step_s == sound.seconds) sound.step_s = 0;

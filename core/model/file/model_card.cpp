@@ -12,6 +12,7 @@
 #include "core/base/json.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/logarithms.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
@@ -336,6 +337,11 @@ void check_card(CardReader& reader, const ModelCard& card) {
   check_length(reader, "features", card.feature_names.size(), {0, card.columns_count()});
   if (card.model.loss == LossKind::SoftmaxCrossEntropy)
     check_length(reader, "classes", card.class_names.size(), {0, outputs});
+  const TableSpec& table = card.data.table;
+  if (!table.logarithms.empty() &&
+      (card.data.series.windows() || card.model.input.size() != 1 ||
+       logarithm_places(table, card.feature_names).size() != table.logarithms.size()))
+    reader.malformed("logarithms", "must name different features of single rows");
   for (const float deviation : card.normalisation.deviation)
     if (!(deviation > 0)) reader.malformed("deviation", "must contain only positive numbers");
 }

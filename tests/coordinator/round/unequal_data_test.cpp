@@ -106,6 +106,13 @@ TEST_CASE("older agents are refused if sounds lose their offset", "[coordinator]
   CHECK(setting_unknown_to(4, job).empty());
 }
 
+TEST_CASE("older agents are refused for logarithms", "[coordinator][round]") {
+  Job job;
+  job.data.table.logarithms = {"bytes"};
+  CHECK(setting_unknown_to(5, job) == "a logarithm in data.features");
+  CHECK(setting_unknown_to(kJobVersion, job).empty());
+}
+
 TEST_CASE("older agents are refused for ramps", "[coordinator][round]") {
   Job job = test::small_job();
   job.model.layers.insert(job.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});

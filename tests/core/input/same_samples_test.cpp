@@ -320,6 +320,7 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
   spec.series.rows = 2;
   spec.series.ahead_rows = 1;
   spec.table.categories = {{"wind", {"N"}}};
+  spec.table.logarithms = {"x"};
   spec.series.time_features = {TimeFeature::Hour};
   const DataFiles files;
   const std::vector<float> values{1};

@@ -38,6 +38,34 @@ TEST_CASE("a forecast looks ahead by a time or by rows", "[core][job][tables]") 
   CHECK(data_of(start + "ahead = 24").series.ahead_rows == 24);
 }
 
+TEST_CASE("a feature can be the logarithm of its column", "[core][job][tables]") {
+  const auto job = job_with("targets = [\"y\"]\nfeatures = [\"a\", { log = \"b\" }, \"log(c)\"]");
+  REQUIRE(job);
+  CHECK(job->data.feature_columns == std::vector<std::string>{"a", "b", "log(c)"});
+  CHECK(job->data.table.logarithms == std::vector<std::string>{"b"});
+  CHECK(*parse_job(canonical_text(*job), "again") == *job);
+  ModelCard card = model_card(*job);
+  card.feature_names = {"a", "B", "c", "d", "e", "f", "g", "h"};
+  CHECK(card_from_metadata(to_metadata(card), nullptr)->data.table == job->data.table);
+  card.feature_names[1] = "i";
+  CHECK(card_from_metadata(to_metadata(card), nullptr)
+            .error()
+            .message.find("must name different features") != std::string::npos);
+}
+
+TEST_CASE("logarithms are for the numbers of single rows", "[core][job][tables]") {
+  const auto refuses = [](const std::string& data, const char* reason) {
+    const auto job = job_with("targets = [\"y\"]\n" + data);
+    return !job && job.error().message.find(reason) != std::string::npos;
+  };
+  const std::string start = "features = [{ log = \"a\" }]\n";
+  CHECK(refuses(start + "window = { rows = 4 }", "only for classifiers and regressions"));
+  CHECK(refuses(start + "categories = [\"a\"]", "'a', which is no column of numbers"));
+  CHECK(refuses(start + "[privacy]\nepsilon = 3", "privacy.ranges cannot scale logarithms"));
+  CHECK(refuses("features = [\"a\", { log = \"a\" }]", "names 'a' twice"));
+  CHECK(refuses("features = [{ root = \"a\" }]", "data.features[0]: is a table"));
+}
+
 TEST_CASE("changes need a forecast of each row", "[core][job][tables]") {
   const auto error_of = [](const std::string& data) {
     const auto job = job_with("targets = [\"load\"]\n" + data);

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/data/settings/spec.hpp"
+
+namespace signet {
+
+// The inputs of TableSpec::logarithms. Samples, their summaries and the numbers of a model file all
+// hold the logarithms; only the inputs of the library and of ONNX are in the original units.
+
+/// sign(x) ln(1 + |x|), which also takes 0 and negative values. NaN stays NaN.
+float signed_log(float value);
+/// The reverse.
+float signed_exp(float logarithm);
+
+/// The indices of the `inputs` that are logarithms. Letter case is ignored as by spell_as().
+std::vector<std::size_t> logarithm_places(const TableSpec& table, std::vector<std::string> inputs);
+
+/// Replaces the values at `places` in each sample of `samples`, [samples, width].
+void take_logarithms(std::span<const std::size_t> places, std::size_t width,
+                     std::span<float> samples);
+
+}  // namespace signet
