@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <tuple>
@@ -165,6 +166,30 @@ bool has_long_tail(const SurveyedColumn& column) {
   return median >= 1 && values[(values.size() - 1) * 99 / 100] > kTailOfMedian * median;
 }
 
+/// True if the variance within the classes is clearly below that of the whole column.
+bool differs_by_class(const SurveyedColumn& column, const SurveyedColumn& label) {
+  constexpr double kWithinMax = 0.95;
+  struct Spread {
+    double count = 0, mean = 0, squares = 0;
+    void add(double value) {
+      const double away = value - mean;
+      mean += away / ++count;
+      squares += away * (value - mean);
+    }
+  };
+  Spread all;
+  std::map<double, Spread> classes;
+  for (std::size_t row = 0; row < column.values.size(); ++row) {
+    if (std::isnan(column.values[row]) || std::isnan(label.values[row])) continue;
+    all.add(column.values[row]);
+    classes[label.values[row]].add(column.values[row]);
+  }
+  double within = 0;
+  for (const auto& [name, spread] : classes) within += spread.squares;
+  const double freedom = all.count - static_cast<double>(classes.size());
+  return within * (all.count - 1) < kWithinMax * all.squares * freedom;
+}
+
 bool is_mostly_empty(const SurveyedColumn& column) {
   return (column.has_numbers() || column.content.kind == CellKind::Empty) &&
          2 * column.sorted_values().size() < column.cells.size();
@@ -204,9 +229,10 @@ class Chooser {
     uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
                              label ? label : first(ColumnUse::Target));
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
-    uses_.has_rare_classes = 5 * rows < survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
     if (!series) choose_logarithms();
+    uses_.many_features_matter = label && 5 * rows >= survey_.rows &&
+                                 (is_sparse_ || most_features_tell(survey_.columns[*label]));
     return std::move(uses_);
   }
 
@@ -301,6 +327,12 @@ class Chooser {
     }
     uses_.uses.push_back(reason.empty() ? use : ColumnUse::LeftOut);
     uses_.reasons.push_back(std::move(reason));
+  }
+
+  bool most_features_tell(const SurveyedColumn& label) const {
+    const std::vector<std::size_t> features = uses_.with(ColumnUse::Feature);
+    const auto tells = [&](std::size_t i) { return differs_by_class(survey_.columns[i], label); };
+    return 2 * std::ranges::count_if(features, tells) >= std::ssize(features);
   }
 
   /// A target with a long tail probably grows in proportion to such inputs.

@@ -21,7 +21,8 @@ struct ColumnUses {
   TableTimes times;
   std::vector<std::size_t> known;       ///< the features and categories of --known
   std::vector<std::size_t> logarithms;  ///< the features with a long tail
-  bool has_rare_classes = false;  ///< all classes but one have under a fifth of the rows together
+  /// Of a classifier: its classes are not rare, and show in most features, or the table is sparse.
+  bool many_features_matter = false;
 
   /// The indices of the columns with this use.
   std::vector<std::size_t> with(ColumnUse use) const;

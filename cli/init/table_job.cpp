@@ -246,9 +246,9 @@ class TableDrafter {
            std::ranges::all_of(uses_.with(ColumnUse::Feature), is_complete);
   }
 
-  /// Among so many columns, ramps cost many bytes and gain little, except for rare classes.
+  /// Ramps cost many bytes here. They pay if thresholds in a few of the columns decide the class.
   bool is_wide() const {
-    return window() == 0 && features() >= kWideMin && !uses_.has_rare_classes;
+    return window() == 0 && features() >= kWideMin && uses_.many_features_matter;
   }
 
   void add_wide_classifier() {

@@ -122,15 +122,23 @@ class Columns(Workbench):
         outputs = np.reshape(network_outputs(self, "m.safetensors", "later.csv"), (-1, 3))
         self.assertGreater(np.mean(outputs.argmax(1) == np.array(ports) % 3), 0.97)
 
-    def test_a_wide_classifier_has_no_ramps_and_a_fifth_of_the_rounds_unless_its_classes_are_rare(self) -> None:
-        for columns, period, expected in ((100, 2, ("dense", 200, 320)), (100, 1, ("dense", 200, 320)),
-                                          (99, 2, ("ramps", 1000, None)), (100, 10, ("ramps", 1000, None))):
-            self.write_table("boards/a.csv", [*map("c{}".format, range(columns)), "kind"],
-                             ([*(round(self.dice.random(), 2) for _ in range(columns)), "ab"[i % period == 0]]
-                              for i in range(200)))
-            job = self.init("--label", "kind")
-            self.assertEqual((job["model"]["layers"][0]["type"], job["stop"]["rounds"], job["training"].get("batch")),
-                             expected)
+    def wide_job(self, columns: int = 100, telling: int = 60, period: int = 2,
+                 filled: float = 1) -> tuple[str, int, int | None]:
+        """Each `period`-th row has the class b, which shifts the first `telling` columns."""
+        def row(is_b: bool) -> list[object]:
+            values = [round(self.dice.gauss(2 * (is_b and i < telling), 1), 2) for i in range(columns)]
+            return [*(value if self.dice.random() < filled else "" for value in values), "ab"[is_b]]
+
+        self.write_table("boards/a.csv", [*map("c{}".format, range(columns)), "kind"],
+                         (row(i % period == 0) for i in range(200)))
+        job = self.init("--label", "kind")
+        return job["model"]["layers"][0]["type"], job["stop"]["rounds"], job["training"].get("batch")
+
+    def test_a_wide_classifier_has_no_ramps_and_a_fifth_of_the_rounds_if_many_columns_matter(self) -> None:
+        self.assertEqual(self.wide_job(), ("dense", 200, 320))
+        self.assertEqual(self.wide_job(period=1, filled=0.2), ("dense", 200, 320))
+        for keys in {"columns": 99}, {"telling": 40}, {"period": 10}, {"period": 1}:
+            self.assertEqual(self.wide_job(**keys), ("ramps", 1000, None), keys)
 
 
 if __name__ == "__main__":
