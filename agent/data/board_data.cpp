@@ -47,9 +47,9 @@ std::string cache_key(const DataSpec& spec, const std::string& shard,
   return key;
 }
 
-void log_data(const std::string& path, const Dataset& data) {
+void log_data(const std::string& path, const Dataset& data, const DataSpec& spec) {
   log_info("{}: {} samples", path, data.size());
-  for (const std::string& line : describe(data)) log_info("  {}", line);
+  for (const std::string& line : describe(data, spec.table)) log_info("  {}", line);
   for (const std::string& line : reservations(data.notes())) log_warning("{}", line);
 }
 
@@ -135,7 +135,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   first_stamps_.clear();
   auto data = read();
   if (!data) return data.error();
-  log_data(path_, *data);
+  log_data(path_, *data, spec);
   if (data->in_file())
     log_info("the data need more than {} MB and are kept in a file instead of in memory",
              storage_.memory_max / 1'000'000);

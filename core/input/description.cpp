@@ -9,6 +9,7 @@
 #include "core/data/array.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/logarithms.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/interval_table.hpp"
@@ -71,9 +72,12 @@ TextRow label_row(const Dataset& data) {
           ""};
 }
 
-std::vector<TextRow> feature_rows(const Dataset& data) {
-  const auto ranges = data.feature_ranges();
+std::vector<TextRow> feature_rows(const Dataset& data, const TableSpec& table) {
+  auto ranges = data.feature_ranges();
   const DataNotes& notes = data.notes();
+  for (const std::size_t i : logarithm_places(table, notes.columns))
+    for (double* end : {&ranges[i].low, &ranges[i].high})
+      *end = double{signed_exp(static_cast<float>(*end))};
   const std::size_t lines =
       data.window_rows() == nullptr ? data.size() : data.window_rows()->size();
   std::vector<TextRow> rows;
@@ -137,9 +141,9 @@ struct Content {
 
 }  // namespace
 
-std::vector<std::string> describe(const Dataset& data) {
+std::vector<std::string> describe(const Dataset& data, const TableSpec& table) {
   const DataNotes& notes = data.notes();
-  std::vector<TextRow> rows = feature_rows(data);
+  std::vector<TextRow> rows = feature_rows(data, table);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
   auto targets = data.target_ranges();
   // A curve is described by its last step.

@@ -5,6 +5,7 @@
 
 #include "core/base/result.hpp"
 #include "core/data/notes.hpp"
+#include "core/data/settings/spec.hpp"
 #include "core/input/sources.hpp"
 
 namespace signet {
@@ -12,8 +13,9 @@ namespace signet {
 class Dataset;
 
 /// Summary of a data set for people, as a table: the role, range and missing values of each column,
-/// the number of samples of each class, and everything that was ignored.
-std::vector<std::string> describe(const Dataset& data);
+/// the number of samples of each class, and everything that was ignored. The ranges of the
+/// logarithms of `table` are given in the original units.
+std::vector<std::string> describe(const Dataset& data, const TableSpec& table = {});
 
 /// Sentences about ignored or changed data: lines that could not be read, with the first causes,
 /// and other remarks.

@@ -35,10 +35,10 @@ class Columns(Workbench):
         sizes = [int(self.dice.lognormvariate(6, 4)) for _ in range(count)]
         return [(round(self.dice.gauss(9, 2), 1), size, "small" if size < 200 else "large") for size in sizes]
 
-    def train_on_uploads(self) -> None:
+    def train_on_uploads(self) -> dict[str, Any]:
         self.write_table("boards/a.csv", HEADER, self.uploads(1500) + [(9, -999, "small")] * 5)
         self.assertEqual(self.init("--label", "kind")["data"]["features"], ["delay", {"log": "size"}])
-        self.train()
+        return self.train()
 
     def change_job(self, old: str, new: str) -> None:
         self.write("job.toml", (self.folder / "job.toml").read_text().replace(old, new))
@@ -86,8 +86,8 @@ class Columns(Workbench):
         expected = [(delay, math.copysign(math.log1p(abs(size)), size)) for delay, size in rows[:-2]]
         np.testing.assert_allclose(filled, expected + [(8.5, values["missing"][1])] * 2, rtol=1e-5)
 
-    def test_warnings_quote_the_original_values(self) -> None:
-        self.train_on_uploads()
+    def test_messages_quote_the_original_values(self) -> None:
+        self.assertRegex(self.train_on_uploads()["log"], r"size +feature +0 to \S+e\+")
         self.write_table("later.csv", HEADER[:2], [(9, 50000), (9, 3e30)])
         self.assertRegex(self.signet("predict", "m.safetensors", "later.csv").stderr,
                          r"1 value of 'size' \(3e\+30\) is outside the model's training range of 0 to \S+e\+")
