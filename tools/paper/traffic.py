@@ -110,7 +110,7 @@ def table_of(rows: list[dict]) -> str:
 def plot(rows: list[dict], folder: str) -> list[str]:
     splits = list(dict.fromkeys(row["split"] for row in rows))
     methods = [OURS, UNEQUAL, IN_FOUR_BITS, *(name + bits for name in FIRST_RATES for bits in (IN_BYTES, ""))]
-    figure, axes = plots.panels(2 * len(splits), width=3.2, height=3.3, columns=len(splits))
+    figure, axes = plots.panels(2 * len(splits), width=3.2, height=3.3, columns=len(splits), share_y=False)
     for number, panel in enumerate(axes):
         split = splits[number % len(splits)]
         key, label = ("megabytes", "MB of an agent, both ways") if number < len(splits) else ("rounds", "rounds")
@@ -118,7 +118,8 @@ def plot(rows: list[dict], folder: str) -> list[str]:
             own = [row for row in rows if (row["split"], row["method"]) == (split, method)]
             panel.plot([row[key] for row in own], [output.mean(row["by_seed"]) for row in own], marker="o",
                        markersize=3, label=method, **plots.style(style))
-        panel.set(xscale="log", xlabel=label, title=split, ylim=(0.7, 0.9),
+        lowest = min(output.mean(row["by_seed"]) for row in rows if row["split"] == split)
+        panel.set(xscale="log", xlabel=label, title=split, ylim=(max(lowest - 0.005, 0.7), 0.89),
                   ylabel="" if number % len(splits) else "test accuracy")
         panel.xaxis.set_major_formatter("{x:g}")
     figure.tight_layout(rect=(0, 0.03, 1, 1))
