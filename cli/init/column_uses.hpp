@@ -19,7 +19,10 @@ struct ColumnUses {
   std::vector<std::string> reasons;  ///< why a column is left out; "" for others
   std::vector<std::string> warnings;
   TableTimes times;
-  std::vector<std::size_t> known;  ///< the features and categories of --known
+  std::vector<std::size_t> known;       ///< the features and categories of --known
+  std::vector<std::size_t> logarithms;  ///< the features with a long tail
+  /// Of a classifier: its classes are not rare, and show in most features, or the table is sparse.
+  bool many_features_matter = false;
 
   /// The indices of the columns with this use.
   std::vector<std::size_t> with(ColumnUse use) const;
