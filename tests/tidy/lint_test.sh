@@ -87,6 +87,15 @@ has 'on 5 files, 0 of which passed'
 tidy 1 core
 has OldName
 
+# Without a cache, the files of a release have passed, unless they or the checks have changed.
+echo 'int seven() { return 7; }' >>core/clean.cpp
+XDG_CACHE_HOME=$folder/empty tidy 0 --released HEAD
+has 'on 5 files, 4 of which passed'
+echo '# changed' >>.clang-tidy
+XDG_CACHE_HOME=$folder/empty tidy 0 --released HEAD
+has 'on 5 files, 0 of which passed'
+git checkout -q .
+
 # No file of a unit that does not compile has passed.
 echo '#include "core/missing.hpp"' >core/a.cpp
 echo 'int Unseen() { return 9; }' >core/b.cpp

@@ -4,6 +4,8 @@
 
 # clang-tidy checks the files that changed since the first revision, mypy those added since the second.
 readonly tidy_since=aed1f7c types_since=dc27f01
+# The last release has passed clang-tidy, so that its files need no cache.
+readonly tidy_passed=e8f9dd09
 
 # Files of the tree with these endings, including new ones, but no ignored ones.
 files_named() { # PATTERN...
@@ -98,6 +100,7 @@ run_lint() {
   need_git "./dev lint"
   need_revision "$since"
   need_revision "$types_since"
+  need_revision "$tidy_passed"
   need_packages build test bench lint
   # For the headers with which clang-tidy reads the NEON kernels.
   if [[ $(dpkg --print-architecture 2>/dev/null) == amd64 ]]; then need_packages arm64; fi
@@ -106,6 +109,6 @@ run_lint() {
   run_flake8 || code=1
   quietly "mypy on the new Python files" "$root/build/mypy.log" check_types || code=1
   run_in_root /usr/bin/python3 tools/dev/tidy.py --since "$since" --build build/lint --jobs "$(jobs_at_once)" \
-    --seconds "$seconds" "${arguments[@]}" || code=1
+    --released "$tidy_passed" --seconds "$seconds" "${arguments[@]}" || code=1
   return "$code"
 }

@@ -127,14 +127,24 @@ class Tree:
         return sorted(units.values(), key=lambda unit: -len(unit.sources))
 
 
-class Passes:
-    """The files that have passed, by content, in a folder that all clones share."""
+def files_as_in(revision: str) -> set[str]:
+    """The files that have not changed since a revision; none if the checks have."""
+    changed = set(output_of("git", "diff", "-z", "--name-only", "--no-renames", revision).split("\0"))
+    return set() if ".clang-tidy" in changed else set(listed_files("--cached")) - changed
 
-    def __init__(self) -> None:
+
+class Passes:
+    """The files that have passed, by content: those of a release, and those in a folder that all clones share."""
+
+    def __init__(self, released: str | None) -> None:
         self.folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "signet/clang-tidy"
         self.folder.mkdir(parents=True, exist_ok=True)
         version = re.findall(r"version \S+", output_of("clang-tidy", "--version"))
         self.settings = repr((version, Path(".clang-tidy").read_text(), ANALYZER_BOUND, ARM_FLAGS))
+        self.released = files_as_in(released) if released else set()
+
+    def has_passed(self, file: str) -> bool:
+        return file in self.released or self.mark_of(file).exists()
 
     def mark_of(self, file: str) -> Path:
         """A file that exists if the present content of `file` has passed."""
@@ -197,17 +207,18 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("modules", nargs="*", help="check all files in these folders instead")
     parser.add_argument("--since", required=True)
+    parser.add_argument("--released", help="a revision that has passed this check")
     parser.add_argument("--build", type=Path, required=True, help="folder with compile_commands.json")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--seconds", type=int, default=0, help="start no unit after this time, and fail if one is left")
     parser.add_argument("--fresh", action="store_true", help="also check the files that have passed before")
     options = parser.parse_args()
 
-    started, tree, passes = time.monotonic(), Tree(options.build), Passes()
+    started, tree, passes = time.monotonic(), Tree(options.build), Passes(None if options.modules else options.released)
     files = ([file for file in tree.files if os.path.dirname(file) in options.modules] if options.modules
              else changed_files(options.since))
     files = [file for file in files if not file.startswith("core/platform/macos/")]  # They need Apple's headers.
-    pending = [file for file in files if options.fresh or not passes.mark_of(file).exists()]
+    pending = [file for file in files if options.fresh or not passes.has_passed(file)]
     print(f"clang-tidy on {len(files)} files, {len(files) - len(pending)} of which passed before", flush=True)
     checker = Checker(options.build, passes, options.seconds)
     with ThreadPoolExecutor(options.jobs) as pool:
