@@ -6,6 +6,7 @@
 #include "core/base/cause.hpp"
 #include "core/base/error.hpp"
 #include "core/data/dataset.hpp"
+#include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/alarms/episodes.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
