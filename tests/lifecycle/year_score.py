@@ -9,10 +9,10 @@ from processes import require
 from retrained_fleet import content
 from year_world import write_log
 
-# How much more error than a new model is chance: a factor, and for shares of mistakes a margin on top. These are the
-# largest differences between two new models, rounded up, as `year_test.py --scatter` prints them.
-LIMITS = {"classes": (1, 0), "faults": (1, 0), "anomalies": (1, 0), "regression": (1, 0), "frost": (1, 0),
-          "forecast": (1, 0), "no holdout": (1, 0), "private": (1, 0)}
+# How much more error than a new model is chance: a factor, and for shares of mistakes a margin on top. Each is about
+# 1.5 times the largest difference between two new models that `year_test.py --scatter --seeds 100-117` prints.
+LIMITS = {"classes": (1, 0.07), "faults": (1, 0.13), "anomalies": (1, 0.03), "regression": (1.03, 0),
+          "frost": (1.5, 0), "forecast": (1.13, 0), "no holdout": (1.35, 0), "private": (1.3, 0)}
 # The same for the best model that a board has ever had, which may have been lucky with any week's rows.
 FACTOR, MARGIN = 1.35, 0.08
 # Without held-out rows, a board takes each model unseen, and private models are noisy.
