@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "coordinator/deployment/withholding.hpp"
+#include "coordinator/results/quality_watch.hpp"
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
@@ -49,9 +50,13 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
   }
   const auto job = parse_job(run->result.settings, run->result.state_file);
   if (!job) return job.error();
-  if (const std::string why =
-          reason_to_withhold(attendance, job->round.offer_needs_all, models.deployments());
-      !why.empty()) {
+  std::string why =
+      reason_to_withhold(attendance, job->round.offer_needs_all, models.deployments());
+  // Boards without held-out samples would take it unseen.
+  if (why.empty() && has_risen_unmeasured(run->status.quality))
+    why = "its training loss has risen; `signet deploy " + std::to_string(number) +
+          "` offers it anyway";
+  if (!why.empty()) {
     log_warning("the model of run {} is withheld: {}", number, why);
     models.add_run(attendance, false);
     return folders.save_withheld(number, why);

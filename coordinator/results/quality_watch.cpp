@@ -18,8 +18,13 @@ namespace {
 // rounds; that of a classifier must also have risen by a fixed amount, because it can be near zero.
 constexpr std::size_t kRoundsCompared = 10;
 constexpr double kRiseFactor = 1.5, kRiseOfClassifier = 0.1;
+constexpr const char* kRiseWarning = "The model is worse than before training: the training loss ";
 // A rare class is mostly missed below this recall, if it has enough samples to tell.
 constexpr double kRecallLow = 0.5;
+
+double mean(const auto& losses) {
+  return std::accumulate(losses.begin(), losses.end(), 0.0) / static_cast<double>(losses.size());
+}
 
 std::vector<ClassCounts> counts_of(const HoldoutResult& result) {
   const auto whole = [](double weighted) {
@@ -107,12 +112,15 @@ void QualityWatch::add_round(RoundId round, double loss) {
 
 bool QualityWatch::has_learned() const {
   constexpr double kLossShareMax = 2.0 / 3;
-  const auto mean = [](const auto& losses) {
-    return std::accumulate(losses.begin(), losses.end(), 0.0) / static_cast<double>(losses.size());
-  };
   const double first =
       first_losses_.empty() ? last_.start_train_loss.value_or(0) : mean(first_losses_);
   return !losses_.empty() && mean(losses_) < kLossShareMax * first;
+}
+
+bool has_risen_unmeasured(const Quality& quality) {
+  return !quality.score.known() && std::ranges::any_of(quality.warnings, [](const auto& warning) {
+    return warning.starts_with(kRiseWarning);
+  });
 }
 
 Quality QualityWatch::with_warnings(Quality quality) const {
@@ -126,12 +134,14 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   if (continues_) quality.start = {};
   add_warnings(quality, curve_);
   quality.start = start;
-  const std::optional<double> first = quality.start_train_loss;
-  if (first && !continues_ && !quality.start.loss && losses_.size() == kRoundsCompared &&
+  std::optional<double> first = quality.start_train_loss;
+  // One batch says little about a trained model.
+  if (continues_) first = first_losses_.empty() ? std::nullopt : std::optional(mean(first_losses_));
+  if (first && !quality.start.loss && losses_.size() == kRoundsCompared &&
       std::ranges::min(losses_) > kRiseFactor * *first + (classifies_ ? kRiseOfClassifier : 0))
     quality.warnings.push_back(
-        "The model is worse than before training: the training loss rose from " +
-        short_number(*first) + " to " + short_number(losses_.back()) +
+        std::string(kRiseWarning) + "rose from " + short_number(*first) + " to " +
+        short_number(losses_.back()) +
         ". Train again with a lower learning rate, and run `signet agents` to look for problems on "
         "the boards.");
   const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {

@@ -52,4 +52,7 @@ class QualityWatch {
   std::deque<double> losses_;         // of the last rounds
 };
 
+/// True if a run has no evaluation, and its warnings say that the training loss has risen.
+bool has_risen_unmeasured(const Quality& quality);
+
 }  // namespace signet

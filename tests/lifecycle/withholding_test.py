@@ -10,7 +10,7 @@ import time
 
 from processes import wait_for
 from retrained_fleet import content, write
-from retraining_test import USELESS, FleetCase, main, rows
+from retraining_test import USELESS, WEAK, FleetCase, main, rows
 
 ALL = {"round.agents": "3", "round.retrain_share": '"all"', "round.wait_s": "2", "round.silence_s": "2",
        "round.heartbeat_s": "0.25", "round.deadline_min_s": "0.3"}
@@ -63,6 +63,15 @@ class Withholding(FleetCase):
         self.train()
         self.fleet.switch_off("b")
         self.assertIn("the class 'party' of 'b' is absent", self.train({"round.wait_s": "1"}, code=USELESS))
+
+    def test_a_run_without_evaluations_is_withheld_if_its_loss_has_risen(self):
+        self.open("a")
+        job = {"evaluate.holdout": "", "data.label": "", "data.targets": '["level"]', "data.features": '["u"]',
+               "model.loss": '"mean_squared_error"'}
+        self.train(job)
+        text = self.train(job, WEAK, {"rate.controller": '"fixed"', "rate.value": "100"}, code=USELESS)
+        self.assertIn("withheld: its training loss has risen", text)
+        self.assertEqual(self.states(), {"a": ("current", "1")})
 
     def test_a_rare_class_is_kept_in_a_file_of_its_own(self):
         self.open()
