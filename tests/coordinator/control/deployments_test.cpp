@@ -111,7 +111,7 @@ TEST_CASE("the answer states what each board did with the newest offer", "[deplo
                                            1});
   CHECK(fleet.model_of("b") ==
         ModelAnswer{"room", ModelState::Pending, "", "2", "1", "0000000000000001", 0});
-  CHECK(fleet.model_of("c") == ModelAnswer{"room", "private", "why", "2"});
+  CHECK(fleet.model_of("c") == ModelAnswer{"room", ModelState::Private, "why", "2"});
   CHECK(fleet.model_of("old").state == ModelState::OlderAgent);
 
   const ModelsAnswer answer{{answer_models(fleet, "a"), answer_models(fleet, "never seen")}, true};
