@@ -55,6 +55,7 @@ class Year:
         # No rule catches a wrong unit in a board's own log, and a new card has lost the board's own model. Such a
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
+        self.in_old_unit = set()  # boards that have not taken a model since their logs were repaired
         self.counts = collections.Counter()
         self.complaints = []
         self.run_s = 1.0
@@ -167,8 +168,6 @@ class Year:
         require(run.returncode in allowed, f"the run ended with {run.returncode}: {said}{errors}")
         self.fleet.await_coordinator()
         wait_for("the end", lambda: self.fleet.ask("status")["state"] in ("done", "failed", "stopped"), 0.05)
-        for number in range(len(liars)):
-            self.fleet.signet("forget", f"liar{number}")
         self.counts["good runs" if run.returncode == 0 else "other runs"] += 1
         if not event:
             self.run_s = time.monotonic() - begun
@@ -177,6 +176,8 @@ class Year:
         self.counts["continued"] += bool(status.get("continued"))
         if run.returncode in (0, USELESS) and not self.compares:
             self.fleet.ask("deploy", number, "--force")
+        for index in range(len(liars)):
+            self.fleet.signet("forget", f"liar{index}")
         offered = self.fleet.path("runs", number, "offered")
         return content(offered) if os.path.exists(offered) else None
 
@@ -215,11 +216,13 @@ class Year:
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
         decisions = self.fleet.decisions()
         health = self.fleet.ask("status")["jobs"][0]
-        if not event and not health["healthy"]:
+        # A board may keep a better model for weeks. The comparison with a new one shows whether it does.
+        is_healthy = all(one["problem"] == "declined" for one in health["problems"])
+        if not event and not is_healthy:
             self.complain(event, "a quiet week is not healthy: " + health["text"])
-        # A stopped run is the operator's choice, and the logs of a repaired unit are not those of the history.
-        is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1
-        compares = is_due and health["healthy"] and self.kind != "external" and event not in ("stop", "repaired unit")
+        is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1 or not health["healthy"]
+        # A stopped run is the operator's choice, liars may cost accuracy, and a repaired unit is not in the history.
+        compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
         new = self.scorer.new_models(self.history, 0) if compares else {}
         for board, decision in decisions.items():
             model = self.fleet.model(board)
@@ -230,9 +233,14 @@ class Year:
             require(content(self.fleet.path(board, "model.safetensors")) == content(model), f"{board} has two models")
             earlier, self.in_use[board] = self.in_use.get(board), content(model)
             self.counts["kept" if earlier == self.in_use[board] else "replaced"] += 1
+            if earlier != self.in_use[board]:
+                self.in_old_unit -= {board}
+                self.in_old_unit |= {board} if event == "repaired unit" else set()
             if self.kind == "external":  # Signet cannot predict with it.
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
-            elif event != "repaired unit":
+            elif board in self.in_old_unit:
+                require(event or not offered or not health["healthy"], f"{board} keeps a model of the old unit")
+            else:
                 self.judge(board, event, decision, new.get(board))
 
     def judge(self, board, event, decision, new):
@@ -243,6 +251,9 @@ class Year:
             return
         # With round.retrain_share = 0.5, the run only says what it risks.
         may_lose = self.is_older and event in ("away", "stall", "kills")
+        # Knowledge without a name goes with its rows, as it does for a new model. It must outlast an absence.
+        if self.kind in ("faults", "frost") and event != "away":
+            self.scorer.best.pop(board, None)
         self.counts["compared"] += bool(new)
         for complaint in (new and self.scorer.against_new(board, new),
                           not may_lose and self.scorer.against_earlier(board, self.in_use[board])):
