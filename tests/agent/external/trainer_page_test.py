@@ -15,6 +15,15 @@ from ports import free_ports  # noqa: E402
 PROGRAMS = os.pathsep.join(os.path.abspath(folder) for folder in sys.argv[2:])
 BLOCK = re.compile(r"<!-- (\w+)-test: (\w+) -->\n```\w+\n(.*?)```(?:\n\n```text\n(.*?)```)?", re.S)
 SKIPPED = 4
+FLOWER_TASK = """import torch
+
+def Net():
+    return torch.nn.Sequential(torch.nn.Linear(4, 32), torch.nn.ReLU(), torch.nn.Linear(32, 3))
+
+def load_data(partition_id, num_partitions):
+    rows = [{"img": row, "label": row[:3].argmax()} for row in torch.randn(600, 4)[partition_id::num_partitions]]
+    return [torch.utils.data.DataLoader(part, batch_size=32) for part in (rows[60:], rows[:60])]
+"""
 
 
 def has_module(name):
@@ -75,6 +84,9 @@ class Page(unittest.TestCase):
         plain = text["program"][text["program"].index("def load"):text["program"].index("\n\nif __name__")]
         self.write("train.py", text["program"].replace(plain, text["unequal"]))
         self.assertIn("vote, 10 agents, 259 parameters", self.run_commands(text["simulate"]))
+        self.write("task.py", FLOWER_TASK)
+        self.write("train.py", text["flower"])
+        self.assertIn("vote, 2 agents, 259 parameters", self.run_commands(text["simulate"].replace("10", "2")))
         self.write("train.py", text["program"])
 
         # Keys as on a network, but on this machine alone.
