@@ -169,6 +169,7 @@ void AgentRun::perform_one(LoadData& action) {
     auto problem = trainer->problem();
     auto event =
         std::make_shared<DataLoaded>(DataLoaded{trainer->summary(), trainer->initial_parameters()});
+    expect_model_of(event->initial_parameters.size());
     if (start.size() == event->initial_parameters.size())
       event->initial_parameters = std::move(start);
     return [this, job, name, trainer, event, problem = std::move(problem)] {

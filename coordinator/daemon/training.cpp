@@ -9,6 +9,7 @@
 #include "core/model/spec.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 
@@ -22,6 +23,7 @@ Training::Training(const Job& job, Parts parts, RunResults::Saved saved)
       worker_(parts_.waker) {}
 
 void Training::begin() {
+  expect_model_of(parts_.machine.replica().dimension());
   if (saved(restore_board_results())) advance_results();
   first_round_ = last_round_ = steady_now();
   step(TimePassed{});

@@ -108,6 +108,7 @@ std::vector<Job> equal_and_unequal() {
 /// A whole run as far as it takes memory, twice: the second one begins when the first is released.
 void learn_twice(const Job& job, std::size_t threads, const std::function<void()>& begin) {
   const auto data = std::make_shared<const Dataset>(data_of(job));
+  expect_model_of(Network::create(job.model)->dimension());
   begin();
   Team team(threads);
   for (int run = 0; run < 2; ++run) {

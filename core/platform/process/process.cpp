@@ -1,5 +1,6 @@
 #include "core/platform/process/process.hpp"
 
+#include <atomic>
 #include <cerrno>
 #include <charconv>
 #include <cstring>
@@ -46,14 +47,22 @@ std::uint64_t raise_descriptor_limit() {
 
 #ifdef __GLIBC__
 constexpr int kKept = 256 << 20, kKeptUnasked = 128 << 10;  // bytes; the second is glibc's default
+constexpr int kLargeModel = 9 << 20, kHeapBlockMax = 32 << 20;  // the second is glibc's maximum
+static std::atomic<int> heap_block_max = kLargeModel;
 #endif
 
 // Only glibc has these options; with other libraries, these functions do nothing.
 void keep_freed_memory() {
 #ifdef __GLIBC__
-  // Larger blocks are copies of a model. Kept in the heaps of several threads, they would add up.
-  ::mallopt(M_MMAP_THRESHOLD, 9 << 20);  // rejected on 32-bit systems
+  ::mallopt(M_MMAP_THRESHOLD, heap_block_max);  // rejected on 32-bit systems
   ::mallopt(M_TRIM_THRESHOLD, kKept);
+#endif
+}
+
+void expect_model_of([[maybe_unused]] std::size_t parameters) {
+#ifdef __GLIBC__
+  heap_block_max = parameters < kLargeModel / sizeof(float) ? kHeapBlockMax : kLargeModel;
+  ::mallopt(M_MMAP_THRESHOLD, heap_block_max);
 #endif
 }
 

@@ -28,6 +28,9 @@ std::uint64_t raise_descriptor_limit();
 /// Keeps freed memory for later allocations. For programs that repeatedly allocate the same large
 /// blocks, this avoids zeroing each page again. Must be called first.
 void keep_freed_memory();
+/// Copies of a large model are not kept, because they would add up in the heaps of several threads.
+/// Beside a small model, blocks of that size are batches, which reuse what was freed.
+void expect_model_of(std::size_t parameters);
 /// Returns freed memory to the system, now and from now on. Called before the last large task of a
 /// process, or before and after releasing memory that is not needed again.
 void return_freed_memory();
