@@ -58,6 +58,8 @@ class Search {
   void look_at_model(const std::string& board, const BoardRecord& record,
                      const Connection& connection) {
     const bool is_member = job_.boards.contains(board);
+    const auto reported = std::ranges::find(record.models, name_, &BoardModel::job);
+    if (is_member && reported != record.models.end()) look_at_data(board, *reported);
     const std::vector<ModelAnswer> models = answer_models(facts_.deployments, board).models;
     const auto model = std::ranges::find(models, name_, &ModelAnswer::job);
     if (model == models.end() && is_member && connection.report_digest != 0)
@@ -68,8 +70,6 @@ class Search {
     if (model->state == ModelState::Pending && facts_.now - connection.since >= kArrivalMax &&
         is_old_offer(board))
       add(Problem::NotArrived, board);
-    const auto reported = std::ranges::find(record.models, name_, &BoardModel::job);
-    if (is_member && reported != record.models.end()) look_at_data(board, *reported);
   }
 
   /// The id of an offer is its time in milliseconds, or more.
