@@ -102,7 +102,7 @@ void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, Mo
   for (std::size_t i = runs.size(); i-- > 0;) {
     const RunResult& run = runs[i];
     const auto is_of_run = [&run](const SavedOffer& one) {
-      return one.offer.run == parse_run_id(run.run) && one.boards.empty();
+      return one.offer.run == parse_run_id(run.run);
     };
     if (deployments.job(run.job) != nullptr ||
         (!run.good && std::ranges::none_of(deployments.record().offers, is_of_run)))
