@@ -88,7 +88,10 @@ TEST_CASE("results on a growing table differ by ten samples or none, also after 
   HoldoutSums before;
   while (rows.size() < all.size()) {
     rows.push_back(rows.size());
+    const bool was_only_recall = running->summary().only_recall;
     REQUIRE(running->renew(std::make_shared<const Dataset>(all.pick(rows))));
+    // The first held-out result follows none.
+    if (was_only_recall && !running->summary().only_recall) before = {};
     const HoldoutSums now = measure_all(*running, x);
     const auto labels = all.labels().first(rows.size());
     if (std::ranges::count(labels, labels.back()) % 10 == 0) {
