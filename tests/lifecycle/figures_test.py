@@ -7,6 +7,7 @@ import datetime
 import json
 import os
 import random
+import re
 import sys
 
 from retrained_fleet import content, labels, write
@@ -19,7 +20,7 @@ class Figures(FleetCase):
 
     def init(self, kind, *options):
         job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", *options).stdout
-        write(self.fleet.path("job.toml"), job_of(kind, job).replace("agents = 3", "agents = 1"))
+        write(self.fleet.path("job.toml"), "round.agents = 1\n" + re.sub(r"(?m)^round.agents.*", "", job_of(kind, job)))
         return job
 
     def start(self, *options, code=0):
@@ -35,8 +36,7 @@ class Figures(FleetCase):
 
     def test_all_figures_are_those_of_the_offered_model(self):
         self.open(keys=True)
-        world, dice = World("regression", 1), random.Random(1)
-        log = [row[:4] + [row[4] + dice.gauss(0, 0.7)] for week in range(5) for row in world.rows("small", week)]
+        log = [row for week in range(5) for row in World("regression", 2).rows("small", week)]
         write_log(self.fleet.log("a"), log[:672])
         self.assertIn('stretch = "24h"', self.init("regression", "--target", "y"))
         self.fleet.switch_on("a")
@@ -90,7 +90,7 @@ class Figures(FleetCase):
             later = world.rows("a", 20)
             write_log(self.fleet.path("later.csv"), later)
             lines = self.fleet.signet("predict", self.fleet.model("a"), "later.csv", "--json").stdout.splitlines()
-            found = [json.loads(line)["anomaly"] for line, row in zip(lines, later) if row[5] == of_fault]
+            found = [json.loads(line)["anomaly"] for line, row in zip(lines, later) if bool(row[5]) == of_fault]
             return sum(found) / len(found)
 
         write_log(self.fleet.log("a"), log)

@@ -223,6 +223,8 @@ class Year:
         is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1 or not health["healthy"]
         # A stopped run is the operator's choice, liars may cost accuracy, and a repaired unit is not in the history.
         compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
+        # Private noise has no seed, and the short form must give the same result each time.
+        compares = compares and (self.kind != "private" or self.weeks >= 30)
         new = self.scorer.new_models(self.history, 0) if compares else {}
         for board, decision in decisions.items():
             model = self.fleet.model(board)

@@ -34,7 +34,7 @@ start = "start.safetensors"
 """
 
 
-def job_of(kind, written, is_older):
+def job_of(kind, written, is_older=False):
     """The job that `init` has `written`, with fewer rounds and shorter waits. `is_older`: as version 0.4 wrote it."""
     dropped = {"private": "|stop.early|evaluate|time", "no holdout": "|stop.early|evaluate"}.get(kind, "")
     job = QUICK + re.sub(rf"(?m)^(stop.rounds{dropped})[. ].*\n", "", written)
@@ -77,7 +77,7 @@ class World:
             name = list(OWN_CLASS.values())[int(hours // 168) % 3] if later else OWN_CLASS.get(board)
             u, v, w, y = self.readings(board, hours, slow, fault and (name or "normal"), dice)
             rows.append([START + datetime.timedelta(weeks=week, hours=hours), 10 + u, 10 + v, 10 + w, y,
-                         name if fault else 0])
+                         (name or "fault") if fault else 0])
         return rows
 
     def readings(self, board, hours, slow, fault, dice):
