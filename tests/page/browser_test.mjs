@@ -1,10 +1,11 @@
 // The page in a real browser, at the width of a phone, beside a real run.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { Fleet, roomJob, roomLog, soon } from "./fleet.mjs";
 
 // From the folder that NODE_PATH names.
@@ -279,6 +280,36 @@ round = { agents = 2, heartbeat_s = 0.2 }
     assert.ok(!(await page.locator("#run").isVisible()) && !existsSync(join(fleet.folder, "runs/2")));
     await page.getByRole("link", { name: "Fleet" }).click();
     await soon("the fleet", () => page.locator("#fleet-list").isVisible());
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("healthy pumps get no warning on the page, night after night", async () => {
+  const fleet = new Fleet();
+  const names = ["east", "north", "west"];
+  try {
+    execFileSync("python3", [fileURLToPath(new URL("../../examples/pumps/make_data.py", import.meta.url))], { cwd: fleet.folder });
+    fleet.write("job.toml", await fleet.signet("init", "boards", "--label", "state", "--name", "pumps"));
+    await fleet.startCoordinator(["serve"]);
+    const page = await open(fleet.address, laptop);
+    for (let daysShort = 4; daysShort >= 0; daysShort--) {
+      for (const name of names) {
+        const lines = fleet.log(`boards/${name}.csv`).trimEnd().split("\n");
+        fleet.write(`${name}.csv`, lines.slice(0, lines.length - 144 * daysShort).join("\n") + "\n");
+        if (daysShort === 4) fleet.serveAgent(name);
+      }
+      assert.match(await fleet.signet("start", "job.toml", "--wait"), /^pumps: last good run/m);
+    }
+    await shows({ laptop: page }, "healthy", "#run-charts", /^pumps: accuracy of the offered models[^]*run 5$/);
+    await shows({ laptop: page }, "healthy", "#health", /^✓ pumps: .*\(run 5\); 3 boards connected$/);
+    await shows({ laptop: page }, "healthy", "#fleet-summary", /No problems/);
+    assert.deepEqual(await page.locator(".bad:visible").allInnerTexts(), []);
+    assert.deepEqual(page.errors, []);
+    if (pictures) await page.screenshot({ path: join(pictures, "pumps.png"), fullPage: true, clip: { x: 0, y: 0, width: 1180, height: 960 } });
   } catch (error) {
     console.error(fleet.log());
     throw error;

@@ -133,6 +133,11 @@ export class Fleet {
     );
   }
 
+  serveAgent(name) {
+    const words = ["serve", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", `${name}.csv`];
+    return this.start(join(programs, "agent", "signet-agent"), words, `${name}.log`);
+  }
+
   /** Starts the agent again whenever it ends, as a service does, until `stop()` of the result. */
   startService(name, program = join(programs, "agent", "signet-agent")) {
     const words = ["run", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", `${name}.csv`];
