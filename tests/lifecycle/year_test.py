@@ -55,7 +55,7 @@ class Year:
         # No rule catches a wrong unit in a board's own log, and a new card has lost the board's own model. Such a
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
-        self.in_old_unit = set()  # boards that have not taken a model since their logs were repaired
+        self.in_old_unit = set()  # boards with the model of a repaired week, until another one or a quiet week
         self.counts = collections.Counter()
         self.complaints = []
         self.run_s = 1.0
@@ -212,6 +212,7 @@ class Year:
     def check_models(self, event, offered):
         self.fleet.await_boards()
         if offered and not event:
+            self.in_old_unit.clear()
             self.excused = {board for board in self.excused
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
         decisions = self.fleet.decisions()
@@ -240,9 +241,7 @@ class Year:
                 self.in_old_unit |= {board} if event == "repaired unit" else set()
             if self.kind == "external":  # Signet cannot predict with it.
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
-            elif board in self.in_old_unit:
-                require(event or not offered or not health["healthy"], f"{board} keeps a model of the old unit")
-            else:
+            elif board not in self.in_old_unit:
                 self.judge(board, event, decision, new.get(board))
 
     def judge(self, board, event, decision, new):
