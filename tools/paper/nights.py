@@ -47,7 +47,9 @@ def fleet(binaries: Path, names: list[str], work: Path) -> Iterator[None]:
     """Each board reads logs/NAME.csv, and uses the model NAME.safetensors."""
     address = f"tcp://127.0.0.1:{free_ports()}"
     commands: list[list] = [[binaries / "coordinator/signet-coordinator", "serve", "--listen", address, "--page", ""]]
+    (work / "logs").mkdir(exist_ok=True)
     for name in names:
+        (work / f"logs/{name}.csv").touch()
         (work / f"{name}.toml").write_text(f"model.file = {json.dumps(name + '.safetensors')}\n")
         commands.append([binaries / "agent/signet-agent", "serve", "--coordinator", address, "--name", name,
                          "--data", f"logs/{name}.csv", "--config", f"{name}.toml"])
@@ -67,7 +69,6 @@ def error_after(options: argparse.Namespace, folder: Path, setting: str, seed: i
     tables = sorted((folder / "boards").iterdir())[:options.boards]
     names = [name_of(table) for table in tables]
     with tempfile.TemporaryDirectory() as temporary, fleet(binaries, names, work := Path(temporary)):
-        (work / "logs").mkdir()
         for days_short in range(nights, -1, -1):
             for table in tables:
                 write_log(table, days_short, work / "logs" / f"{name_of(table)}.csv")
@@ -91,6 +92,7 @@ def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
         for seed in seeds_of(options):
             rows.append({"set": name, "seed": seed, "new model": error_after(options, folder, "fresh", seed, 0),
                          **{one: error_after(options, folder, one, seed, options.nights) for one in SETTINGS}})
+            print(rows[-1], file=sys.stderr)
     columns = ["new model", *SETTINGS]
     text = f"After {options.nights} nights.\n\n" + output.table(
         ["set", "seed", *columns],
