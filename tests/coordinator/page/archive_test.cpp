@@ -92,7 +92,8 @@ TEST_CASE("after a reservation, a run's file opens without waiting for a reader"
 TEST_CASE("a run without a state file shows why it has failed", "[coordinator][page]") {
   PageScene scene;
   RunArchive archive;
-  const auto run = archive.read(listing(scene, {{"2", "room", "", RunStatus::Failed, "no samples"}}), "2");
+  const auto run =
+      archive.read(listing(scene, {{"2", "room", "", RunStatus::Failed, "no samples"}}), "2");
   REQUIRE(run);
   CHECK((*run)->status.ended == "no samples");
   const auto model = model_download(**run);

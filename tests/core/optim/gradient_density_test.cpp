@@ -31,7 +31,8 @@ TEST_CASE("the density of an embedding is the share that one sample touches", "[
   CHECK(density_of(2'000'000, 4000, 2000).value_or(0) == Approx(0.003).epsilon(0.03));
 }
 
-TEST_CASE("gradients with the zeros of ReLU units, or only zeros, count as dense", "[core][optim]") {
+TEST_CASE("gradients with the zeros of ReLU units, or only zeros, count as dense",
+          "[core][optim]") {
   CHECK(density_of(1000, 249, 0).value_or(0) == Approx(1).epsilon(0.02));
   CHECK_FALSE(density_of(1000, 250, 0));
   CHECK_FALSE(density_of(1000, 1000, 0));
