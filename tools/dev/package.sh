@@ -70,7 +70,7 @@ package() { # ARCH
 }
 
 # The tree's version grows with each commit; changes that are not committed add the time, so that apt takes them as newer.
-package_version() { # ARCH -> 0.4.310, or 0.4.310+20261130192457
+package_version() { # ARCH -> 0.5.310, or 0.5.310+20261130192457
   local version
   version=$(sed -n 's/^set(CPACK_PACKAGE_VERSION "\(.*\)")$/\1/p' "$root/build/$1/CPackConfig.cmake")
   if [[ -e $root/.git ]] && ! git -C "$root" diff --quiet HEAD; then version+=+$(date -u +%Y%m%d%H%M%S); fi
