@@ -273,9 +273,9 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
   if (retention_) order_by_rows(spec_, machine_, sources.files);
   auto data = logs.read(std::move(sources), [&](const Sources& chosen) {
     file_.reset();
-    Reading reading{.spec = spec_, .files = files, .selection = selection};
+    Reading reading{spec_, files, {.selection = selection}};
     auto loaded = load_dataset(reading, chosen, Part::Train, storage_);
-    header_files_ = std::move(reading.header_files);
+    header_files_ = std::move(reading.found.header_files);
     return loaded;
   });
   // Files that were left out may have counted as those that replace the older ones.

@@ -73,7 +73,7 @@ Result<Dataset> load_checked(const ModelCard& card, const Sources& sources,
                              const DataFiles& files) {
   const DataSpec spec = input_settings(card);
   const auto trained = trained_inputs(card);
-  Reading reading{.spec = spec, .files = files, .trained = trained ? &*trained : nullptr};
+  Reading reading{spec, files, {.trained = trained ? &*trained : nullptr}};
   return load_dataset(reading, sources, Part::Any, {});
 }
 

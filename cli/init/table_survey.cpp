@@ -31,7 +31,7 @@ Status check_start(const Source& source, const DataSpec& spec, const Cells& name
                    const DataFiles& files) {
   auto bytes = ByteStream::open(source.path, files);
   if (!bytes) return bytes.error();
-  Reading reading{.spec = spec, .files = files, .several = true, .named_columns = named};
+  Reading reading{spec, files, {.several = true, .named_columns = named}};
   const auto start = open_table(reading, *bytes)->read_start();
   return start ? Status() : start.error();
 }
@@ -53,7 +53,7 @@ class Collector {
 
   Status add_board(Reading& reading, const Sources& sources) {
     survey_.board_starts.push_back(survey_.rows);
-    reading.intervals.reset();
+    reading.found.intervals.reset();
     own_.clear();
     is_full_ = false;
     for (const Source& source : sources.files)
@@ -337,10 +337,10 @@ Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpe
   survey.table = spec.table;
   survey.series = spec.series;
   survey.missing_codes = spec.missing_codes;
-  Reading reading{.spec = spec, .files = files, .named_columns = named};
+  Reading reading{spec, files, {.named_columns = named}};
   Collector collector(survey, boards.size());
   for (const Sources& board : boards) {
-    reading.several = board.files.size() > 1;
+    reading.sources_count = board.files.size();
     if (auto added = collector.add_board(reading, board); !added) return added.error();
     if (survey.rows == survey.board_starts.back())
       return Error{

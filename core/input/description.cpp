@@ -179,7 +179,7 @@ std::vector<std::string> reservations(const DataNotes& notes) {
 
 Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files) {
   DataSpec spec;
-  Reading reading{.spec = spec, .files = files, .several = sources.files.size() > 1};
+  Reading reading{spec, files, {.several = sources.files.size() > 1}};
   std::map<std::string, Content> contents;
   Cells names;
   std::size_t broken = 0;

@@ -36,7 +36,8 @@ std::optional<std::uint32_t> ForecastTargets::row_ahead(Stretch stretch, std::si
     const std::uint32_t row = later[static_cast<std::size_t>(step) - 1];
     return rows_[row].series_rows == last.series_rows + step ? std::optional(row) : std::nullopt;
   }
-  const auto nearest = row_near(later, last.ms + step, std::min(reading_.usual_interval_ms, step));
+  const auto nearest =
+      row_near(later, last.ms + step, std::min(reading_.found.usual_interval_ms, step));
   return nearest && last.timed ? std::optional(later[*nearest]) : std::nullopt;
 }
 
@@ -58,7 +59,7 @@ std::optional<std::size_t> ForecastTargets::row_near(Stretch rows, std::int64_t 
 
 /// The distance from the last row of `past` to the one at the time `ms`; 0 if there is none.
 std::uint32_t ForecastTargets::rows_back(Stretch past, std::int64_t ms) const {
-  const auto row = row_near(past, ms, reading_.usual_interval_ms);
+  const auto row = row_near(past, ms, reading_.found.usual_interval_ms);
   return row ? static_cast<std::uint32_t>(past.size() - 1 - *row) : 0;
 }
 
@@ -124,7 +125,7 @@ std::string ForecastTargets::ahead_text() const {
 }
 
 Error ForecastTargets::no_samples(const std::string& file) const {
-  const std::int64_t usual_ms = reading_.usual_interval_ms;
+  const std::int64_t usual_ms = reading_.found.usual_interval_ms;
   const auto is_odd = [&](std::int64_t ms) { return ms % usual_ms != 0; };
   return error_in({file}, ErrorKind::Mismatch,
                   "0 samples, because no window has a target " + ahead_text() + " later",
@@ -164,9 +165,9 @@ Result<Futures> ForecastTargets::find(const std::string& file, std::span<const f
     reading_.remark(std::to_string(interpolated_) + " of " +
                     std::to_string(std::uint64_t{samples_} * steps_.size()) +
                     " target values of the samples are missing, and are interpolated");
-  reading_.notes.series += "; the targets are " + ahead_text() + " ahead";
+  reading_.found.notes.series += "; the targets are " + ahead_text() + " ahead";
   if (one_in_ > 1)
-    reading_.notes.series += "; one sample in " + std::to_string(one_in_) + " is used";
+    reading_.found.notes.series += "; one sample in " + std::to_string(one_in_) + " is used";
   return std::move(futures_);
 }
 

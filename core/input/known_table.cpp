@@ -91,13 +91,13 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
   const auto read_with = [&](const std::string& group_column) -> Result<KnownTable> {
     DataSpec own = known_table_detail::spec_of_known(spec);
     own.series.group_column = group_column;
-    Reading reading{.spec = own, .files = named, .answers = false, .wants_times = true};
-    reading.units = trained.units;
+    Reading reading{own, named, {.answers = false, .wants_times = true}};
+    reading.found.units = trained.units;
     Collector rows;
     if (auto done = read_rows(reading, {{{path}}}, rows); !done) return done.error();
     rows.table.has_groups_ = !group_column.empty();
-    rows.table.units_ = reading.units;
-    rows.table.offset_ms_ = reading.stated_offset_ms;
+    rows.table.units_ = reading.found.units;
+    rows.table.offset_ms_ = reading.found.stated_offset_ms;
     return std::move(rows.table);
   };
   auto table = read_with(spec.series.group_column);

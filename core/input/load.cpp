@@ -32,7 +32,7 @@ class DatasetBuilder final : public RowSink {
                  std::size_t files_expected)
       : reading_(reading),
         spec_(reading.spec),
-        notes_(reading.notes),
+        notes_(reading.found.notes),
         format_(format),
         storage_(storage),
         expected_(files_expected) {}
@@ -43,7 +43,7 @@ class DatasetBuilder final : public RowSink {
     if (!shape_.empty() || layout.shape.empty()) return {};
     shape_ = layout.shape;
     notes_.columns = layout.columns;
-    if (!reading_.several && !reading_.selection.any()) expected_ = layout.rows_expected;
+    if (!reading_.several() && !reading_.options.selection.any()) expected_ = layout.rows_expected;
     return {};
   }
 
@@ -59,7 +59,7 @@ class DatasetBuilder final : public RowSink {
     if (sharded_ && seen_++ % storage_.shards != storage_.shard) return {};
     if (windows) places_.push_back(SeriesPlace::of(row, usable && row.ends_sample));
     if (forecasts_) forecast_.add(row);
-    if (reading_.selection.newest > 0) note_time(row);
+    if (reading_.options.selection.newest > 0) note_time(row);
     if (spec_.series.stretch_ms > 0) note_origin(row);
     if (reading_.has_labels()) labels_.push_back(row.label);
     const std::size_t before = targets_.size();
@@ -101,7 +101,7 @@ class DatasetBuilder final : public RowSink {
     if (spec_.series.derives())
       if (auto derived = derive(data, training); !derived) return derived.error();
     if (data.size() == 0 && !sharded_) return no_samples();
-    if (reading_.selection.newest > 0 && reading_.selection.newest < data.size())
+    if (reading_.options.selection.newest > 0 && reading_.options.selection.newest < data.size())
       data = data.pick(newest());
     if (storage_.shards > 1 && !sharded_) data = data.shard(storage_.shard, storage_.shards);
     Normalisation order;
@@ -151,7 +151,7 @@ class DatasetBuilder final : public RowSink {
   /// A row without a date has the time of the previous one.
   void note_time(const InputRow& row) {
     if (row.time && row.time->has_date)
-      time_ms_ = row.time->latest_utc_ms(reading_.selection.local_offset_ms);
+      time_ms_ = row.time->latest_utc_ms(reading_.options.selection.local_offset_ms);
     times_ms_.push_back(time_ms_.value_or(0));
   }
 
@@ -167,10 +167,10 @@ class DatasetBuilder final : public RowSink {
   std::vector<std::size_t> newest() const {
     std::vector<std::size_t> indices(times_ms_.size());
     std::iota(indices.begin(), indices.end(), std::size_t{0});
-    if (reading_.selection.by_time)
+    if (reading_.options.selection.by_time)
       std::ranges::stable_sort(indices, {}, [&](std::size_t i) { return times_ms_[i]; });
     indices.erase(indices.begin(),
-                  indices.end() - static_cast<std::ptrdiff_t>(reading_.selection.newest));
+                  indices.end() - static_cast<std::ptrdiff_t>(reading_.options.selection.newest));
     std::ranges::sort(indices);
     return indices;
   }
@@ -245,7 +245,7 @@ class DatasetBuilder final : public RowSink {
 
   Error no_samples() const {
     const std::string why = unanswered_ > 0 ? unanswered_text()
-                            : reading_.selection.since_ms
+                            : reading_.options.selection.since_ms
                                 ? "all rows are older than data.keep allows"
                                 : "there are no rows";
     return error_in({file_}, ErrorKind::Mismatch, "0 samples, because " + why,
@@ -264,7 +264,7 @@ class DatasetBuilder final : public RowSink {
   std::vector<std::int32_t> labels_;
   std::vector<float> targets_;
   std::vector<SeriesPlace> places_;
-  bool forecasts_ = spec_.series.forecasts() && reading_.answers;
+  bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
   ForecastTargets forecast_{reading_};
   Futures futures_;
   std::vector<std::int64_t> times_ms_;
@@ -305,10 +305,9 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
   if (!found) return found.error();
   const Format& format = **found;
   const std::string first = sources.files.at(0).path;
-  reading.wants_times = reading.wants_times || reading.spec.series.stretch_ms > 0;
   DataStorage collecting = storage;
   // Rows that are dropped in the end must not wear out the disk at each change of their file.
-  if (reading.selection.newest > 0) collecting.memory_max = DataStorage().memory_max;
+  if (reading.options.selection.newest > 0) collecting.memory_max = DataStorage().memory_max;
   if (format.file_is_sample)
     if (auto selected =
             select_sample_files(reading, std::string(format.items), collecting, sources.files);

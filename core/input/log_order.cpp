@@ -61,7 +61,7 @@ TimedFile with_times(const DataSpec& spec, const DataFiles& files, const Source&
                             files.list};
   auto bytes = ByteStream::open(source.path, shortened);
   if (!bytes) return file;
-  Reading reading{.spec = spec, .files = files, .answers = false, .several = true};
+  Reading reading{spec, files, {.answers = false, .several = true}};
   CsvTable table(reading, *bytes);
   const auto start = table.read_start();
   file.has_rows = !start || !start->below.empty();

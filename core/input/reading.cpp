@@ -15,6 +15,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/media/aided_pass.hpp"
+#include "core/input/stream.hpp"
 
 namespace signet {
 namespace {
@@ -31,14 +32,15 @@ bool is_binary(std::string_view start) {
 Status read_source(Reading& reading, const Format& of_job, const Source& source, RowSink& sink) {
   auto bytes = ByteStream::open(source.path, reading.files);
   if (!bytes) {
-    if (!of_job.file_is_sample || !reading.several) return bytes.error();
+    if (!of_job.file_is_sample || !reading.several()) return bytes.error();
     InputRow row{.problem = bytes.error()};
     if (auto begun = sink.begin({source.path}); !begun) return begun;
     return sink.add(row);
   }
   const Format* found = format_of(source.path, bytes->start());
   if (found == nullptr && of_job.file_is_sample && is_binary(bytes->start())) found = &of_job;
-  if (!reading.answers && (found != nullptr || !of_job.file_is_sample || !reading.several))
+  if (!reading.options.answers &&
+      (found != nullptr || !of_job.file_is_sample || !reading.several()))
     return (found != nullptr ? *found : text_format()).read(reading, source, *bytes, sink);
   if (found != nullptr && found != &of_job && !of_job.file_is_sample &&
       (found->recognises(bytes->start()) || !of_job.has_columns()))
@@ -65,10 +67,11 @@ Status check_left_out(const std::vector<Error>& failures, std::size_t files) {
 Status check_sensors(const Reading& reading, const Sources& sources) {
   const DataSpec& spec = reading.spec;
   // A forecast also reads its targets when it predicts. In a followed log, they may still appear.
-  const bool is_needed = reading.answers || (spec.series.forecasts() && !reading.is_followed);
+  const bool is_needed =
+      reading.options.answers || (spec.series.forecasts() && !reading.options.is_followed);
   if (!is_needed || sources.files.size() < 2 || has_independent_rows(spec)) return {};
   std::vector<std::string> absent, present;
-  for (const auto& [name, appeared] : reading.sensors) {
+  for (const auto& [name, appeared] : reading.found.sensors) {
     if (appeared) {
       present.push_back(name);
     } else if (name == spec.label_column || std::ranges::count(spec.target_columns, name) > 0) {
@@ -86,6 +89,22 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
 
 }  // namespace
 
+FilePlace Reading::origin_of(const FilePlace& place) const {
+  return options.sink != nullptr ? options.sink->origin_of(place) : place;
+}
+
+bool Reading::is_old(std::uint64_t line) const {
+  return options.sink != nullptr && (source.is_history || options.sink->is_old(line));
+}
+
+const KnownTable* Reading::given_known() const {
+  return options.sink != nullptr ? options.sink->known_table() : nullptr;
+}
+
+void Reading::warn(const std::string& text) {
+  options.sink != nullptr ? options.sink->warn(text) : remark(text);
+}
+
 std::string Reading::logger() const {
   return source.log > 0 ? std::to_string(source.log) : logger_of_name(source.path);
 }
@@ -93,7 +112,7 @@ std::string Reading::logger() const {
 float Reading::known_value(const std::string& group, const std::string& column,
                            const WrittenTime& time, std::int64_t ahead_ms) const {
   float value = NAN;
-  for (const KnownTable* table : {given_known(), known_beside.get()})
+  for (const KnownTable* table : {given_known(), found.known_beside.get()})
     if (table != nullptr && std::isnan(value))
       value = table->at(group, column, time, ahead_ms, (spec.series.row_interval_ms - 1) / 2);
   return value;
@@ -106,8 +125,8 @@ bool Reading::is_answered(const InputRow& row) const {
 
 void Reading::remark(const std::string& text) {
   constexpr std::size_t remarks_max = 100;
-  if (notes.remarks.size() < remarks_max && std::ranges::count(notes.remarks, text) == 0)
-    notes.remarks.push_back(text);
+  std::vector<std::string>& all = found.notes.remarks;
+  if (all.size() < remarks_max && std::ranges::count(all, text) == 0) all.push_back(text);
 }
 
 void Reading::remark(const FilePlace& place, const std::string& text) {
@@ -123,9 +142,9 @@ Error out_of_memory(const std::string& file) {
 Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   const auto format = find_format(reading.spec.format);
   if (!format) return format.error();
-  reading.several = reading.several || sources.files.size() > 1;
+  reading.sources_count = sources.files.size();
   for (const std::string& remark : sources.remarks) reading.remark(remark);
-  if (reading.trained != nullptr) reading.units = reading.trained->rows.units;
+  if (reading.options.trained != nullptr) reading.found.units = reading.options.trained->rows.units;
   std::vector<std::unique_ptr<RowSink>> steps;
   RowSink* first = &sink;
   for (std::size_t i = feature_steps().size(); i-- > 0;)
@@ -149,8 +168,8 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
       return out_of_memory(source.path);
     }
   }
-  reading.notes.rows.units = reading.units;
-  if (reading.notes.lines == 0)
+  reading.found.notes.rows.units = reading.found.units;
+  if (reading.found.notes.lines == 0)
     if (auto read = check_left_out(failures, sources.files.size()); !read) return read;
   if (auto checked = check_sensors(reading, sources); !checked) return checked;
   return first->finish();

@@ -34,36 +34,29 @@ struct RowSelection {
 
 struct IntervalState;
 class KnownTable;
+class SampleSink;
 
-/// The settings and findings of one pass over data files, shared by formats and feature steps.
-struct Reading {
-  const DataSpec& spec;
-  const DataFiles& files;
+/// What a caller asks of a pass over data files.
+struct ReadOptions {
   bool answers = true;  ///< false for predictions: labels and targets are not read
-  // With "= {}" here and for `source`, gcc 12 wrongly warns of uninitialised members at -O3.
+  // With "= {}" for members of this kind, gcc 12 wrongly warns of uninitialised members at -O3.
   RowSelection selection = RowSelection();
-  bool several = false;      ///< there are other files, so that one may be empty
+  bool several = false;      ///< the caller reads other files in other passes
   bool wants_times = false;  ///< rows get their times even if no step needs them
-  /// The place that remarks give for a place in the input.
-  std::function<FilePlace(const FilePlace&)> origin_of = [](const FilePlace& at) { return at; };
   /// If a model is applied, what its data are checked against; it may change between two rows.
   const TrainedInputs* trained = nullptr;
   /// A service follows the table, so that no single cell may end the reading.
   bool is_followed = false;
-  // See SampleSink for these. Without a sink, warnings are remarks.
-  std::function<bool(std::uint64_t line)> is_old = [](std::uint64_t /*line*/) { return false; };
-  std::function<Status(std::uint64_t line, const std::string& why)> skip =
-      [](std::uint64_t /*line*/, const std::string& /*why*/) { return Status(); };
-  std::function<void(const std::string& text)> warner = {};
-
-  std::function<const KnownTable*()> given_known = [] { return nullptr; };
-  /// Columns that show which line is the header, if `spec` names none.
+  SampleSink* sink = nullptr;  ///< of predictions; without one, warnings are remarks
+  /// Columns that show which line is the header, if the job names none.
   std::vector<std::string> named_columns = {};
+};
 
-  Source source = Source();                             ///< the current one
+/// What a pass has found, for its later files and for the caller.
+struct ReadFindings {
+  DataNotes notes = {};
   std::shared_ptr<const KnownTable> known_beside = {};  ///< data.known_file
   std::optional<std::int32_t> stated_offset_ms = {};    ///< from UTC, in the lines above the header
-  DataNotes notes = {};
   /// For each table without a header, the rotated file that has it.
   std::map<std::string, std::string> header_files = {};
   std::pair<std::string, std::vector<std::string>> borrowed_header = {};  ///< the last such file
@@ -73,20 +66,40 @@ struct Reading {
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
   /// The sensors that the job names, and some others; false for those that no file has had so far.
   std::map<std::string, bool> sensors = {};
+};
+
+/// One pass over data files. Formats and feature steps change only its findings.
+struct Reading {
+  const DataSpec& spec;
+  const DataFiles& files;
+  const ReadOptions options = ReadOptions();
+  ReadFindings found = ReadFindings();
+  Source source = Source();  ///< the current one
+  std::size_t sources_count = 1;
   FeatureCache* cache = nullptr;  ///< for the features of a backbone; may be null
 
+  /// True if there are other files, so that one may be empty.
+  bool several() const { return options.several || sources_count > 1; }
+  /// Loaded samples need their times for the held-out stretches.
+  bool wants_times() const {
+    return options.wants_times || (options.sink == nullptr && spec.series.stretch_ms > 0);
+  }
+  // See SampleSink for these.
+  FilePlace origin_of(const FilePlace& place) const;
+  bool is_old(std::uint64_t line) const;
+  const KnownTable* given_known() const;
   /// The same for the files of one log.
   std::string logger() const;
   /// KnownTable::at() of the given table, or else of the one beside the log.
   float known_value(const std::string& group, const std::string& column, const WrittenTime& time,
                     std::int64_t ahead_ms) const;
-  bool has_labels() const { return answers && spec.classes > 0; }
+  bool has_labels() const { return options.answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.
   bool is_answered(const InputRow& row) const;
   /// Adds a remark to the notes, unless they have it already, or too many.
   void remark(const std::string& text);
   void remark(const FilePlace& place, const std::string& text);
-  void warn(const std::string& text) { warner ? warner(text) : remark(text); }
+  void warn(const std::string& text);
 };
 
 /// The input path: reads the bytes of each file with its format, and passes the rows through the

@@ -75,6 +75,8 @@ class RowSink {
   virtual Status begin(const RowLayout& layout) = 0;
   /// May change `row`.
   virtual Status add(InputRow& row) = 0;
+  /// A step has left out a readable row.
+  virtual Status skip(std::uint64_t /*line*/, const std::string& /*why*/) { return {}; }
   /// A pipe has no more data for now, so rows must not be held back.
   virtual Status idle() { return {}; }
   virtual Status end() { return {}; }

@@ -44,7 +44,6 @@ class SizesSink final : public RowSink {
 Result<std::uint64_t> read_one_of_each_class(Reading& reading, const Sources& sources,
                                              SizesSink& sink) {
   std::set<std::string> done;
-  reading.several = true;
   for (const Source& source : sources.files) {
     if (done.contains(source.label) || (reading.has_labels() && source.label.empty())) continue;
     const std::uint64_t before = sink.rows;
@@ -82,7 +81,7 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
 
 Result<DataSizes> measure_sources(const DataSpec& spec, const std::string& path,
                                   const DataFiles& files, const Sources& sources) {
-  Reading reading{spec, files};
+  Reading reading{spec, files, {.several = format_named(spec.format).file_is_sample}};
   SizesSink sink;
   const auto samples = format_named(spec.format).file_is_sample
                            ? read_one_of_each_class(reading, sources, sink)
@@ -91,12 +90,12 @@ Result<DataSizes> measure_sources(const DataSpec& spec, const std::string& path,
   if (sink.rows == 0)
     return sink.first_problem.value_or(error_in({path}, ErrorKind::Mismatch, "there are no samples",
                                                 "at least one is needed", Cause::NoSamples));
-  DataSizes sizes{.shape = std::move(sink.shape), .words = std::move(reading.notes.words)};
+  DataSizes sizes{.shape = std::move(sink.shape), .words = std::move(reading.found.notes.words)};
   if (spec.series.derives()) sizes.shape = {input_names(spec, sink.columns).size()};
   if (spec.series.keeps_windows())
     sizes.shape = {element_count(sizes.shape).value_or(0), 1, spec.series.rows};
   if (spec.gathers_classes) {
-    sizes.classes = std::move(reading.notes.classes);
+    sizes.classes = std::move(reading.found.notes.classes);
     sort_classes(sizes.classes);
   } else if (spec.classes == kClassesMax) {
     sizes.labels = static_cast<std::uint32_t>(sink.largest_label + 1);

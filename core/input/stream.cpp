@@ -157,7 +157,7 @@ class SampleBatcher final : public RowSink {
     return pass_on();
   }
 
-  Status skip(std::uint64_t line, const std::string& why) {
+  Status skip(std::uint64_t line, const std::string& why) override {
     if (reading_.is_old(line)) return {};
     if (auto passed = pass_on(); !passed) return passed;
     return sink_.add_unusable(file_, why);
@@ -171,8 +171,8 @@ class SampleBatcher final : public RowSink {
   };
 
   Status pass_on() {
-    while (remarks_ < reading_.notes.remarks.size())
-      sink_.remark(reading_.notes.remarks[remarks_++]);
+    while (remarks_ < reading_.found.notes.remarks.size())
+      sink_.remark(reading_.found.notes.remarks[remarks_++]);
     if (!later_) return pass_batch(file_);
     std::vector<LaterRows::Sample> samples = later_->take();
     for (std::size_t i = 0; i < samples.size(); ++i) {
@@ -290,19 +290,14 @@ Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::str
 
 Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFiles& files,
                       SampleSink& sink) {
-  Reading reading{.spec = spec, .files = files, .answers = false, .wants_times = sink.follows()};
-  reading.origin_of = [&sink](const FilePlace& place) { return sink.origin_of(place); };
-  reading.trained = sink.trained();
-  reading.is_followed = sink.follows();
-  reading.is_old = [&](std::uint64_t line) {
-    return reading.source.is_history || sink.is_old(line);
-  };
-  reading.given_known = [&sink] { return sink.known_table(); };
-  reading.warner = [&sink](const std::string& text) { sink.warn(text); };
+  Reading reading{spec,
+                  files,
+                  {.answers = false,
+                   .wants_times = sink.follows(),
+                   .trained = sink.trained(),
+                   .is_followed = sink.follows(),
+                   .sink = &sink}};
   SampleBatcher batcher(reading, sink);
-  reading.skip = [&batcher](std::uint64_t line, const std::string& why) {
-    return batcher.skip(line, why);
-  };
   const Status read = read_rows(reading, sources, batcher);
   return read ? batcher.pass_on_all() : read;
 }

@@ -16,7 +16,7 @@ class Surveyor final : public RowSink {
 
   Status begin(const RowLayout& layout) override {
     survey.columns = layout.columns;
-    survey.times_are_guessed = reading_.times_are_guessed;
+    survey.times_are_guessed = reading_.found.times_are_guessed;
     return {};
   }
 
@@ -28,7 +28,7 @@ class Surveyor final : public RowSink {
     survey.answered += usable ? 1 : 0;
     survey.samples += usable && row.ends_sample ? 1 : 0;
     if (!row.time || !row.time->has_date) return {};
-    const std::int64_t at = row.time->latest_utc_ms(reading_.selection.local_offset_ms);
+    const std::int64_t at = row.time->latest_utc_ms(reading_.options.selection.local_offset_ms);
     survey.oldest_ms = std::min(at, survey.oldest_ms.value_or(at));
     survey.newest_ms = std::max(at, survey.newest_ms.value_or(at));
     survey.ambiguous_dates = survey.ambiguous_dates || row.time->is_ambiguous();
@@ -51,7 +51,7 @@ Result<FileSurvey> survey_file(const DataSpec& spec, const Source& source, const
   // This selection takes all rows, but needs their times.
   const RowSelection all{.since_ms = std::numeric_limits<std::int64_t>::min(),
                          .local_offset_ms = local_offset_ms};
-  Reading reading{.spec = spec, .files = files, .selection = all, .several = true};
+  Reading reading{spec, files, {.selection = all, .several = true}};
   Surveyor surveyor(reading);
   const Status read = read_rows(reading, {{source}}, surveyor);
   // A file may be too short for a window.

@@ -148,8 +148,8 @@ class CategoryStep final : public RowFilter {
     report(true);
     for (const Vocabulary& column : columns_)
       if (column.category().words.empty())
-        reading().notes.words[column.category().column].assign(column.gathered().begin(),
-                                                               column.gathered().end());
+        reading().found.notes.words[column.category().column].assign(column.gathered().begin(),
+                                                                     column.gathered().end());
     return RowFilter::finish();
   }
 

@@ -27,7 +27,7 @@ class ForecastStep final : public RowFilter {
     places_.clear();
     if (layout.shape.empty()) return RowFilter::begin(layout);
     if (auto found = find_known(layout); !found) return found;
-    if (!reading().answers && known_.empty()) return RowFilter::begin(layout);
+    if (!reading().options.answers && known_.empty()) return RowFilter::begin(layout);
     for (const std::string& name : spec().target_columns) {
       const auto found = std::ranges::find(layout.columns, name);
       if (found == layout.columns.end())
@@ -45,14 +45,14 @@ class ForecastStep final : public RowFilter {
     targets_.clear();
     for (const std::size_t place : places_)
       targets_.push_back(std::get<std::span<const float>>(row.features)[place]);
-    if (reading().answers) row.targets = targets_;
+    if (reading().options.answers) row.targets = targets_;
     row.is_future = is_future(row);
     check_clock(row);
     const SeriesSpec& series = spec().series;
     // Garbled times can give any interval.
     constexpr std::int64_t ahead_ms_max = std::int64_t{1} << 42;
     const auto rows = static_cast<std::int64_t>(series.ahead_rows);
-    const std::int64_t usual_ms = reading().usual_interval_ms;
+    const std::int64_t usual_ms = reading().found.usual_interval_ms;
     const bool known = rows == 0 || (usual_ms > 0 && usual_ms < ahead_ms_max / rows);
     if (known && row.time && !row.time->is_ambiguous())
       row.forecast_time = time_after(*row.time, series.ahead_ms + rows * usual_ms);
@@ -87,7 +87,7 @@ class ForecastStep final : public RowFilter {
     constexpr std::int64_t hour_ms = 3'600'000;
     if (!row.time || !row.series_ms || !SeriesClock::is_dated(*row.time) || row.time->has_offset)
       return;
-    const std::int64_t usual_ms = reading().usual_interval_ms;
+    const std::int64_t usual_ms = reading().found.usual_interval_ms;
     const std::int64_t passed_ms =
         *row.series_ms - std::exchange(last_ms_[row.series], *row.series_ms);
     if (row.time->weekday() != 6 || row.time->clock_ms > 4 * hour_ms || usual_ms > hour_ms ||

@@ -21,13 +21,13 @@ class KnownColumnsStep final : public RowFilter {
     columns_ = layout.columns;
     const std::string path = folder_part(layout.file) + spec().series.known_file;
     if (std::exchange(path_, path) == path) return RowFilter::begin(layout);
-    auto table = KnownTable::read(spec(), {.units = reading().units}, path, reading().files);
-    if (!table && reading().given_known() == nullptr && !reading().is_followed)
+    auto table = KnownTable::read(spec(), {.units = reading().found.units}, path, reading().files);
+    if (!table && reading().given_known() == nullptr && !reading().options.is_followed)
       return with_prefix("data.known_file: ", table.error());
-    reading().known_beside =
+    reading().found.known_beside =
         table ? std::make_shared<const KnownTable>(*std::move(table)) : nullptr;
-    if (const auto& known = reading().known_beside)
-      reading().units.insert(known->units().begin(), known->units().end());
+    if (const auto& known = reading().found.known_beside)
+      reading().found.units.insert(known->units().begin(), known->units().end());
     return RowFilter::begin(layout);
   }
 
@@ -50,8 +50,8 @@ class KnownColumnsStep final : public RowFilter {
   }
 
   Status finish() override {
-    const auto& known = reading().known_beside;
-    if (auto finished = RowFilter::finish(); !finished || !reading().answers || !known)
+    const auto& known = reading().found.known_beside;
+    if (auto finished = RowFilter::finish(); !finished || !reading().options.answers || !known)
       return finished;
     if (const std::string doubt = known->doubt_of_clock(last_); !doubt.empty())
       reading().remark(doubt);

@@ -110,7 +110,7 @@ class LabelStep final : public RowFilter {
     std::optional<Error> first = {};
   };
 
-  std::vector<std::string>& classes() const { return reading().notes.classes; }
+  std::vector<std::string>& classes() const { return reading().found.notes.classes; }
   Error in_label(const InputRow& row, const Error& error) const {
     if (column_ == 0) return with_place({file_}, error);
     return with_place({file_, row.line, column_}, with_prefix(column_text_ + ": ", error));

@@ -37,7 +37,7 @@ class ModelCheckStep final : public RowFilter {
     row.digest = mix(digest(std::as_bytes(std::span(measured_))), hash_text(row.group));
     const bool is_empty =
         std::ranges::all_of(measured_, [](float value) { return std::isnan(value); });
-    row.is_blank = is_empty && !time_suffices_ && !reading().trained->keeps_empty_rows;
+    row.is_blank = is_empty && !time_suffices_ && !reading().options.trained->keeps_empty_rows;
     row.ends_sample = row.ends_sample && !row.is_blank;
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;
@@ -114,7 +114,7 @@ class ModelCheckStep final : public RowFilter {
   }
 
   void check(const InputRow& row, bool is_new) {
-    const std::vector<TrainedRange>& ranges = reading().trained->ranges;
+    const std::vector<TrainedRange>& ranges = reading().options.trained->ranges;
     const bool has_steps = spec().series.derive == Derive::Changes;
     std::vector<float> previous;
     if (has_steps) previous = std::exchange(previous_[std::string(row.group)], measured_);
@@ -152,8 +152,8 @@ class ModelCheckStep final : public RowFilter {
   }
 
   /// The time of a single row is an input, too. But it must not hide dead sensors from a service.
-  bool time_suffices_ =
-      !spec().series.time_features.empty() && !spec().series.windows() && !reading().is_followed;
+  bool time_suffices_ = !spec().series.time_features.empty() && !spec().series.windows() &&
+                        !reading().options.is_followed;
   std::size_t width_ = 0;
   std::vector<Column> columns_;
   std::vector<float> measured_;                         // the row's value of each
@@ -164,7 +164,8 @@ class ModelCheckStep final : public RowFilter {
 }  // namespace
 
 std::unique_ptr<RowSink> make_model_checks(Reading& reading, RowSink& next) {
-  return reading.trained != nullptr ? std::make_unique<ModelCheckStep>(reading, next) : nullptr;
+  return reading.options.trained != nullptr ? std::make_unique<ModelCheckStep>(reading, next)
+                                            : nullptr;
 }
 
 }  // namespace signet

@@ -16,7 +16,7 @@ class RecentStep final : public RowFilter {
   }
 
   Status add(InputRow& row) override {
-    const RowSelection& selection = reading().selection;
+    const RowSelection& selection = reading().options.selection;
     if (row.time && row.time->has_date)
       old_ = row.time->latest_utc_ms(selection.local_offset_ms) < *selection.since_ms;
     return old_ ? Status() : RowFilter::add(row);
@@ -29,7 +29,7 @@ class RecentStep final : public RowFilter {
 }  // namespace
 
 std::unique_ptr<RowSink> make_recent(Reading& reading, RowSink& next) {
-  return reading.selection.since_ms ? std::make_unique<RecentStep>(reading, next) : nullptr;
+  return reading.options.selection.since_ms ? std::make_unique<RecentStep>(reading, next) : nullptr;
 }
 
 }  // namespace signet

@@ -21,7 +21,7 @@ class RecordingStep final : public RowFilter {
     if (row.problem || !row.has_features()) return pass_problem(row);
     if (last_ && last_->row().group != row.group)
       if (auto ended = end_recording(); !ended) return ended;
-    ++reading().notes.lines;
+    ++reading().found.notes.lines;
     last_.emplace(row);
     if (is_refused_) return {};
     if (is_too_long(seen_ + 1) && !is_too_long(seen_))
@@ -35,7 +35,7 @@ class RecordingStep final : public RowFilter {
   /// Nothing shows that a followed recording is over, so it gets a prediction whenever it has
   /// grown.
   Status idle() override {
-    const Status passed = reading().is_followed ? pass_on() : Status();
+    const Status passed = reading().options.is_followed ? pass_on() : Status();
     return passed ? RowFilter::idle() : passed;
   }
 
@@ -45,7 +45,7 @@ class RecordingStep final : public RowFilter {
   }
 
   Status finish() override {
-    reading().notes.series = "each recording is one sample of " + counted(length_, "row");
+    reading().found.notes.series = "each recording is one sample of " + counted(length_, "row");
     return RowFilter::finish();
   }
 
@@ -54,14 +54,14 @@ class RecordingStep final : public RowFilter {
 
   /// Thinning multiplies all frequencies, so the model would answer for another signal.
   bool is_too_long(std::uint64_t rows) {
-    const TrainedInputs* trained = reading().trained;
+    const TrainedInputs* trained = reading().options.trained;
     return trained != nullptr &&
            (rows + 1) / 2 > std::max<std::uint64_t>(length_, trained->rows.recording_rows_max);
   }
 
   /// A model that does not know the lengths of its training may have learned this one.
   Status report_length(InputRow& row) {
-    const std::uint64_t longest = reading().trained->rows.recording_rows_max;
+    const std::uint64_t longest = reading().options.trained->rows.recording_rows_max;
     is_refused_ = longest > 0;
     const Error problem = error_in(
         {reading().source.path, row.line}, ErrorKind::Mismatch,
@@ -95,7 +95,7 @@ class RecordingStep final : public RowFilter {
     Status passed = pass_on();
     rows_.clear();
     last_.reset();
-    std::uint64_t& longest = reading().notes.rows.recording_rows_max;
+    std::uint64_t& longest = reading().found.notes.rows.recording_rows_max;
     longest = std::max(longest, std::exchange(seen_, 0));
     is_refused_ = false;
     stride_ = 1;
@@ -104,7 +104,7 @@ class RecordingStep final : public RowFilter {
 
   Status pass_on() {
     if (!last_ || !std::exchange(has_news_, false)) return {};
-    const std::uint64_t lines = reading().notes.lines;
+    const std::uint64_t lines = reading().found.notes.lines;
     for (std::size_t i = 0; i < length_; ++i) {
       const auto from =
           static_cast<std::size_t>(std::uint64_t{i} * std::max(rows_.size(), length_) / length_);
@@ -113,7 +113,7 @@ class RecordingStep final : public RowFilter {
       row.ends_sample = i + 1 == length_;
       if (auto added = RowFilter::add(row); !added) return added;
     }
-    reading().notes.lines = lines;
+    reading().found.notes.lines = lines;
     return {};
   }
 

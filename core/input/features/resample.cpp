@@ -119,7 +119,7 @@ class ResampleStep final : public RowFilter {
       if (has_future_rows_ && std::isnan(values_[place])) values_[place] = kUnavailable;
     series.means.add(values_);
     if (takes_means_) {
-      ++reading().notes.lines;  // data.bad_lines is a share of the lines, not of their means.
+      ++reading().found.notes.lines;  // data.bad_lines is a share of the lines, not of their means.
       return {};
     }
     if (!has_future_rows_) series.means.complete(values_);
@@ -135,9 +135,9 @@ class ResampleStep final : public RowFilter {
                  .group = next.group,
                  .ends_sample = takes_means_,
                  .is_filled = !takes_means_};
-    const std::uint64_t lines = reading().notes.lines;
+    const std::uint64_t lines = reading().found.notes.lines;
     Status passed = pass_on(row);
-    reading().notes.lines = lines;
+    reading().found.notes.lines = lines;
     return passed;
   }
 

@@ -52,7 +52,7 @@ class RowIntervalStep final : public RowFilter {
 
   Status finish() override {
     if (wanted_interval_ms() == 0)
-      reading().notes.rows.interval_ms = regular_interval_ms(std::move(steps_ms_));
+      reading().found.notes.rows.interval_ms = regular_interval_ms(std::move(steps_ms_));
     if (4 * refused_ > 3 * rows_)
       return error_in({file_}, ErrorKind::Mismatch, too_slow_, remedy(), Cause::OtherInterval);
     if (refused_ > 0)
@@ -83,12 +83,15 @@ class RowIntervalStep final : public RowFilter {
 
   std::int64_t wanted_interval_ms() const {
     const std::int64_t of_job = spec().series.row_interval_ms;
-    return of_job > 0 || reading().trained == nullptr ? of_job
-                                                      : reading().trained->rows.interval_ms;
+    return of_job > 0 || reading().options.trained == nullptr
+               ? of_job
+               : reading().options.trained->rows.interval_ms;
   }
-  std::string owner() const { return reading().trained == nullptr ? "the job" : "the model"; }
+  std::string owner() const {
+    return reading().options.trained == nullptr ? "the job" : "the model";
+  }
   std::string remedy() const {
-    return reading().trained == nullptr
+    return reading().options.trained == nullptr
                ? "set data.row_interval to the logging interval of the slowest board"
                : "log more often, or train a model on data logged at this slower interval";
   }
@@ -99,7 +102,7 @@ class RowIntervalStep final : public RowFilter {
     too_slow_ = "the rows are about " + time_span_text(usual_ms > 0 ? usual_ms : step_ms) +
                 " apart, but " + owner() + " needs an interval of " +
                 time_span_text(wanted_interval_ms());
-    return reading().skip(line, too_slow_ + "; " + remedy());
+    return skip(line, too_slow_ + "; " + remedy());
   }
 
   std::string file_, too_slow_;

@@ -28,6 +28,7 @@ class RowFilter : public RowSink {
   RowFilter(Reading& reading, RowSink& next) : reading_(reading), next_(next) {}
   Status begin(const RowLayout& layout) override { return next_.begin(layout); }
   Status add(InputRow& row) override { return next_.add(row); }
+  Status skip(std::uint64_t line, const std::string& why) override { return next_.skip(line, why); }
   Status idle() override { return next_.idle(); }
   Status end() override { return next_.end(); }
   Status finish() override { return next_.finish(); }

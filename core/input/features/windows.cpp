@@ -46,7 +46,7 @@ class WindowStep final : public RowFilter {
       gap_s_ = series_.gap_s > 0 ? static_cast<float>(series_.gap_s) : kNoGap;
     if (spec().table.resamples && layout.has_times) {
       holds_ = estimates_ = false;
-      reading().usual_interval_ms = series_.row_interval_ms;
+      reading().found.usual_interval_ms = series_.row_interval_ms;
       if (series_.gap_s == 0)
         gap_s_ = gap_intervals_ * static_cast<float>(series_.row_interval_ms) / 1000;
     }
@@ -94,20 +94,20 @@ class WindowStep final : public RowFilter {
     // A model's window is fixed.
     const std::string more_rows =
         gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
-    const std::string remedy = 2 * backwards_ > count_ ? disorder
-                               : !reading().answers    ? more_rows
+    const std::string remedy = 2 * backwards_ > count_      ? disorder
+                               : !reading().options.answers ? more_rows
                                : gap.empty() ? "collect more data, or lower data.window.rows"
                                              : "a series ends at a gap" + gap +
                                                    ": set data.gap_s, or lower data.window.rows";
-    reading().notes.series = "samples of " + counted(series_.rows, "row") + ", from " +
-                             std::to_string(count_) + " series without a gap" + gap;
-    if (longest_ < needed_ && reading().answers)
+    reading().found.notes.series = "samples of " + counted(series_.rows, "row") + ", from " +
+                                   std::to_string(count_) + " series without a gap" + gap;
+    if (longest_ < needed_ && reading().options.answers)
       return error_in({file_}, ErrorKind::Missing, "a sample needs " + length + " consecutive rows",
                       "the longest series has only " + counted(longest_, "row") + "; " + remedy,
                       Cause::NoSamples);
-    if (backwards_ > 0) reading().notes.remarks.push_back(disorder);
+    if (backwards_ > 0) reading().found.notes.remarks.push_back(disorder);
     if (unused_ > rows_ / 20)
-      reading().notes.remarks.push_back(
+      reading().found.notes.remarks.push_back(
           std::to_string(unused_) + " of " + std::to_string(rows_) +
           " rows are not used, because they belong to series shorter than " + length + " rows; " +
           remedy);
@@ -160,7 +160,7 @@ class WindowStep final : public RowFilter {
       intervals_.insert(std::ranges::upper_bound(intervals_, passed_s), passed_s);
       const float usual_s = intervals_[(intervals_.size() - 1) / 2];
       if (series_.gap_s == 0) gap_s_ = gap_intervals_ * usual_s;
-      reading().usual_interval_ms = std::llround(double{usual_s} * 1000);
+      reading().found.usual_interval_ms = std::llround(double{usual_s} * 1000);
     }
     estimates_ = ++seen_ < kRowsAhead && intervals_.size() < kIntervals;
   }

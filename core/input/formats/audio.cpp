@@ -89,7 +89,7 @@ class Recording {
                       " Hz lack the high frequencies that the job expects at its sample rate of " +
                       std::to_string(spec_.rate) +
                       " Hz; record at the job's rate or more, or lower the rate in data.sound");
-    if (clips_ == 0 && reading_.answers && log_mel_.empty_bands() > 0)
+    if (clips_ == 0 && reading_.options.answers && log_mel_.empty_bands() > 0)
       reading_.remark(std::to_string(log_mel_.empty_bands()) + " of the " +
                       std::to_string(spec_.bands) +
                       " frequency bands are so narrow that they are always empty; use fewer bands "

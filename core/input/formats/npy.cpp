@@ -114,7 +114,7 @@ Status read_npy(Reading& reading, const Source& source, ByteStream& bytes, RowSi
   if (!array) return array.error();
   if (spec.channels_last && !spec.series.windows()) put_channels_first(spec.input, *array);
   if (auto begun = begin_array(reading, file->name, *array, sink); !begun) return begun;
-  if (!reading.answers) return add_array(*array, {}, {}, sink);
+  if (!reading.options.answers) return add_array(*array, {}, {}, sink);
   const std::size_t samples = array->shape[0];
   if (spec.classes == 0) {
     const auto targets = npy_targets(reading, arrays, file->name, samples);

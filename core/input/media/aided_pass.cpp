@@ -14,7 +14,7 @@ namespace signet {
 AidedPass::AidedPass(Reading& reading, const Format& format, const Sources& sources)
     : reading_(reading) {
   ReadingAids* const aids = reading.files.aids.get();
-  if (aids == nullptr || !format.file_is_sample || !reading.answers) return;
+  if (aids == nullptr || !format.file_is_sample || !reading.options.answers) return;
   progress_ = aids->show_progress(format.items, sources.files.size());
   const MediaSpec& media = reading.spec.media;
   if (!media.has_backbone() || !media.backbone_pixels) return;

@@ -94,7 +94,8 @@ class ColumnFinder {
     spell_as(wanted, names_);
     ignored_.insert(ignored.begin(), ignored.end());
     // The guesses for the first file hold for the others.
-    const std::set<std::string> unused(reading_.notes.unused.begin(), reading_.notes.unused.end());
+    const std::set<std::string> unused(reading_.found.notes.unused.begin(),
+                                       reading_.found.notes.unused.end());
     for (const std::string& name : names_) {
       // pandas writes "Unnamed: 0" when it saves a column without a name again.
       const bool nameless = name.empty() || name.starts_with("Unnamed: ");
@@ -148,7 +149,7 @@ class ColumnFinder {
           mismatch("the " + what + " column " + quoted_text(name) + " is " +
                        (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
                    count > 0 ? "give each column its own name"
-                   : reading_.answers
+                   : reading_.options.answers
                        ? "correct the job or the header"
                        : "correct the header, or use the columns that the model was trained on",
                    count == 0 ? Cause::ColumnNotInHeader : Cause::None);
@@ -168,7 +169,7 @@ class ColumnFinder {
     // A forecast takes its targets from the features of later rows.
     const bool forecasts = spec_.series.forecasts();
     for (std::size_t slot = 0;
-         (reading_.answers || forecasts) && slot < spec_.target_columns.size(); ++slot)
+         (reading_.options.answers || forecasts) && slot < spec_.target_columns.size(); ++slot)
       take(spec_.target_columns[slot], "target",
            forecasts ? ColumnRole::Feature : ColumnRole::Target, slot);
     for (std::size_t slot = 0; slot < spec_.table.categories.size(); ++slot)
@@ -209,13 +210,13 @@ class ColumnFinder {
         continue;
       // A single row must not set the unit of all later files.
       if (has_independent_rows(spec_) && start_.below.size() < 2 &&
-          !reading_.units.contains(column.name))
+          !reading_.found.units.contains(column.name))
         continue;
       const std::string written = column.unit.value_or("");
       const std::string unit = to_utf8(written, find_code_page({written}, {}));
-      const std::string& first = reading_.units.try_emplace(column.name, unit).first->second;
-      const bool of_model =
-          reading_.trained != nullptr && reading_.trained->rows.units.contains(column.name);
+      const std::string& first = reading_.found.units.try_emplace(column.name, unit).first->second;
+      const bool of_model = reading_.options.trained != nullptr &&
+                            reading_.options.trained->rows.units.contains(column.name);
       if (!unit_factor(unit, first))
         return error_in(
             start_.place(), ErrorKind::Mismatch,
@@ -298,11 +299,11 @@ class ColumnFinder {
   }
 
   Status choose_times() {
-    columns_.needs_times = !columns_.times.empty() || is_series() || reading_.selection.any() ||
-                           spec_.table.interval_ms > 0;
+    columns_.needs_times = !columns_.times.empty() || is_series() ||
+                           reading_.options.selection.any() || spec_.table.interval_ms > 0;
     // A sensor may report times, too, but the start of the interval comes first.
     if (columns_.times.empty() && start_.is_combined) columns_.times = {0};
-    if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times)) return {};
+    if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times())) return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) || is_target(i);
@@ -312,7 +313,7 @@ class ColumnFinder {
     const TimeChoice choice = choose_time_columns(candidates);
     columns_.times = choice.columns;
     if (choice.other && !choice.columns.empty()) {
-      reading_.times_are_guessed = true;
+      reading_.found.times_are_guessed = true;
       reading_.remark("the times of the rows are taken from " +
                       quoted_text(names_[choice.columns[0]]) + ", not from " +
                       quoted_text(names_[*choice.other]) +
@@ -332,12 +333,13 @@ class ColumnFinder {
   }
 
   void note_unused() {
-    std::set<std::string> noted(reading_.notes.unused.begin(), reading_.notes.unused.end());
+    std::set<std::string> noted(reading_.found.notes.unused.begin(),
+                                reading_.found.notes.unused.end());
     noted.insert(columns_.features.begin(), columns_.features.end());
     for (std::size_t i = 0; i < names_.size(); ++i)
       if (columns_.all[i].role == ColumnRole::Unused && i != columns_.group &&
           noted.insert(names_[i]).second)
-        reading_.notes.unused.push_back(names_[i]);
+        reading_.found.notes.unused.push_back(names_[i]);
   }
 
   Reading& reading_;

@@ -66,9 +66,9 @@ CsvTable::CsvTable(Reading& reading, ByteStream& bytes)
 CsvTable::CsvTable(Reading& reading, ByteStream& bytes, Cells wanted)
     : reading_(reading),
       bytes_(bytes),
-      wanted_(wanted.empty() ? reading.named_columns : std::move(wanted)),
-      growing_(reading.selection.is_growing && !bytes.is_compressed() &&
-               reading.selection.is_growing(bytes.name())) {}
+      wanted_(wanted.empty() ? reading.options.named_columns : std::move(wanted)),
+      growing_(reading.options.selection.is_growing && !bytes.is_compressed() &&
+               reading.options.selection.is_growing(bytes.name())) {}
 
 Status CsvTable::read_piece() {
   const auto piece = bytes_.next();
@@ -208,7 +208,7 @@ bool CsvTable::has_header_and_row() const {
   if (rows > 1) return true;
   // The columns of times are found by their values.
   const bool needs_values = wanted_.empty() || reading_.spec.series.windows() ||
-                            reading_.wants_times || reading_.spec.table.interval_ms > 0 ||
+                            reading_.wants_times() || reading_.spec.table.interval_ms > 0 ||
                             !reading_.spec.series.time_features.empty();
   return !below.empty() && (rows == 1 || !needs_values) &&
          below.back().cells.size() == lines_[header].cells.size();
@@ -255,7 +255,7 @@ bool CsvTable::borrow_header(TableStart& start) {
   for (auto name = std::ranges::find(*names, own);
        name != names->end() && name != names->begin();) {
     std::string path = folder + *--name;
-    if (reading_.header_files.contains(path)) path = reading_.header_files[path];
+    if (reading_.found.header_files.contains(path)) path = reading_.found.header_files[path];
     auto bytes = ByteStream::open(path, reading_.files);
     if (!bytes) continue;
     CsvTable older(reading_, *bytes, wanted_);
@@ -272,13 +272,13 @@ bool CsvTable::borrow_header(TableStart& start) {
       if (line_with(start.header, {&line, 1})) start.header = line.cells;
       return Status();
     };
-    if (reading_.borrowed_header.first == path) {
-      start.header = reading_.borrowed_header.second;
+    if (reading_.found.borrowed_header.first == path) {
+      start.header = reading_.found.borrowed_header.second;
     } else if (!older.read_records(later, [] { return Status(); })) {
       return false;
     }
-    reading_.borrowed_header = {path, start.header};
-    reading_.header_files[start.file] = path;
+    reading_.found.borrowed_header = {path, start.header};
+    reading_.found.header_files[start.file] = path;
     reading_.remark("files without a header use the header of " + path);
     return true;
   }
@@ -290,7 +290,7 @@ Status CsvTable::take_given_header(TableStart& start) {
   const std::size_t width = usual_width(lines_);
   start.header = spec.table.header;
   // Data for predictions need not have the answers.
-  if (!reading_.answers && !spec.series.forecasts() && width < start.header.size())
+  if (!reading_.options.answers && !spec.series.forecasts() && width < start.header.size())
     std::erase_if(start.header, [&](const std::string& name) {
       return name == spec.label_column || std::ranges::count(spec.target_columns, name) > 0;
     });
@@ -299,7 +299,7 @@ Status CsvTable::take_given_header(TableStart& start) {
            (line.cells.size() == start.header.size() + 1 && line.cells.back().empty());
   });
   // A pipe may begin inside a line.
-  if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several)))
+  if (!fits && (lines_.size() > 1 || (ended_ && !reading_.several())))
     return error_in(start.place(), ErrorKind::Mismatch,
                     "the rows have " + counted(width, "column") + ", but data.header names " +
                         counted(spec.table.header.size(), "column"),
@@ -351,7 +351,7 @@ Result<TableStart> CsvTable::read_start() {
     return with_remedy(without_remedy(*first_problem_),
                        "if the file holds one JSON object per line, remove the text before each "
                        "object (an MQTT topic may stay)");
-  if (lines_.empty() && reading_.several) return start;
+  if (lines_.empty() && reading_.several()) return start;
   if (lines_.empty() && first_problem_) return *first_problem_;
   if (lines_.empty())
     return error_in(
@@ -362,7 +362,7 @@ Result<TableStart> CsvTable::read_start() {
     start.below = std::move(lines_);
     return start;
   }
-  if (ended_ && reading_.several && lines_.size() == 1 && !lacks_header()) return start;
+  if (ended_ && reading_.several() && lines_.size() == 1 && !lacks_header()) return start;
   const auto header = lines_.begin() + static_cast<std::ptrdiff_t>(header_index());
   start.header_line = header_line_ = header->number;
   if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
@@ -370,8 +370,8 @@ Result<TableStart> CsvTable::read_start() {
         start.place(), ErrorKind::Malformed,
         "the line holds values (" + names_text(header->cells) + ") instead of column names",
         "add a header line above it, or list the names in data.header", Cause::NoHeader);
-  reading_.stated_offset_ms = stated_offset_ms();
-  has_sections_ = reading_.stated_offset_ms.has_value();
+  reading_.found.stated_offset_ms = stated_offset_ms();
+  has_sections_ = reading_.found.stated_offset_ms.has_value();
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);
   lines_.erase(lines_.begin(), header + 1);
@@ -400,7 +400,7 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   auto more = splitter.next(record);
   for (; more && *more; more = splitter.next(record)) {
     if (record.line <= header_line_ || (growing_ && record.unfinished)) continue;
-    if (has_sections_ && !reading_.is_followed && !record.fields.empty() &&
+    if (has_sections_ && !reading_.options.is_followed && !record.fields.empty() &&
         record.fields[0] == "time") {
       reading_.remark({bytes_.name(), record.line}, "another table begins here, and is ignored");
       return false;

@@ -52,7 +52,7 @@ Cells wanted_columns(const Reading& reading) {
   const DataSpec& spec = reading.spec;
   Cells wanted = spec.series.time_columns;
   wanted.insert(wanted.end(), spec.series.known_columns.begin(), spec.series.known_columns.end());
-  if (reading.answers || spec.series.forecasts())
+  if (reading.options.answers || spec.series.forecasts())
     wanted.insert(wanted.end(), spec.target_columns.begin(), spec.target_columns.end());
   if (reading.has_labels() && spec.table.label_from == LabelSource::Column)
     wanted.push_back(spec.label_column);

@@ -113,9 +113,9 @@ class IntervalTable final : public Table {
   Status continue_series() {
     const std::string series =
         reading_.source.log > 0 ? reading_.logger() : series_of_name(bytes_.name());
-    if (!reading_.intervals || reading_.intervals->series != series)
-      reading_.intervals = std::make_shared<IntervalState>(IntervalState{series});
-    state_ = reading_.intervals;
+    if (!reading_.found.intervals || reading_.found.intervals->series != series)
+      reading_.found.intervals = std::make_shared<IntervalState>(IntervalState{series});
+    state_ = reading_.found.intervals;
     for (const auto& [group, end] : state_->groups)
       for (const auto& [name, value] : end.held)
         if (auto place = place_of(name); !place) return place.error();
@@ -137,8 +137,8 @@ class IntervalTable final : public Table {
 
   void note_sensor(const std::string& written) {
     const std::string* named = named_index_.find(written);
-    if (named != nullptr || reading_.sensors.size() < kOtherSensorsMax)
-      reading_.sensors[named != nullptr ? *named : written] = true;
+    if (named != nullptr || reading_.found.sensors.size() < kOtherSensorsMax)
+      reading_.found.sensors[named != nullptr ? *named : written] = true;
   }
 
   Result<Place> place_of(const std::string& written) {
@@ -161,11 +161,11 @@ class IntervalTable final : public Table {
 
   /// A sensor that seldom reports may be absent from the first of several files.
   Status add_absent_sensors() {
-    if (!reading_.several || !columns_.is_long() || spec_.feature_columns.empty()) return {};
+    if (!reading_.several() || !columns_.is_long() || spec_.feature_columns.empty()) return {};
     Cells absent;  // a sensor that no file has had so far is named only once
     for (const std::string& name : wanted_) {
       if (named_index_.find(name) == nullptr || places_.contains(name)) continue;
-      const auto [sensor, is_new] = reading_.sensors.try_emplace(name, false);
+      const auto [sensor, is_new] = reading_.found.sensors.try_emplace(name, false);
       if (is_new || sensor->second) absent.push_back(name);
       if (auto place = place_of(name); !place) return place.error();
     }
@@ -217,7 +217,7 @@ class IntervalTable final : public Table {
     const std::string count = std::to_string(unreadable_) + " of " + std::to_string(records_);
     const bool too_many =
         static_cast<double>(unreadable_) > spec_.unreadable_max * static_cast<double>(records_ + 1);
-    if (ended_ && (unreadable_ == records_ || (too_many && reading_.answers)))
+    if (ended_ && (unreadable_ == records_ || (too_many && reading_.options.answers)))
       return with_prefix(
           count + " lines cannot be used, more than data.bad_lines allows; the first error: ",
           first_problem_);
@@ -291,7 +291,8 @@ class IntervalTable final : public Table {
       SensorReading reading = moment;
       reading.sensor = sensor;
       Status parsed = parse(record.fields[column], reading);
-      if (const Status plain = reading_.is_followed ? forms_.judge_line() : Status(); !plain)
+      if (const Status plain = reading_.options.is_followed ? forms_.judge_line() : Status();
+          !plain)
         parsed = plain;
       if (parsed) group.rows.add(reading);
       if (!parsed) problem = parsed.error();

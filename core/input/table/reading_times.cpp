@@ -48,7 +48,7 @@ class Scanner {
   Status add_file(const Source& source) {
     auto bytes = ByteStream::open(source.path, files_);
     if (!bytes) return bytes.error();
-    Reading reading{.spec = spec_, .files = files_, .several = true};
+    Reading reading{spec_, files_, {.several = true}};
     CsvTable table(reading, *bytes, reading_columns_wanted(spec_));
     const auto start = table.read_start();
     if (!start || start->header.empty()) return start ? Status() : start.error();

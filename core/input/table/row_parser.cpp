@@ -25,7 +25,7 @@ RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns col
       missing_(reading.spec.missing_codes),
       forms_(start.separator),
       features_(columns_.features.size(), NAN),
-      targets_(reading.answers && !reading.spec.series.forecasts()
+      targets_(reading.options.answers && !reading.spec.series.forecasts()
                    ? reading.spec.target_columns.size()
                    : 0),
       words_(reading.spec.table.categories.size()),
@@ -58,7 +58,8 @@ Status RowParser::add(const CsvRecord& record) {
   const bool empty = !record.problem &&
                      std::ranges::all_of(record.fields, [](auto field) { return field.empty(); });
   // Predictions keep the places of their rows.
-  if (empty && (reading_.answers || reading_.spec.series.windows() || !fits(record))) return {};
+  if (empty && (reading_.options.answers || reading_.spec.series.windows() || !fits(record)))
+    return {};
   if (std::ranges::equal(record.fields, header_) && !std::ranges::all_of(header_, is_value)) {
     below_header_ = true;
     return {};
@@ -66,7 +67,7 @@ Status RowParser::add(const CsvRecord& record) {
   if (is_total(record)) return {};
   InputRow row{.line = record.line, .unfinished = record.unfinished};
   Status parsed = parse(record, row);
-  if (const Status plain = reading_.is_followed ? forms_.judge_line() : Status(); !plain) {
+  if (const Status plain = reading_.options.is_followed ? forms_.judge_line() : Status(); !plain) {
     parsed = with_place(place(record), plain.error());
     row.features = {};
   }

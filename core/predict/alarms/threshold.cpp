@@ -19,7 +19,7 @@ Status learn_normal(const std::string& path, const PredictIo& io, Predictor& pre
   const DataSpec spec = input_settings(predictor.card());
   auto sources = find_unlabelled(spec, {path}, io.files);
   if (!sources) return sources.error();
-  Reading reading{.spec = spec, .files = io.files, .answers = false};
+  Reading reading{spec, io.files, {.answers = false}};
   const auto data = load_dataset(reading, *std::move(sources), Part::Any, {});
   if (!data) return data.error();
   for (const std::string& line : reservations(data->notes())) io.warn(line);

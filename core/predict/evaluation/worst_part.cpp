@@ -42,7 +42,7 @@ std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string
   std::optional<WorstPart> worst;
   std::size_t parts = 0;
   for (const auto& [name, sources] : parts_of(*all)) {
-    Reading reading{.spec = spec, .files = files, .trained = trained ? &*trained : nullptr};
+    Reading reading{spec, files, {.trained = trained ? &*trained : nullptr}};
     const auto data = load_dataset(reading, sources, Part::Any, {});
     if (!data) continue;
     const auto forecasts =

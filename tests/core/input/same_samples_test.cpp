@@ -330,8 +330,7 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
       continue;
     INFO(kind.name);
     const TrainedInputs trained;
-    Reading reading{
-        .spec = spec, .files = files, .selection = {.since_ms = 0}, .trained = &trained};
+    Reading reading{spec, files, {.selection = {.since_ms = 0}, .trained = &trained}};
     LineSink sink;
     const auto step = kind.make(reading, sink);
     REQUIRE(step != nullptr);
