@@ -24,6 +24,8 @@ struct OpenedFile {
   std::uint64_t size = 0;               ///< in bytes; 0 if unknown
   std::function<Result<Bytes>()> next;  ///< returns the next bytes, and none at the end
   std::function<bool()> idle = {};      ///< only for pipes: true if next() would have to wait
+  /// Returns up to `count` bytes from `offset` on, without an effect on next(). Empty for pipes.
+  std::function<Result<Bytes>(std::uint64_t offset, std::size_t count)> read_at = {};
 };
 using OpenFile = std::function<Result<OpenedFile>(const std::string& path)>;
 
@@ -38,6 +40,8 @@ struct DataFiles {
   std::map<std::string, std::string> renamed = {};
   /// Null: one thread, no cache, and no progress bar.
   std::shared_ptr<ReadingAids> aids = {};
+  /// The offset of the machine's time zone from UTC at a moment. Empty: the zone is unknown.
+  std::function<std::int32_t(std::int64_t utc_ms)> zone_offset_ms = {};
 };
 
 }  // namespace signet

@@ -18,6 +18,16 @@ enum class Part {
   Unlabelled,  ///< like Any, but all pictures below a folder
 };
 
+/// The rows of a table that a later one has, too. They are read only there.
+struct RepeatedRows {
+  std::string file = {};         ///< the later table; "" if no row is repeated
+  std::vector<bool> lines = {};  ///< by their numbers; it ends with the last such line
+  bool are_all = false;
+
+  bool has(std::size_t line) const { return line < lines.size() && lines[line]; }
+  bool operator==(const RepeatedRows&) const = default;
+};
+
 /// A data file.
 struct Source {
   std::string path;
@@ -25,8 +35,10 @@ struct Source {
   Part part = Part::Any;   ///< for archives
   /// Files with the same number continue each other in time; 0 if their rows do not show that.
   std::uint32_t log = 0;
-  bool is_rotated = false;  ///< nobody asked for it, so it is left out if it does not fit
-  bool is_history = false;  ///< its rows give no samples, but later ones may need them
+  bool is_rotated = false;   ///< nobody asked for it, so it is left out if it does not fit
+  bool is_history = false;   ///< its rows give no samples, but later ones may need them
+  bool is_parallel = false;  ///< it ends a log that covers about the same times as the previous one
+  RepeatedRows repeated = RepeatedRows();
 
   bool operator==(const Source&) const = default;
 };

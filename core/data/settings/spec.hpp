@@ -19,6 +19,9 @@ enum class TimeFeature { Hour, Weekday };
 /// The kind of inputs that replace the rows of a window; see core/data/derived/derived_names.hpp.
 enum class Derive { None, Changes, Statistics, Running };
 
+/// How a file of known inputs is matched with the log; see docs/forecasts.md.
+enum class KnownRule { CoveredRows, SummerTime, PrecedingMeans };
+
 /// The job's settings for rows that follow each other in time.
 struct SeriesSpec {
   std::size_t rows = 0;      ///< consecutive rows per sample; 0: each row is a sample
@@ -42,6 +45,7 @@ struct SeriesSpec {
   std::string known_file = {};    ///< a table beside the log that has the known columns; "": none
   bool drifts = false;            ///< a forecast sees no level of other columns, and is blended
   bool whole_recordings = false;  ///< each series is one sample
+  std::vector<KnownRule> known_rules = {};
 
   bool windows() const { return rows > 0; }
   bool derives() const { return derive != Derive::None; }
@@ -99,6 +103,7 @@ struct TableSpec {
   bool resamples = false;  ///< the rows of `interval_ms` are means over time
   /// The features that the model gets as logarithms; see core/data/derived/logarithms.hpp.
   std::vector<std::string> logarithms = {};
+  std::string time_from = {};  ///< builds the times from columns, as in "{date} {hour}:00"
 
   bool operator==(const TableSpec&) const = default;
 };
