@@ -101,6 +101,14 @@ const KnownTable* Reading::given_known() const {
   return options.sink != nullptr ? options.sink->known_table() : nullptr;
 }
 
+Status Reading::count_interval(bool is_held) {
+  HeldShare& share = found.held_share;
+  ++share.rows;
+  share.held += is_held ? 1 : 0;
+  if (!share.explodes() || options.is_followed) return {};
+  return with_place({source.path}, share.problem(spec));
+}
+
 void Reading::warn(const std::string& text) {
   options.sink != nullptr ? options.sink->warn(text) : remark(text);
 }
@@ -172,6 +180,8 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   if (reading.found.notes.lines == 0)
     if (auto read = check_left_out(failures, sources.files.size()); !read) return read;
   if (auto checked = check_sensors(reading, sources); !checked) return checked;
+  if (const HeldShare& share = reading.found.held_share; share.is_large())
+    reading.remark(share.problem(reading.spec).message);
   return first->finish();
 }
 

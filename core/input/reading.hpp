@@ -12,6 +12,7 @@
 #include "core/base/data_files.hpp"
 #include "core/data/notes.hpp"
 #include "core/data/settings/spec.hpp"
+#include "core/input/resampling/held_share.hpp"
 #include "core/input/row.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/trained_inputs.hpp"
@@ -64,6 +65,7 @@ struct ReadFindings {
   std::int64_t usual_interval_ms = 0;  ///< between the rows of a forecast's series; 0: unknown
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
+  HeldShare held_share = {};
   /// The sensors that the job names, and some others; false for those that no file has had so far.
   std::map<std::string, bool> sensors = {};
 };
@@ -96,6 +98,8 @@ struct Reading {
   bool has_labels() const { return options.answers && spec.classes > 0; }
   /// True if the row has the label or the targets that the job needs.
   bool is_answered(const InputRow& row) const;
+  /// Counts the row of an interval. Fails with Mismatch if far too many are held.
+  Status count_interval(bool is_held);
   /// Adds a remark to the notes, unless they have it already, or too many.
   void remark(const std::string& text);
   void remark(const FilePlace& place, const std::string& text);

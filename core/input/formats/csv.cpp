@@ -17,8 +17,7 @@ Status read_csv(Reading& reading, const Source& /*source*/, ByteStream& bytes, R
   if (!columns) return columns.error();
   RowParser parser(reading, *start, *std::move(columns), sink);
   if (auto begun = parser.begin(); !begun) return begun;
-  const Status read = table->read_records(
-      [&](const CsvRecord& record) { return parser.add(record); }, [&] { return parser.idle(); });
+  const Status read = table->parse_rows(parser);
   return read ? parser.end() : read;
 }
 

@@ -1,8 +1,6 @@
 #include "core/input/table/interval_rows.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <cmath>
 #include <span>
 #include <tuple>
@@ -20,20 +18,22 @@ void merge_readings(const SensorReading& more, SensorReading& into) {
   into.numbers = numbers;
 }
 
-std::string reading_text(double value, const SensorColumn& sensor) {
-  std::array<char, 32> digits{};
-  std::string text(digits.data(),
-                   std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr);
-  if (sensor.unit && !sensor.unit->empty()) text += " " + *sensor.unit;
-  return text;
+SensorValue last_value(const SensorReading& reading, const SensorColumn& sensor) {
+  if (reading.word != nullptr) return {.text = *reading.word};
+  return {reading.last, sensor.unit.value_or("")};
 }
 
-std::string start_text(std::int64_t ms, const SensorReading& reading) {
+SensorValue mean_value(const SensorReading& reading, const SensorColumn& sensor) {
+  if (reading.numbers == 0) return last_value(reading, sensor);
+  return {reading.sum / reading.numbers, sensor.unit.value_or("")};
+}
+
+WrittenTime time_on_clock_of(const SensorReading& reading, std::int64_t ms) {
   const WrittenTime epoch{.offset_ms = reading.offset_ms,
                           .has_date = true,
                           .has_clock = true,
                           .has_offset = reading.has_offset};
-  return iso_text(time_after(epoch, ms + reading.offset_ms));
+  return time_after(epoch, ms + reading.offset_ms);
 }
 
 }  // namespace
@@ -48,34 +48,39 @@ IntervalRows::IntervalRows(const DataSpec& spec)
       silence_ms_(spec.series.gap_s > 0 ? std::llround(spec.series.gap_s * 1000)
                                         : usual_silence_ms(spec.table.interval_ms)) {}
 
-std::int64_t IntervalRows::interval_of(const SensorReading& reading) const {
-  const std::int64_t length = spec_.table.resamples ? 1 : spec_.table.interval_ms;
-  return reading.ms / length - (reading.ms % length < 0 ? 1 : 0);
+std::int64_t IntervalRows::interval_of(const DataSpec& spec, std::int64_t ms) {
+  const std::int64_t length = spec.table.resamples ? 1 : spec.table.interval_ms;
+  return ms / length - (ms % length < 0 ? 1 : 0);
 }
 
-void IntervalRows::add(const SensorReading& reading) {
+bool IntervalRows::add(const SensorReading& reading) {
   const auto [newest, first] = newest_.try_emplace(reading.sensor);
   const std::int64_t interval = interval_of(reading);
   open_ = !first && reading.ms >= newest->second.ms ? std::optional(interval) : std::nullopt;
   if (open_ && spec_.table.resamples) ++*open_;
   newest->second.ms = reading.ms;
   std::size_t& place = newest->second.place;
-  if (place < readings_.size() && readings_[place].sensor == reading.sensor &&
-      interval_of(readings_[place]) == interval)
-    return merge_readings(reading, readings_[place]);
+  if (!spec_.table.resamples && place < readings_.size() &&
+      readings_[place].sensor == reading.sensor && interval_of(readings_[place]) == interval) {
+    merge_readings(reading, readings_[place]);
+    return false;
+  }
   place = readings_.size();
   readings_.push_back(reading);
+  return true;
 }
 
 bool IntervalRows::select(bool all) {
   selected_ = 0;
   if (!all && !open_) return false;
-  const auto rest = std::stable_partition(
+  const auto rest = std::partition(
       readings_.begin(), readings_.end(),
       [&](const SensorReading& reading) { return all || interval_of(reading) < open_; });
-  std::ranges::stable_sort(readings_.begin(), rest, {}, [&](const SensorReading& reading) {
-    return std::tuple(interval_of(reading), reading.sensor);
-  });
+  const auto key = [&](const SensorReading& reading) {
+    return std::tuple(interval_of(reading), reading.sensor, reading.line);
+  };
+  if (!std::ranges::is_sorted(readings_.begin(), rest, {}, key))
+    std::ranges::sort(readings_.begin(), rest, {}, key);
   selected_ = static_cast<std::size_t>(rest - readings_.begin());
   return selected_ > 0;
 }
@@ -86,68 +91,69 @@ void IntervalRows::drop() {
   selected_ = 0;
 }
 
+void IntervalRows::append_intervals(std::vector<std::int64_t>& intervals) const {
+  for (const SensorReading& reading : readings_) intervals.push_back(interval_of(reading));
+}
+
+void IntervalRows::drop_after(std::int64_t interval) {
+  std::erase_if(readings_, [&](const auto& reading) { return interval_of(reading) > interval; });
+}
+
+/// Each row also has the label that holds at its time.
 Status IntervalRows::write_readings(const std::vector<SensorColumn>& sensors,
-                                    const std::string& group, IntervalEnd& end,
-                                    const VisitRecord& visit) const {
-  CsvRecord record;
-  for (const SensorReading& reading : std::span(readings_).first(selected_)) {
-    const SensorColumn& sensor = sensors[reading.sensor];
-    std::string cell = reading.word != nullptr ? *reading.word : reading_text(reading.last, sensor);
-    if (cell.empty() && !sensor.is_word) cell = "unavailable";
-    // A repeated message shows that time has passed, but not that its sensor lives.
-    if (std::exchange(end.held[sensor.name], cell) == cell && reading.is_retained) cell.clear();
-    const std::string time = start_text(reading.ms, reading);
-    record.fields.assign(std::max<std::size_t>(1, spec_.series.time_columns.size()), time);
-    if (!spec_.series.group_column.empty()) record.fields.emplace_back(group);
-    const std::size_t first = record.fields.size();
-    record.fields.resize(first + sensors.size(), "");
-    record.fields[first + reading.sensor] = cell;
-    record.line = reading.line;
-    if (auto visited = visit(record); !visited) return visited;
+                                    std::span<SensorValue*> held, SensorRow& row,
+                                    const Visit& visit) const {
+  const auto label = static_cast<std::size_t>(
+      std::ranges::find(sensors, spec_.label_column, &SensorColumn::name) - sensors.begin());
+  for (std::size_t i = 0; i < selected_;) {
+    const SensorReading& first = readings_[i];
+    row.values.clear();
+    for (; i < selected_ && readings_[i].line == first.line && readings_[i].ms == first.ms; ++i) {
+      const std::size_t sensor = readings_[i].sensor;
+      SensorValue value = last_value(readings_[i], sensors[sensor]);
+      // A repeated message shows that time has passed, but not that its sensor lives.
+      if (std::exchange(*held[sensor], value) != value || !first.is_retained)
+        row.values.emplace_back(sensor, std::move(value));
+    }
+    if (label < sensors.size()) row.values.emplace_back(label, *held[label]);
+    row.line = first.line;
+    row.time = time_on_clock_of(first, first.ms);
+    if (auto visited = visit(row); !visited) return visited;
   }
   return {};
 }
 
 Status IntervalRows::write(const std::vector<SensorColumn>& sensors, const std::string& group,
-                           IntervalEnd& end, const VisitRecord& visit) const {
-  std::span<const SensorReading> rest(readings_.data(), selected_);
-  if (rest.empty()) return {};
-  if (spec_.table.resamples) return write_readings(sensors, group, end, visit);
+                           IntervalEnd& end, const Visit& visit) const {
+  if (selected_ == 0) return {};
   // A file that goes back in time does not continue the previous one.
-  if (!begun_ && end.interval > interval_of(rest[0])) end = {};
-  std::vector<std::string*> held;
+  if (!begun_ && end.interval > interval_of(readings_[0])) end = {};
+  std::vector<SensorValue*> held;
   held.reserve(sensors.size());
   for (const SensorColumn& sensor : sensors) held.push_back(&end.held[sensor.name]);
-  std::map<std::uint32_t, std::string> means;
-  CsvRecord record;
+  SensorRow row{.group = group};
+  if (spec_.table.resamples) return write_readings(sensors, held, row, visit);
   const auto write_row = [&](std::int64_t interval, const SensorReading& reading) {
-    const std::string time = start_text(interval * spec_.table.interval_ms, reading);
-    record.fields.assign(std::max<std::size_t>(1, spec_.series.time_columns.size()), time);
-    if (!spec_.series.group_column.empty()) record.fields.emplace_back(group);
-    const std::size_t first = record.fields.size();
-    for (const std::string* cell : held) record.fields.emplace_back(*cell);
-    for (const auto& [sensor, mean] : means) record.fields[first + sensor] = mean;
-    record.line = reading.line;
+    row.line = reading.line;
+    row.time = time_on_clock_of(reading, interval * spec_.table.interval_ms);
+    row.is_held = interval != interval_of(reading);
     end.interval = interval;
-    return visit(record);
+    return visit(row);
   };
-  while (!rest.empty()) {
-    const SensorReading& first = rest[0];
+  for (std::size_t i = 0; i < selected_;) {
+    const SensorReading& first = readings_[i];
     const std::int64_t interval = interval_of(first);
-    means.clear();
+    const auto is_inside = [&] { return i < selected_ && interval_of(readings_[i]) == interval; };
+    row.values.clear();
+    for (const SensorValue* value : held) row.values.emplace_back(row.values.size(), *value);
     if (end.interval && (interval - *end.interval) * spec_.table.interval_ms <= silence_ms_)
       for (std::int64_t empty = *end.interval + 1; empty < interval; ++empty)
         if (auto written = write_row(empty, first); !written) return written;
-    while (!rest.empty() && interval_of(rest[0]) == interval) {
-      SensorReading all = rest[0];
-      for (rest = rest.subspan(1);
-           !rest.empty() && rest[0].sensor == all.sensor && interval_of(rest[0]) == interval;
-           rest = rest.subspan(1))
-        merge_readings(rest[0], all);
-      const SensorColumn& sensor = sensors[all.sensor];
-      *held[all.sensor] = all.word != nullptr ? *all.word : reading_text(all.last, sensor);
-      if (all.numbers > (all.word != nullptr ? 0U : 1U))
-        means[all.sensor] = reading_text(all.sum / all.numbers, sensor);
+    while (is_inside()) {
+      SensorReading all = readings_[i++];
+      while (is_inside() && readings_[i].sensor == all.sensor) merge_readings(readings_[i++], all);
+      *held[all.sensor] = last_value(all, sensors[all.sensor]);
+      row.values[all.sensor].second = mean_value(all, sensors[all.sensor]);
     }
     // A reading that comes after the row of its interval counts for the following rows.
     if (end.interval >= interval) continue;

@@ -2,12 +2,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "core/input/table/table.hpp"
+#include "core/input/table/row_parser.hpp"
 
 namespace signet {
 
@@ -34,7 +36,7 @@ struct SensorReading {
 /// The end of the rows so far, from which those of later readings continue.
 struct IntervalEnd {
   std::optional<std::int64_t> interval = {};     ///< number of the last row's interval since 1970
-  std::map<std::string, std::string> held = {};  ///< last reading of each sensor
+  std::map<std::string, SensorValue> held = {};  ///< last reading of each sensor
 };
 
 /// The state that continues in the next file of the same logger.
@@ -46,39 +48,46 @@ struct IntervalState {
 /// The longest time without any reading that is filled with rows, unless data.gap_s is set.
 std::int64_t usual_silence_ms(std::int64_t interval_ms);
 
-/// Combines the readings of one group to rows. With data.resample, it only puts them in order, and
-/// each becomes a row with one value.
+/// Puts the readings of one group in order. With data.resample, those of each line become a row for
+/// the resampler; without it, those of each interval become a row of plain means.
 class IntervalRows {
  public:
+  using Visit = std::function<Status(const SensorRow&)>;
+
   explicit IntervalRows(const DataSpec& spec);
 
-  /// Readings may come in any order.
-  void add(const SensorReading& reading);
+  /// The number by which readings are ordered.
+  static std::int64_t interval_of(const DataSpec& spec, std::int64_t ms);
+  /// Readings may come in any order. Returns false if this one is merged with another.
+  bool add(const SensorReading& reading);
   std::size_t size() const { return readings_.size(); }
   bool has(std::uint32_t sensor) const { return newest_.contains(sensor); }
 
   /// Selects the readings for write(): all, or in a pipe those before the interval of the last one,
   /// if its sensor goes forwards in time. Returns true if there are any.
   bool select(bool all);
-  /// Visits a record for each interval of the selection: its time for each time column, `group` if
-  /// there is one, and a cell for each sensor. Fails like `visit`.
+  /// Visits the rows of the selection. Fails like `visit`.
   Status write(const std::vector<SensorColumn>& sensors, const std::string& group, IntervalEnd& end,
-               const VisitRecord& visit) const;
+               const Visit& visit) const;
   /// Forgets the selection.
   void drop();
+  void append_intervals(std::vector<std::int64_t>& intervals) const;
+  void drop_after(std::int64_t interval);
 
  private:
   struct Newest {
     std::int64_t ms = 0;
     std::size_t place = 0;  ///< in readings_, unless they have been sorted since
   };
-  Status write_readings(const std::vector<SensorColumn>& sensors, const std::string& group,
-                        IntervalEnd& end, const VisitRecord& visit) const;
-  std::int64_t interval_of(const SensorReading& reading) const;
+  Status write_readings(const std::vector<SensorColumn>& sensors, std::span<SensorValue*> held,
+                        SensorRow& row, const Visit& visit) const;
+  std::int64_t interval_of(const SensorReading& reading) const {
+    return interval_of(spec_, reading.ms);
+  }
 
   const DataSpec& spec_;
   std::int64_t silence_ms_;
-  std::vector<SensorReading> readings_;
+  std::deque<SensorReading> readings_;
   std::map<std::uint32_t, Newest> newest_;  // the last reading that was added, by sensor
   std::optional<std::int64_t> open_;        // the first interval that may get more readings
   std::size_t selected_ = 0;

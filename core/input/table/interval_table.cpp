@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <set>
 #include <utility>
@@ -23,6 +24,10 @@ namespace {
 constexpr std::size_t kSensorsMax = 4096;
 /// A pipe does not wait for a sensor beyond this number of the others' values.
 constexpr std::size_t kWaitingMax = 200'000;
+/// A file with more readings that are not in the order of time is read in several passes.
+constexpr std::size_t kHeldMax = 500'000;
+constexpr std::int64_t kLateMsMax = 3'600'000,
+                       kNoInterval = std::numeric_limits<std::int64_t>::max();
 /// Limit of the sensors outside data.features that become columns, so that messages can name them.
 constexpr std::size_t kOtherSensorsMax = 256;
 /// Limit of the different texts that are kept of a sensor of numbers.
@@ -62,21 +67,19 @@ class IntervalTable final : public Table {
       : reading_(reading),
         spec_(reading.spec),
         bytes_(bytes),
-        lines_(reading, bytes,
-               spec_.table.resamples && spec_.table.sensor_columns.empty()
-                   ? wanted_columns(reading)
-                   : reading_columns_wanted(spec_)) {}
+        lines_(std::make_unique<CsvTable>(reading, bytes, header_names())) {}
 
   Result<TableStart> read_start() override {
-    auto start = lines_.read_start();
+    auto start = lines_->read_start();
     if (!start || start->header.empty()) return start;
     if (start->is_whole && start->below.empty()) return TableStart{.file = start->file};
     forms_ = NumberForms(start->separator);
     auto columns = find_reading_columns(*start, spec_, spec_.series.time_columns);
     if (!columns) return columns.error();
-    is_plain_ = spec_.table.resamples && !columns->is_long();
+    is_plain_ = spec_.table.resamples && spec_.series.forecasts() && !columns->is_long();
     if (is_plain_) return start;
     for (const std::size_t column : columns->times) time_names_.push_back(columns->names[column]);
+    first_columns_ = *columns;
     if (auto taken = take(*std::move(columns)); !taken) return taken.error();
     if (auto continued = continue_series(); !continued) return continued.error();
     do {
@@ -87,19 +90,19 @@ class IntervalTable final : public Table {
   }
 
   Status read_records(const VisitRecord& visit, const std::function<Status()>& idle) override {
-    if (is_plain_) return lines_.read_records(visit, idle);
-    while (true) {
-      for (auto& [name, group] : groups_) {
-        if (auto done = group.rows.write(sensors_, name, state_->groups[name], visit); !done)
-          return done;
-        group.rows.drop();
-      }
-      if (ended_) return {};
-      if (auto told = spec_.table.resamples && !bytes_.idle() ? Status() : idle(); !told)
-        return told;
-      if (auto read = read_more(); !read) return read;
-      select();
-    }
+    if (is_plain_) return lines_->read_records(visit, idle);
+    return visit_rows(
+        [&](const SensorRow& row) {
+          const Cells cells = shown(row);
+          return visit({row.line, {cells.begin(), cells.end()}, {}});
+        },
+        idle);
+  }
+
+  Status parse_rows(RowParser& parser) override {
+    if (is_plain_) return lines_->parse_rows(parser);
+    return visit_rows([&](const SensorRow& row) { return parser.add(row, sensors_.size()); },
+                      [&] { return parser.idle(); });
   }
 
  private:
@@ -108,6 +111,51 @@ class IntervalTable final : public Table {
     std::map<std::uint32_t, std::string> tags = {};  ///< of each sensor's first reading
   };
   using Place = std::optional<std::uint32_t>;  // in sensors_; none if the sensor is not used
+
+  Cells header_names() const {
+    const bool may_be_plain =
+        spec_.table.resamples && spec_.series.forecasts() && spec_.table.sensor_columns.empty();
+    return may_be_plain ? wanted_columns(reading_) : reading_columns_wanted(spec_);
+  }
+
+  Status visit_rows(const IntervalRows::Visit& visit, const std::function<Status()>& idle) {
+    while (true) {
+      held_ = 0;
+      for (auto& [name, group] : groups_) {
+        if (auto done = group.rows.write(sensors_, name, state_->groups[name], visit); !done)
+          return done;
+        group.rows.drop();
+        held_ += group.rows.size();
+      }
+      if (ended_ && until_ == kNoInterval) return {};
+      if (auto done = ended_ ? read_again() : bytes_.idle() ? idle() : Status(); !done) return done;
+      if (auto read = read_more(); !read) return read;
+      select();
+    }
+  }
+
+  /// Leaves the latest of the held readings, and all later ones, for another pass over the file.
+  void defer_latest() {
+    std::vector<std::int64_t> intervals;
+    intervals.reserve(held_);
+    for (const auto& [name, group] : groups_) group.rows.append_intervals(intervals);
+    const auto last = intervals.begin() + std::ssize(intervals) * 3 / 4;
+    std::ranges::nth_element(intervals, last);
+    until_ = *last;
+    for (auto& [name, group] : groups_) group.rows.drop_after(until_);
+    held_ = kHeldMax * 3 / 4;
+  }
+
+  Status read_again() {
+    auto bytes = ByteStream::open(bytes_.name(), reading_.files);
+    if (!bytes) return bytes.error();
+    lines_ =
+        std::make_unique<CsvTable>(reading_, again_.emplace(*std::move(bytes)), header_names());
+    if (auto start = lines_->read_start(); !start) return start.error();
+    after_ = std::exchange(until_, kNoInterval);
+    last_ms_ = 0;
+    return take(first_columns_);
+  }
 
   /// Sensors keep their values from the previous file of the same logger.
   Status continue_series() {
@@ -197,23 +245,27 @@ class IntervalTable final : public Table {
     return place;
   }
 
-  /// The readings of a file that is in the order of time need not all be in memory.
+  /// The readings of a file that is in the order of time are passed on while it is read. A job
+  /// without data.resample takes them in any order, so that only a whole pass can show this.
   bool has_enough() const {
-    return spec_.table.resamples && !has_jumped_back_ &&
-           std::ranges::any_of(groups_, [&](const auto& group) {
-             return group.second.rows.size() > kWaitingMax && has_all_sensors(group.second.rows);
-           });
+    if (held_ <= kWaitingMax || until_ != kNoInterval) return false;
+    if (again_ || is_begun_) return !again_ || back_ms_ == 0;
+    return spec_.table.resamples && back_ms_ <= kLateMsMax &&
+           std::ranges::all_of(
+               groups_, [&](const auto& group) { return has_all_sensors(group.second.rows); });
   }
 
   /// Reads until the file ends, or a pipe has no more data.
   Status read_more() {
     do {
-      const auto more = lines_.read_some([&](const CsvRecord& record) { return add(record); });
+      const auto more = lines_->read_some([&](const CsvRecord& record) { return add(record); });
       if (!more) return more.error();
       ended_ = !*more;
+      // A pipe cannot be read again, and rows that are passed on must not be.
+      if (held_ > kHeldMax && !has_enough() && bytes_.expected() > 0) defer_latest();
     } while (!ended_ && !bytes_.idle() && !has_enough());
     if (auto ambiguity = forms_.ambiguity(bytes_.name())) return *std::move(ambiguity);
-    if (unreadable_ == 0) return {};
+    if (unreadable_ == 0 || again_) return {};
     const std::string count = std::to_string(unreadable_) + " of " + std::to_string(records_);
     const bool too_many =
         static_cast<double>(unreadable_) > spec_.unreadable_max * static_cast<double>(records_ + 1);
@@ -284,8 +336,10 @@ class IntervalTable final : public Table {
   Status add_readings(const CsvRecord& record, const SensorReading& moment) {
     const std::string name(columns_.group ? record.fields[*columns_.group] : "");
     Group& group = groups_.try_emplace(name, Group{IntervalRows(spec_)}).first->second;
-    constexpr std::int64_t kHourMs = 3'600'000;
-    if (moment.ms + kHourMs < std::exchange(last_ms_, moment.ms)) has_jumped_back_ = true;
+    back_ms_ = std::max(back_ms_, std::exchange(last_ms_, moment.ms) - moment.ms);
+    const std::int64_t interval = IntervalRows::interval_of(spec_, moment.ms);
+    const bool is_wanted = interval > after_ && interval <= until_;
+    if (again_ && !is_wanted) return {};
     std::optional<Error> problem;
     const auto add_cell = [&](std::size_t column, std::uint32_t sensor) {
       SensorReading reading = moment;
@@ -294,7 +348,7 @@ class IntervalTable final : public Table {
       if (const Status plain = reading_.options.is_followed ? forms_.judge_line() : Status();
           !plain)
         parsed = plain;
-      if (parsed) group.rows.add(reading);
+      if (parsed && is_wanted) held_ += group.rows.add(reading) ? 1 : 0;
       if (!parsed) problem = parsed.error();
     };
     for (const auto& [column, sensor] : wide_)
@@ -366,7 +420,7 @@ class IntervalTable final : public Table {
   bool select() {
     bool any = false;
     for (auto& [name, group] : groups_)
-      if (ended_ || has_all_sensors(group.rows) || group.rows.size() > kWaitingMax)
+      if (ended_ || has_all_sensors(group.rows) || held_ > kWaitingMax)
         any = group.rows.select(ended_) || any;
     return any;
   }
@@ -380,10 +434,17 @@ class IntervalTable final : public Table {
            });
   }
 
-  /// The first lines decide the kind and unit of each column, also of sensors that report later.
-  void show_units(std::span<std::string> cells) const {
-    for (std::size_t i = 0; i < cells.size(); ++i)
-      if (const auto& unit = sensors_[i].unit) cells[i] = unit->empty() ? "0" : "0 " + *unit;
+  /// The row as cells. With data.resample, they show the kind and unit of each column, also of
+  /// sensors that report later.
+  Cells shown(const SensorRow& row) const {
+    Cells cells(std::max<std::size_t>(1, spec_.series.time_columns.size()), iso_text(row.time));
+    if (columns_.group) cells.emplace_back(row.group);
+    const std::size_t first = cells.size();
+    cells.resize(first + sensors_.size());
+    for (const auto& [sensor, value] : row.values) cells[first + sensor] = value.shown();
+    for (std::size_t i = 0; spec_.table.resamples && i < sensors_.size(); ++i)
+      if (const auto& unit = sensors_[i].unit) cells[first + i] = SensorValue{0, *unit}.shown();
+    return cells;
   }
 
   TableStart combined_start(std::size_t header_line) {
@@ -395,10 +456,8 @@ class IntervalTable final : public Table {
     if (start.header.empty()) start.header.push_back(time_names_[0]);
     if (columns_.group) start.header.push_back(spec_.series.group_column);
     for (const SensorColumn& sensor : sensors_) start.header.push_back(sensor.name);
-    const auto keep = [&](const CsvRecord& record) -> Status {
-      start.below.push_back({record.line, {record.fields.begin(), record.fields.end()}});
-      if (spec_.table.resamples)
-        show_units(std::span(start.below.back().cells).last(sensors_.size()));
+    const auto keep = [&](const SensorRow& row) -> Status {
+      start.below.push_back({row.line, shown(row)});
       if (start.below.size() < kFirstLines) return {};
       return Error{ErrorKind::Full, "these are enough rows"};
     };
@@ -412,12 +471,13 @@ class IntervalTable final : public Table {
   Reading& reading_;
   const DataSpec& spec_;
   ByteStream& bytes_;
-  CsvTable lines_;
+  std::optional<ByteStream> again_;  // of the later passes
+  std::unique_ptr<CsvTable> lines_;
   Cells named_ = sensors_named(spec_), wanted_ = wanted_columns(reading_), time_names_;
   NameIndex named_index_{named_}, ignored_index_{spec_.ignored_columns};
   MissingCodes missing_{spec_.missing_codes};
   NumberForms forms_{','};
-  ReadingColumns columns_;
+  ReadingColumns columns_, first_columns_;
   std::vector<SensorColumn> sensors_;
   std::map<std::string, std::uint32_t> places_;              // in sensors_
   std::vector<std::pair<std::size_t, std::uint32_t>> wide_;  // columns and their sensors
@@ -428,8 +488,10 @@ class IntervalTable final : public Table {
   Error first_problem_;
   std::string first_remark_;  // its message, with the place that remarks give
   std::uint64_t records_ = 0, unreadable_ = 0, others_ = 0;
-  std::int64_t last_ms_ = 0;
-  bool ended_ = false, is_begun_ = false, has_jumped_back_ = false;
+  std::size_t held_ = 0;                    // the readings of all groups
+  std::int64_t last_ms_ = 0, back_ms_ = 0;  // the latter is the longest step back in time
+  std::int64_t after_ = -kNoInterval, until_ = kNoInterval;  // the intervals of this pass
+  bool ended_ = false, is_begun_ = false;
   bool is_plain_ = false;  // the resampler takes the rows of a wide table as they are
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cmath>
 #include <limits>
 #include <set>
@@ -15,6 +16,25 @@
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
+namespace {
+
+bool convert_unit(std::string_view unit, TableColumn& column, float& value) {
+  if (!column.unit) column.unit = unit;
+  const auto factor = unit_factor(unit, *column.unit);
+  const double converted = double{value} * factor.value_or(1);
+  if (!factor || std::abs(converted) > double{std::numeric_limits<float>::max()}) return false;
+  value = static_cast<float>(converted);
+  return true;
+}
+
+}  // namespace
+
+std::string SensorValue::shown() const {
+  if (!number) return text;
+  std::array<char, 32> digits{};
+  char* const end = std::to_chars(digits.data(), digits.data() + digits.size(), *number).ptr;
+  return std::string(digits.data(), end) + (text.empty() ? "" : " ") + text;
+}
 
 RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns columns, RowSink& sink)
     : reading_(reading),
@@ -99,50 +119,84 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
                     "the line has " + counted(count, "column") + ", but the header has " +
                         std::to_string(columns_.all.size()),
                     "correct the line, and quote fields that hold the separator");
-  const auto text_of = [&](std::string_view cell, std::string& buffer) -> std::string_view {
-    if (columns_.page == nullptr) return cell;
-    return buffer = to_utf8(cell, columns_.page);
-  };
   Status answer;  // A row with an unreadable target still has its features in a window.
   for (std::size_t i = 0; i < std::min(count, columns_.all.size()); ++i) {
-    TableColumn& column = columns_.all[i];
-    const std::string_view cell = record.fields[i];
-    if (column.role == ColumnRole::Feature) {
-      float& value = features_[column.slot];
-      if (!parse_value(cell, record.line, value) &&
-          !parse_quantity(cell, record.line, column, value))
-        return not_a_number(record, i);
-    } else if (column.role == ColumnRole::Target) {
-      float& value = targets_[column.slot];
-      if (!parse_value(cell, record.line, value) &&
-          !parse_quantity(cell, record.line, column, value))
-        answer = not_a_number(record, i);
-    } else if (column.role == ColumnRole::Label) {
-      row.label_text = text_of(cell, label_);
-    } else if (column.role == ColumnRole::Category) {
-      words_[column.slot] = text_of(cell, converted_words_[column.slot]);
-    } else if (column.role == ColumnRole::Nameless && !cell.empty() && ++strays_ == 1) {
-      first_stray_ = i;
-    }
+    if (parse_cell(record.fields[i], i, row)) continue;
+    answer = not_a_number(record.fields[i], record.line, i);
+    if (columns_.all[i].role == ColumnRole::Feature) return answer;
   }
   if (!columns_.times.empty())
     if (auto timed = parse_time_of(record, row); !timed) return timed;
   if (columns_.group) row.group = text_of(record.fields[*columns_.group], group_);
-  row.features = std::span<const float>(features_);
-  row.targets = targets_;
-  row.words = words_;
+  complete(row);
   return answer;
 }
 
-bool RowParser::parse_quantity(std::string_view text, std::size_t line, TableColumn& column,
-                               float& value) {
-  const auto quantity = split_unit(text);
-  if (quantity && !column.unit) column.unit = quantity->unit;
-  const auto factor = quantity ? unit_factor(quantity->unit, *column.unit) : std::nullopt;
-  if (!factor || !parse_value(quantity->number, line, value)) return false;
-  const double converted = double{value} * *factor;
-  if (std::abs(converted) > double{std::numeric_limits<float>::max()}) return false;
-  value = static_cast<float>(converted);
+Status RowParser::add(const SensorRow& readings, std::size_t sensors_count) {
+  if (!reading_.spec.table.resamples)
+    if (auto counted = reading_.count_interval(readings.is_held); !counted) return counted;
+  InputRow row{.line = readings.line};
+  std::ranges::fill(features_, NAN);
+  std::ranges::fill(targets_, NAN);
+  std::ranges::fill(words_, "");
+  ++rows_;
+  for (const auto& [sensor, given] : readings.values) {
+    const std::size_t place = columns_.all.size() - sensors_count + sensor;
+    TableColumn& column = columns_.all[place];
+    float* const value = value_of(column);
+    bool is_valid = true;
+    if (value != nullptr && given.number) {
+      is_valid = take_number(*given.number, *value) &&
+                 (given.text.empty() || convert_unit(given.text, column, *value));
+    } else if (value != nullptr && given.text.empty() && reading_.spec.table.resamples) {
+      *value = kUnavailable;
+    } else {
+      is_valid = parse_cell(given.text, place, row);
+    }
+    if (!is_valid) row.problem = not_a_number(given.shown(), readings.line, place);
+    if (!is_valid && column.role == ColumnRole::Feature) return sink_.add(row);
+  }
+  if (columns_.group && !parse_cell(readings.group, *columns_.group, row))
+    row.problem = not_a_number(readings.group, readings.line, *columns_.group);
+  row.time = readings.time;
+  row.group = text_of(readings.group, group_);
+  complete(row);
+  return sink_.add(row);
+}
+
+void RowParser::complete(InputRow& row) const {
+  row.features = std::span<const float>(features_);
+  row.targets = targets_;
+  row.words = words_;
+}
+
+float* RowParser::value_of(const TableColumn& column) {
+  if (column.role == ColumnRole::Feature) return &features_[column.slot];
+  return column.role == ColumnRole::Target ? &targets_[column.slot] : nullptr;
+}
+
+std::string_view RowParser::text_of(std::string_view cell, std::string& buffer) const {
+  if (columns_.page == nullptr) return cell;
+  return buffer = to_utf8(cell, columns_.page);
+}
+
+/// Returns false if the cell must be a number, but is none.
+bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& row) {
+  TableColumn& column = columns_.all[place];
+  const auto line = static_cast<std::size_t>(row.line);
+  if (float* const value = value_of(column)) {
+    if (parse_value(cell, line, *value)) return true;
+    const auto quantity = split_unit(cell);
+    if (quantity && parse_value(quantity->number, line, *value) &&
+        convert_unit(quantity->unit, column, *value))
+      return true;
+    *value = NAN;
+    return false;
+  }
+  if (column.role == ColumnRole::Label) row.label_text = text_of(cell, label_);
+  if (column.role == ColumnRole::Category)
+    words_[column.slot] = text_of(cell, converted_words_[column.slot]);
+  if (column.role == ColumnRole::Nameless && !cell.empty() && ++strays_ == 1) first_stray_ = place;
   return true;
 }
 
@@ -153,9 +207,12 @@ bool RowParser::parse_value(std::string_view text, std::size_t line, float& valu
     value = kUnavailable;
     return true;
   }
-  if (!number) return is_missing(trimmed(text)) || missing_.has(text);
-  if (std::abs(*number) > double{std::numeric_limits<float>::max()}) return missing_.has(*number);
-  if (!std::isnan(*number)) value = static_cast<float>(*number);
+  return number ? take_number(*number, value) : is_missing(trimmed(text)) || missing_.has(text);
+}
+
+bool RowParser::take_number(double number, float& value) const {
+  if (std::abs(number) > double{std::numeric_limits<float>::max()}) return missing_.has(number);
+  if (!std::isnan(number)) value = static_cast<float>(number);
   return true;
 }
 
@@ -171,9 +228,8 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   return {};
 }
 
-Error RowParser::not_a_number(const CsvRecord& record, std::size_t column) const {
-  const std::string_view text = record.fields[column];
-  const FilePlace cell{start_.file, record.line, column + 1};
+Error RowParser::not_a_number(std::string_view text, std::size_t line, std::size_t column) const {
+  const FilePlace cell{start_.file, line, column + 1};
   const std::string start = column_text(column) + ": " + quoted_text(text);
   if (parse_number(text))
     return error_in(cell, ErrorKind::Malformed, start + " is not finite as a 32-bit float",

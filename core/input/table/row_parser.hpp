@@ -12,6 +12,27 @@
 
 namespace signet {
 
+/// A number and its unit, or a word. With neither, the sensor is unavailable.
+struct SensorValue {
+  std::optional<double> number = {};
+  std::string text = {};
+
+  /// As a cell, for people and for guessing the kind of a column.
+  std::string shown() const;
+  bool operator==(const SensorValue&) const = default;
+};
+
+/// A row of a table with data.interval. Its columns are those of the time, the group if the job has
+/// one, and the sensors.
+struct SensorRow {
+  std::size_t line = 0;
+  WrittenTime time = {};
+  std::string_view group = {};
+  bool is_held = false;  ///< no sensor has a new reading
+  std::vector<std::pair<std::size_t, SensorValue>> values =
+      {};  ///< of some sensors, by their index
+};
+
 /// Converts the records of one table to rows. Skips comments, units below the header, and further
 /// headers; if one has another order of columns, that holds for the following rows.
 class RowParser {
@@ -21,6 +42,7 @@ class RowParser {
   Status begin();
   /// Fails with Mismatch at a header with other columns, or like the sink.
   Status add(const CsvRecord& record);
+  Status add(const SensorRow& readings, std::size_t sensors_count);
   /// Both fail with Malformed if numbers are ambiguous, or a column of values has no name.
   Status idle();
   Status end();
@@ -29,9 +51,13 @@ class RowParser {
   bool fits(const CsvRecord& record) const;
   Status parse(const CsvRecord& record, InputRow& row);
   bool parse_value(std::string_view text, std::size_t line, float& value);
-  bool parse_quantity(std::string_view text, std::size_t line, TableColumn& column, float& value);
+  float* value_of(const TableColumn& column);
+  std::string_view text_of(std::string_view cell, std::string& buffer) const;
+  bool parse_cell(std::string_view cell, std::size_t place, InputRow& row);
+  bool take_number(double number, float& value) const;
+  void complete(InputRow& row) const;
   Status parse_time_of(const CsvRecord& record, InputRow& row);
-  Error not_a_number(const CsvRecord& record, std::size_t column) const;
+  Error not_a_number(std::string_view text, std::size_t line, std::size_t column) const;
   bool is_total(const CsvRecord& record);
   bool is_decoration(const CsvRecord& record);
   Result<bool> take_header(const CsvRecord& record);

@@ -6,6 +6,7 @@
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/table/csv_reader.hpp"
 #include "core/input/table/header.hpp"
+#include "core/input/table/row_parser.hpp"
 
 namespace signet {
 
@@ -23,6 +24,11 @@ class Table {
   /// Visits the records below the header, after read_start(). Calls `idle` before it waits for a
   /// pipe. Fails like read_start() and the two functions.
   virtual Status read_records(const VisitRecord& visit, const std::function<Status()>& idle) = 0;
+  /// In place of read_records(): gives the rows to `parser`.
+  virtual Status parse_rows(RowParser& parser) {
+    return read_records([&](const CsvRecord& record) { return parser.add(record); },
+                        [&] { return parser.idle(); });
+  }
 };
 
 /// The table as it is written or, with data.interval, with one row for each interval.
