@@ -10,7 +10,7 @@ add_library(signet_input STATIC
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
-  resampling/sensor_rhythm.cpp
+  resampling/log_silences.cpp resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp
   formats/audio.cpp formats/csv.cpp formats/format.cpp formats/idx.cpp formats/images.cpp formats/npy.cpp
   media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp

@@ -252,10 +252,16 @@ void check_series(const Job& job, Rules& rules) {
              "needs data.derive = \"changes\", and a normalisation of each feature");
   rules.need(!series.whole_recordings || series.derive == Derive::Statistics,
              {"data.recordings", "data.derive"}, "needs data.derive = \"statistics\"");
+  rules.need(!job.data.table.resamples || !series.forecasts() ||
+                 (series.derive == Derive::Changes && series.row_interval_ms > 0),
+             {"data.resample", "data.derive", "data.row_interval"},
+             "needs data.derive = \"changes\" and data.row_interval");
   rules.need(
-      !job.data.table.resamples || (series.derive == Derive::Changes && series.row_interval_ms > 0),
-      {"data.resample", "data.derive", "data.row_interval"},
-      "needs data.derive = \"changes\" and data.row_interval");
+      !resamples_without_forecast(job.data) ||
+          (job.data.table.interval_ms > 0 && !series.whole_recordings &&
+           job.data.table.label_from == LabelSource::Column),
+      {"data.resample", "data.interval"},
+      "needs data.interval or data.ahead, and is not for data.recordings or data.label_from");
   rules.need(series.known_file.empty() ||
                  (!series.known_columns.empty() && !job.data.feature_columns.empty()),
              {"data.known_file", "data.known", "data.features"},

@@ -137,6 +137,10 @@ void fuzz_csv(ByteView input) {
   const DataFiles halves = files_of(
       {{"d/a.csv", to_bytes(input)}, {"d/b.csv", to_bytes(input.first(input.size() / 2))}});
   static_cast<void>(bool{load_dataset(resampled, "d", Part::Train, halves)});
+  for (DataSpec spec : {words, targets}) {
+    spec.table = resampled.table;
+    static_cast<void>(bool{load_dataset(spec, "d", Part::Train, halves)});
+  }
   DataSpec groups = readings;
   groups.series.group_column = "g";
   static_cast<void>(bool{interval_of_long_table({"t"}, files_of({{"t", to_bytes(input)}}))});

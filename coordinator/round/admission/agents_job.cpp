@@ -46,6 +46,8 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
   if (job_version < 5 && job.normalise == Normalise::Whiten) return "data.normalise = \"whiten\"";
   if (job_version < kLogarithmsSince && !job.data.table.logarithms.empty())
     return "a logarithm in data.features";
+  if (job_version < kAnyResamplingSince && resamples_without_forecast(job.data))
+    return "data.resample without data.ahead";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

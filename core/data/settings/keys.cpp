@@ -242,9 +242,8 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 5,
        .changes_inputs = true,
-       .help = "For forecasts: turn a fast or uneven log into means over data.row_interval, fill "
-               "gaps that recur, "
-               "and follow the log's clock.",
+       .help = "Weight the means of data.interval, or of a forecast's data.row_interval, by time, "
+               "and follow the log's clock. Forecasts also fill gaps that recur.",
        .example = R"("yes")"},
       {.path = "data.known_file",
        .type = Text{&SeriesSpec::known_file,
@@ -402,6 +401,10 @@ bool DataKey::is_written(const DataSpec& data) const {
 std::span<const DataKey> data_keys() {
   static const std::vector<DataKey> keys = keys_detail::make_keys();
   return keys;
+}
+
+std::int64_t resampled_interval_ms(const DataSpec& data) {
+  return data.table.resamples ? std::max(data.series.row_interval_ms, data.table.interval_ms) : 0;
 }
 
 const DataKey& data_key(std::string_view name) {

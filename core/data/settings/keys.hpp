@@ -59,4 +59,13 @@ std::span<const DataKey> data_keys();
 /// The key with this DataKey::name(), which must exist.
 const DataKey& data_key(std::string_view name);
 
+/// The time between the rows of data.resample; 0 without that key.
+std::int64_t resampled_interval_ms(const DataSpec& data);
+
+/// The first Hello::job_version that resamples the readings of jobs other than forecasts.
+inline constexpr std::uint16_t kAnyResamplingSince = 6;
+inline bool resamples_without_forecast(const DataSpec& data) {
+  return data.table.resamples && !data.series.forecasts();
+}
+
 }  // namespace signet

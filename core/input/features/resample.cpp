@@ -1,11 +1,10 @@
-// data.resample: gives a log one row for each data.row_interval. A log that has them passes
-// through.
-
+// data.resample: gives a log one row for each interval. A log that has them passes through.
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
 
+#include "core/data/settings/keys.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/resampling/interval_means.hpp"
 #include "core/input/resampling/log_pace.hpp"
@@ -33,9 +32,10 @@ class ResampleStep final : public RowFilter {
 
   Status add(InputRow& row) override {
     if (row.problem || !row.time || !SeriesClock::is_dated(*row.time)) return add_timeless(row);
-    Series& series = series_of(row.group);
+    Series& series = series_of(row);
     const std::int64_t ms = row.time->latest_utc_ms(0);
-    series.pace.add(ms - std::exchange(series.last_ms, ms).value_or(ms));
+    const auto before = std::exchange(series.last_ms, ms);
+    if (before && !has_readings_) series.pace.add(ms - *before);
     // No window is complete before its third row.
     if (!has_readings_ && !series.pace.is_known() && series.first_rows.size() < kWaitingMax) {
       series.first_rows.emplace_back(row);
@@ -47,6 +47,7 @@ class ResampleStep final : public RowFilter {
 
   Status finish() override {
     const Status ended = end_log();
+    report();
     return ended ? RowFilter::finish() : ended;
   }
 
@@ -56,7 +57,10 @@ class ResampleStep final : public RowFilter {
   struct Series {
     LogPace pace;
     IntervalMeans means;
-    std::optional<std::int64_t> last_ms = {};
+    std::optional<std::int64_t> last_ms = {}, passed_ms = {};  ///< of the rows that came and went
+    std::int64_t latest_ms = 0;
+    std::uint64_t line = 0;
+    bool takes_means = false;
     std::vector<HeldRow> first_rows = {};
   };
 
@@ -68,12 +72,13 @@ class ResampleStep final : public RowFilter {
     return places;
   }
 
-  Series& series_of(std::string_view group) {
-    if (const auto found = groups_.find(group); found != groups_.end()) return found->second;
-    Series series{{series_.row_interval_ms, spec().table.interval_ms > 0},
-                  {columns_.size(), series_.row_interval_ms, std::llround(series_.gap_s * 1000),
-                   has_readings_}};
-    return groups_.emplace(group, std::move(series)).first->second;
+  Series& series_of(const InputRow& row) {
+    if (const auto found = groups_.find(row.group); found != groups_.end()) return found->second;
+    const MeanRules rules{interval_ms_, std::llround(series_.gap_s * 1000), has_readings_,
+                          series_.forecasts()};
+    Series series{{interval_ms_, spec().table.interval_ms > 0},
+                  {columns_.size() + row.targets.size(), rules}};
+    return groups_.emplace(row.group, std::move(series)).first->second;
   }
 
   Status release(Series& series) {
@@ -84,9 +89,13 @@ class ResampleStep final : public RowFilter {
     return {};
   }
 
+  /// A forecast from a part of an interval would be wrong, and a service goes on later.
   Status end_log() {
-    for (auto& [name, series] : groups_)
+    for (auto& [name, series] : groups_) {
       if (auto released = release(series); !released) return released;
+      if (series_.forecasts() || reading().options.is_followed) continue;
+      if (auto closed = series.means.close_last(visitor(series, name)); !closed) return closed;
+    }
     groups_.clear();
     return {};
   }
@@ -102,50 +111,86 @@ class ResampleStep final : public RowFilter {
     return RowFilter::add(row);
   }
 
+  IntervalMeans::Visit visitor(Series& series, std::string_view group) {
+    group_ = group;
+    return [this, &series](MeanRow& mean) { return add_made(series, mean); };
+  }
+
   Status take(Series& series, InputRow& row) {
     const WrittenTime time = row.time.value_or(WrittenTime());
+    const std::int64_t ms = time.latest_utc_ms(0);
+    series.line = row.line;
     takes_means_ = has_readings_ || !series.pace.is_regular();
-    const auto visit = [&](const WrittenTime& start, std::span<const float> values) {
-      return add_made(row, start, values);
-    };
-    if (auto done = takes_means_ ? series.means.close_until(time, visit)
-                                 : series.means.fill_until(time, visit);
+    // The first row that passes through also closes the last mean.
+    series.takes_means = series.takes_means || takes_means_;
+    const auto visit = visitor(series, row.group);
+    if (auto done = series.takes_means ? series.means.close_until(time, visit)
+                                       : series.means.fill_until(time, visit);
         !done)
       return done;
+    series.takes_means = takes_means_;
     values_.clear();
     append_floats(row.features, values_);
+    append_floats(row.targets, values_);
     for (const std::size_t place : of_time_) values_[place] = NAN;
     for (const std::size_t place : of_targets_)
       if (has_future_rows_ && std::isnan(values_[place])) values_[place] = kUnavailable;
-    series.means.add(values_);
-    if (takes_means_) {
+    ++readings_;
+    tied_ += series.means.add(values_, row.label) ? 1 : 0;
+    if (takes_means_ || std::exchange(series.passed_ms, ms) == ms) {
+      dropped_ += ms < std::exchange(series.latest_ms, ms) || !takes_means_ ? 1 : 0;
       ++reading().found.notes.lines;  // data.bad_lines is a share of the lines, not of their means.
       return {};
     }
     if (!has_future_rows_) series.means.complete(values_);
     std::ranges::replace(values_, kUnavailable, NAN);
-    return pass_on(row);
+    return pass_on(row, false);
   }
 
   /// The row has the line that has completed it.
-  Status add_made(const InputRow& next, const WrittenTime& start, std::span<const float> values) {
-    values_.assign(values.begin(), values.end());
-    InputRow row{.line = next.line,
-                 .time = start,
-                 .group = next.group,
-                 .ends_sample = takes_means_,
-                 .is_filled = !takes_means_};
+  Status add_made(Series& series, MeanRow& mean) {
+    const std::int64_t ms = mean.start.latest_utc_ms(0);
+    // The row that passed through last stands for this interval.
+    if (series.passed_ms && *series.passed_ms >= ms && *series.passed_ms < ms + interval_ms_)
+      return {};
+    if (std::ranges::all_of(mean.values, [](float value) { return std::isnan(value); })) {
+      dropped_ += mean.readings;
+      return {};
+    }
+    series.passed_ms = ms;
+    values_ = std::move(mean.values);
+    InputRow row{.line = series.line,
+                 .label = mean.label,
+                 .time = mean.start,
+                 .group = group_,
+                 .ends_sample = series.takes_means,
+                 .is_filled = !series.takes_means};
     const std::uint64_t lines = reading().found.notes.lines;
-    Status passed = pass_on(row);
+    Status passed = pass_on(row, mean.readings == 0 && !mean.is_night);
     reading().found.notes.lines = lines;
     return passed;
   }
 
-  Status pass_on(InputRow& row) {
+  void report() {
+    const std::string of_all = " of " + std::to_string(readings_) + " readings ";
+    if (10 * dropped_ > readings_)
+      reading().remark(std::to_string(dropped_) + of_all +
+                       "are left out, because their times do not rise or they cover less than half "
+                       "of an interval; check the times, or set a shorter interval");
+    if (10 * tied_ > readings_)
+      reading().remark(
+          std::to_string(tied_) + of_all +
+          "have the time of the previous one, but other values; if they come from several devices, "
+          "set data.group, and if another column has the clock, data.time_column");
+  }
+
+  Status pass_on(InputRow& row, bool is_held) {
+    if (auto counted = reading().count_interval(is_held); !counted) return counted;
     times_.clear();
     append_time_features(series_, row.time, times_);
     for (std::size_t i = 0; i < of_time_.size(); ++i) values_[of_time_[i]] = times_[i];
-    row.features = std::span<const float>(values_);
+    row.features = std::span<const float>(values_).first(columns_.size());
+    row.targets = std::span(values_).subspan(columns_.size());
     return RowFilter::add(row);
   }
 
@@ -153,18 +198,21 @@ class ResampleStep final : public RowFilter {
   /// Rows at the end of the log may have known inputs, but no target yet.
   bool has_future_rows_ =
       !series_.known_columns.empty() && series_.known_file.empty() && spec().table.interval_ms == 0;
+  std::int64_t interval_ms_ = resampled_interval_ms(spec());
   std::string logger_;
+  std::string_view group_;  // of the rows that are being made
   std::vector<std::string> columns_;
   std::vector<std::size_t> of_time_, of_targets_;
   bool has_readings_ = false, takes_means_ = false;
   std::map<std::string, Series, std::less<>> groups_;
   std::vector<float> values_, times_;
+  std::uint64_t readings_ = 0, dropped_ = 0, tied_ = 0;
 };
 
 }  // namespace
 
 std::unique_ptr<RowSink> make_resample(Reading& reading, RowSink& next) {
-  const bool needed = reading.spec.table.resamples && reading.spec.series.row_interval_ms > 0;
+  const bool needed = resampled_interval_ms(reading.spec) > 0;
   return needed ? std::make_unique<ResampleStep>(reading, next) : nullptr;
 }
 

@@ -13,6 +13,7 @@
 #include "core/base/text.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/array.hpp"
+#include "core/data/settings/keys.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/series_clock.hpp"
 
@@ -44,11 +45,10 @@ class WindowStep final : public RowFilter {
     holds_ = estimates_ = layout.has_times && (series_.gap_s == 0 || series_.forecasts());
     if (!layout.shape.empty())
       gap_s_ = series_.gap_s > 0 ? static_cast<float>(series_.gap_s) : kNoGap;
-    if (spec().table.resamples && layout.has_times) {
+    if (const std::int64_t ms = resampled_interval_ms(spec()); ms > 0 && layout.has_times) {
       holds_ = estimates_ = false;
-      reading().found.usual_interval_ms = series_.row_interval_ms;
-      if (series_.gap_s == 0)
-        gap_s_ = gap_intervals_ * static_cast<float>(series_.row_interval_ms) / 1000;
+      reading().found.usual_interval_ms = ms;
+      if (series_.gap_s == 0) gap_s_ = gap_intervals_ * static_cast<float>(ms) / 1000;
     }
     return RowFilter::begin(layout);
   }

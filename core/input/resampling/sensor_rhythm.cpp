@@ -14,6 +14,10 @@ constexpr std::int64_t kRhythmHourMs = 3'600'000, kRhythmDayMs = 24 * kRhythmHou
 
 }  // namespace
 
+bool SensorRhythm::may_recur(std::int64_t gap_ms) {
+  return gap_ms >= 3 * kRhythmHourMs && (gap_ms <= 21 * kRhythmHourMs || gap_ms >= kRhythmDayMs);
+}
+
 void SensorRhythm::add(std::int64_t ms, float value) {
   constexpr std::size_t kPausesMax = 64;
   value_ = value;
@@ -24,7 +28,7 @@ void SensorRhythm::add(std::int64_t ms, float value) {
   if (!before) since_ms_ = ms;
   if (!before || ms == *before) return;
   const Pause step{*before, ms - *before};
-  if (is_late && step.length_ms >= 3 * kRhythmHourMs) gaps_.push_back(step);
+  if (is_late && may_recur(step.length_ms)) gaps_.push_back(step);
   if (is_late && step.length_ms > 3 * usual_ms_) pauses_.push_back(step);
   steps_ms_.at(steps_++ % steps_ms_.size()) = step.length_ms;
   if (!is_late && steps_ > steps_ms_.size() && steps_ % steps_ms_.size() != 0) return;
@@ -38,14 +42,18 @@ void SensorRhythm::add(std::int64_t ms, float value) {
   std::erase_if(gaps_, [&](const Pause& gap) { return gap.from_ms < oldest_ms; });
 }
 
-/// A sensor is regular if most of its last steps are alike, and its pauses are few or short. The
-/// longest pause may be an outage.
-bool SensorRhythm::reports_changes() const {
+bool SensorRhythm::reports_each(std::int64_t step_ms) const {
   const std::size_t count = std::min(steps_, steps_ms_.size());
   const auto even =
       std::count_if(steps_ms_.begin(), steps_ms_.begin() + count,
-                    [&](std::int64_t ms) { return 2 * std::abs(ms - usual_ms_) <= usual_ms_; });
-  if (count < steps_ms_.size() / 2 || 4 * static_cast<std::size_t>(even) < 3 * count) return true;
+                    [&](std::int64_t ms) { return 2 * std::abs(ms - step_ms) <= step_ms; });
+  return 4 * static_cast<std::size_t>(even) >= 3 * count;
+}
+
+/// A sensor is regular if most of its last steps are alike, and its pauses are few or short. The
+/// longest pause may be an outage.
+bool SensorRhythm::reports_changes() const {
+  if (steps_ < steps_ms_.size() / 2 || !reports_each(usual_ms_)) return true;
   std::int64_t sum_ms = 0, longest_ms = 0;
   for (const Pause& pause : pauses_) {
     sum_ms += pause.length_ms;
@@ -55,7 +63,7 @@ bool SensorRhythm::reports_changes() const {
          4 * (sum_ms - longest_ms) > 3 * (last_ms() - since_ms_ - longest_ms);
 }
 
-SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
+SensorRhythm::Outlook SensorRhythm::regular_outlook(std::int64_t least_ms) const {
   const Outlook plain{last_ms() + usual_ms_, last_ms() + std::max(5 * usual_ms_, least_ms)};
   Outlook outlook = plain;
   int matches = 0;
@@ -69,11 +77,14 @@ SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
       outlook.recurs = true;
       ++matches;
       is_long = is_long || gap.length_ms >= kRhythmDayMs;
-      outlook.fades =
-          gap.length_ms < kRhythmDayMs && low_ >= 0 && 10 * low_ <= high_ && 4 * value_ <= high_;
+      outlook.fades = gap.length_ms < kRhythmDayMs && (is_at_rest() || (low_ == 0 && high_ == 0));
     }
   // Two short outages often begin at the same hour by chance. A young log has had only one night.
-  if (matches == 1 && !is_long && last_ms() - since_ms_ > 3 * kRhythmDayMs) outlook = plain;
+  return matches == 1 && !is_long && last_ms() - since_ms_ > 3 * kRhythmDayMs ? plain : outlook;
+}
+
+SensorRhythm::Outlook SensorRhythm::outlook(std::int64_t least_ms) const {
+  Outlook outlook = regular_outlook(least_ms);
   if (reports_changes()) {
     outlook.until_ms = kForEver;
     outlook.fades = false;

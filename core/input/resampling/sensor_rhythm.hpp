@@ -23,10 +23,25 @@ class SensorRhythm {
     bool fades = false;         ///< and is at rest then: it has run down to nearly 0, as at dusk
   };
 
+  struct Pause {
+    std::int64_t from_ms, length_ms;
+  };
+
+  /// True for the length of a night or weekend, but not for that between short daily sessions.
+  static bool may_recur(std::int64_t gap_ms);
+
   void add(std::int64_t ms, float value);
-  /// A regular sensor holds for five of its steps, but at least for `least_ms`. One that reports
-  /// changes holds for ever.
+  /// A regular sensor holds for five of its steps, but at least for `least_ms`.
+  Outlook regular_outlook(std::int64_t least_ms) const;
+  /// The same, but a sensor that reports changes holds for ever.
   Outlook outlook(std::int64_t least_ms) const;
+  /// True if most of the last steps are near `step_ms`.
+  bool reports_each(std::int64_t step_ms) const;
+  /// True if the value has run down to nearly 0.
+  bool is_at_rest() const {
+    return low_ >= 0 && high_ > 0 && 10 * low_ <= high_ && 4 * value_ <= high_;
+  }
+  std::int64_t usual_ms() const { return usual_ms_; }
   /// Cheap: true if a reading at `ms` is no later than usual.
   bool is_in_time(std::int64_t ms) const {
     return !last_ms_ || 2 * (ms - *last_ms_) <= 3 * usual_ms_;
@@ -35,9 +50,6 @@ class SensorRhythm {
   float value() const { return value_; }
 
  private:
-  struct Pause {
-    std::int64_t from_ms, length_ms;
-  };
   bool reports_changes() const;
 
   std::optional<std::int64_t> last_ms_;

@@ -207,6 +207,7 @@ std::string format_in_model(const DataSpec& data, int version_min) {
   for (const DataKey& key : data_keys())
     if (key.changes_inputs && key.is_set(data)) version = std::max<int>(version, key.since);
   if (!data.table.logarithms.empty()) version = std::max<int>(version, kLogarithmsSince);
+  if (resamples_without_forecast(data)) version = std::max<int>(version, kAnyResamplingSince);
   return version < 2 ? data.format : data_card_detail::format_with(version, data.format);
 }
 

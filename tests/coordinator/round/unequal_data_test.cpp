@@ -113,6 +113,15 @@ TEST_CASE("older agents are refused for logarithms", "[coordinator][round]") {
   CHECK(setting_unknown_to(kJobVersion, job).empty());
 }
 
+TEST_CASE("older agents resample only forecasts", "[coordinator][round]") {
+  Job job;
+  job.data.table.resamples = true;
+  CHECK(setting_unknown_to(5, job) == "data.resample without data.ahead");
+  CHECK(setting_unknown_to(kJobVersion, job).empty());
+  job.data.series.ahead_rows = 1;
+  CHECK(setting_unknown_to(5, job).empty());
+}
+
 TEST_CASE("older agents are refused for ramps", "[coordinator][round]") {
   Job job = test::small_job();
   job.model.layers.insert(job.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});

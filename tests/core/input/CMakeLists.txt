@@ -6,4 +6,5 @@ signet_add_tests(input SOURCES
   features/categories_test.cpp features/forecast_test.cpp table/interval_table_test.cpp table/logs_test.cpp table/exports_test.cpp
   derived/statistics_test.cpp features/row_interval_test.cpp derived/changes_test.cpp derived/curves_test.cpp
   LINK signet::core_input signet::platform signet_made_pictures ZLIB::ZLIB)
+signet_add_tests(resampling SOURCES resampling/resampling_test.cpp LINK signet::core_input)
 signet_add_tests(independent_rows SOURCES independent_rows_test.cpp LINK signet::core_input signet::job ZLIB::ZLIB)
