@@ -228,6 +228,7 @@ class Chooser {
     const auto label = first(ColumnUse::Label);
     uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
                              label ? label : first(ColumnUse::Target));
+    if (series && !uses_.times.doubt.empty()) uses_.warnings.push_back(uses_.times.doubt);
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
     if (!series) choose_logarithms();

@@ -108,6 +108,10 @@ class TableDrafter {
 
   void add_layout() {
     for (DraftKey& key : layout_keys(survey_)) draft_.data.push_back(std::move(key));
+    // Each file with a label in its path is a recording of its own.
+    if (survey_.table.interval_ms > 0 && !command_.forecasts() &&
+        command_.label_from == LabelSource::Column && !has_whole_recordings())
+      add("resample", R"("yes")", "as means over time");
     draft_.kept_classes = survey_.kept_classes;
     if (const auto group = names(ColumnUse::Group);
         !group.empty() && survey_.table.interval_ms > 0 && window() == 0)
@@ -283,8 +287,10 @@ class TableDrafter {
 std::string summary_of(const TableSurvey& survey, std::span<const Sources> boards) {
   std::size_t files = 0;
   for (const Sources& board : boards) files += board.files.size();
-  std::string text = (survey.is_whole ? "" : "the first ") + counted(survey.rows, "row") + " of " +
-                     counted(files, "file");
+  std::string text = counted(files, "file");
+  // The trial of the job counts the rows of intervals.
+  if (survey.table.interval_ms == 0)
+    text = (survey.is_whole ? "" : "the first ") + counted(survey.rows, "row") + " of " + text;
   if (!survey.table.header.empty()) text += " without a header, whose columns are numbered";
   if (survey.table.interval_ms > 0)
     text += ", converted from one line per reading to one row per " +

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <string>
 #include <utility>
 
@@ -17,7 +18,7 @@
 namespace signet {
 namespace table_layout_detail {
 
-constexpr std::uint64_t kRowsWanted = 200, kRepeatedRowsMax = 5'000'000;
+constexpr std::uint64_t kRowsWanted = 200;
 
 bool mostly_fresh(const IntervalFill& fill) {
   return 3 * fill.fresh >= 2 * fill.rows;
@@ -52,15 +53,17 @@ std::int64_t fitting_interval(const InitCommand& command, const ReadingTimes& ti
   return chosen;
 }
 
-/// The interval nearest to `ms` of which the distance of a forecast is a multiple.
-std::int64_t dividing(std::int64_t ahead_ms, std::int64_t ms) {
+/// The interval nearest to `ms` of which the distance of a forecast is a multiple; if possible, at
+/// least `least_ms`.
+std::int64_t dividing(std::int64_t ahead_ms, std::int64_t ms, std::int64_t least_ms) {
   const auto distance = [&](std::int64_t other) {
     return std::abs(std::log(static_cast<double>(other) / static_cast<double>(ms)));
   };
   if (ahead_ms % ms == 0) return ms;
   std::int64_t best = ahead_ms;
   for (const std::int64_t other : kRoundIntervalsMs)
-    if (ahead_ms % other == 0 && distance(other) < distance(best)) best = other;
+    if (other >= least_ms && ahead_ms % other == 0 && distance(other) < distance(best))
+      best = other;
   return best;
 }
 
@@ -119,7 +122,11 @@ class LayoutFinder {
       return found.error();
     spec_.series.group_column = command_.group.value_or("");
     if (spec_.table.header.empty()) {
-      const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+      auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+      if (times && !command_.group && !times->device_tag.empty()) {
+        spec_.series.group_column = times->device_tag;
+        times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+      }
       if (!times) return times.error();
       if (times->is_long) return in_intervals(*times);
     }
@@ -136,6 +143,7 @@ class LayoutFinder {
     // The means would hide these values.
     spec_.missing_codes = plain->missing_codes;
     if (command_.forecasts()) warnings_ = plain->warnings;
+    if (!of_rows.doubt.empty()) warnings_.push_back(of_rows.doubt);
     const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Any);
     if (!times) return times.error();
     if (times->times_ms.empty() && command_.interval_ms == 0) return plain;
@@ -152,8 +160,11 @@ class LayoutFinder {
       return name ? find_name(plain.names(), *name) : std::nullopt;
     };
     const auto answer = command_.targets.empty() ? command_.label : command_.targets[0];
-    TableTimes times = find_times(plain, std::vector<bool>(plain.columns.size()),
-                                  place(command_.group), true, place(answer));
+    std::vector<bool> ignored(plain.columns.size());
+    for (const auto* names : {&command_.ignored, &command_.known})
+      for (const std::string& name : *names)
+        if (const auto column = place(name)) ignored[*column] = true;
+    TableTimes times = find_times(plain, ignored, place(command_.group), true, place(answer));
     if (times.group) spec_.series.group_column = plain.columns[*times.group].name;
     for (const std::size_t column : times.columns)
       if (times.is_guess) spec_.series.time_columns.push_back(plain.columns[column].name);
@@ -162,14 +173,26 @@ class LayoutFinder {
 
   /// The longest of the intervals that fit the boards.
   Result<std::int64_t> choose_interval(const ReadingTimes& first) const {
-    if (command_.interval_ms > 0) return command_.interval_ms;
-    std::int64_t longest = fitting_interval(command_, first);
+    std::int64_t ms = fitting_interval(command_, first), tick_ms = first.tick_ms;
     for (const Sources& board : boards_.subspan(1)) {
       const auto times = scan_readings(board.files, spec_, files_, ScannedTables::Any);
       if (!times) return times.error();
-      if (!times->times_ms.empty()) longest = std::max(longest, fitting_interval(command_, *times));
+      if (!times->times_ms.empty()) ms = std::max(ms, fitting_interval(command_, *times));
+      tick_ms = std::gcd(tick_ms, times->tick_ms);
     }
-    return dividing(command_.steps_divisor_ms(), interval_for_horizon(command_, longest));
+    ms = command_.interval_ms > 0
+             ? command_.interval_ms
+             : dividing(command_.steps_divisor_ms(),
+                        interval_for_horizon(command_, std::max(ms, tick_ms)), tick_ms);
+    if (ms >= tick_ms) return ms;
+    return Error{
+        ErrorKind::Mismatch,
+        fmt::format("the times of the rows advance in steps of {}, so rows for each {} would be "
+                    "made up; {}. If "
+                    "another column has the time of day, write it as 18:00:00",
+                    time_span_text(tick_ms), time_span_text(ms),
+                    command_.interval_ms > 0 ? "set a longer interval with --interval"
+                                             : "log more often, or use longer steps in --ahead")};
   }
 
   Result<TableSurvey> in_intervals(const ReadingTimes& times) {
@@ -177,18 +200,10 @@ class LayoutFinder {
     const auto interval = choose_interval(times);
     if (!interval) return interval.error();
     spec_.table.interval_ms = *interval;
-    const IntervalFill fill = times.fill(*interval);
-    const std::string repeated = fmt::format(
-        "at an interval of {}, {} % of the {} rows have no new reading and repeat earlier values; "
-        "set a longer interval with --interval",
-        time_span_text(*interval), percent_repeated(fill), fill.rows);
-    if (fill.rows - fill.fresh > kRepeatedRowsMax && *interval >= times.resolution_ms)
-      return Error{ErrorKind::Mismatch, repeated};
     if (command_.label) spec_.label_column = sensor_named(times, *command_.label);
     auto survey = survey_tables(boards_, spec_, spec_.label_column, named_, files_);
     if (!survey) return survey;
     survey->warnings.insert(survey->warnings.end(), warnings_.begin(), warnings_.end());
-    if (!mostly_fresh(fill)) survey->warnings.push_back(repeated);
     if (times.dates_are_guessed)
       survey->warnings.emplace_back(
           "the dates do not show whether the day or the month comes first; check data.dates");

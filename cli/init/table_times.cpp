@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "cli/init/device_column.hpp"
+#include "core/base/text.hpp"
 #include "core/input/row_intervals.hpp"
 #include "core/input/table/date_order.hpp"
 
@@ -72,22 +74,32 @@ double share_of_zeros(const std::vector<std::int64_t>& steps) {
          static_cast<double>(std::max<std::size_t>(1, steps.size()));
 }
 
-/// The column with the fewest values within which times no longer repeat.
-std::optional<std::size_t> find_group(const TableSurvey& survey, const RowTimes& times,
-                                      std::optional<std::size_t> answer) {
+/// The column with the fewest values within which times no longer repeat, or else one of devices.
+void find_series(const TableSurvey& survey, const RowTimes& times, const std::vector<bool>& ignored,
+                 std::optional<std::size_t> answer, TableTimes& found) {
   constexpr double kRepeats = 0.3, kRare = 0.01;
-  if (share_of_zeros(steps_of(times, nullptr)) < kRepeats) return std::nullopt;
-  std::optional<std::size_t> best;
+  const std::vector<std::int64_t> steps = steps_of(times, nullptr);
+  const bool repeat = share_of_zeros(steps) >= kRepeats;
+  std::vector<std::size_t> candidates;
   std::size_t fewest = std::min(kCategoryWordsMax, survey.rows / 10);
   for (std::size_t i = 0; i < survey.columns.size(); ++i) {
     const std::size_t values = survey.columns[i].different_values();
     const auto absent = static_cast<std::size_t>(std::ranges::count(survey.columns[i].cells, ""));
-    if (i == answer || values < 2 || values >= fewest || absent > survey.rows / 10) continue;
-    if (share_of_zeros(steps_of(times, &survey.columns[i])) > kRare) continue;
-    best = i;
+    if (i == answer || values < 2 || values >= fewest || absent > survey.rows / 10 ||
+        std::ranges::count(found.columns, i) > 0)
+      continue;
+    if (!ignored[i]) candidates.push_back(i);
+    if (!repeat || share_of_zeros(steps_of(times, &survey.columns[i])) > kRare) continue;
+    found.series = i;
     fewest = values;
   }
-  return best;
+  if (found.series || steps.empty()) return;
+  const DeviceColumns devices = find_device_columns(survey, candidates, steps[steps.size() / 2]);
+  found.series = devices.certain;
+  if (devices.possible)
+    found.doubt = "the values of " + quoted_text(survey.columns[*devices.possible].name) +
+                  " take turns, but their rows are read as one series; if they name devices, give "
+                  "that column with --group";
 }
 
 void measure_interval(const RowTimes& times, const SurveyedColumn* group, TableTimes& found) {
@@ -162,7 +174,7 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
   found.has_clock = any_time(times, [](const auto& time) { return time.has_clock; });
   found.has_days = any_time(times, [](const auto& time) { return time.has_date; }) &&
                    (!ambiguous || found.dates != DateOrder::Unknown);
-  if (!group && survey.table.interval_ms == 0) found.series = find_group(survey, times, answer);
+  if (!group && survey.table.interval_ms == 0) find_series(survey, times, ignored, answer, found);
   if (needs_series) found.group = found.series;
   measure_interval(times, found.group ? &survey.columns[*found.group] : nullptr, found);
   if (found.has_days && found.interval_ms > 0) count_ticks(times, found);

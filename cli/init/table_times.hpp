@@ -18,6 +18,7 @@ struct TableTimes {
   DateOrder dates = DateOrder::Unknown;  ///< if the dates show it, and their form needs it
   std::optional<std::size_t> group;      ///< the column that tells series apart
   std::optional<std::size_t> series;     ///< the same, even if the task needs no series
+  std::string doubt;                     ///< a warning about another such column, or ""
   std::int64_t interval_ms = 0;          ///< the median within a series; 0: unknown
   std::int64_t regular_interval_ms = 0;  ///< see regular_interval_ms()
   std::int64_t span_ms = 0;              ///< the number of different times, times the interval
@@ -28,7 +29,7 @@ struct TableTimes {
 
 /// `ignored` has an entry for each column. If no column has times, rising Unix times are taken with
 /// any name. Without a given `group`, and if `needs_series`, it is a
-/// column of few values whose rows take turns with the same times; `answer` is never chosen.
+/// column of few values whose rows take turns; `answer` is never chosen.
 TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignored,
                       std::optional<std::size_t> group, bool needs_series,
                       std::optional<std::size_t> answer);

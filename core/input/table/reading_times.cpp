@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <numeric>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/data/names.hpp"
@@ -38,6 +39,7 @@ class Scanner {
     for (const Source& source : sources)
       if (auto added = is_other_kind_ ? Status() : add_file(source); !added) return added.error();
     thin_out();
+    choose_device_tag();
     return std::move(found_);
   }
 
@@ -83,12 +85,35 @@ class Scanner {
       }
     against_order += time->against_order ? 1 : 0;
     const std::int64_t ms = time->latest_utc_ms(0);
+    if (!found_.times_ms.empty())
+      found_.tick_ms = std::gcd(found_.tick_ms, ms - found_.times_ms.back());
+    add_tags(columns, fields);
     if (found_.times_ms.empty() || found_.times_ms.back() != ms) found_.times_ms.push_back(ms);
     if (found_.times_ms.size() == 2 * kTimesMax) thin_out();
     if (columns.is_long()) add_step(columns.sensor_of(fields), group, ms);
     for (std::size_t i = 0; !columns.is_long() && i < columns.names.size(); ++i)
       if (!fields[i].empty() && std::ranges::count(columns.times, i) == 0)
         add_step(columns.names[i], group, ms);
+  }
+
+  void add_tags(const ReadingColumns& columns, const std::vector<std::string_view>& fields) {
+    for (const std::size_t tag : columns.tags) {
+      auto& sensors = tags_[columns.names[tag]];
+      if (sensors.size() == kSeriesMax) continue;
+      std::set<std::string>& values = sensors[columns.sensor_of(fields)];
+      if (values.size() < kCategoryWordsMax) values.emplace(fields[tag]);
+    }
+  }
+
+  void choose_device_tag() {
+    std::size_t most = 1;
+    for (const auto& [tag, sensors] : tags_) {
+      std::size_t least = kCategoryWordsMax;
+      for (const auto& [sensor, values] : sensors) least = std::min(least, values.size());
+      if (least <= most || least == kCategoryWordsMax) continue;
+      most = least;
+      found_.device_tag = tag;
+    }
   }
 
   void add_step(const std::string& sensor, std::string_view group, std::int64_t ms) {
@@ -116,7 +141,8 @@ class Scanner {
   const DataFiles& files_;
   ScannedTables wanted_;
   std::string group_;
-  std::map<std::pair<std::string, std::string>, std::int64_t> last_ms_;  // by sensor and group
+  std::map<std::pair<std::string, std::string>, std::int64_t> last_ms_;       // by sensor and group
+  std::map<std::string, std::map<std::string, std::set<std::string>>> tags_;  // by name and sensor
   ReadingTimes found_;
   std::int32_t day_ = 0;  // of the last line
   bool is_other_kind_ = false;

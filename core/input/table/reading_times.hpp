@@ -33,6 +33,8 @@ struct ReadingTimes {
   /// The different times, in ascending order and at most one in each `resolution_ms`.
   std::vector<std::int64_t> times_ms = {};
   std::int64_t resolution_ms = 1;
+  std::int64_t tick_ms = 0;  ///< the greatest divisor of all distances between times; 0: one time
+  std::string device_tag = {};  ///< InfluxDB: a tag of which each sensor has several values
 
   /// A round interval near the median step of this sensor; of all sensors if it has no steps.
   std::int64_t usual_ms(const std::string& sensor = "") const;

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "cli/init/table_survey.hpp"
+
+namespace signet {
+
+/// The columns of few values that seem to name devices whose rows take turns.
+struct DeviceColumns {
+  std::optional<std::size_t> certain;
+  std::optional<std::size_t> possible;  ///< another one, which `certain` does not determine
+};
+
+/// `step_ms` is the usual time between rows. Only `candidates` are considered.
+DeviceColumns find_device_columns(const TableSurvey& survey,
+                                  const std::vector<std::size_t>& candidates, std::int64_t step_ms);
+
+}  // namespace signet
