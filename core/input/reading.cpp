@@ -180,9 +180,10 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   if (reading.found.notes.lines == 0)
     if (auto read = check_left_out(failures, sources.files.size()); !read) return read;
   if (auto checked = check_sensors(reading, sources); !checked) return checked;
+  Status finished = first->finish();
   if (const HeldShare& share = reading.found.held_share; share.is_large())
     reading.remark(share.problem(reading.spec).message);
-  return first->finish();
+  return finished;
 }
 
 }  // namespace signet
