@@ -46,9 +46,13 @@ class ResampleStep final : public RowFilter {
   }
 
   Status finish() override {
-    const Status ended = end_log();
+    if (auto ended = end_log(); !ended) return ended;
     report();
-    return ended ? RowFilter::finish() : ended;
+    Status finished = RowFilter::finish();
+    if (of_nights_ > 0)
+      reading().found.notes.series +=
+          "; " + std::to_string(of_nights_) + " rows fill gaps that recur";
+    return finished;
   }
 
  private:
@@ -157,6 +161,7 @@ class ResampleStep final : public RowFilter {
       dropped_ += mean.readings;
       return {};
     }
+    of_nights_ += mean.readings == 0 && mean.is_night ? 1 : 0;
     series.passed_ms = ms;
     values_ = std::move(mean.values);
     InputRow row{.line = series.line,
@@ -206,7 +211,7 @@ class ResampleStep final : public RowFilter {
   bool has_readings_ = false, takes_means_ = false;
   std::map<std::string, Series, std::less<>> groups_;
   std::vector<float> values_, times_;
-  std::uint64_t readings_ = 0, dropped_ = 0, tied_ = 0;
+  std::uint64_t readings_ = 0, dropped_ = 0, tied_ = 0, of_nights_ = 0;
 };
 
 }  // namespace

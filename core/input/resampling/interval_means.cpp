@@ -78,12 +78,10 @@ bool IntervalMeans::is_far(std::int64_t ms) const {
   return ms < now_ms_ - kMeansHourMs || ms > now_ms_ + silence_ms;
 }
 
-/// A logger that runs in sessions pauses like a device that is switched off, but at any value.
 bool IntervalMeans::is_outage() const {
   if (rules_.hold_ms > 0 || silence_ == Silence::Usual) return false;
   if (silence_ == Silence::Outage || !rules_.forecasts) return true;
-  return silence_ == Silence::Pause && !rules_.has_states &&
-         std::ranges::none_of(sensors_, &SensorRhythm::is_at_rest, &Sensor::rhythm);
+  return silence_ == Silence::Pause && !rests_;
 }
 
 void IntervalMeans::restart(std::int64_t ms) {
@@ -99,6 +97,10 @@ std::int64_t IntervalMeans::advance(const WrittenTime& time) {
   if (!std::exchange(time_, time).has_date) restart(ms);
   tick_ms_ = std::gcd(tick_ms_, time.clock_ms);
   silence_ = silences_.until(ms);
+  // A logger that runs in sessions pauses like a device that is switched off, but at any value.
+  rests_ = silence_ != Silence::Usual &&
+           ((rules_.has_states && !silences_.has_even_steps()) ||
+            std::ranges::any_of(sensors_, &SensorRhythm::is_at_rest, &Sensor::rhythm));
   return ms;
 }
 
@@ -167,7 +169,7 @@ bool IntervalMeans::add(std::span<const float> values, std::int32_t label) {
     reports = true;
   }
   readings_ += reports ? 1 : 0;
-  if (reports) silences_.add(now_ms_);
+  if (reports) silences_.add(now_ms_, rests_);
   return conflicts;
 }
 

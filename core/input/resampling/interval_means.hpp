@@ -74,6 +74,7 @@ class IntervalMeans {
   MeanRules rules_;
   LogSilences silences_{0};
   Silence silence_ = Silence::Usual;  // before time_
+  bool rests_ = false;                // in that silence
   WrittenTime time_;                  // of the last row
   std::int64_t now_ms_ = 0;
   std::int64_t tick_ms_ = 86'400'000;  // all times of day are multiples of it

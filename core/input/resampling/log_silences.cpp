@@ -16,8 +16,8 @@ bool LogSilences::is_usual(std::int64_t length_ms) const {
              longest_ms_, [&](const auto& week) { return length_ms <= kFarLonger * week.second; });
 }
 
-void LogSilences::add(std::int64_t ms) {
-  constexpr std::size_t kWeeks = 3, kUnusualMax = 32;
+void LogSilences::add(std::int64_t ms, bool was_resting) {
+  constexpr std::size_t kWeeks = 3, kPausesMax = 32;
   const std::int64_t length_ms = ms - last_ms();
   if (std::isnan(all_.value())) {
     since_ms_ = ms;
@@ -25,9 +25,9 @@ void LogSilences::add(std::int64_t ms) {
     std::int64_t& longest_ms = longest_ms_[ms / (7 * kSilenceDayMs)];
     longest_ms = std::max(longest_ms, length_ms);
     if (longest_ms_.size() > kWeeks) longest_ms_.erase(longest_ms_.begin());
-  } else {
-    unusual_.push_back({last_ms(), length_ms});
-    if (unusual_.size() > kUnusualMax) since_ms_ = unusual_.erase(unusual_.begin())->from_ms;
+  } else if (was_resting) {
+    pauses_.push_back({last_ms(), length_ms});
+    if (pauses_.size() > kPausesMax) since_ms_ = pauses_.erase(pauses_.begin())->from_ms;
   }
   all_.add(ms, 0);
 }
@@ -40,7 +40,7 @@ Silence LogSilences::until(std::int64_t ms) const {
       (length_ms < kSilenceDayMs / 2 || SensorRhythm::may_recur(length_ms)))
     return Silence::Night;
   std::int64_t count = 0, sum_ms = 0;
-  for (const SensorRhythm::Pause& pause : unusual_) {
+  for (const SensorRhythm::Pause& pause : pauses_) {
     if (kFarLonger * pause.length_ms < length_ms) continue;
     ++count;
     sum_ms += pause.length_ms;

@@ -22,19 +22,20 @@ class LogSilences {
   /// Any silence of up to `least_ms` is usual.
   explicit LogSilences(std::int64_t least_ms) : least_ms_(least_ms) {}
 
-  /// A sensor has reported.
-  void add(std::int64_t ms);
+  /// A sensor has reported. `was_resting`: the silence before may have been a pause.
+  void add(std::int64_t ms, bool was_resting);
   /// The kind of the silence from the last reading to `ms`.
   Silence until(std::int64_t ms) const;
   std::int64_t last_ms() const { return all_.last_ms(); }
+  bool has_even_steps() const { return all_.usual_ms() > 0 && all_.reports_each(all_.usual_ms()); }
 
  private:
   bool is_usual(std::int64_t length_ms) const;
 
-  std::int64_t least_ms_, since_ms_ = 0;  // the latter is the start of what unusual_ covers
+  std::int64_t least_ms_, since_ms_ = 0;  // the latter is the start of what pauses_ covers
   SensorRhythm all_;
   std::map<std::int64_t, std::int64_t> longest_ms_;  // of the usual ones, in the last three weeks
-  std::vector<SensorRhythm::Pause> unusual_;
+  std::vector<SensorRhythm::Pause> pauses_;
 };
 
 }  // namespace signet

@@ -216,6 +216,17 @@ TEST_CASE("a forecast fills nights, but no outage at dusk and no day between ses
   check_near(rows_of(forecast(1800), sessions), plain_means(sessions, 1800, kHour));
 }
 
+TEST_CASE("sessions of a regular sensor are not joined, even if some end near 0", "[resampling]") {
+  Log log;
+  for (std::int64_t day = 0; day < 20; ++day) {
+    Dice(1).append(log, day * kDay, day * kDay + 600, 10, 10);
+    if (day % 4 == 3) log.back().value = 0;
+  }
+  for (const bool is_long : {false, true})
+    check_near(Rows(forecast(60), table_of({{"a", log}}, is_long)).devices["a"],
+               plain_means(log, 60, kHour));
+}
+
 TEST_CASE("a device that mostly rests keeps its state, and the share is named", "[resampling]") {
   Dice dice(3);
   Log log;
