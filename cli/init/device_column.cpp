@@ -13,21 +13,6 @@
 namespace signet {
 namespace device_column_detail {
 
-/// A bare "sensor" or "room" may also be a measurement, if its cells are numbers.
-bool names_devices(const SurveyedColumn& column) {
-  constexpr auto kDevices =
-      std::to_array<std::string_view>({"device", "node", "host", "station", "machine", "board"});
-  constexpr auto kOthers = std::to_array<std::string_view>(
-      {"sensor", "room", "location", "site", "mac", "address", "topic", "name", "source"});
-  const std::string name = lower_case(column.name);
-  const auto ends = [&](std::string_view word) { return name.ends_with(word); };
-  const auto ends_with_id = [&](std::string_view word) { return ends(std::string(word) + "id"); };
-  return name == "id" || ends("_id") || ends(" id") || ends(".id") ||
-         std::ranges::any_of(kDevices, ends) || std::ranges::any_of(kDevices, ends_with_id) ||
-         std::ranges::any_of(kOthers, ends_with_id) ||
-         (!column.has_numbers() && std::ranges::any_of(kOthers, ends));
-}
-
 /// The share of the rows whose cell in `to` is the one that last came with their cell in `from`,
 /// which is taken `lag` rows earlier.
 double share_determined(const SurveyedColumn& from, const SurveyedColumn& to, std::size_t lag) {
@@ -66,6 +51,20 @@ bool smooths(const SurveyedColumn& device, const SurveyedColumn& measured) {
 
 }  // namespace device_column_detail
 
+bool names_devices(const std::string& column, bool may_measure) {
+  constexpr auto kDevices =
+      std::to_array<std::string_view>({"device", "node", "host", "station", "machine", "board"});
+  constexpr auto kOthers = std::to_array<std::string_view>(
+      {"sensor", "room", "location", "site", "mac", "address", "topic", "name", "source"});
+  const std::string name = lower_case(column);
+  const auto ends = [&](std::string_view word) { return name.ends_with(word); };
+  const auto ends_with_id = [&](std::string_view word) { return ends(std::string(word) + "id"); };
+  return name == "id" || ends("_id") || ends(" id") || ends(".id") ||
+         std::ranges::any_of(kDevices, ends) || std::ranges::any_of(kDevices, ends_with_id) ||
+         std::ranges::any_of(kOthers, ends_with_id) ||
+         (!may_measure && std::ranges::any_of(kOthers, ends));
+}
+
 DeviceColumns find_device_columns(const TableSurvey& survey,
                                   const std::vector<std::size_t>& candidates,
                                   std::int64_t step_ms) {
@@ -79,11 +78,15 @@ DeviceColumns find_device_columns(const TableSurvey& survey,
     const auto values = static_cast<std::int64_t>(column.different_values());
     const bool cycles = changes > 2 * kManyTurns && share_determined(column, column, 1) > kMostly &&
                         values * step_ms <= kCycleMsMax;
-    if ((changes > kSomeTurns && names_devices(column)) || (cycles && !column.has_numbers())) {
+    const bool may_measure = column.has_numbers() && !cycles;
+    const auto separates = [&] {
+      return std::ranges::any_of(survey.columns,
+                                 [&](const auto& other) { return smooths(column, other); });
+    };
+    if ((changes > kSomeTurns && names_devices(column.name, may_measure)) ||
+        (cycles && (!column.has_numbers() || separates()))) {
       certain.push_back(i);
-    } else if ((cycles || (changes > kManyTurns && !column.has_numbers())) &&
-               std::ranges::any_of(survey.columns,
-                                   [&](const auto& other) { return smooths(column, other); })) {
+    } else if (changes > kManyTurns && !may_measure && separates()) {
       possible.push_back(i);
     }
   }
@@ -91,7 +94,8 @@ DeviceColumns find_device_columns(const TableSurvey& survey,
   // A device has one type and one room, but not the other way round.
   if (!certain.empty())
     found.certain = std::ranges::max(certain, {}, [&](std::size_t i) {
-      return std::pair(names_devices(survey.columns[i]), survey.columns[i].different_values());
+      return std::pair(names_devices(survey.columns[i].name, false),
+                       survey.columns[i].different_values());
     });
   possible.insert(possible.end(), certain.begin(), certain.end());
   for (const std::size_t i : possible)

@@ -9,6 +9,9 @@
 
 namespace signet {
 
+/// If the column `may_measure` something, a bare "sensor" or "room" is not enough.
+bool names_devices(const std::string& column, bool may_measure);
+
 /// The columns of few values that seem to name devices whose rows take turns.
 struct DeviceColumns {
   std::optional<std::size_t> certain;

@@ -9,11 +9,14 @@
 #include <fmt/format.h>
 
 #include "cli/init/counters.hpp"
+#include "cli/init/device_column.hpp"
 #include "cli/init/table_times.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/input/table/date_order.hpp"
+#include "core/input/table/reading_columns.hpp"
 #include "core/input/table/reading_times.hpp"
+#include "core/input/table/table.hpp"
 
 namespace signet {
 namespace table_layout_detail {
@@ -122,7 +125,8 @@ class LayoutFinder {
       return found.error();
     spec_.series.group_column = command_.group.value_or("");
     if (spec_.table.header.empty()) {
-      auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+      const auto kind = take_devices_of_sensors() ? ScannedTables::Devices : ScannedTables::Long;
+      auto times = scan_readings(boards_[0].files, spec_, files_, kind);
       if (times && !command_.group && !times->device_tag.empty()) {
         spec_.series.group_column = times->device_tag;
         times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
@@ -154,6 +158,28 @@ class LayoutFinder {
   }
 
  private:
+  /// Sets the group of a table of times, devices, sensors and values, if the command names a
+  /// sensor.
+  bool take_devices_of_sensors() {
+    auto bytes = ByteStream::open(boards_[0].files[0].path, files_);
+    DataSpec trial;
+    Reading reading{trial, files_};
+    const auto start = bytes ? open_table(reading, *bytes)->read_start() : bytes.error();
+    // The scan reports an unreadable file.
+    if (!start || named_.empty() || find_name(start->header, named_[0]) ||
+        names_long_table(start->header, trial))
+      return false;
+    for (const std::string& name : start->header) {
+      trial.series.group_column = name;
+      if ((command_.group ? name != command_.group : !names_devices(name, false)) ||
+          !names_long_table(start->header, trial))
+        continue;
+      spec_.series.group_column = name;
+      return true;
+    }
+    return false;
+  }
+
   /// Passes the columns of times and the group of a plain table on to its readings.
   TableTimes take_times(const TableSurvey& plain) {
     const auto place = [&](const std::optional<std::string>& name) {

@@ -56,6 +56,12 @@ class MadeUpRows(Workbench):
         self.assertRegex(self.log, "warning: the values of 'where' take turns.*--group")
         data = self.init(["time", "sensor", "value"], rows, "--forecast", "cellar", "--ahead", "1h")
         self.assertEqual((sorted(data["features"]), data.get("group")), (sorted(names), None))
+        both = [(time, name, sensor, value) for time, name, value in rows for sensor in "tu"]
+        data = self.init(["time", "device", "sensor", "value"], both, *FORECAST)
+        self.assertEqual((data["features"], data["group"]), (["t", "u"], "device"))
+        for column, distance in ("unit", 9), ("sensor", 0):
+            numbered = [(at(100 * i), i % 3, celsius(100 * i, distance * (i % 3))) for i in range(600)]
+            self.assertEqual(self.init(["time", column, "t"], numbered, *FORECAST)["group"], column)
         tagged = [(*row, "t", "pi") for row in rows]
         self.assertEqual(self.init(["_time", "place", "_value", "_field", "host"], tagged, *FORECAST)["group"], "place")
 

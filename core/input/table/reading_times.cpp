@@ -31,8 +31,9 @@ class Scanner {
   Scanner(DataSpec spec, const DataFiles& files, ScannedTables wanted)
       : spec_(std::move(spec)), files_(files), wanted_(wanted) {
     spec_.table.interval_ms = 1;  // Messages are split only for a job with an interval.
-    // A group must not change the kind of the table.
-    group_ = lower_case(std::exchange(spec_.series.group_column, ""));
+    group_ = lower_case(spec_.series.group_column);
+    // Another group must not change the kind of the table.
+    if (wanted != ScannedTables::Devices) spec_.series.group_column.clear();
   }
 
   Result<ReadingTimes> scan(std::span<const Source> sources) {

@@ -42,7 +42,8 @@ struct ReadingTimes {
   IntervalFill fill(std::int64_t interval_ms) const;
 };
 
-enum class ScannedTables { Long, Any };
+/// A table of `Devices` is long once its group is set aside.
+enum class ScannedTables { Long, Devices, Any };
 
 /// Reads the times of the readings in the files of one board. `spec` may name a header, columns of
 /// times, an order of dates and a group. There are no times if the first table has no dates, or is
