@@ -7,7 +7,6 @@
 
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
-#include "core/input/table/reading_times.hpp"
 
 namespace signet {
 namespace board_paths_detail {
@@ -61,16 +60,6 @@ bool names_recur(const Paths& paths, bool also_files, const DataFiles& files) {
   return false;
 }
 
-/// The files of one board follow each other; those of several boards cover the same times.
-bool times_overlap(const Source& one, const Source& other, const DataFiles& files) {
-  const auto first = scan_readings({&one, 1}, DataSpec(), files, ScannedTables::Any),
-             second = scan_readings({&other, 1}, DataSpec(), files, ScannedTables::Any);
-  if (!first || !second || first->times_ms.empty() || second->times_ms.empty()) return false;
-  const auto &a = first->times_ms, &b = second->times_ms;
-  return 2 * (std::min(a.back(), b.back()) - std::max(a.front(), b.front())) >
-         std::min(a.back() - a.front(), b.back() - b.front());
-}
-
 }  // namespace board_paths_detail
 
 std::vector<std::string> find_board_paths(const InitCommand& command, const Format* format,
@@ -100,9 +89,9 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
     are_boards = are_boards || (only_folders &&
                                 names_recur(paths, command.label_from == LabelSource::File, files));
   } else {
-    are_boards = are_boards || named ||
-                 (!paths.empty() && sources.files.size() > 1 &&
-                  times_overlap(sources.files[0], sources.files[1], files));
+    // The files of one board follow each other; those of several boards cover the same times.
+    const auto parallel = std::ranges::count(sources.files, true, &Source::is_parallel);
+    are_boards = are_boards || named || 2 * parallel >= std::ssize(paths);
   }
   return are_boards ? paths : Paths();
 }

@@ -69,6 +69,7 @@ class Collector {
   Status add_file(Reading& reading, const Source& source) {
     auto bytes = ByteStream::open(source.path, reading.files);
     if (!bytes) return bytes.error();
+    reading.source = source;
     const auto table = open_table(reading, *bytes);
     const auto start = table->read_start();
     if (start && start->header.empty()) return {};

@@ -188,6 +188,7 @@ Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& f
     if (!bytes) return bytes.error();
     if (&source == sources.files.data())
       if (const auto ms = interval_of_long_table(source, files)) spec.table.interval_ms = *ms;
+    reading.source = source;
     const auto table = open_table(reading, *bytes);
     const auto start = table->read_start();
     if (start && start->header.empty()) continue;

@@ -6,11 +6,12 @@
 
 namespace signet {
 
-/// Sorts tables by the times of their rows, and sets Source::log. Tables that overlap in time are
-/// those of several loggers: each group of similar names is then tried on its own. Files keep their
-/// order if their rows have no dates, if their names are labels, and in a private job.
+/// Divides tables into as few logs as their times allow, sorts the logs and their files by their
+/// last rows, and sets Source::log, is_parallel and repeated. Tables that overlap in time are one
+/// log only if they have the same rows there. Tables without dates come first, in their given
+/// order. Nothing changes if the names are labels, and in a private job.
 ///
-/// Reads all bytes, but parses only the first and last lines of each file.
+/// Reads only the first and last lines of a file, unless it is compressed or overlaps another.
 void order_by_rows(const DataSpec& spec, const DataFiles& files, std::vector<Source>& sources);
 
 }  // namespace signet

@@ -181,6 +181,7 @@ Result<Sources> find_log(const DataSpec& spec, const std::string& path, Part par
   logs.put_in_order(*all);
   // Without dates, nothing shows that the rows of one file continue those of another.
   while (all->files.size() > 1 && all->files.back().is_history) all->files.pop_back();
+  if (is_one_file) all->files.back().repeated = {};
   return is_one_file && all->files.back().log == 0 ? named : all;
 }
 

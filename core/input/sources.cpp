@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
+#include <span>
 #include <utility>
 
 #include <fnmatch.h>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -33,6 +36,15 @@ bool matches(const std::string& pattern, const std::string& name) {
   return pattern == name || ::fnmatch(pattern.c_str(), name.c_str(), FNM_PERIOD) == 0;
 }
 
+/// True for the folders 2025-05/, May 2025/ and 20250516/, and for 05/ inside such a folder.
+bool is_period(const std::string& folder, const std::string& name) {
+  const auto has_year = [](const std::string& text) {
+    return matches("*[!0-9a-zA-Z]20[0-9][0-9][!2-9a-zA-Z]*", " " + text);
+  };
+  return name.ends_with('/') &&
+         (has_year(name) || (has_year(folder) && matches("*[/=][0-9][0-9]/", "/" + name)));
+}
+
 class Finder {
  public:
   Finder(const Format& format, const ListFolder& list, bool rotated, bool trees)
@@ -56,12 +68,20 @@ class Finder {
     return {};
   }
 
-  Sources finish() && {
-    if (others_ > 0)
+  Sources finish(const std::string& known_file) && {
+    const auto is_known = [&](const std::string& path) {
+      return !known_file.empty() && unrotated(name_part(path)) == unrotated(known_file);
+    };
+    if (!std::ranges::all_of(found_.files, is_known, &Source::path))
+      std::erase_if(found_.files, [&](const Source& file) { return is_known(file.path); });
+    for (auto& [why, paths] : skipped_) {
+      std::erase_if(paths, is_known);
+      if (paths.empty()) continue;
       found_.remarks.push_back(
-          std::to_string(others_) +
-          " files are ignored, because their extensions are not supported for " +
-          std::string(format_.has_columns() ? "tables" : format_.items));
+          printable(paths[0]) +
+          (paths.size() > 1 ? " and " + std::to_string(paths.size() - 1) + " more are" : " is") +
+          " ignored, because " + why);
+    }
     return std::move(found_);
   }
 
@@ -107,9 +127,8 @@ class Finder {
     if (rotated_ || chosen.empty()) chosen.insert(chosen.end(), versions.begin(), versions.end());
     std::erase_if(chosen, [&](const std::string& name) {
       if (!has_other_compression(name)) return false;
-      found_.remarks.push_back(
-          folder + name +
-          " is ignored, because only gzip is supported; decompress it, or recompress it with gzip");
+      skipped_["only gzip is supported; decompress it, or recompress it with gzip"].push_back(
+          folder + name);
       return true;
     });
     sort_oldest_first(chosen);
@@ -148,17 +167,19 @@ class Finder {
     const std::size_t before = found_.files.size();
     const bool named = add_named(folder, format_.train_file, "train", Part::Train);
     const bool allowed = part != Part::Test && !(named && part == Part::Evaluation);
+    if (allowed && named) note_others(folder, before);
     if (allowed && (named || add_unnamed(folder, part))) return {};
     found_.files.resize(before);
     if (!named && format_.has_columns() && !subfolder(folder, {"train/", "training/"}).empty())
       return add_tree(folder, part);
+    if (allowed && format_.has_columns() && add_periods(folder, part, 0)) return {};
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
     if (!allowed || !format_.has_columns()) return error;
-    return with_remedy(
-        std::move(error),
-        "if your tables have another extension, give the path as a pattern, such as " + folder +
-            "*.txt");
+    return with_remedy(std::move(error),
+                       "if your tables have another extension or are in subfolders, give the path "
+                       "as a pattern, such as " +
+                           folder + "*.txt or " + folder + "*/*.csv");
   }
 
   /// Adds train.csv, or else train*.csv.
@@ -178,11 +199,42 @@ class Finder {
   }
 
   bool add_unnamed(const std::string& folder, Part part) {
-    return std::ranges::any_of(format_.endings, [&](std::string_view ending) {
+    const std::size_t before = found_.files.size();
+    const bool any = std::ranges::any_of(format_.endings, [&](std::string_view ending) {
       return add_files(folder, part, [&](const std::string& name) {
         return lower_case(name).ends_with(ending) && !is_test(lower_case(name));
       });
     });
+    if (any) note_others(folder, before);
+    return any;
+  }
+
+  /// Adds the tables in the folders of years, months and days.
+  bool add_periods(const std::string& folder, Part part, std::size_t depth) {
+    if (!listing(folder) || depth == kDepthMax) return false;
+    const std::size_t before = found_.files.size();
+    for (const std::string& name : *listing(folder))
+      if (is_period(folder, name) && !add_unnamed(folder + name, part))
+        add_periods(folder + name, part, depth + 1);
+    if (found_.files.size() > before) note_others(folder, before);
+    return found_.files.size() > before;
+  }
+
+  /// Notes the entries of `folder` that have not given any of the files from `first` on.
+  void note_others(const std::string& folder, std::size_t first) {
+    if (!format_.has_class_names()) return;  // Arrays have their labels in other files.
+    const auto log_of = [](const std::string& name) { return unrotated(with_rotation_last(name)); };
+    std::set<std::string> used;
+    for (const Source& file : std::span(found_.files).subspan(first)) {
+      const std::string rest = file.path.substr(folder.size());
+      used.insert(folder_part(rest).empty() ? unrotated(rest) : rest.substr(0, rest.find('/') + 1));
+    }
+    const std::string why = "Signet has chosen " + printable(found_.files[first].path) +
+                            " and files like it; to read others, give a pattern as the path";
+    for (const std::string& name : *listing(folder))
+      if (may_hold_data(name) && !is_test(lower_case(name)) && !used.contains(unrotated(name)) &&
+          !used.contains(log_of(name)) && folder + name != test_folder_)
+        skipped_[why].push_back(folder + name);
   }
 
   /// The first of these subfolders that exists, in any letter case; "" if none does.
@@ -211,35 +263,36 @@ class Finder {
     if (train.empty() && !test.empty() && subfolders_count(test) == 0 &&
         subfolders_count(folder) > 1)
       test.clear();
-    const std::string items(format_.has_columns() ? "tables" : format_.items);
     if (test.empty() && (part == Part::Test || (part == Part::Evaluation && !train.empty())))
       return error_in({folder + "test"}, ErrorKind::Missing, "there is no such folder",
-                      "put the test " + items + " there, in one subfolder per class");
+                      "put the test " + items_ + " there, in one subfolder per class");
     std::string root = part == Part::Train || test.empty() ? train : test;
     if (root.empty() || part == Part::Unlabelled) root = folder;
     const std::size_t before = found_.files.size();
-    if (auto done = walk(root, "", 0, part == Part::Train ? test : ""); !done) return done;
+    test_folder_ = part == Part::Train ? test : "";
+    if (auto done = walk(root, "", 0); !done) return done;
+    if (found_.files.size() > before && root == train) note_others(folder, before);
     if (found_.files.size() > before) return {};
-    return error_in({root}, ErrorKind::Missing, "there are no " + items,
-                    "use one folder per class, named after the class");
+    return error_in(
+        {root}, ErrorKind::Missing,
+        "there are no " + items_ + (skipped_.empty() ? "" : " (" + skipped_.begin()->first + ")"),
+        "use one folder per class, named after the class");
   }
 
-  Status walk(const std::string& folder, const std::string& label, std::size_t depth,
-              const std::string& skipped) {
+  Status walk(const std::string& folder, const std::string& label, std::size_t depth) {
     const auto& names = listing(folder);
     if (!names) return names.error();
     for (const std::string& name : *names) {
-      if (is_system_file(name) || folder + name == skipped) continue;
-      if (name.ends_with('/')) {
-        if (depth == kDepthMax) continue;
-        if (auto done = walk(folder + name, depth == 0 ? name.substr(0, name.size() - 1) : label,
-                             depth + 1, skipped);
-            !done)
-          return done;
+      if (is_system_file(name) || folder + name == test_folder_) continue;
+      if (name.ends_with('/') && depth == kDepthMax) {
+        skipped_["only 8 levels of folders are read; move the files up"].push_back(folder + name);
+      } else if (name.ends_with('/')) {
+        const std::string own = depth == 0 ? name.substr(0, name.size() - 1) : label;
+        if (auto done = walk(folder + name, own, depth + 1); !done) return done;
       } else if (format_.has_ending(name)) {
         found_.files.push_back({folder + name, label});
-      } else if (depth > 0) {
-        ++others_;
+      } else if (depth > 0 || may_hold_data(name)) {
+        skipped_["the extension is not supported for " + items_].push_back(folder + name);
       }
     }
     return {};
@@ -250,7 +303,8 @@ class Finder {
   bool rotated_, trees_;
   std::map<std::string, Result<Names>> listings_;
   Sources found_;
-  std::size_t others_ = 0;
+  std::string items_{format_.has_columns() ? "tables" : format_.items}, test_folder_;
+  std::map<std::string, Names> skipped_;  // paths by the reason
 };
 
 }  // namespace sources_detail
@@ -270,13 +324,9 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
                                 spec.table.label_from != LabelSource::Column);
   for (const std::string& path : paths)
     if (auto added = finder.add(path, part); !added) return added.error();
-  Sources found = std::move(finder).finish();
-  if (found.files.size() > 1 && !spec.series.known_file.empty()) {
-    const auto is_known = [&](const Source& file) {
-      return unrotated(name_part(file.path)) == unrotated(spec.series.known_file);
-    };
-    if (!std::ranges::all_of(found.files, is_known)) std::erase_if(found.files, is_known);
-  }
+  Sources found = std::move(finder).finish(spec.series.known_file);
+  if ((*known)->file_is_sample && spec.table.label_from == LabelSource::File)
+    for (Source& file : found.files) file.label = label_of_file(file.path, spec.class_names);
   return found;
 }
 

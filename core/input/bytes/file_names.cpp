@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/data/names.hpp"
+#include "core/input/bytes/composed_text.hpp"
 
 namespace signet {
 namespace {
@@ -80,6 +81,28 @@ bool is_system_file(const std::string& name) {
       {"thumbs.db", "ehthumbs.db", "desktop.ini", "@eadir/", "#recycle/", "$recycle.bin/",
        "__macosx/", "lost+found/", "__pycache__/", "system volume information/"});
   return name.starts_with('.') || std::ranges::count(names, lower_case(name)) > 0;
+}
+
+bool may_hold_data(const std::string& name) {
+  constexpr auto endings = std::to_array<std::string_view>(
+      {".toml", ".safetensors", ".onnx", ".md", ".labels", ".py", ".sh"});
+  return !is_system_file(name) &&
+         std::ranges::none_of(endings, [&](auto ending) { return name.ends_with(ending); });
+}
+
+std::string label_of_file(const std::string& path, const std::vector<std::string>& classes) {
+  const auto is_class = [&](const std::string& text) {
+    return std::ranges::count(classes, lower_case(composed(text)), lower_case) > 0;
+  };
+  std::string name = name_part(path);
+  for (std::size_t end = 0; !is_class(name) && (end = name.rfind('.')) != std::string::npos;)
+    name.resize(end);
+  while (!is_class(name)) {
+    const std::size_t end = name.find_last_not_of("0123456789");
+    if (end == std::string::npos || end == 0 || name.find_first_of("_- ", end) != end) break;
+    name.resize(end);
+  }
+  return name;
 }
 
 std::string unrotated(const std::string& name) {

@@ -18,6 +18,13 @@ bool has_other_compression(const std::string& name);
 /// True for files and folders that operating systems, cameras and network drives create.
 bool is_system_file(const std::string& name);
 
+/// False for these, and for jobs, models, notes and scripts.
+bool may_hold_data(const std::string& name);
+
+/// "walk" for walk.csv, walk.3f2a.csv, walk_01.csv and "walk 2024-05-31.csv". A class of the job
+/// keeps its number, as in fan_1.csv.
+std::string label_of_file(const std::string& path, const std::vector<std::string>& classes);
+
 /// The name before logrotate appended ".1", "-20240531" or ".2.gz".
 std::string unrotated(const std::string& name);
 

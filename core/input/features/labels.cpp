@@ -21,23 +21,6 @@ namespace {
 constexpr std::string_view kClassesExample = R"(["off", "on"])";
 constexpr std::size_t kSpellingsMax = std::size_t{1} << 17;
 
-/// "walk" for walk.csv, walk.3f2a.csv, walk_01.csv and "walk 2024-05-31.csv". A class of the job
-/// keeps its number, as in fan_1.csv.
-std::string label_of_file(const std::string& path, const std::vector<std::string>& classes) {
-  const auto is_class = [&](const std::string& text) {
-    return std::ranges::count(classes, lower_case(composed(text)), lower_case) > 0;
-  };
-  std::string name = name_part(path);
-  for (std::size_t end = 0; !is_class(name) && (end = name.rfind('.')) != std::string::npos;)
-    name.resize(end);
-  while (!is_class(name)) {
-    const std::size_t end = name.find_last_not_of("0123456789");
-    if (end == std::string::npos || end == 0 || name.find_first_of("_- ", end) != end) break;
-    name.resize(end);
-  }
-  return name;
-}
-
 std::string name_the_classes(std::string_view example) {
   return "to use the same class names on every board, list them in the job, as in classes = " +
          std::string(example) + ", or set classes = \"gather\"";

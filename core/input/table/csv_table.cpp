@@ -341,6 +341,12 @@ Result<TableStart> CsvTable::read_start() {
                    .separator = separator_,
                    .rows_expected = rows_expected_,
                    .is_whole = is_whole_};
+  repeated_ = reading_.source.repeated;
+  if (!repeated_.file.empty())
+    reading_.remark({start.file}, repeated_.file + " has " +
+                                      std::to_string(std::ranges::count(repeated_.lines, true)) +
+                                      " of its rows, too; they count once");
+  if (repeated_.are_all) return start;
   const bool json = is_json_ && (!lines_.empty() || first_problem_);
   if (json || (!lines_.empty() && !reading_.spec.table.header.empty() && lacks_header())) {
     const Status taken = json ? take_json_header(start) : take_given_header(start);
@@ -399,7 +405,9 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   CsvRecord record;
   auto more = splitter.next(record);
   for (; more && *more; more = splitter.next(record)) {
-    if (record.line <= header_line_ || (growing_ && record.unfinished)) continue;
+    if (record.line <= header_line_ || repeated_.has(record.line) ||
+        (growing_ && record.unfinished))
+      continue;
     if (has_sections_ && !reading_.options.is_followed && !record.fields.empty() &&
         record.fields[0] == "time") {
       reading_.remark({bytes_.name(), record.line}, "another table begins here, and is ignored");

@@ -14,7 +14,7 @@
 namespace signet {
 
 /// A file or pipe of CSV or JSON lines as it is written, in any encoding. It keeps one piece in
-/// memory.
+/// memory. It skips the repeated rows of Reading::source.
 class CsvTable final : public Table {
  public:
   CsvTable(Reading& reading, ByteStream& bytes);
@@ -54,6 +54,7 @@ class CsvTable final : public Table {
   std::unique_ptr<CsvReader> csv_;  // one of these two splits the records
   std::unique_ptr<JsonLines> json_;
   Cells json_columns_;
+  RepeatedRows repeated_;
   std::optional<Error> first_problem_;  // of the first lines
   char separator_ = ',';
   std::size_t header_line_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -30,14 +31,13 @@ class PieceReader {
   /// Returns data as soon as there are some.
   Result<Bytes> read(std::size_t most) {
     if (!wait_for_input()) return Bytes();
-    Bytes piece(most);
-    ssize_t count = 0;
-    do {
-      count = ::read(fd_, piece.data(), piece.size());
-    } while (count < 0 && errno == EINTR);
-    if (count < 0) return system_error(errno, name_, "cannot be read");
-    piece.resize(static_cast<std::size_t>(count));
-    return piece;
+    return filled(most, [&](Bytes& piece) { return ::read(fd_, piece.data(), piece.size()); });
+  }
+
+  Result<Bytes> read_at(std::uint64_t offset, std::size_t most) const {
+    return filled(most, [&](Bytes& piece) {
+      return ::pread(fd_, piece.data(), piece.size(), static_cast<off_t>(offset));
+    });
   }
 
   /// At first it waits a moment, so that a file in a pipe is read like the file itself.
@@ -53,6 +53,17 @@ class PieceReader {
   }
 
  private:
+  Result<Bytes> filled(std::size_t most, const std::function<ssize_t(Bytes&)>& fill) const {
+    Bytes piece(most);
+    ssize_t count = 0;
+    do {
+      count = fill(piece);
+    } while (count < 0 && errno == EINTR);
+    if (count < 0) return system_error(errno, name_, "cannot be read");
+    piece.resize(static_cast<std::size_t>(count));
+    return piece;
+  }
+
   /// Returns false if the reader of our output has closed it.
   bool wait_for_input() const {
     std::array<pollfd, 2> ends = {{{fd_, POLLIN, 0}, {STDOUT_FILENO, 0, 0}}};
@@ -78,7 +89,9 @@ Result<OpenedFile> open_data_file(const std::string& path) {
   advise_sequential(fd);
   const auto size = static_cast<std::uint64_t>(about.st_size);
   const auto piece = static_cast<std::size_t>(std::clamp<std::uint64_t>(size, 4096, file_piece));
-  return OpenedFile{size, [reader, piece] { return reader->read(piece); }};
+  return OpenedFile{.size = size,
+                    .next = [reader, piece] { return reader->read(piece); },
+                    .read_at = std::bind_front(&PieceReader::read_at, reader)};
 }
 
 }  // namespace

@@ -7,4 +7,5 @@ signet_add_tests(input SOURCES
   derived/statistics_test.cpp features/row_interval_test.cpp derived/changes_test.cpp derived/curves_test.cpp
   LINK signet::core_input signet::platform signet_made_pictures ZLIB::ZLIB)
 signet_add_tests(resampling SOURCES resampling/resampling_test.cpp LINK signet::core_input)
+signet_add_tests(log_files SOURCES log_order_test.cpp LINK signet::core_input)
 signet_add_tests(independent_rows SOURCES independent_rows_test.cpp LINK signet::core_input signet::job ZLIB::ZLIB)

@@ -76,8 +76,8 @@ TEST_CASE("files that systems create beside pictures are ignored", "[data][pictu
   const auto data = load_dataset(spec_of({"b", "a"}), "d", Part::Train, files_of(disk));
   CHECK(labels_of(data) == std::map<int, int>{{1, 1}, {2, 0}});
   CHECK(data->notes().remarks ==
-        std::vector<std::string>{
-            "2 files are ignored, because their extensions are not supported for pictures"});
+        std::vector<std::string>{"d/a/notes.txt and 1 more are ignored, because the extension is "
+                                 "not supported for pictures"});
 }
 
 TEST_CASE("names of folders match in any encoding", "[data][pictures]") {
