@@ -132,6 +132,8 @@ void add_init_command(CommandLine& line) {
                  "Number of consecutive rows that form one sample; useful for vibration data");
   command.option("--interval", options->interval, "TIME",
                  "Combine the readings in each interval of this length into one row");
+  command.option("--time-from", into.time_from, "TEXT",
+                 "Build each row's time from columns, as in '{date} {hour}:00'");
   command.flag("--boards", into.boards,
                "Treat each file or subfolder in DATA as the data of one board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");

@@ -14,7 +14,7 @@ namespace signet {
 /// Command line of `signet init`. It names at most one task: a label, targets or anomalies.
 struct InitCommand {
   std::string data;
-  std::optional<std::string> label, group, backbone, name;
+  std::optional<std::string> label, group, backbone, name, time_from;
   LabelSource label_from = LabelSource::Column;
   std::vector<std::string> targets, ignored;
   SeriesSpec forecast;  ///< has only the steps, if the targets are a forecast
@@ -34,6 +34,8 @@ struct InitCommand {
     return std::accumulate(forecast.earlier_steps.begin(), forecast.earlier_steps.end(),
                            forecast.ahead_ms, [](auto a, auto b) { return std::gcd(a, b); });
   }
+  bool needs_dates() const { return forecast.ahead_ms > 0 || interval_ms > 0; }
+  bool needs_order() const { return forecasts() || anomalies || window > 0 || interval_ms > 0; }
   bool classifies() const { return label || label_from != LabelSource::Column; }
   bool has_task() const { return classifies() || !targets.empty() || anomalies; }
 };

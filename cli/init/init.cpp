@@ -15,8 +15,10 @@
 #include "cli/init/media_job.hpp"
 #include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
+#include "cli/init/time_spelling.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/config/text.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/settings/media_words.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -45,6 +47,7 @@ Result<Sources> sources_of(const InitCommand& command, const Format& format,
   DataSpec spec;
   spec.format = format.name;
   if (format.has_columns()) spec.table.label_from = command.label_from;
+  spec.table.time_from = command.time_from.value_or("");
   spec.series.known_file = name_part(command.known_file.value_or(""));
   auto sources = find_sources(spec, {command.data}, Part::Train, files.list);
   if (sources) order_by_rows(spec, files, sources->files);
@@ -144,10 +147,25 @@ std::string misuse_of(const InitCommand& command, const Format& format) {
   return "";
 }
 
+Result<JobDraft> draft_with_times(InitCommand command, const std::vector<Sources>& boards,
+                                  const DataFiles& files, Findings& findings) {
+  const auto times = find_time_spelling(command, boards[0], files);
+  if (!times) return times.error();
+  if (!times->doubt.empty() && command.needs_dates())
+    return Error{ErrorKind::Mismatch, times->doubt};
+  command.time_from = times->time_from;
+  auto draft = draft_table_job(command, boards, files, findings);
+  if (!times->doubt.empty()) findings.warnings.push_back(times->doubt);
+  if (!draft || times->time_from.empty()) return draft;
+  draft->data.push_back({"time_from", config::toml_text(times->time_from)});
+  findings.lines.push_back("the time of a row is " + printable(times->time_from));
+  return draft;
+}
+
 Result<JobDraft> draft_job(const InitCommand& command, const FoundBoards& found,
                            const DataFiles& files, Findings& findings) {
   const Format& format = *found.format;
-  if (format.has_columns()) return draft_table_job(command, found.sources, files, findings);
+  if (format.has_columns()) return draft_with_times(command, found.sources, files, findings);
   Sources all;
   for (const Sources& board : found.sources) {
     all.files.insert(all.files.end(), board.files.begin(), board.files.end());

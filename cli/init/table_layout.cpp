@@ -123,6 +123,7 @@ class LayoutFinder {
   Result<TableSurvey> survey() && {
     if (auto found = find_header(boards_[0].files.at(0), files_, named_, spec_); !found)
       return found.error();
+    spec_.table.time_from = command_.time_from.value_or("");
     spec_.series.group_column = command_.group.value_or("");
     if (spec_.table.header.empty()) {
       const auto kind = take_devices_of_sensors() ? ScannedTables::Devices : ScannedTables::Long;

@@ -5,7 +5,7 @@ add_library(signet_data STATIC
   derived/changes.cpp derived/derived_names.cpp derived/logarithms.cpp derived/patterns.cpp derived/spectrum.cpp
   derived/statistics.cpp
   holdout/holdout.cpp holdout/stretches.cpp holdout/window_holdout.cpp
-  settings/keys.cpp settings/spec.cpp settings/steps.cpp)
+  settings/keys.cpp settings/spec.cpp settings/steps.cpp settings/time_pattern.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 # Sounds and vibrations spend their time in these files.

@@ -4,6 +4,7 @@
 
 #include "core/base/check.hpp"
 #include "core/data/settings/media_words.hpp"
+#include "core/data/settings/time_pattern.hpp"
 
 namespace signet {
 namespace keys_detail {
@@ -274,6 +275,16 @@ std::vector<DataKey> make_keys() {
        .help = "With \"whole\", each file or group is one sample. It is brought to the length of "
                "data.window, and its statistics include patterns.",
        .example = R"("whole")"},
+      {.path = "data.time_from",
+       .type = Text{&TableSpec::time_from,
+                    {"a text with the names of columns in braces",
+                     [](std::string_view text) { return TimePattern::parse(text).has_value(); }}},
+       .formats = {"csv"},
+       .since = 6,
+       .changes_inputs = true,
+       .help = "Builds each row's time from several columns, which then are no inputs. Write "
+               "{NAME:hhmm} or {NAME:hhmmss} for a clock without colons.",
+       .example = R"("{date} {hour}:00")"},
       {.path = "data.sound",
        .type = Table{},
        .formats = {"audio"},

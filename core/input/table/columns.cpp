@@ -65,6 +65,7 @@ class ColumnFinder {
               : "list the words of at least one category in data.categories");
     columns_.has_rows = true;
     note_unused();
+    note_unread_clock();
     return std::move(columns_);
   }
 
@@ -330,6 +331,24 @@ class ColumnFinder {
     if (!columns_.times.empty() || spec_.series.time_features.empty()) return {};
     return mismatch("data.time needs the time of each row, but no column holds times",
                     "name the time column in data.time_column");
+  }
+
+  void note_unread_clock() {
+    const auto has_clock = [this](std::size_t i) { return contents_[i].has_clock; };
+    if (!is_series() || columns_.times.empty() || start_.below.size() < 2) return;
+    const Cells &first = start_.below[0].cells, &second = start_.below[1].cells;
+    const std::size_t date = columns_.times[0],
+                      width = std::min({names_.size(), first.size(), second.size()});
+    for (std::size_t i = 0; i < width && date < width; ++i) {
+      const bool is_unread = std::ranges::any_of(columns_.times, has_clock)
+                                 ? lower_case(first[i]) == "am" || lower_case(first[i]) == "pm"
+                                 : first[date] == second[date] && first[i] != second[i] &&
+                                       names_time_of_day(names_[i]);
+      if (is_unread)
+        reading_.remark("column " + quoted_text(names_[i]) +
+                        " seems to belong to the time of a row, but is not read as such; set "
+                        "data.time_from, as signet init does");
+    }
   }
 
   void note_unused() {

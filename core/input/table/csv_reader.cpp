@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include <fnmatch.h>
+
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -12,6 +14,12 @@ namespace {
 
 bool is_line_end(char c) {
   return c == '\n' || c == '\r';
+}
+
+/// True for the comma in "12:00:00,123 21.5", as Python's logging writes it.
+bool begins_milliseconds(std::string_view text, std::size_t at) {
+  return text[at] == ',' && at > 6 && text[at - 3] == ':' && text[at - 6] == ':' &&
+         ::fnmatch(",[0-9][0-9][0-9][] ][- 0-9]", std::string(text.substr(at, 6)).c_str(), 0) == 0;
 }
 
 /// The largest number of lines with the same count of `separator`. This excludes decimal commas,
@@ -27,7 +35,8 @@ std::size_t lines_separated_by(char separator, std::string_view text) {
     for (char before = 0; at < text.size() && !is_line_end(text[at]); before = text[at++]) {
       quoted = quoted != (text[at] == '"');
       const bool padding = separator == '\t' && (before == ',' || before == ';');
-      count += text[at] == separator && !quoted && !padding ? 1 : 0;
+      count +=
+          text[at] == separator && !quoted && !padding && !begins_milliseconds(text, at) ? 1 : 0;
     }
     ++lines;
     if (count > 0 && !comment) best = std::max(best, ++lines_with[count]);
@@ -145,7 +154,7 @@ CsvReader::Split CsvReader::split_at_spaces(CsvRecord& record, std::size_t& at,
     }
     const std::size_t first = std::exchange(at, text.find_first_of(" \t\r\n", at));
     const std::string_view field = text.substr(first, at - first);
-    const bool is_time = joins_times_ && looks_like_time(field);
+    const bool is_time = joins_times_ && looks_like_time(field.substr(field[0] == '[' ? 1 : 0));
     const bool has_clock = is_time && field.find(':') != std::string_view::npos;
     if (before != std::string::npos && (has_clock || text[before] == '#')) {
       record.fields.back() = text.substr(before, at - before);

@@ -336,6 +336,13 @@ Status CsvTable::take_json_header(TableStart& start) {
 }
 
 Result<TableStart> CsvTable::read_start() {
+  auto start = find_start();
+  if (start)
+    if (auto begun = times_.begin(reading_, *start); !begun) return begun.error();
+  return start;
+}
+
+Result<TableStart> CsvTable::find_start() {
   if (auto read = read_first_lines(); !read) return read.error();
   TableStart start{.file = bytes_.name(),
                    .separator = separator_,
@@ -413,6 +420,7 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
       reading_.remark({bytes_.name(), record.line}, "another table begins here, and is ignored");
       return false;
     }
+    times_.join(record.fields);
     if (auto visited = visit(record); !visited) return visited.error();
   }
   if (!more) return more;

@@ -10,6 +10,7 @@
 
 #include "core/input/table/json_lines.hpp"
 #include "core/input/table/table.hpp"
+#include "core/input/table/time_joiner.hpp"
 
 namespace signet {
 
@@ -29,6 +30,7 @@ class CsvTable final : public Table {
   Result<bool> read_some(const VisitRecord& visit);
 
  private:
+  Result<TableStart> find_start();
   Status read_piece();
   Status read_first_lines();
   Result<bool> split_first_lines();
@@ -54,6 +56,7 @@ class CsvTable final : public Table {
   std::unique_ptr<CsvReader> csv_;  // one of these two splits the records
   std::unique_ptr<JsonLines> json_;
   Cells json_columns_;
+  TimeJoiner times_;
   RepeatedRows repeated_;
   std::optional<Error> first_problem_;  // of the first lines
   char separator_ = ',';

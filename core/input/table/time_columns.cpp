@@ -67,6 +67,15 @@ bool names_time(const std::string& name) {
              parts, [&](const char* part) { return lower.find(part) != std::string::npos; });
 }
 
+bool names_time_of_day(const std::string& name) {
+  constexpr std::array parts = {"time", "hour", "clock", "hhmm", "zeit", "stunde", "hora", "heure"};
+  const std::string lower = lower_case(name);
+  return lower == "hr" || lower == "hh" || lower == "h" ||
+         std::ranges::any_of(parts, [&](const char* part) {
+           return lower.starts_with(part) || lower.ends_with(part);
+         });
+}
+
 ColumnContent column_content(const std::string& name, const std::vector<std::string_view>& cells,
                              DateOrder dates) {
   constexpr std::size_t enough_numbers = 8;

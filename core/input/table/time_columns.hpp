@@ -28,6 +28,8 @@ Error ambiguous_date(std::string_view cell);
 Error date_against_order(std::string_view cell);
 
 bool names_time(const std::string& name);
+/// True for names such as "hour", "Time (24h)" and "local_time".
+bool names_time_of_day(const std::string& name);
 
 /// Numbers are times only if the name of the column suggests it, and most of them are Unix times,
 /// or all from some row on, as when a clock is set.

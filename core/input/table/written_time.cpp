@@ -92,7 +92,8 @@ bool read_date(TimeTokens tokens, DateOrder order, const TimeToken* late_year, W
     return set_date(date / 10000, date / 100 % 100, date % 100, time);
   }
   const bool three = tokens.size() == 5 && tokens[1].text == tokens[3].text &&
-                     (tokens[1].is('-') || tokens[1].is('/') || tokens[1].is('.'));
+                     (tokens[1].is('-') || tokens[1].is('/') || tokens[1].is('.') ||
+                      (tokens[1].is(':') && tokens[0].is_number(4, 4)));
   if (!three || !tokens[2].is_number(1, 2)) return false;
   const TimeToken &first = tokens[0], &second = tokens[2], &third = tokens[4];
   if (first.is_number(4, 4) && third.is_number(1, 2))
@@ -138,25 +139,38 @@ bool read_offset(TimeTokens& rest, WrittenTime& time) {
   return true;
 }
 
-/// 12:30 or 12:30:15.5, with an optional suffix. `rest` gets the remaining tokens.
+/// The number of tokens of AM or p.m. at the start; 0 if there is none.
+std::size_t length_of_half_day(TimeTokens tokens) {
+  if (tokens.empty() || !(tokens[0].begins("a") || tokens[0].begins("p"))) return 0;
+  if (tokens[0].begins("am") || tokens[0].begins("pm")) return 1;
+  return tokens.size() > 3 && tokens[1].is('.') && tokens[2].begins("m") && tokens[3].is('.') ? 4
+                                                                                              : 0;
+}
+
+/// 11 PM, 12:30 or 12:30:15.5, with an optional suffix. `rest` gets the remaining tokens.
 bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
-  std::size_t next = 3;
+  const bool has_minutes = !tokens[1].is_word();
+  std::size_t next = has_minutes ? 3 : 1;
   int second = 0;
   const auto has = [&](std::size_t count) { return tokens.size() >= next + count; };
-  if (has(2) && tokens[next].text == tokens[1].text && tokens[next + 1].is_number(1, 2)) {
+  if (has_minutes && has(2) && tokens[next].text == tokens[1].text &&
+      tokens[next + 1].is_number(1, 2)) {
     second = tokens[next + 1].number;
     next += 2;
   }
-  if (!set_clock(tokens[0].number, tokens[2].number, second, time)) return false;
-  if (has(2) && (tokens[next].is('.') || tokens[next].is(',')) && tokens[next + 1].is_digits()) {
+  if (!set_clock(tokens[0].number, has_minutes ? tokens[2].number : 0, second, time)) return false;
+  if (has(2) &&
+      (tokens[next].is('.') || tokens[next].is(',') ||
+       (tokens[next].is(':') && tokens[next + 1].is_number(3, 6))) &&
+      tokens[next + 1].is_digits()) {
     time.clock_ms += fraction_ms(tokens[next + 1].text);
     next += 2;
   }
-  if (has(1) && (tokens[next].begins("am") || tokens[next].begins("pm"))) {
-    const int hour = tokens[0].number;
-    if (hour < 1 || hour > 12) return false;
-    time.clock_ms += (hour == 12 ? -12 : 0) * kHour + (tokens[next].begins("pm") ? 12 : 0) * kHour;
-    ++next;
+  if (const std::size_t length = length_of_half_day(tokens.subspan(next)); length > 0) {
+    const int hour = tokens[0].number, meant = hour % 12 + (tokens[next].begins("p") ? 12 : 0);
+    if (hour != meant && (hour < 1 || hour > 12)) return false;  // Some scripts write 23:00 PM.
+    time.clock_ms += (meant - hour) * kHour;
+    next += length;
   }
   rest = tokens.subspan(next);
   if (!read_offset(rest, time)) return false;
@@ -204,12 +218,17 @@ bool read_digits(std::string_view text, DateOrder order, WrittenTime& time) {
 /// digit, and after one, dashes or points may stand for the colons, as in the names of files.
 std::size_t find_clock(TimeTokens tokens) {
   constexpr std::size_t kOfDate = 5;
+  // Cameras write 2024:05:31.
+  const std::size_t first =
+      tokens.size() >= kOfDate && tokens[0].is_number(4, 4) && tokens[1].is(':') ? kOfDate : 0;
   for (const std::string_view marks : {":", "-._"})
-    for (std::size_t at = marks == ":" ? 0 : kOfDate; at + 2 < tokens.size(); ++at)
+    for (std::size_t at = marks == ":" ? first : kOfDate; at + 2 < tokens.size(); ++at)
       if (tokens[at].is_number(1, 2) &&
           marks.find(tokens[at + 1].text[0]) != std::string_view::npos &&
           tokens[at + 2].is_number(marks == ":" && tokens.size() >= kOfDate + 3 ? 1 : 2, 2))
         return at;
+  for (std::size_t at = 1; at + 1 < tokens.size(); ++at)
+    if (tokens[at].is_number(1, 2) && length_of_half_day(tokens.subspan(at + 1)) > 0) return at;
   return tokens.size();
 }
 
@@ -231,7 +250,7 @@ bool read_time(TimeTokens tokens, DateOrder order, WrittenTime& time) {
   TimeTokens date = tokens.first(clock), rest;
   if (!read_clock(tokens.subspan(clock), rest, time)) return false;
   while (!date.empty() && (date.back().is(',') || date.back().is('-') || date.back().is('_') ||
-                           date.back().is('T') || date.back().is('t')))
+                           date.back().is('T') || date.back().is('t') || date.back().text == "at"))
     date = date.first(date.size() - 1);
   if (clock == 0 && rest.size() > 1) return read_date(rest, order, nullptr, time);
   if (clock > 0 && date.empty() && tokens[0].is('-')) return false;  // a negative duration
@@ -258,6 +277,9 @@ std::string hours_and_minutes(std::int32_t ms) {
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
   constexpr std::size_t length_max = 48;
   text = text.substr(0, text.find(" to "));  // A period has the time of its start.
+  // Brackets enclose a time or, in Java, the name of the zone after it.
+  if (text.ends_with(']'))
+    text = text[0] == '[' ? text.substr(1, text.size() - 2) : text.substr(0, text.find('['));
   // JavaScript appends the name of the time zone, in the user's language.
   if (text.ends_with(')') && text.find("GMT") < text.find(" ("))
     text = text.substr(0, text.find(" ("));

@@ -29,8 +29,9 @@ struct WrittenTime {
 /// Parses dates and times in common formats: ISO 8601 (2024-05-31T12:00:00.5+02:00,
 /// 20240531T100000Z), 31.5.2024 12:00, 31/05/24, 5/31/2024 12:30 PM, 31-May-2024, May 31, 2024,
 /// Fri, 31 May 2024 12:00:00 GMT, Fri May 31 2024 14:00:00 GMT+0200 (CEST), the forms of scripts
-/// (12:00:00 31/05/2024, 2024/5/31 12:0:0, 2024-05-31_12-00-00, 20240531120000), and times of day.
-/// `order` determines the day of 05/06/2024. None for other texts.
+/// (12:00:00 31/05/2024, 2024/5/31 12:0:0, 2024-05-31_12-00-00, 20240531120000, [2024-05-31
+/// 12:00:00,123], 2024:05:31 12:00:00, May 31, 2024 at 2 p.m.), and times of day. `order`
+/// determines the day of 05/06/2024. None for other texts.
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order = DateOrder::Unknown);
 
 /// Converts a number of seconds, milliseconds, microseconds or nanoseconds since 1970 (UTC). None

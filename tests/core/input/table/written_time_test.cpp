@@ -20,12 +20,29 @@ WrittenTime require_time(const std::string& text, DateOrder order = DateOrder::U
 
 TEST_CASE("one moment is read in the forms in which people and programs write it",
           "[core][data][time]") {
-  for (const char* text :
-       {"2024-05-31 14:05:00", "2024-05-31T14:05:00Z", "2024-05-31T14:05:00.000+02:00",
-        "20240531T140500Z", "2024/05/31 14:05", "31.05.2024 14:05", "31.5.24, 14:05:00",
-        "31/05/2024 14:05", "5/31/2024 2:05 PM", "05/31/24 02:05:00pm", "31-May-2024 14:05:00",
-        "May 31, 2024 2:05 PM", "Fri, 31 May 2024 14:05:00 GMT", "Fri May 31 14:05:00 2024",
-        "2024-05-31 14:05:00 CEST", "2024-05-31_14:05:00"}) {
+  for (const char* text : {"2024-05-31 14:05:00",
+                           "2024-05-31T14:05:00Z",
+                           "2024-05-31T14:05:00.000+02:00",
+                           "20240531T140500Z",
+                           "2024/05/31 14:05",
+                           "31.05.2024 14:05",
+                           "31.5.24, 14:05:00",
+                           "31/05/2024 14:05",
+                           "5/31/2024 2:05 PM",
+                           "05/31/24 02:05:00pm",
+                           "31-May-2024 14:05:00",
+                           "May 31, 2024 2:05 PM",
+                           "Fri, 31 May 2024 14:05:00 GMT",
+                           "Fri May 31 14:05:00 2024",
+                           "2024-05-31 14:05:00 CEST",
+                           "2024-05-31_14:05:00",
+                           "[2024-05-31 14:05:00,000]",
+                           "2024:05:31 14:05:00",
+                           "May 31, 2024 at 02:05PM",
+                           "2024-05-31 2:05 p. m.",
+                           "2024-05-31 14:05:00 PM",
+                           "2024-05-31 14:05:00:000",
+                           "2024-05-31T14:05+02:00[Europe/Berlin]"}) {
     const WrittenTime time = require_time(text);
     CHECK(time.day == kDay);
     CHECK_FALSE(time.is_ambiguous());
@@ -44,7 +61,8 @@ TEST_CASE("midnight and noon are 12 AM and 12 PM", "[core][data][time]") {
 TEST_CASE("texts that are not times are refused", "[core][data][time]") {
   for (const char* text :
        {"", "12.5", "-200", "1.2.3", "192.168.1.10", "2024-13-41", "2024-02-30", "hello", "1,234.5",
-        "99:99", "12:60", "1717156800", "Maybe 12", "2024-05-31 12:00:00 and 7 more"}) {
+        "99:99", "12:60", "1717156800", "Maybe 12", "2024-05-31 14:05 AM", "2024-05-31 0:05 PM",
+        "11 PM", "[1, 2]", "2024-05-31 12:00:00 and 7 more"}) {
     INFO(text);
     CHECK_FALSE(parse_time(text));
   }
