@@ -28,6 +28,8 @@
 #include "core/input/load.hpp"
 #include "core/input/log_order.hpp"
 #include "core/input/sizes.hpp"
+#include "core/input/table/json_lines.hpp"
+#include "core/input/table/other_files.hpp"
 #include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
@@ -54,6 +56,23 @@ Result<Sources> sources_of(const InitCommand& command, const Format& format,
   return sources;
 }
 
+/// Why the first file below `folder` that may hold data is no table; "" if its contents do not say.
+std::string cause_in_folder(const std::string& folder, const DataFiles& files, int levels = 3) {
+  const auto names = files.list(folder);
+  if (!names || levels == 0) return "";
+  const auto name = std::ranges::find_if(*names, may_hold_data);
+  if (name == names->end()) return "";
+  const std::string path = folder + *name;
+  if (path.ends_with('/')) return cause_in_folder(path, files, levels - 1);
+  std::error_code unknown;
+  if (!std::filesystem::is_regular_file(path, unknown)) return "";
+  const auto bytes = ByteStream::open(path, files);
+  if (!bytes) return bytes.error().message;
+  auto kind = other_kind_of_export(bytes->start());
+  if (!kind && !begins_json_line(bytes->start())) kind = other_kind_of_file(bytes->start());
+  return kind ? fmt::format("{}: is {}; {}", path, kind->name, kind->remedy) : "";
+}
+
 /// The format with the most files in a folder; a table if the command names its columns.
 Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& files) {
   FoundData best;
@@ -69,6 +88,8 @@ Result<FoundData> find_in_folder(const InitCommand& command, const DataFiles& fi
     if (sources->files.size() > rivals) best = {&format, *std::move(sources)};
   }
   if (best.format != nullptr) return best;
+  if (std::string cause = cause_in_folder(as_folder(command.data), files); !cause.empty())
+    return Error{ErrorKind::Missing, std::move(cause)};
   return Error{ErrorKind::Missing,
                command.data +
                    ": contains no tables, sounds or photos; give the data of one board, or a "

@@ -12,39 +12,11 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/interval_table.hpp"
+#include "core/input/table/other_files.hpp"
 #include "core/input/table/reading_columns.hpp"
 
 namespace signet {
 namespace {
-
-struct OtherKind {
-  std::string_view name, remedy;
-};
-
-/// Recognises files that are no tables.
-std::optional<OtherKind> other_kind_of_file(std::string_view text) {
-  constexpr OtherKind sheet{"a spreadsheet or an archive", "save the table as CSV"},
-      packed{"compressed in a format other than gzip", "decompress it"};
-  constexpr std::pair<std::string_view, OtherKind> kinds[] = {
-      {"PK\x03\x04", sheet},
-      {"\xD0\xCF\x11\xE0", sheet},
-      {"\3757zXZ", packed},
-      {"\x28\xB5\x2F\xFD", packed},
-      {"BZh91AY", packed},
-      {"SQLite format", {"a database", "export the table as CSV"}},
-      {"PAR1\x15", {"a Parquet file", "export it as CSV"}}};
-  for (const auto& [start, kind] : kinds)
-    if (text.starts_with(start)) return kind;
-  const std::size_t brace = text.find_first_not_of("[ \t\r\n");
-  if (brace == std::string_view::npos || text[brace] != '{') return std::nullopt;
-  const std::size_t quote = text.find_first_not_of(" \t\r\n", brace + 1);
-  if (quote == std::string_view::npos || text[quote] != '"') return std::nullopt;
-  return OtherKind{
-      "JSON, but not one object per line",
-      text.find('[') < brace
-          ? "convert it, as with jq -c '.[]'"
-          : "convert its longest list, as with jq -c '[.. | arrays] | max_by(length)[]'"};
-}
 
 /// True for a single column with cells such as "20.5 47.1".
 bool has_spaces_as_separators(std::span<const TableLine> lines) {
@@ -91,7 +63,8 @@ Result<bool> CsvTable::split_first_lines(RecordSplitter& splitter) {
        count < kFirstLines && (count < lines_min || splitter.position() < kFirstBytes); ++count) {
     auto more = splitter.next(record);
     if (!more || !*more) return more;
-    if (!first_problem_ && record.problem && !record.unfinished)
+    if (!first_problem_ && record.problem &&
+        (!record.unfinished || (is_json_ && text_.size() > kJsonColumnsMax)))
       first_problem_ = with_place({bytes_.name(), record.line}, *record.problem);
     if (record.fields.empty() || (count == 0 && text_.starts_with("sep="))) continue;
     lines_.push_back({record.line, {record.fields.begin(), record.fields.end()}, record.quoted});
@@ -214,6 +187,46 @@ bool CsvTable::has_header_and_row() const {
          below.back().cells.size() == lines_[header].cells.size();
 }
 
+Status CsvTable::find_kind() {
+  const DataSpec& spec = reading_.spec;
+  auto kind = other_kind_of_file(text_);
+  is_json_ = begins_json_line(text_) || (!kind && has_json_lines(text_));
+  if (is_json_) kind.reset();
+  // A job may pick its own columns from such lines.
+  const bool picks = (is_json_ || !spec.table.header.empty()) &&
+                     !(spec.feature_columns.empty() && spec.ignored_columns.empty());
+  if (const auto other = picks ? std::nullopt : other_kind_of_export(text_)) kind = other;
+  if (!kind) return {};
+  return error_in({bytes_.name()}, ErrorKind::Malformed, "is " + std::string(kind->name),
+                  kind->remedy);
+}
+
+/// Fails if the first lines are notes, and a table follows them.
+Status CsvTable::check_notes_above() const {
+  const auto is_note = [](const TableLine& line) { return !is_value(line.cells[0]); };
+  if (is_whole_ || is_json_ || lines_.size() < kFirstLines / 2 ||
+      has_independent_rows(reading_.spec) || !std::ranges::all_of(lines_, is_note) ||
+      line_with(wanted_, lines_))
+    return {};
+  const char separator = find_separator(std::string_view(text_).substr(text_.size() * 9 / 10));
+  const std::size_t width = separator == separator_ ? usual_width(lines_) : 1;
+  CsvReader reader(separator, bytes_.name());
+  reader.feed(text_);
+  CsvRecord record;
+  for (auto more = reader.next(record); more && *more; more = reader.next(record)) {
+    if (record.line <= lines_.back().number || std::ranges::any_of(record.fields, is_value))
+      continue;
+    const TableLine line{record.line, {record.fields.begin(), record.fields.end()}};
+    if (wanted_.empty()
+            ? width <= 1 && line.cells.size() > 1
+            : line_with(wanted_, {&line, 1}) && line.cells != reading_.spec.table.header)
+      return error_in({bytes_.name(), record.line}, ErrorKind::Malformed,
+                      "the header must be among the first 200 lines, which is the limit",
+                      "remove the lines above it, as with tail -n +" + std::to_string(record.line));
+  }
+  return {};
+}
+
 Status CsvTable::read_first_lines() {
   for (std::size_t tried = 0; !ended_;) {
     if (auto read = read_piece(); !read) return read;
@@ -222,11 +235,7 @@ Status CsvTable::read_first_lines() {
     if (!ended_ && !grown && !(idle && text_.find_first_of("\r\n", tried) != std::string::npos))
       continue;
     tried = text_.size();
-    const auto kind = other_kind_of_file(text_);
-    is_json_ = begins_json_line(text_) || (!kind && has_json_lines(text_));
-    if (kind && !is_json_)
-      return error_in({bytes_.name()}, ErrorKind::Malformed, "is " + std::string(kind->name),
-                      kind->remedy);
+    if (auto known = find_kind(); !known) return known;
     const auto enough = split_first_lines();
     if (!enough) return enough.error();
     is_whole_ = ended_ && !*enough;
@@ -344,6 +353,7 @@ Result<TableStart> CsvTable::read_start() {
 
 Result<TableStart> CsvTable::find_start() {
   if (auto read = read_first_lines(); !read) return read.error();
+  if (auto checked = check_notes_above(); !checked) return checked.error();
   TableStart start{.file = bytes_.name(),
                    .separator = separator_,
                    .rows_expected = rows_expected_,

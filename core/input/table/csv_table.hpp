@@ -32,6 +32,8 @@ class CsvTable final : public Table {
  private:
   Result<TableStart> find_start();
   Status read_piece();
+  Status find_kind();
+  Status check_notes_above() const;
   Status read_first_lines();
   Result<bool> split_first_lines();
   Result<bool> split_first_lines(RecordSplitter& splitter);
