@@ -109,7 +109,7 @@ void add_init_command(CommandLine& line) {
                  "Train a classifier on the labels in this column");
   command.option(
       "--label-from", options->label_from, "WHERE",
-      "Source of each table's label: file (its file name) or folder (the name of its folder)");
+      "Source of each file's label: file (its file name) or folder (the name of its folder)");
   command.repeated("--target", into.targets, "COLUMN",
                    "Predict the number in this column; may be repeated");
   command.repeated("--forecast", options->forecast, "COLUMN",

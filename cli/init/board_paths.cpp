@@ -80,7 +80,9 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
   } else if (format->file_is_sample) {
     // The folder of a class may have subfolders, too.
     const bool nested = names_recur(paths, false, files);
-    are_boards = are_boards || (named && (nested || command.anomalies));
+    are_boards =
+        are_boards ||
+        (named && (nested || command.anomalies || command.label_from == LabelSource::File));
     if (nested && !are_boards && !command.anomalies)
       findings.warnings.emplace_back(
           "each subfolder is treated as a class; if each holds the data of one board, add "

@@ -48,7 +48,7 @@ Result<Sources> sources_of(const InitCommand& command, const Format& format,
                            const DataFiles& files) {
   DataSpec spec;
   spec.format = format.name;
-  if (format.has_columns()) spec.table.label_from = command.label_from;
+  if (format.has_class_names()) spec.table.label_from = command.label_from;
   spec.table.time_from = command.time_from.value_or("");
   spec.series.known_file = name_part(command.known_file.value_or(""));
   auto sources = find_sources(spec, {command.data}, Part::Train, files.list);
@@ -160,10 +160,11 @@ std::string misuse_of(const InitCommand& command, const Format& format) {
   const std::string has = command.data + " has " + std::string(format.items);
   if (command.backbone && format.name != "images") return "--backbone is for photos, but " + has;
   if (format.file_is_sample &&
-      (command.classifies() || !command.targets.empty() || command.group ||
+      (command.label || command.time_from || !command.targets.empty() || command.group ||
        !command.ignored.empty() || command.window > 0 || command.interval_ms > 0))
     return has +
-           ", which are labelled by their folder names; leave out the options for tables, such as "
+           ", which are labelled by their folder names or file names; leave out the options for "
+           "tables, such as "
            "--label, --target and --window";
   return "";
 }
@@ -192,8 +193,14 @@ Result<JobDraft> draft_job(const InitCommand& command, const FoundBoards& found,
     all.files.insert(all.files.end(), board.files.begin(), board.files.end());
     all.remarks.insert(all.remarks.end(), board.remarks.begin(), board.remarks.end());
   }
-  if (format.name == kAudioFormat) return draft_sound_job(command, all, files, findings);
-  if (format.name == "images") return draft_photo_job(command, all, files, findings);
+  if (format.file_is_sample) {
+    const bool by_names = take_labels_from_names(command, all);
+    auto draft = format.name == kAudioFormat ? draft_sound_job(command, all, files, findings)
+                                             : draft_photo_job(command, all, files, findings);
+    if (draft && by_names)
+      draft->data.push_back({"label_from", R"("file")", "a file's name begins with its class"});
+    return draft;
+  }
   return Error{ErrorKind::Mismatch,
                command.data + ": has arrays (" + std::string(format.name) +
                    "), but init supports only tables, sounds and photos; write the job by editing "

@@ -14,6 +14,7 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/settings/media_words.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/backbone_file.hpp"
 #include "core/input/media/sound_shape.hpp"
@@ -127,6 +128,22 @@ std::size_t count_unrelated(const Sources& others, const Sources& sounds) {
   return static_cast<std::size_t>(std::ranges::count_if(others.files, is_unrelated, &Source::path));
 }
 
+bool take_labels_from_names(const InitCommand& command, Sources& sources) {
+  constexpr std::size_t kFilesPerClassMin = 4;
+  if (command.has_task()) return command.label_from == LabelSource::File;
+  std::set<std::string> labels;
+  for (const Source& file : sources.files) {
+    const std::string name = name_part(file.path);
+    const bool is_dated = name.find_first_not_of("0123456789") >= 4;
+    if (file.label != sources.files[0].label || is_dated || std::ranges::count(name, '.') < 2)
+      return false;
+    labels.insert(label_of_file(name, {}));
+  }
+  if (labels.size() < 2 || kFilesPerClassMin * labels.size() > sources.files.size()) return false;
+  for (Source& file : sources.files) file.label = label_of_file(file.path, {});
+  return true;
+}
+
 Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
                                  const DataFiles& files, Findings& findings) {
   using namespace media_job_detail;
@@ -169,7 +186,8 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
         ErrorKind::Mismatch,
         command.anomalies
             ? "anomaly detection on photos needs --backbone FILE.onnx (a pretrained network)"
-            : "the photos are not in class folders; to classify them, use one folder per class. "
+            : "the photos are not in class folders; to classify them, use one folder per class, or "
+              "--label-from file. "
               "Anomaly detection works without classes, but needs --backbone FILE.onnx"};
   draft.model.push_back({"input", fmt::format("[3, {0}, {0}]", kPictureSide),
                          "colour channels, height, width; photos are cropped and scaled"});

@@ -13,6 +13,10 @@ namespace signet {
 /// recording's spectrogram or its table of results is.
 std::size_t count_unrelated(const Sources& others, const Sources& sounds);
 
+/// True, with new labels, for --label-from file and for the files of Edge Impulse: they have no
+/// folders of classes, and names such as LABEL.ID.jpg.
+bool take_labels_from_names(const InitCommand& command, Sources& sources);
+
 /// Fails like survey_sounds().
 Result<JobDraft> draft_sound_job(const InitCommand& command, const Sources& sources,
                                  const DataFiles& files, Findings& findings);

@@ -48,6 +48,9 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
     return "a logarithm in data.features";
   if (job_version < kAnyResamplingSince && resamples_without_forecast(job.data))
     return "data.resample without data.ahead";
+  if (job_version < 6 && job.data.format != "csv" &&
+      job.data.table.label_from != LabelSource::Column)
+    return "data.label_from for photos or sounds";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

@@ -201,7 +201,7 @@ std::vector<DataKey> make_keys() {
                     {{"column", LabelSource::Column},
                      {"file", LabelSource::File},
                      {"folder", LabelSource::Folder}}},
-       .formats = {"csv"},
+       .formats = {"csv", "images", "audio"},
        .since = 2,
        .help = "Source of the labels. \"column\": the column named by data.label; \"file\": the "
                "file name, such as walk_01.csv; \"folder\": the folder name.",
