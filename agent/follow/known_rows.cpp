@@ -111,6 +111,7 @@ KnownPart KnownRows::find_in(const std::string& path, const DataSpec& spec, cons
   if (!spec.series.known_file.empty()) {
     of_rows.series.known_columns = spec.series.known_columns;
     of_rows.series.known_file = spec.series.known_file;
+    of_rows.series.known_rules = spec.series.known_rules;
   }
   known_rows_detail::Finder finder(marks_, goes_on);
   // The rows before an error count, and the error is reported when the file is followed.

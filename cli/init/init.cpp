@@ -12,6 +12,7 @@
 
 #include "cli/init/board_paths.hpp"
 #include "cli/init/class_list.hpp"
+#include "cli/init/known_rules.hpp"
 #include "cli/init/media_job.hpp"
 #include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
@@ -353,7 +354,10 @@ ExitCode run_init(const InitCommand& given) {
   if (boards > 1)
     findings.lines.insert(findings.lines.begin(),
                           printable(command.data) + " has the data of " + counted(boards, "board"));
-  const Status tried = try_job(found->paths, *draft, agents, files, findings);
+  Status tried = command.known_file
+                     ? add_known_rules(*draft, *command.known_file, found->sources[0], files)
+                     : Status();
+  if (tried) tried = try_job(found->paths, *draft, agents, files, findings);
   const std::string text = job_text(*draft, agents);
   if (!tried) {
     const bool printed = print_out(

@@ -1,6 +1,7 @@
 #include "core/input/known_table.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <iterator>
 #include <span>
@@ -36,6 +37,14 @@ std::int64_t usual_interval_ms(const std::map<std::int64_t, float>& values) {
   for (auto at = values.begin(); std::next(at) != values.end(); ++at)
     intervals.push_back(std::next(at)->first - at->first);
   return intervals.empty() ? 0 : median_of(std::move(intervals), Middle::Lower);
+}
+
+/// Open-Meteo's means, sums and maxima are those of the interval before their time.
+bool is_of_preceding_interval(const std::string& column) {
+  constexpr std::array parts{"radiation", "irradiance", "precipitation",      "rain", "showers",
+                             "snowfall",  "sunshine",   "evapotranspiration", "gusts"};
+  const auto has = [&](const char* part) { return column.find(part) != std::string::npos; };
+  return std::ranges::any_of(parts, has) && !has("_instant");
 }
 
 }  // namespace known_table_detail
@@ -119,10 +128,36 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
         "the file has no dates, or its dated rows have no values for the columns in data.known",
         "give the file a column of times such as 2025-03-01T10:00, and a value for each time");
   table->path_ = path;
-  for (auto& [group, columns] : table->groups_)
-    for (auto& [name, column] : columns)
-      column.usual_ms = known_table_detail::usual_interval_ms(column.values);
+  table->apply_rules(spec.series, files);
   return table;
+}
+
+void KnownTable::apply_rules(const SeriesSpec& series, const DataFiles& files) {
+  using namespace known_table_detail;
+  constexpr std::int64_t kSeasonMs = std::int64_t{91} * 86'400'000;
+  const auto has = [&](KnownRule rule) {
+    return newest_->has_clock && std::ranges::count(series.known_rules, rule) > 0;
+  };
+  for (auto& [group, columns] : groups_)
+    for (auto& [name, column] : columns) {
+      column.usual_ms = usual_interval_ms(column.values);
+      if (has(KnownRule::PrecedingMeans) && is_of_preceding_interval(name))
+        column.lag_ms = column.usual_ms;
+    }
+  // Open-Meteo gives all rows the offset of the day of the download.
+  int seasons = 0;
+  for (int i = 0; i < 4 && files.zone_offset_ms; ++i)
+    seasons +=
+        files.zone_offset_ms(newest_->latest_utc_ms(0) - i * kSeasonMs) == offset_ms_ ? 1 : 0;
+  if (has(KnownRule::SummerTime) && seasons % 4 > 0) zone_ = files.zone_offset_ms;
+  may_shift_ = offset_ms_ && newest_->has_clock && seasons < 4;
+}
+
+std::int64_t KnownTable::own_ms(const WrittenTime& time, std::int64_t ahead_ms) const {
+  const std::int64_t ms = time.latest_utc_ms(0) + ahead_ms, stated_ms = offset_ms_.value_or(0);
+  if (!newest_->has_clock) return ms + time.offset_ms;  // Plain dates are days of the log's clock.
+  if (time.has_offset) return newest_->has_offset ? ms : ms + stated_ms;
+  return zone_ ? ms - zone_(ms - zone_(ms - stated_ms)) + stated_ms : ms;
 }
 
 bool KnownTable::shares_clock(const WrittenTime& time) const {
@@ -131,7 +166,12 @@ bool KnownTable::shares_clock(const WrittenTime& time) const {
 }
 
 std::string KnownTable::doubt_of_clock(const WrittenTime& time) const {
-  if (offset_ms_ != 0 || time.has_offset) return "";
+  if (time.has_offset || zone_ || (offset_ms_ != 0 && !may_shift_)) return "";
+  if (offset_ms_ != 0)
+    return path_ +
+           " has one UTC offset for all rows, so it is an hour off in some months if the log "
+           "follows summer time; write the log's times with their offset, or give this machine the "
+           "log's time zone and list \"summer_time\" in data.known_rules";
   return path_ +
          " is in UTC, and the times of the log have no UTC offset; if they are local times, "
          "download the file with timezone=auto";
@@ -153,17 +193,11 @@ std::string KnownTable::doubt_of_values(const std::string& column,
 float KnownTable::at(const std::string& group, const std::string& column, const WrittenTime& time,
                      std::int64_t ahead_ms, std::int64_t near_ms) const {
   constexpr std::int64_t kGapIntervals = 3;
-  // Plain dates are days of the log's clock.
-  const bool are_days = !newest_->has_clock;
   if (!SeriesClock::is_dated(time) || !shares_clock(time)) return NAN;
   const auto columns = groups_.find(has_groups_ ? group : "");
   if (columns == groups_.end() || !columns->second.contains(column)) return NAN;
-  const auto& [values, usual_ms] = columns->second.at(column);
-  const std::int64_t ms = time.latest_utc_ms(0) +
-                          (are_days                                  ? time.offset_ms
-                           : time.has_offset && !newest_->has_offset ? offset_ms_.value_or(0)
-                                                                     : 0) +
-                          ahead_ms;
+  const auto& [values, usual_ms, lag_ms] = columns->second.at(column);
+  const std::int64_t ms = own_ms(time, ahead_ms) + lag_ms;
   // A table with shorter intervals than the log has a nearer value.
   const auto next = values.upper_bound(ms + std::min(near_ms, usual_ms / 2));
   if (next == values.begin()) return NAN;

@@ -33,7 +33,8 @@ class KnownTable {
   /// Why a forecast from `time` to `end` may lack values, with the remedy.
   std::string shortfall(const WrittenTime& time, const WrittenTime& end) const;
 
-  /// A warning if the table is in UTC, and `time`, of the log, does not say its zone; else "".
+  /// A warning if `time`, of the log, does not say its zone, and the table may have another; else
+  /// "".
   std::string doubt_of_clock(const WrittenTime& time) const;
   /// TrainedRange::warning(), or "".
   std::string doubt_of_values(const std::string& column, const TrainedRange& range) const;
@@ -41,10 +42,13 @@ class KnownTable {
 
  private:
   bool shares_clock(const WrittenTime& time) const;
+  void apply_rules(const SeriesSpec& series, const DataFiles& files);
+  std::int64_t own_ms(const WrittenTime& time, std::int64_t ahead_ms) const;
   class Collector;
   struct Column {
     std::map<std::int64_t, float> values;
     std::int64_t usual_ms = 0;
+    std::int64_t lag_ms = 0;  ///< a value begins so long before its time
   };
 
   std::string path_;
@@ -53,6 +57,8 @@ class KnownTable {
   std::map<std::string, std::string> units_;
   std::optional<std::int32_t> offset_ms_;  // of times without one, if the file states it
   std::optional<WrittenTime> newest_;
+  decltype(DataFiles::zone_offset_ms) zone_;  // of the log, with KnownRule::SummerTime
+  bool may_shift_ = false;  // a log's local times may have another offset in some months
 };
 
 /// The names of a table's columns. Fails like Table::read_start().

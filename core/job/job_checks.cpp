@@ -266,6 +266,8 @@ void check_series(const Job& job, Rules& rules) {
                  (!series.known_columns.empty() && !job.data.feature_columns.empty()),
              {"data.known_file", "data.known", "data.features"},
              "needs data.known and data.features");
+  rules.need(series.known_rules.empty() || !series.known_columns.empty(),
+             {"data.known_rules", "data.known"}, "needs data.known");
   rules.need(series.stretch_ms == 0 || !series.windows() || series.derive == Derive::Statistics,
              {"data.stretch", "data.window"},
              "is for single rows and for data.derive = \"statistics\": remove this key");

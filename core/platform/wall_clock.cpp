@@ -5,14 +5,18 @@
 
 namespace signet {
 
-WallClock wall_clock() {
+std::int32_t zone_offset_ms(std::int64_t utc_ms) {
   constexpr std::int32_t ms = 1000;
-  const auto now = std::chrono::system_clock::now();
-  const std::time_t seconds = std::chrono::system_clock::to_time_t(now);
+  const auto seconds = static_cast<std::time_t>(utc_ms / ms);
   std::tm local{};
   ::localtime_r(&seconds, &local);
-  return {std::chrono::duration_cast<std::chrono::milliseconds>(now.time_since_epoch()).count(),
-          static_cast<std::int32_t>(local.tm_gmtoff) * ms};
+  return static_cast<std::int32_t>(local.tm_gmtoff) * ms;
+}
+
+WallClock wall_clock() {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const std::int64_t utc_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+  return {utc_ms, zone_offset_ms(utc_ms)};
 }
 
 }  // namespace signet

@@ -13,4 +13,7 @@ struct WallClock {
 /// without a battery start at any time.
 WallClock wall_clock();
 
+/// The offset of local time from UTC at that moment.
+std::int32_t zone_offset_ms(std::int64_t utc_ms);
+
 }  // namespace signet

@@ -45,26 +45,35 @@ class KnownColumnsStep final : public RowFilter {
     if (lacks && ++lacking_ == 1) first_lacking_ = *row.time;
     if (lacks) last_lacking_ = *row.time;
     last_ = *row.time;
+    if (lacks && drops_) return {};
     row.features = std::span<const float>(values_);
     return RowFilter::add(row);
   }
 
   Status finish() override {
     const auto& known = reading().found.known_beside;
-    if (auto finished = RowFilter::finish(); !finished || !reading().options.answers || !known)
-      return finished;
+    if (!reading().options.answers || !known) return RowFilter::finish();
     if (const std::string doubt = known->doubt_of_clock(last_); !doubt.empty())
       reading().remark(doubt);
-    if (lacking_ == 0) return {};
-    const std::string text =
-        std::to_string(lacking_) + " of " + std::to_string(rows_) +
-        " rows lack known values: " + known->shortfall(first_lacking_, last_lacking_);
-    if (lacking_ == rows_) return Error{ErrorKind::Mismatch, text};
+    if (lacking_ == 0) return RowFilter::finish();
+    const bool are_rare = 3 * (rows_ - lacking_) < rows_;
+    const std::string text = std::to_string(lacking_) + " of " + std::to_string(rows_) +
+                             " rows lack known values" +
+                             (drops_     ? ", and are left out: "
+                              : are_rare ? ", so a new model ignores the later values: "
+                                         : ": ") +
+                             known->shortfall(first_lacking_, last_lacking_);
+    const auto covered_ms =
+        static_cast<std::int64_t>(rows_ - lacking_) * spec().series.row_interval_ms;
+    if (lacking_ == rows_ || (drops_ && are_rare && covered_ms < 7 * kMsPerDay))
+      return Error{ErrorKind::Mismatch, text};
     reading().remark(text);
-    return {};
+    return RowFilter::finish();
   }
 
  private:
+  bool drops_ = reading().options.answers &&
+                std::ranges::count(spec().series.known_rules, KnownRule::CoveredRows) > 0;
   std::string path_;
   std::vector<std::string> columns_;
   std::vector<float> values_;

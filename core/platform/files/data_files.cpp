@@ -15,6 +15,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 namespace {
@@ -97,7 +98,10 @@ Result<OpenedFile> open_data_file(const std::string& path) {
 }  // namespace
 
 DataFiles plain_files() {
-  return {read_data_file, list_folder, open_data_file};
+  return {.read = read_data_file,
+          .list = list_folder,
+          .open = open_data_file,
+          .zone_offset_ms = zone_offset_ms};
 }
 
 }  // namespace signet
