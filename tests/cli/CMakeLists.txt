@@ -14,7 +14,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   endfunction()
   signet_add_cli_tests("" made_up_rows plot shells simulate)
   signet_add_cli_tests(SLOW adapt answers checks columns curve defaults events forecast init init_logs init_pages init_property
-    stability time_axis verdict)
+    outside_files stability time_axis verdict)
   signet_add_script("cli: the installed programs train a fleet" install_test.py ${PROJECT_BINARY_DIR} ${CMAKE_COMMAND}
     SLOW NEEDS signet_installed signet_library)
   signet_add_cli_tests(LONG examples privacy)
