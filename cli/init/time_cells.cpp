@@ -15,7 +15,6 @@ constexpr std::size_t kRowsMax = 20'000, kCellsMax = 100'000, kCellBytesMax = 10
 
 void choose_columns(const TableStart& start, const Cells& taken, TimeCells& found) {
   found.header = column_names(start.header, taken);
-  std::vector<TimeCandidate> candidates;
   for (std::size_t i = 0; i < found.header.size(); ++i) {
     const std::string& name = found.header[i];
     if (std::ranges::count(taken, name) > 0) continue;
@@ -24,8 +23,25 @@ void choose_columns(const TableStart& start, const Cells& taken, TimeCells& foun
       if (line.cells.size() >= found.header.size()) cells.emplace_back(line.cells[i]);
     const ColumnContent content = column_content(name, cells, DateOrder::Unknown);
     if (content.kind == CellKind::Empty) continue;
-    candidates.push_back({found.columns.size(), content});
     found.columns.push_back({name, content});
+  }
+}
+
+/// Alone, only some cells of a clock such as 9:5:0 or 10-05-00 are read, and some as dates.
+bool needs_date(const TimeCells& table, const TimeCells::Column& column) {
+  if (column.content.kind != CellKind::Times) return false;
+  const auto clocks = std::ssize(table.times("2000-01-01 " + column.part()));
+  if (clocks == 0) return false;
+  const std::vector<WrittenTime> alone = table.times(column.part());
+  const auto dates = std::ranges::count(alone, true, &WrittenTime::has_date);
+  return clocks > std::max(dates, std::ssize(alone) - dates);
+}
+
+void choose_times(TimeCells& found) {
+  std::vector<TimeCandidate> candidates;
+  for (TimeCells::Column& column : found.columns) {
+    if (needs_date(found, column)) column.content.has_date = column.content.has_clock = false;
+    candidates.push_back({candidates.size(), column.content});
   }
   found.chosen = choose_time_columns(candidates).columns;
 }
@@ -52,6 +68,12 @@ Result<bool> add_rows(CsvTable& table, TimeCells& found) {
 }
 
 }  // namespace time_cells_detail
+
+bool TimeCells::Column::is_named(std::string_view letters) const {
+  std::string own = lower_case(name.substr(0, name.find_first_of("([")));
+  std::erase_if(own, [](char c) { return c < 'a' || c > 'z'; });
+  return own == letters;
+}
 
 std::string TimeCells::Column::subject() const {
   return "the times of " + quoted_text(name) + ", such as " + quoted_text(cells.back()) + ", ";
@@ -82,11 +104,8 @@ std::vector<WrittenTime> TimeCells::times(const std::string& pattern) const {
 
 const TimeCells::Column* TimeCells::named(std::initializer_list<std::string_view> names) const {
   for (const std::string_view name : names)
-    for (const Column& column : columns) {
-      std::string letters = lower_case(column.name.substr(0, column.name.find_first_of("([")));
-      std::erase_if(letters, [](char c) { return c < 'a' || c > 'z'; });
-      if (letters == name) return &column;
-    }
+    for (const Column& column : columns)
+      if (column.is_named(name)) return &column;
   return nullptr;
 }
 
@@ -113,7 +132,9 @@ Result<TimeCells> read_time_cells(const InitCommand& command, const Sources& sou
     if (!more) return more.error();
     if (!*more) break;
   }
-  return found.columns.empty() || found.columns[0].cells.empty() ? TimeCells() : found;
+  if (found.columns.empty() || found.columns[0].cells.empty()) return TimeCells();
+  choose_times(found);
+  return found;
 }
 
 }  // namespace signet

@@ -17,21 +17,22 @@ struct TimeCells {
     ColumnContent content;
     Cells cells = {};
 
+    /// Compares the letters before any bracket, in lower case.
+    bool is_named(std::string_view letters) const;
     /// For a TimePattern: "{date}", or with the form ":day", "{date:day}".
     std::string part(const std::string& form = "") const { return "{" + name + form + "}"; }
     /// "the times of 'time', such as '1620', "
     std::string subject() const;
   };
   std::vector<Column> columns;
-  std::vector<std::size_t> chosen;  ///< those that have the times in a job without data.time_from
+  std::vector<std::size_t> chosen;  ///< those with times that are readable alone
   Cells header;
 
   /// The pattern of the chosen columns.
   std::string plain_pattern() const;
   /// The valid times that a TimePattern gives; none if it names another column.
   std::vector<WrittenTime> times(const std::string& pattern) const;
-  /// Matches the letters of a name, in any case, before any bracket. Null if there is no such
-  /// column.
+  /// Earlier names take precedence. Null if there is no such column.
   const Column* named(std::initializer_list<std::string_view> names) const;
 };
 

@@ -1,10 +1,12 @@
 #include "cli/init/time_spelling.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "cli/init/time_doubts.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/input/table/csv_number.hpp"
 #include "core/input/table/reading_columns.hpp"
 
 namespace signet {
@@ -58,29 +60,48 @@ std::string date_pattern(const TimeCells& table) {
   return century + year->part() + "-" + month->part() + "-" + day->part();
 }
 
-/// The ways to read a clock, the likeliest first.
-Cells clock_patterns(const TimeCells& table, const std::string& date) {
-  TimeCells rest = table;
-  std::erase_if(rest.columns, [&](const Column& column) {
-    return date.find(column.part()) != std::string::npos;
-  });
-  const Column *minute = rest.named({"minute", "minutes", "min", "mn", "mi", "mm"}),
-               *second = rest.named({"second", "seconds", "sec", "ss", "sekunde"});
-  Cells patterns;
-  for (const Column& column : rest.columns) {
-    const bool is_named = names_time_of_day(column.name);
-    if (column.content.kind != CellKind::Numbers || !column.content.unit.empty()) {
-      patterns.push_back(column.part());
-      continue;
-    }
-    if (is_named && minute != nullptr && second != nullptr)
-      patterns.push_back(column.part() + ":" + minute->part() + ":" + second->part());
-    if (is_named && minute != nullptr) patterns.push_back(column.part() + ":" + minute->part());
-    if (is_named) patterns.push_back(column.part() + ":00");
-    if (is_named || is_padded(column, 4)) patterns.push_back(column.part(":hhmm"));
-    if (is_named || is_padded(column, 6)) patterns.push_back(column.part(":hhmmss"));
-  }
-  return patterns;
+/// ":{minute}" if that column has one of these names, and whole numbers; else "".
+std::string finer_part(const TimeCells& table, std::size_t place,
+                       std::initializer_list<std::string_view> names) {
+  if (place >= table.columns.size()) return "";
+  const Column& column = table.columns[place];
+  const auto is_fraction = [](const std::string& cell) {
+    return parse_number(cell) && !whole_number(cell);
+  };
+  const bool is_minimum = column.is_named("min") && table.named({"max"}) != nullptr;
+  const bool is_named =
+      std::ranges::any_of(names, [&](auto name) { return column.is_named(name); });
+  return is_named && !is_minimum && std::ranges::none_of(column.cells, is_fraction)
+             ? ":" + column.part()
+             : "";
+}
+
+/// The hours of a clock recur each day, unlike those that a few machines have run.
+bool has_daily_values(const TimeCells& table, const std::string& date, const Column& column) {
+  std::set<std::int32_t> days;
+  for (const WrittenTime& time : table.times(date)) days.insert(time.day);
+  const std::set<std::string_view> values(column.cells.begin(), column.cells.end());
+  return column.is_named("hour") || column.is_named("time") ||
+         std::min<std::size_t>(values.size(), 24) * days.size() <= 2 * column.cells.size();
+}
+
+/// The ways to read a column as the clock, the likeliest first.
+Cells clock_patterns(const TimeCells& table, const std::string& date, std::size_t place) {
+  const Column& column = table.columns[place];
+  if (column.content.has_date) return {};
+  if (column.content.kind != CellKind::Numbers || !column.content.unit.empty())
+    return {column.part()};
+  if (is_padded(column, 4)) return {column.part(":hhmm")};
+  if (is_padded(column, 6)) return {column.part(":hhmmss")};
+  if (!names_time_of_day(column.name)) return {};
+  const std::string minute =
+      finer_part(table, place + 1, {"minute", "minutes", "min", "mn", "mi", "mm", "m"});
+  if (!minute.empty())
+    return {column.part() + minute +
+            finer_part(table, place + 2, {"second", "seconds", "sec", "ss", "s", "sekunde"})};
+  if (!has_daily_values(table, date, column)) return {};
+  if (const Column* apart = table.named({"minute"})) return {column.part() + ":" + apart->part()};
+  return {column.part() + ":00", column.part(":hhmm"), column.part(":hhmmss")};
 }
 
 /// True if nearly all rows get a date, and the clock runs in one direction within the days. Within
@@ -108,13 +129,15 @@ Cells completions(const TimeCells& table) {
   return {};
 }
 
-std::string guess_pattern(const TimeCells& table) {
+std::string guess_pattern(const TimeCells& table, const Cells& ignored) {
   const std::string date = table.chosen.size() == 2 ? "" : date_pattern(table);
   Cells patterns;
   if (!date.empty()) {
     const std::string half = half_day_part(table);
-    for (const std::string& clock : clock_patterns(table, date))
-      patterns.push_back(std::string(date).append(" ").append(clock).append(half));
+    for (std::size_t i = 0; i < table.columns.size(); ++i)
+      if (std::ranges::count(ignored, table.columns[i].name) == 0)
+        for (const std::string& clock : clock_patterns(table, date, i))
+          patterns.push_back(std::string(date).append(" ").append(clock).append(half));
   } else if (!table.chosen.empty()) {
     patterns = completions(table);
   } else {
@@ -152,7 +175,7 @@ Result<TimeSpelling> find_time_spelling(const InitCommand& command, const Source
             names_text(table->header)};
   if (command.time_from || table->columns.empty())
     return TimeSpelling{command.time_from.value_or("")};
-  const std::string pattern = guess_pattern(*table);
+  const std::string pattern = guess_pattern(*table, command.ignored);
   if (keeps_numbers(command, *table, pattern)) return TimeSpelling();
   return TimeSpelling{
       pattern, doubt_of_times(command, *table, pattern.empty() ? table->plain_pattern() : pattern)};

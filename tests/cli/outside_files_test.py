@@ -22,7 +22,7 @@ HOURLY = {"date,hour": "%F,%-H", "Date,Hour": "%F 00:00:00,%-H.0", "day,clock": 
           "YEAR,MO,DY,HR": "%y,%-m,%-d,%-H", "date,hour,half": "%F,%-I,%p"}
 FINER = {"year,month,day,hour,minute": "%Y,%-m,%-d,%-H,%-M", "day,month,year,time": "%d,%b,%Y,%R",
          "date,time_24h": "%-m/%-d/%Y,%H%M", "date,hhmm": "%Y%m%d,%-H%M", "date,at": "%d.%m.%Y,%H%M%S",
-         "date,time": "%F,%-H:%-M:%-S", "time,date": "%H-%M-%S,%F", "date,time,half": "%F,%I:%M,%p",
+         "date,time": "%F,%-H:%-M:%-S", "date,ora": "%F,%H.%M.%S", "time,date": "%H-%M-%S,%F", "date,time,half": "%F,%I:%M,%p",
          "time,half": "%F %I:%M,%P", "stamp": "[%F %T]", "asctime": "%F %T,000", "when": "[%F %T,000]"}
 
 
@@ -84,6 +84,14 @@ class OutsideFiles(Workbench):
         self.write("job.toml", 'name = "old"\ndata = { format = "csv", targets = ["kw"], features = ["hour"], '
                    'window = { rows = 2 } }\nmodel = { loss = "mean_squared_error", layers = [{ type = "dense" }] }\n')
         self.assertIn("'hour' seems to belong to the time", self.train("log.csv")["log"])
+
+    def test_measurements_are_no_parts_of_the_time(self) -> None:
+        self.write_log("date,hour,min,max", "%F,%H,%d,%j")
+        self.assertEqual(self.init("log.csv", *FORECAST)["time_from"], "{date} {hour}:00")
+        self.write_table("log.csv", ["date", "machine", "runtime", "kw"], [
+            (f"{datetime(2025, 1, 1) + i // 2 * 24 * HOUR:%F}", "ab"[i % 2], i % 2 * 12 + i % 7, i % 5)
+            for i in range(200)])
+        self.assertNotIn("time_from", self.init("log.csv", "--forecast", "kw", "--ahead", "24h"))
 
     def test_a_backup_and_folders_of_months_are_no_boards(self) -> None:
         self.write_log("time", "%FT%T")
