@@ -134,7 +134,7 @@ std::vector<std::string> LogFiles::earlier_than(const LogFile& file, std::uint64
   for (auto each = std::ranges::find(log, file.path, &Source::path);
        each != log.begin() && sum < bytes && paths.size() < kEarlierFilesMax;) {
     const auto state = file_state((--each)->path);
-    if (!state || state->id == file.state.id) continue;
+    if (!state || state->id == file.state.id || each->repeated.are_all) continue;
     paths.push_back(each->path);
     sum += state->size;
   }

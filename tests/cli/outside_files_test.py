@@ -22,7 +22,8 @@ HOURLY = {"date,hour": "%F,%-H", "Date,Hour": "%F 00:00:00,%-H.0", "day,clock": 
           "YEAR,MO,DY,HR": "%y,%-m,%-d,%-H", "date,hour,half": "%F,%-I,%p"}
 FINER = {"year,month,day,hour,minute": "%Y,%-m,%-d,%-H,%-M", "day,month,year,time": "%d,%b,%Y,%R",
          "date,time_24h": "%-m/%-d/%Y,%H%M", "date,hhmm": "%Y%m%d,%-H%M", "date,at": "%d.%m.%Y,%H%M%S",
-         "date,time": "%F,%-H:%-M:%-S", "date,ora": "%F,%H.%M.%S", "time,date": "%H-%M-%S,%F", "date,time,half": "%F,%I:%M,%p",
+         "date,time": "%F,%-H:%-M:%-S", "date,ora": "%F,%H.%M.%S", "time,date": "%H-%M-%S,%F",
+         "date,time,half": "%F,%I:%M,%p",
          "time,half": "%F %I:%M,%P", "stamp": "[%F %T]", "asctime": "%F %T,000", "when": "[%F %T,000]"}
 
 
@@ -60,7 +61,8 @@ class OutsideFiles(Workbench):
         for header, form, words in [("at", "%y.%m.%d %R", "'at'.*two digits"), ("time", "%y%m%d%H%M", "two digits"),
                                     ("at", "%m.%d.%Y %R", "'at'.*the month"), ("at", "%F %I:%M", "AM and PM"),
                                     ("time", "%b %d %T", "'time' cannot"), ("time", "%j%H", "'time' cannot"),
-                                    ("time", "%y%m%d%H%M%S", "'time' cannot"), ("time", "%Y年%m月%d日 %H時", "'time' cannot"),
+                                    ("time", "%y%m%d%H%M%S", "'time' cannot"),
+                                    ("time", "%Y年%m月%d日 %H時", "'time' cannot"),
                                     ("date,time", "%F,%Hh%M", "'time'.*as a clock")]:
             with self.subTest(form=form):
                 self.write_log(header, form)
@@ -110,7 +112,8 @@ class OutsideFiles(Workbench):
         table = "time,kw\n" + "2025-05-01,1\n" * 300
         for text, words in [("cpu,host=a kw=1,idle=2i 1746093600000000000\n" * 9, "line protocol"),
                             (json.dumps({"kw": [1] * 5000}), "more than 4096"),
-                            *((note * 201 + table, "tail -n +202") for note in ("a note\n", "# x\n", "gain,5\n", "n 1\n"))]:
+                            *((note * 201 + table, "tail -n +202")
+                              for note in ("a note\n", "# x\n", "gain,5\n", "n 1\n"))]:
             self.write("log.txt", text)
             self.assertIn(words, self.signet("init", "log.txt", *FORECAST, code=4).stderr)
 
@@ -128,7 +131,8 @@ class OutsideFiles(Workbench):
             self.init("table", "--target", "y")
 
     def write_photo(self, name: str, level: int) -> None:
-        chunks = [b"IHDR" + struct.pack(">IIBBBBB", 1, 1, 8, 0, 0, 0, 0), b"IDAT" + zlib.compress(bytes([0, level])), b"IEND"]
+        chunks = [b"IHDR" + struct.pack(">IIBBBBB", 1, 1, 8, 0, 0, 0, 0),
+                  b"IDAT" + zlib.compress(bytes([0, level])), b"IEND"]
         (self.folder / name).write_bytes(b"\x89PNG\r\n\x1a\n" + b"".join(
             struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) for chunk in chunks))
 
@@ -148,7 +152,8 @@ class OutsideFiles(Workbench):
             self.assertIn("class 'low': 8 files", self.log)
             self.assertNotIn("warning", self.log)
             self.train(ending, 30)
-            self.assertEqual(json.loads(self.signet("evaluate", "m.safetensors", ending, "--json").stdout)["accuracy"], 1)
+            result = json.loads(self.signet("evaluate", "m.safetensors", ending, "--json").stdout)
+            self.assertEqual(result["accuracy"], 1)
 
     def weather_job(self, column: str, late: int = 0, days: int = 20, summer: bool = False) -> list[str]:
         """A log of 20 days around the start of summer time, and a download whose values come `late` hours after it."""

@@ -277,7 +277,7 @@ std::vector<DataKey> make_keys() {
        .example = R"("whole")"},
       {.path = "data.time_from",
        .type = Text{&TableSpec::time_from,
-                    {"a text with the names of columns in braces",
+                    {"with the names of columns in braces",
                      [](std::string_view text) { return TimePattern::parse(text).has_value(); }}},
        .formats = {"csv"},
        .since = 6,

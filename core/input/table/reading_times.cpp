@@ -52,6 +52,7 @@ class Scanner {
     auto bytes = ByteStream::open(source.path, files_);
     if (!bytes) return bytes.error();
     Reading reading{spec_, files_, {.several = true}};
+    reading.source = source;
     CsvTable table(reading, *bytes, reading_columns_wanted(spec_));
     const auto start = table.read_start();
     if (!start || start->header.empty()) return start ? Status() : start.error();

@@ -122,6 +122,14 @@ TEST_CASE("older agents resample only forecasts", "[coordinator][round]") {
   CHECK(setting_unknown_to(5, job).empty());
 }
 
+TEST_CASE("older agents take labels only from the names of tables", "[coordinator][round]") {
+  Job job;
+  job.data.format = "images";
+  job.data.table.label_from = LabelSource::File;
+  CHECK(setting_unknown_to(5, job) == "data.label_from for photos or sounds");
+  CHECK(setting_unknown_to(kJobVersion, job).empty());
+}
+
 TEST_CASE("older agents are refused for ramps", "[coordinator][round]") {
   Job job = test::small_job();
   job.model.layers.insert(job.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});

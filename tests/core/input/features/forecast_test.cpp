@@ -115,10 +115,11 @@ TEST_CASE("a forecast continues across the files of one logger", "[input][foreca
   }
 }
 
-TEST_CASE("a file does not continue one that it overlaps, or without times", "[input][forecast]") {
-  const Dataset data =
-      load(forecast(1), {{"d/m1.csv", kHeader + hours(4, 6)}, {"d/m2.csv", kHeader + hours(3, 5)}});
-  CHECK(targets(data) == Floats{6, 5});
+TEST_CASE("a file does not continue one that it contradicts, or without times",
+          "[input][forecast]") {
+  const Dataset data = load(
+      forecast(1), {{"d/m1.csv", kHeader + hours(4, 6)}, {"d/m2.csv", kHeader + hours(3, 5, "0")}});
+  CHECK(targets(data) == Floats{50, 6});
   CHECK(data.notes().remarks.empty());
   CHECK(targets(load(forecast(0, 1), {{"d/1.csv", "load\n1\n2\n3\n"},
                                       {"d/2.csv", "load\n4\n5\n6\n"}})) == Floats{3, 6});

@@ -133,7 +133,7 @@ TEST_CASE("sensors keep their values in the next file of the logger", "[input][i
   files.renamed = {{"B_volts", "b"}};
   const auto data = load_dataset(each_minute({"a", "b"}), "d", Part::Train, files);
   if (!data) FAIL(data.error().message);
-  CHECK(same_values(raw_features(*data), {1, 9, 1, 9, 2, 9, 3, NAN}));
+  CHECK(same_values(raw_features(*data), {3, NAN, 1, 9, 1, 9, 2, 9}));
 }
 
 TEST_CASE("a pipe gives a row as soon as its interval is complete", "[input][interval]") {
