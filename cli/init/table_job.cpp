@@ -54,7 +54,9 @@ class TableDrafter {
     if (draft_.loss != LossKind::Reconstruction)
       draft_.training.push_back(
           {"adapt", R"("yes")",
-           "each board fine-tunes the shared model and keeps its own version"});
+           command_.classifies()
+               ? "a board fine-tunes its own copy once it has samples of every class"
+               : "each board fine-tunes the shared model and keeps its own version"});
     return std::move(draft_);
   }
 

@@ -39,10 +39,19 @@ std::string loss_or_privacy_row(const SimulateReport& r) {
                   r.privacy->epsilon_after(t.rounds), r.privacy->delta, rate, noise, diverged));
 }
 
+/// Tells a file from that of the result.
+std::string file_note(const SimulateReport& r, const std::string& path) {
+  if (const auto board = r.files.board_of_path.find(path); board != r.files.board_of_path.end())
+    return "  (what " + board->second + " would use)";
+  const Quality& quality = r.trace.quality;
+  if (!quality.is_earlier || !r.trace.last.known()) return "";
+  return "  (" + score_text(r.trace.last, quality.targets) + " after the last round)";
+}
+
 std::string model_rows(const SimulateReport& r) {
   std::string rows;
   for (const std::string& path : r.files.paths)
-    rows += table_row(rows.empty() ? "model" : "", path);
+    rows += table_row(rows.empty() ? "model" : "", path + file_note(r, path));
   return rows + best_row(r.files.best, r.trace.quality);
 }
 

@@ -127,6 +127,11 @@ bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
 }
 
 void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
+  const auto lacks_class = [&job](const ReadyBoard& board) {
+    return board.data->size() > 0 && !check_adaptation(job, *board.data);
+  };
+  if (fleet.boards.size() > 1 && std::ranges::all_of(fleet.boards, lacks_class))
+    return log_info("each board uses the shared model until it has enough samples of every class");
   int count = 0;
   for (const ReadyBoard& board : fleet.boards)
     if (const auto possible = check_adaptation(job, *board.data);

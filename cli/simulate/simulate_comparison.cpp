@@ -50,7 +50,10 @@ std::string held_out_table(const std::vector<std::string>& names, const Compared
                                  "pooled Adam", last_cell("adapted"));
   for (std::size_t i = 0; i < names.size(); ++i)
     text += row(names[i], held.boards[i], adapted_on(names[i], adapted));
-  return text + row(all, held.all, adapted.all.adapted);
+  text += row(all, held.all, adapted.all.adapted);
+  if (names.size() > 1)
+    text += "  A board's own samples do not test what only other boards have seen; --test can\n";
+  return text;
 }
 
 }  // namespace simulate_comparison_detail
@@ -58,10 +61,11 @@ std::string held_out_table(const std::vector<std::string>& names, const Compared
 std::string comparison_tables(const Comparison& comparison, const Trace& federated) {
   const Quality& quality = federated.quality;
   const auto& [names, rate, test, held_out] = comparison;
-  return (test ? simulate_comparison_detail::test_table(names, *test, quality) : "") +
-         (held_out ? simulate_comparison_detail::held_out_table(names, *held_out, quality,
+  // The test data come last, because they decide.
+  return (held_out ? simulate_comparison_detail::held_out_table(names, *held_out, quality,
                                                                 federated.adapted)
                    : "") +
+         (test ? simulate_comparison_detail::test_table(names, *test, quality) : "") +
          (quality.is_earlier
               ? "  The federated model is the best one of its run; the others are the last ones\n"
               : "");

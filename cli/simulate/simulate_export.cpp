@@ -147,6 +147,8 @@ class Exporter {
     add_data(boards_[i].normalisation, card);
     const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
     list(files, onnx_);
+    for (const std::string& path : {files.path(), files.onnx_path()})
+      written_.board_of_path[path] = boards_[i].name;
     const auto x = takes_best ? trace_.best->parameters : trace_.model.parameters_of(i);
     const Dataset& data = *boards_[i].data;
     const TrainedModel shared = own_model(std::move(card), {x.begin(), x.end()}, &data);

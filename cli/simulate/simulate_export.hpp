@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,8 +13,9 @@
 namespace signet {
 
 struct ExportedFiles {
-  std::vector<std::string> paths;  ///< of the final model
-  std::optional<KeptModel> best;   ///< an earlier model with a better result
+  std::vector<std::string> paths;  ///< of the final model, and then of the boards' models
+  std::map<std::string, std::string> board_of_path;
+  std::optional<KeptModel> best;  ///< an earlier model with a better result
 };
 
 /// Fails if export_models() could not write to `path`, or the job's model not as ONNX.

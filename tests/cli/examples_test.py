@@ -16,7 +16,8 @@ class Examples(Workbench):
         shutil.copy(example / "make_data.py", self.folder)
         commands = "".join(re.findall(r"```sh\n(.*?)```", (example / "README.md").read_text(), re.S)).splitlines()
         self.assertLessEqual(len(commands), 5)
-        self.outputs = [self.run_command(["bash", "-o", "pipefail", "-c", command]).stdout for command in commands]
+        results = [self.run_command(["bash", "-o", "pipefail", "-c", command]) for command in commands]
+        self.outputs, self.logs = [result.stdout for result in results], [result.stderr for result in results]
         return list(csv.DictReader(io.StringIO(self.outputs[-1])))
 
     def check_classes(self, name: str) -> None:
@@ -51,6 +52,9 @@ class Examples(Workbench):
         self.assertEqual(len(shown), 6)
         for expected, figure in zip(shown, printed, strict=True):
             self.assertAlmostEqual(float(figure), float(expected), delta=1)
+        self.assertRegex(self.outputs[2], r"(?s)all boards.*only other boards have seen.*test samples\n")
+        self.assertIn("model.east.safetensors  (what east would use)", self.outputs[2])
+        self.assertEqual(self.logs[2].count("the shared model"), 1)
 
     def test_readme_shows_the_pumps(self) -> None:
         shown = (ROOT / "README.md").read_text().split("<!-- example-test: pumps -->\n```sh\n")[1].split("```")[0]

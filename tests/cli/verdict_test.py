@@ -20,6 +20,8 @@ class Verdict(Workbench):
         result = self.simulate("--boards", "boards", "--test", "test.csv", "--export", "m.safetensors", *options)
         quality = result["quality"]
         offered = re.search(r"  result of +(\S+)", result["out"])[1]
+        self.assertEqual(bool(re.search(r"m.safetensors  \(.* after the last round", result["out"])),
+                         offered != "m.safetensors")
         evaluated = json.loads(self.signet("evaluate", offered, "test.csv", "--json").stdout)
         for key in ("verdict", "trivial"):
             self.assertEqual(quality[key], evaluated[key])
