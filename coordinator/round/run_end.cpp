@@ -19,8 +19,9 @@ Instant RunEnd::wall_end() const {
 }
 
 std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluation& best) {
-  if (run_.replica.next_round().value >= run_.job.stop.rounds)
-    return counted(run_.replica.next_round().value, "round") + " done";
+  if (const std::uint64_t done = run_.replica.next_round().value; done >= run_.job.stop.rounds)
+    return counted(done, "round") + " done" +
+           (done < rounds_max_ ? "; ended early, because the result had stopped improving" : "");
   if (now >= wall_end()) return "wall time is over";
   // Includes evaluations before a restart, because agents may know already that the run is over.
   if (run_.job.stop.target_accuracy && best.score >= run_.job.stop.target_accuracy)

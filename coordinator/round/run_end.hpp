@@ -14,7 +14,8 @@ namespace signet {
 class RunEnd {
  public:
   /// `elapsed_s`: training time before a restart.
-  RunEnd(const RunContext& run, double elapsed_s) : run_(run), clock_(elapsed_s) {}
+  RunEnd(const RunContext& run, double elapsed_s)
+      : run_(run), clock_(elapsed_s), rounds_max_(run.job.stop.rounds) {}
 
   /// Only the time in which rounds can close is training time.
   void set_training(Instant now, bool training) { clock_.set_running(now, training); }
@@ -49,6 +50,7 @@ class RunEnd {
 
   RunContext run_;
   TrainingClock clock_;
+  std::uint64_t rounds_max_;  // stop.rounds before an early end lowers it
   std::uint64_t rounds_without_step_ = 0;
   bool budget_spent_ = false;
   Instant since_ = kNever, until_ = kNever;

@@ -133,6 +133,7 @@ class Continuing(FleetCase):
         self.fleet.await_coordinator()
         wait_for("the end", lambda: self.fleet.ask("status")["state"] == "done", 0.1)
         self.assertEqual(self.fleet.ask("status")["round"], planned)
+        self.assertIn(f"{planned} rounds done; ended early, because", self.fleet.signet("status").stdout)
 
 
 if __name__ == "__main__":
