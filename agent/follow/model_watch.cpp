@@ -3,6 +3,8 @@
 #include <set>
 #include <vector>
 
+#include "agent/model/board_labels.hpp"
+#include "core/base/text.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/predict/alarms/threshold.hpp"
@@ -37,6 +39,14 @@ DataSpec without_classes(DataSpec spec) {
   return spec;
 }
 
+std::string origin_text(const std::string& path, const ModelCard& card) {
+  const auto labels = read_labels(path);
+  // The file may have been replaced since it was loaded.
+  const std::string run = labels && labels->run() == card.run ? labels->text(kRunNameKey) : "";
+  if (run.empty()) return "round " + std::to_string(card.round);
+  return "run " + printable(run) + " (" + counted(card.round, "round") + ")";
+}
+
 }  // namespace
 
 bool ModelWatch::has_changed() const {
@@ -52,7 +62,8 @@ Result<ServedModel> ModelWatch::load() {
   Predictor predictor(std::move(*model));
   const auto threshold = find_threshold(options_, io_, predictor);
   if (!threshold) return threshold.error();
-  return ServedModel{std::move(predictor), *threshold};
+  std::string origin = origin_text(options_.model, predictor.card());
+  return ServedModel{std::move(predictor), *threshold, std::move(origin)};
 }
 
 std::string objection_to_model(const ModelCard& next, const ModelCard& used) {

@@ -12,6 +12,8 @@ namespace signet {
 struct ServedModel {
   Predictor predictor;
   std::optional<double> threshold;
+  std::string
+      origin;  ///< such as "run 7 (300 rounds)", or "round 300" if no offer has named the run
 };
 
 /// Loads a model file whenever it has changed.

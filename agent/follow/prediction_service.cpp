@@ -99,8 +99,8 @@ void PredictionService::use(ServedModel model) {
   known_path_ = setup_.options.known.value_or(
       spec_.series.known_file.empty() ? "" : folder + spec_.series.known_file);
   if (publisher_) publisher_->set_model(card(), format_);
-  log_info("using the model {}: job '{}', round {}{}", setup_.options.model, card().job,
-           card().round, card().adapted_from.empty() ? "" : ", adapted to a board");
+  log_info("using the model {}: job '{}', {}{}", setup_.options.model, card().job, model_->origin,
+           card().adapted_from.empty() ? "" : ", adapted to a board");
 }
 
 bool PredictionService::renew_model(bool may_restart) {
@@ -174,8 +174,8 @@ bool PredictionService::runs() {
 
 std::string PredictionService::status_text() const {
   if (!blind_.empty()) return "no predictions, because " + blind_;
-  std::string text = fmt::format("{} predictions for {}; model of round {}", answers_,
-                                 setup_.options.data, card().round);
+  std::string text = fmt::format("{} predictions for {}; model of {}", answers_,
+                                 setup_.options.data, model_->origin);
   if (const auto live = record_.recent().of_all())
     text += fmt::format("; recent error {:.3g}, trivial answer {:.3g}", live->error,
                         live->trivial_error);

@@ -12,6 +12,8 @@ namespace signet {
 /// The digest of the shared parameters, in a file that the board has checked or was offered. A file
 /// without it is the first model of its job, or one of an earlier version.
 inline constexpr const char* kOfferedKey = "offered_digest";
+/// The run of an offered model, as `signet runs` names it.
+inline constexpr const char* kRunNameKey = "run_name";
 
 /// The keys of every file of this job.
 Metadata board_labels(const Job& job);

@@ -119,6 +119,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   if (!candidate)
     return result_of(OfferOutcome::Failed,
                      "the file cannot be loaded: " + candidate.error().message);
+  candidate->labels.emplace_back(kRunNameKey, offer.run_name);
   candidate->forced = offer.forced;
   candidate->new_normal = offer.new_normal;
   candidate->probe = [&](const DataSpec& inputs) {

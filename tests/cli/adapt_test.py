@@ -19,7 +19,7 @@ from ports import free_ports  # noqa: E402
 
 OFFSETS = {"attic": -3.0, "cellar": 3.0}
 # The keys that a simulation need not reproduce.
-OF_THE_RUN = dict.fromkeys(["run", "local_start", "board_holdout", "offered_digest", "board_samples",
+OF_THE_RUN = dict.fromkeys(["run", "local_start", "board_holdout", "offered_digest", "board_samples", "run_name",
                             "run_test_accuracy", "run_test_loss", "run_test_mean_error"], "")
 PRIVATE_JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
 

@@ -70,7 +70,7 @@ class FirstModel(BrokerScene):
 
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
         self.assertIn("in use on 'office'", self.shell(commands("start")))
-        self.wait_for_words(service, "round 500")
+        self.wait_for_words(service, "run 2 (500 rounds)")
 
     def test_boards_with_different_topics_train_one_forecast(self) -> None:
         rng = random.Random(1)
