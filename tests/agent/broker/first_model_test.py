@@ -69,7 +69,9 @@ class FirstModel(BrokerScene):
         self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.output())
 
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
-        self.assertIn("in use on 'office'", self.shell(commands("start")))
+        nightly = self.shell(commands("cron")).removeprefix("0 3 * * * ")
+        self.run_command("env", "-i", "-C", "/", "PATH=/usr/bin:/bin", "sh", "-c", nightly)  # as bare as under cron
+        self.assertIn("in use on 'office'", (self.folder / "nights.log").read_text())
         self.wait_for_words(service, "run 2 (500 rounds)")
 
     def test_boards_with_different_topics_train_one_forecast(self) -> None:
