@@ -7,7 +7,7 @@ import io
 import os
 import pathlib
 import random
-import shutil
+import re
 import sys
 import tempfile
 import unittest
@@ -184,17 +184,29 @@ class SmallStudiesTest(unittest.TestCase):
             self.assertGreater(row["by_seed"][0], 0.8, name)
         self.assertIn("FedAvgM, 8 bits", traffic.table_of(found))
 
-    def test_sets_trains_a_model_with_a_process_for_each_board(self):
-        with tempfile.TemporaryDirectory() as name:
-            folder = pathlib.Path(name)
-            (folder / "boards").mkdir()
-            (folder / "job.toml").write_text(JOB + "[stop]\nrounds = 200\n")
-            for board in ("a.csv", "b.csv"):
-                shutil.copy(os.path.join(SmallRunner.data, "train.csv"), folder / "boards" / board)
-            model = sets.train(pathlib.Path(self.binaries).resolve(), folder, folder / "job.toml", 1, folder)
-            self.assertIn("all replicas equal           yes", (folder / "log").read_text())
-            for path in (model, model.with_stem("a")):
-                self.assertGreater(path.stat().st_size, 4 * DIMENSION)
+    def train_set(self, table):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "boards").mkdir()
+        (folder / "job.toml").write_text(JOB + "[stop]\nrounds = 200\n[evaluate]\nholdout = 0.2\n")
+        for board in ("a.csv", "b.csv"):
+            (folder / "boards" / board).write_text(table)
+        trained = sets.train(pathlib.Path(self.binaries).resolve(), folder, folder / "job.toml", 1, folder)
+        self.assertEqual(list(trained.in_use), ["a", "b"])
+        [digest] = re.findall(rb'"digest": ?"\w+"', trained.shared.read_bytes())
+        for path in trained.in_use.values():
+            self.assertIn(digest, path.read_bytes())
+            self.assertEqual(b"offered_digest" in path.read_bytes(), trained.is_offered)
+        return trained
+
+    def test_sets_takes_the_models_that_the_boards_use(self):
+        self.assertTrue(self.train_set(pathlib.Path(SmallRunner.data, "train.csv").read_text()).is_offered)
+
+    def test_sets_marks_a_run_that_offers_nothing(self):
+        draw = random.Random(1)
+        rows = [[*(f"x{i}" for i in range(FEATURES)), "class"]]
+        rows += [[*(f"{draw.random():.3f}" for _ in range(FEATURES)), str(int(i % 20 == 0))] for i in range(TRAIN)]
+        self.assertFalse(self.train_set("".join(",".join(row) + "\n" for row in rows)).is_offered)
+        self.assertEqual(sets.offer_text([True, False, False]), "NOTHING in 2 of 3")
 
     def test_combinations_are_better_than_nothing(self):
         with mock.patch.multiple(combinations, SPLITS=["classes:1"], STEPS=1000):

@@ -4,23 +4,18 @@ Each folder of --data has the form that sets.py describes. Its logs lose their l
 back before each `signet start --wait`. The boards' last models are scored on the test rows."""
 
 import argparse
-import contextlib
 import csv
 import gzip
 import json
-import signal
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
 from pathlib import Path
 
 import output
+from served_fleet import serving
 from sets import evaluate, name_of
 from study import add_seeds, seeds_of
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/support"))
-from ports import free_ports  # noqa: E402
 
 SETTINGS = ["fresh", "continue"]
 
@@ -42,47 +37,33 @@ def write_log(table: Path, days_short: int, path: Path) -> None:
     path.write_text(header + "".join(line for line, day in zip(lines, days) if day <= last))
 
 
-@contextlib.contextmanager
-def fleet(binaries: Path, names: list[str], work: Path) -> Iterator[None]:
-    """Each board reads logs/NAME.csv, and uses the model NAME.safetensors."""
-    address = f"tcp://127.0.0.1:{free_ports()}"
-    commands: list[list] = [[binaries / "coordinator/signet-coordinator", "serve", "--listen", address, "--page", ""]]
-    (work / "logs").mkdir(exist_ok=True)
-    for name in names:
-        (work / f"logs/{name}.csv").touch()
-        (work / f"{name}.toml").write_text(f"model.file = {json.dumps(name + '.safetensors')}\n")
-        commands.append([binaries / "agent/signet-agent", "serve", "--coordinator", address, "--name", name,
-                         "--data", f"logs/{name}.csv", "--config", f"{name}.toml"])
-    with open(work / "log", "wb") as log:
-        processes = [subprocess.Popen(command, cwd=work, stdout=log, stderr=log) for command in commands]
-    try:
-        yield
-    finally:
-        for process in processes:
-            process.send_signal(signal.SIGKILL)
-            process.wait()
+def write_job(binaries: Path, about: dict, setting: str, work: Path) -> Path:
+    text = subprocess.check_output([binaries / "cli/signet", "init", work / "logs", *about["init"]],
+                                   stderr=subprocess.DEVNULL, text=True)
+    job = work / "job.toml"
+    job.write_text(text.replace("[model]\n", f'[model]\nretrain = "{setting}"\n'))
+    return job
 
 
 def error_after(options: argparse.Namespace, folder: Path, setting: str, seed: int, nights: int) -> float:
     """The mean error of the boards after a first run and `nights` retrainings."""
     about, binaries = json.loads((folder / "reference.json").read_text()), Path(options.binaries).resolve()
-    tables = sorted((folder / "boards").iterdir())[:options.boards]
-    names = [name_of(table) for table in tables]
-    with tempfile.TemporaryDirectory() as temporary, fleet(binaries, names, work := Path(temporary)):
-        for days_short in range(nights, -1, -1):
-            for table in tables:
-                write_log(table, days_short, work / "logs" / f"{name_of(table)}.csv")
-            if days_short == nights:
-                job = subprocess.check_output([binaries / "cli/signet", "init", work / "logs", *about["init"]],
-                                              stderr=subprocess.DEVNULL, text=True)
-                (work / "job.toml").write_text(job.replace("[model]\n", f'[model]\nretrain = "{setting}"\n'))
-            command: list = [binaries / "cli/signet", "start", "job.toml", "--wait", "--seed", str(seed)]
-            done = subprocess.run(command, cwd=work, capture_output=True, text=True)
-            print(f"{folder.name}, {setting}, seed {seed}: {done.stdout.splitlines()[:1]}", file=sys.stderr)
-            if done.returncode not in (0, 12):  # After 12, the boards keep their models.
-                output.fail(f"{folder.name} failed:\n{done.stdout}{done.stderr}")
-        return output.mean([evaluate(binaries, folder / "test" / table.name, about, work / f"{name}.safetensors")
-                            for table, name in zip(tables, names)])
+    tables = {name_of(table): table for table in sorted((folder / "boards").iterdir())[:options.boards]}
+    with tempfile.TemporaryDirectory() as temporary:
+        work = Path(temporary)
+        (work / "logs").mkdir()
+        logs = {name: work / "logs" / f"{name}.csv" for name in tables}
+        for name, table in tables.items():
+            write_log(table, nights, logs[name])
+        job = write_job(binaries, about, setting, work)
+        with serving(binaries, logs, work) as fleet:
+            for days_short in range(nights, -1, -1):
+                for name, table in tables.items():
+                    write_log(table, days_short, logs[name])
+                run = fleet.train(job, "--seed", str(seed))
+                print(f"{folder.name}, {setting}, seed {seed}: run {run['id']}, good: {run['good']}", file=sys.stderr)
+        return output.mean([evaluate(binaries, folder / "test" / table.name, about, fleet.model_of(name))
+                            for name, table in tables.items()])
 
 
 def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:

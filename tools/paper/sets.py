@@ -1,5 +1,8 @@
 """The jobs of `signet init` on real data, each trained by a coordinator and one agent for each board.
 
+The figures are those of the models that the boards use after `signet start --wait`. If a run offers nothing, these are
+their unchecked first models, and the table says so.
+
 --data is a folder with a folder for each set. That holds boards/ with a table for each board, and test/ with later rows
 of the same boards under the same names, or else unseen/ with tables of other boards. The column "truth" of those tables
 has the answer for the sample that ends in its row. reference.json has "init" (the options), "metric" (a key of
@@ -11,18 +14,16 @@ import argparse
 import csv
 import gzip
 import json
-import os
 import subprocess
 import sys
 import tempfile
 import tomllib
 from pathlib import Path
+from typing import NamedTuple
 
 import output
+from served_fleet import serving
 from study import add_seeds, seeds_of
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/support"))
-from ports import free_ports  # noqa: E402
 
 # name: function of sklearn.metrics, column of `signet predict`
 METRICS = {
@@ -34,11 +35,17 @@ METRICS = {
     "mae": ("mean_absolute_error", "{target}"),
 }
 REFERENCES = ["trivial", "alone", "pooled"]
-SECONDS_MAX = 900
+
+
+class Trained(NamedTuple):
+    is_offered: bool
+    shared: Path  # the model from which the boards have made theirs
+    in_use: dict[str, Path]  # by board
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--data", required=True, metavar="DIR", help="the sets; see tools/paper/sets.py")
+    parser.add_argument("sets", nargs="*", metavar="SET", help="folders in DIR (all)")
     parser.set_defaults(quick=False)
     add_seeds(parser)
 
@@ -47,29 +54,14 @@ def name_of(table: Path) -> str:
     return table.name.split(".")[0]
 
 
-def train(binaries: Path, folder: Path, job: Path, seed: int, work: Path) -> Path:
-    """Returns the shared model. The model of each board is beside it, as BOARD.safetensors."""
-    boards, model = sorted((folder / "boards").iterdir()), work / "model.safetensors"
-    address = f"tcp://127.0.0.1:{free_ports()}"
-    commands: list[list] = [
-        [binaries / "coordinator/signet-coordinator", "run", job, "--listen", address, "--page", "",
-         "--seed", str(seed), "--agents", str(len(boards)), "--export", model],
-        *([binaries / "agent/signet-agent", "run", "--coordinator", address, "--data", board,
-           "--name", name_of(board), "--config", work / f"{name_of(board)}.toml"] for board in boards)]
-    for name in map(name_of, boards):
-        (work / f"{name}.toml").write_text(f"model.file = {json.dumps(name + '.safetensors')}\n")
-    with open(work / "log", "wb") as log:
-        processes = [subprocess.Popen(command, cwd=work, env={**os.environ, "HOME": str(work)}, stdout=log, stderr=log)
-                     for command in commands]
-    try:
-        # The coordinator would wait for an agent that has failed.
-        if any(process.wait(SECONDS_MAX) != 0 for process in reversed(processes)):
-            output.fail(f"{folder.name} failed:\n{(work / 'log').read_text()}")
-    finally:
-        for process in processes:
-            process.kill()
-            process.wait()
-    return model
+def train(binaries: Path, folder: Path, job: Path, seed: int, work: Path) -> Trained:
+    logs = {name_of(table): table for table in sorted((folder / "boards").iterdir())}
+    with serving(binaries, logs, work) as fleet:
+        run = fleet.train(job, "--seed", str(seed), "--agents", str(len(logs)))
+    offered = work / "offered.safetensors"
+    offered.symlink_to(work / "runs" / run["id"] / "offered")
+    return Trained(run["good"], offered if run["good"] else work / run["model"],
+                   {name: fleet.model_of(name) for name in logs})
 
 
 def evaluate(binaries: Path, test: Path, about: dict, model: Path) -> float:
@@ -97,35 +89,47 @@ def row_of(options: argparse.Namespace, folder: Path) -> dict:
     text = subprocess.check_output([binaries / "cli/signet", "init", first, *about["init"]], stderr=subprocess.DEVNULL)
     tests = sorted((folder / part).iterdir())
     adapts = part == "test" and tomllib.loads(text.decode()).get("training", {}).get("adapt") == "yes"
-    by_seed, unadapted = [], []
+    by_seed, unadapted, offered = [], [], []
     for seed in seeds_of(options):
         with tempfile.TemporaryDirectory() as work:
             job = Path(work, "job.toml")
             job.write_bytes(text)
-            shared = train(binaries, folder, job, seed, Path(work))
+            is_offered, shared, in_use = train(binaries, folder, job, seed, Path(work))
+            offered.append(is_offered)
             by_seed.append(output.mean([
-                evaluate(binaries, test, about, shared.with_stem(name_of(test)) if part == "test" else shared)
+                evaluate(binaries, test, about, in_use[name_of(test)] if part == "test" else shared)
                 for test in tests]))
             if adapts:
                 unadapted += [evaluate(binaries, test, about, shared) for test in tests]
-    print(f"{folder.name}: {about['metric']} {output.mean(by_seed):.3g}", file=sys.stderr)
+    print(f"{folder.name}: {about['metric']} {output.mean(by_seed):.3g}, offered: {offer_text(offered)}",
+          file=sys.stderr)
     best, references = min if about["metric"] == "mae" else max, about.get("references", {}).get(part, {})
     return {"set": folder.name, "metric": about["metric"], "by_seed": by_seed, "Signet": output.mean(by_seed),
-            "not adapted": output.mean(unadapted) if adapts else None,
+            "not adapted": output.mean(unadapted) if adapts else None, "offered_by_seed": offered,
             **{kind: best((figures[0] for name, figures in references.items() if name.startswith(kind + ":")),
                           default=None) for kind in REFERENCES}}
 
 
-def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
-    folders = sorted(about.parent for about in Path(options.data).resolve().glob("*/reference.json"))
-    if not folders:
+def folders_of(options: argparse.Namespace) -> list[Path]:
+    found = {about.parent.name: about.parent for about in Path(options.data).resolve().glob("*/reference.json")}
+    if not found:
         output.fail(f"--data: no folder in {options.data} has a reference.json")
-    rows = [row_of(options, folder) for folder in folders]
+    if unknown := sorted(set(options.sets) - set(found)):
+        output.fail(f"{options.data} has no set {unknown[0]}; there are: {', '.join(sorted(found))}")
+    return [found[name] for name in options.sets or sorted(found)]
+
+
+def offer_text(offered: list[bool]) -> str:
+    return "yes" if all(offered) else f"NOTHING in {offered.count(False)} of {len(offered)}"
+
+
+def run(options: argparse.Namespace) -> tuple[str, dict, list[str]]:
+    rows = [row_of(options, folder) for folder in folders_of(options)]
     names = [*REFERENCES, "Signet", "not adapted"]
     text = f"Mean over seeds {seeds_of(options)}.\n\n" + output.table(
-        ["set", "metric", *names],
-        [[row["set"], row["metric"], *("-" if row[name] is None else f"{row[name]:.3g}" for name in names)]
-         for row in rows])
+        ["set", "metric", *names, "offered"],
+        [[row["set"], row["metric"], *("-" if row[name] is None else f"{row[name]:.3g}" for name in names),
+          offer_text(row["offered_by_seed"])] for row in rows])
     data = {"seeds": seeds_of(options), "sets": rows}
     output.write_study(options.out, "sets", text, data)
     return text, data, []

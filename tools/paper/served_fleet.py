@@ -1,0 +1,97 @@
+"""A coordinator and its agents under `serve`, for the studies that score what boards really use."""
+
+import contextlib
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import output
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/support"))
+from ports import free_ports  # noqa: E402
+
+SECONDS_MAX = 1800
+NOTHING_OFFERED = 12  # exit code of `signet start --wait`
+
+
+class Fleet:
+    """`logs` has the data of each board by its name. All other files are in `work`."""
+
+    def __init__(self, binaries: Path, logs: dict[str, Path], work: Path) -> None:
+        self.binaries, self.logs, self.work = binaries, logs, work
+        self.environment = {**os.environ, "HOME": str(work)}
+        self.processes: list[subprocess.Popen] = []
+
+    def model_of(self, board: str) -> Path:
+        return self.work / f"{board}.safetensors"
+
+    def launch(self) -> None:
+        address = f"tcp://127.0.0.1:{free_ports()}"
+        self.serve("coordinator/signet-coordinator", "--listen", address, "--page", "")
+        self.wait_until("the coordinator", (self.work / "serve.signet.control").exists)
+        for name, log in self.logs.items():
+            config = self.work / f"{name}.agent.toml"
+            config.write_text(f"model.file = {json.dumps(self.model_of(name).name)}\n")
+            self.serve("agent/signet-agent", "--coordinator", address, "--name", name, "--data", log,
+                       "--config", config)
+        self.wait_until("the agents", self.is_idle)
+
+    def train(self, job: Path, *options: str) -> dict:
+        """Returns the run's entry of `signet runs`, once each board has its final model."""
+        number = self.ask("start", job, "--wait", *options)["id"]
+        self.wait_until("the boards' models", self.is_idle)
+        return self.ask("runs", number)["runs"][0]
+
+    def is_idle(self) -> bool:
+        """`start --wait` gives the boards only a minute, and no time if it offers nothing."""
+        agents = [agent["state"] for agent in self.ask("agents")["agents"]]
+        models = [model["state"] for board in self.ask("models")["boards"] for model in board["models"]]
+        if "failed" in models:
+            self.fail("a board has failed to take its model")
+        return agents == ["idle"] * len(self.logs) and "pending" not in models
+
+    def stop(self) -> None:
+        """An agent finishes writing its model before it ends."""
+        for process in reversed(self.processes):
+            process.terminate()
+            process.wait(SECONDS_MAX)
+
+    def serve(self, program: str, *arguments: str | Path) -> None:
+        with open(self.work / "log", "ab") as log:
+            self.processes.append(subprocess.Popen([self.binaries / program, "serve", *arguments], cwd=self.work,
+                                                   env=self.environment, stdout=log, stderr=log))
+
+    def ask(self, *arguments: str | Path) -> dict:
+        done = subprocess.run([self.binaries / "cli/signet", *arguments, "--json"], cwd=self.work,
+                              env=self.environment, capture_output=True, text=True, timeout=SECONDS_MAX)
+        if done.returncode not in (0, NOTHING_OFFERED):
+            self.fail(f"signet {arguments[0]} has failed: {done.stdout}{done.stderr}")
+        return json.loads(done.stdout)
+
+    def wait_until(self, what: str, condition: Callable[[], bool]) -> None:
+        end = time.monotonic() + SECONDS_MAX
+        while not condition():
+            if time.monotonic() > end or any(process.poll() is not None for process in self.processes):
+                self.fail(f"gave up waiting for {what}")
+            time.sleep(0.2)
+
+    def fail(self, why: str) -> None:
+        output.fail(f"{why}\n{(self.work / 'log').read_text()}")
+
+
+@contextlib.contextmanager
+def serving(binaries: Path, logs: dict[str, Path], work: Path) -> Iterator[Fleet]:
+    """Read the boards' model files after this block."""
+    fleet = Fleet(binaries, logs, work)
+    try:
+        fleet.launch()
+        yield fleet
+        fleet.stop()
+    finally:
+        for process in fleet.processes:
+            process.kill()
+            process.wait()
