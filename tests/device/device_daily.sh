@@ -143,7 +143,8 @@ step_retraining() {
 health_says() { inside signet status | grep -E "^ *health +room$1" >/dev/null; } # PATTERN
 
 step_night_without_a_board() {
-  begin_step "a night with one board switched off"
+  local good
+  begin_step "a night with one board switched off is withheld, until that board is forgotten"
   in_home "the second board cannot join" "install -d /var/lib/shed
     signet token --address tcp://laptop.local:7300 --name shed |
       signet-agent join - --data $daily_log --config /var/lib/shed/agent.toml --no-start
@@ -152,11 +153,15 @@ step_night_without_a_board() {
   in_home "the night with both boards fails" "sed 's/^round.agents = .*/round.agents = 2\nround.wait_s = 10/' room.toml >/etc/signet/room.toml
     systemctl start signet-retrain@room"
   expect "the job does not know both boards" health_says ': .*2 boards connected'
+  good=$(last_run)
   inside systemctl kill -s KILL shed
-  in_home "the night with one board fails" 'timeout 300 systemctl start signet-retrain@room'
-  expect "the board has no new model" uses_run "$(last_run)" current
+  inside timeout 300 systemctl start signet-retrain@room 2>/dev/null || true
+  expect "the night with one board is not withheld" [ "$(property signet-retrain@room ExecMainStatus)" = 12 ]
+  expect "the board has not kept its model" uses_run "$good" current
   expect_soon "the timer's service does not name the board" 10 journal_says signet-retrain@room "missing: 'shed'"
   inside signet forget shed >/dev/null
+  in_home "the night without the forgotten board fails" 'timeout 300 systemctl start signet-retrain@room'
+  expect "the board has no new model" uses_run "$(last_run)" current
   expect "the board is still missed" health_says ': .*1 board connected'
   end_step
 }

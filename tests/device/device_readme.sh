@@ -53,7 +53,7 @@ step_move_to_services() {
   expect_refusal "a second move" 'has a fleet' bash -ec "$move"
   expect "an idle coordinator keeps the machine awake" may_sleep
   in_home "the moved fleet does not retrain" 'timeout 900 signet start /home/owner/job.toml --wait'
-  expect "the retraining does not continue the last model" inside test -e /var/lib/signet-coordinator/runs/2/continued.model
+  expect "the retraining does not follow the moved run" inside test -e /var/lib/signet-coordinator/runs/2/offered
 
   inside systemctl stop north
   in_home "the board cannot be emptied" "apt-get purge -y signet-agent; $(readme_line board 1)"
