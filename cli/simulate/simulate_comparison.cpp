@@ -34,8 +34,10 @@ ModelScore adapted_on(const std::string& board, const AdaptedResults& results) {
 std::string held_out_table(const std::vector<std::string>& names, const ComparedBoards& held,
                            const Quality& quality, const AdaptedResults& adapted) {
   constexpr const char* kRow = "  {:<{}} {:>8} {:>11} {:>11} {:>11} {:>12}{}\n";
+  const bool any_adapted =
+      std::ranges::any_of(adapted.boards, [](const auto& one) { return one.adapted.known(); });
   const auto last_cell = [&](const std::string& text) {
-    return adapted.boards.empty() ? "" : fmt::format(" {:>11}", text);
+    return any_adapted ? fmt::format(" {:>11}", text) : "";
   };
   const std::string all = "all boards";
   std::size_t width = all.size();

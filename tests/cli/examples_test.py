@@ -54,6 +54,7 @@ class Examples(Workbench):
             self.assertAlmostEqual(float(figure), float(expected), delta=1)
         self.assertRegex(self.outputs[2], r"(?s)all boards.*only other boards have seen.*test samples\n")
         self.assertIn("model.east.safetensors  (what east would use)", self.outputs[2])
+        self.assertNotIn("adapted", self.outputs[2])
         self.assertEqual(self.logs[2].count("the shared model"), 1)
 
     def test_readme_shows_the_pumps(self) -> None:
