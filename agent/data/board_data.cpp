@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "agent/data/data_keys.hpp"
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
-#include "core/base/version.hpp"
+#include "core/data/array.hpp"
 #include "core/data/saved_dataset.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/bytes/file_names.hpp"
@@ -13,7 +14,6 @@
 #include "core/input/log_order.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
-#include "core/model/file/model_card.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
@@ -24,27 +24,11 @@ namespace signet {
 
 namespace {
 
-/// Identifies the settings and files of a saved data set. A model file has all settings.
-std::string cache_key(const DataSpec& spec, const std::string& shard,
-                      const std::vector<Source>& files, const DataFiles& machine) {
-  std::uint64_t hash = spec.gathers_classes ? 1 : 0;
-  for (const auto& [own, other] : machine.renamed)
-    hash = mix(mix(hash, hash_text(own)), hash_text(other));
-  for (const Source& file : files) {
-    const FileStamp stamp = stamp_of(file.path);
-    hash =
-        mix(mix(hash, hash_text(file.path)),
-            mix(stamp.size, static_cast<std::uint64_t>(stamp.changed.time_since_epoch().count())));
-  }
-  ModelCard card;
-  card.data = spec;
-  card.model.input = spec.input;
-  card.model.outputs = spec.classes;
-  card.feature_names = spec.feature_columns;
-  card.class_names = spec.class_names;
-  std::string key = std::string(kVersion) + "," + shard + "," + std::to_string(hash);
-  for (const auto& [name, value] : to_metadata(card)) key += "," + name + "=" + value;
-  return key;
+/// True if the reading would have accepted these tables with the sizes of `spec`.
+bool has_sizes_of(const Dataset& data, const DataSpec& spec) {
+  const auto is_class = [&](std::int32_t label) { return std::cmp_less(label, spec.classes); };
+  return (spec.input.empty() || element_count(spec.input) == data.features_count()) &&
+         (spec.gathers_classes || std::ranges::all_of(data.labels(), is_class));
 }
 
 void log_data(const std::string& path, const Dataset& data, const DataSpec& spec) {
@@ -97,12 +81,14 @@ void BoardData::use_path(const std::string& path) {
 }
 
 void BoardData::set_filter(Filter filter) {
-  if (filter || filter_) release();
+  if (filter || filter_) data_.reset();
   filter_ = std::move(filter);
 }
 
 void BoardData::release() {
   data_.reset();
+  measured_.reset();
+  cache_.reset();
   may_delete_ = false;
 }
 
@@ -122,8 +108,13 @@ bool BoardData::unchanged() const {
          std::ranges::all_of(stamps_, [](const FileStamp& s) { return s == stamp_of(s.path); });
 }
 
-Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
-  if (data_ != nullptr && !outdated_ && spec == spec_ && unchanged()) return data_;
+bool BoardData::suits(const Dataset& data, const DataSpec& spec) const {
+  return spec == spec_ || (format_->has_columns() && without_sizes(spec) == without_sizes(spec_) &&
+                           has_sizes_of(data, spec));
+}
+
+Result<Dataset> BoardData::read_anew(const DataSpec& spec) {
+  measured_.reset();
   data_.reset();
   give_back_freed();
   const auto format = find_format(spec.format);
@@ -133,7 +124,25 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   retention_.reset();
   if (keep_.any() && format_->has_columns()) retention_.emplace(keep_, spec, machine_);
   first_stamps_.clear();
-  auto data = read();
+  return read();
+}
+
+Result<Dataset> BoardData::filtered(Result<Dataset> data) {
+  if (data && filter_) data = filter_(*data);
+  may_delete_ = may_delete_ && data;
+  outdated_ = !data;
+  return data;
+}
+
+Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
+  if (data_ != nullptr && !outdated_ && spec == spec_ && unchanged()) {
+    cache_.reset();
+    return data_;
+  }
+  // A log may have grown since measure(); renew() finds that.
+  const bool is_measured = measured_ && suits(*measured_, spec);
+  if (is_measured) spec_ = spec;
+  auto data = filtered(is_measured ? *std::exchange(measured_, std::nullopt) : read_anew(spec));
   if (!data) return data.error();
   log_data(path_, *data, spec);
   if (data->in_file())
@@ -163,9 +172,47 @@ Result<std::shared_ptr<const Dataset>> BoardData::load_beside(const std::string&
   return other.load(spec);
 }
 
-Result<DataSizes> BoardData::measure(const DataSpec& spec) const {
+/// Gathered words become inputs, and the model has outputs for the labels of unused rows, too.
+bool BoardData::measures_by_loading(const DataSpec& spec) const {
+  const auto is_open = [](const Category& column) { return column.words.empty(); };
+  if (std::ranges::any_of(spec.table.categories, is_open)) return false;
+  if (spec.gathers_classes) return !keep_.any();
+  return spec.classes != kClassesMax ||
+         !(keep_.any() || spec.series.windows() || storage_.shards > 1);
+}
+
+Result<DataSizes> BoardData::measure(const DataSpec& spec) {
   if (path_.empty()) return no_data_path();
-  return measure_data(spec, path_, machine_);
+  measured_.reset();
+  const auto format = find_format(spec.format);
+  if (!format || !(*format)->has_columns()) return measure_data(spec, path_, machine_);
+  // Data that cannot be loaded may still have sizes. load() then reports the error.
+  if (measures_by_loading(spec))
+    if (auto data = read_anew(spec))
+      return measure_loaded(spec, path_, measured_.emplace(*std::move(data)));
+  const auto sources = find_sources(spec, {path_}, Part::Train, machine_.list, true);
+  if (!sources) return sources.error();
+  open_cache(spec, sources->files);
+  return measure_data(spec, path_, machine_, Part::Train, cache_->begin_pass());
+}
+
+void BoardData::open_cache(const DataSpec& spec, const std::vector<Source>& files) {
+  DataSpec open = without_sizes(spec);
+  for (Category& column : open.table.categories) column.words.clear();
+  std::error_code unknown;  // The path then stands alone.
+  const std::string place = (std::filesystem::current_path(unknown) / path_).string();
+  const std::uint64_t name = mix(settings_key(open, shard_, machine_), hash_text(place));
+  if (cache_ && cache_->name() == name) return;
+  cache_.emplace(
+      spec, files, storage_,
+      DataCache::Settings{name, owns_saved_copy_ ? budget_.get() : nullptr, data_ != nullptr});
+}
+
+std::string BoardData::saved_copy_key(const std::vector<Source>& files) const {
+  std::uint64_t key =
+      settings_key(format_->has_columns() ? without_sizes(spec_) : spec_, shard_, machine_);
+  for (const Source& file : files) key = mix(key, file_key(stamp_of(file.path)));
+  return std::to_string(key);
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::renew() {
@@ -173,7 +220,13 @@ Result<std::shared_ptr<const Dataset>> BoardData::renew() {
   constexpr auto seldom = std::chrono::hours(24);
   if (data_->in_file() && std::chrono::steady_clock::now() - read_at_ < seldom)
     return std::shared_ptr<const Dataset>();
-  auto data = read();
+  if (needed_file_ && budget_->is_spent()) return std::shared_ptr<const Dataset>();
+  auto data = filtered(read());
+  if (needed_file_ && budget_->is_spent())
+    log_warning(
+        "{}: new rows wait for up to a day, because reading has reached today's limit of disk "
+        "writes; raise data.memory, or rotate the log",
+        path_);
   if (!data) return data.error();
   const std::size_t before = data_->size();
   // Remarks contain counts, so they are logged again only if there are more of them.
@@ -198,7 +251,7 @@ bool BoardData::is_written(const std::string& path) {
 }
 
 void BoardData::confirm(std::size_t samples) {
-  if (std::exchange(may_delete_, false) && samples == data_->size())
+  if (data_ != nullptr && std::exchange(may_delete_, false) && samples == data_->size())
     retention_->delete_old(data_->notes().columns, header_files_, other_jobs_);
 }
 
@@ -213,10 +266,13 @@ Result<Dataset> BoardData::read() {
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
   for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
+  needed_file_ = false;
+  open_cache(spec_, sources->files);
+  return_large_blocks();
   auto data = read(*std::move(sources), files);
-  if (data && filter_) data = filter_(*data);
-  may_delete_ = may_delete_ && data;
-  outdated_ = !data;
+  keep_freed_memory();
+  if (data) cache_->delete_if_stale();
+  cache_.reset();
   return data;
 }
 
@@ -257,9 +313,9 @@ DataFiles BoardData::stamped_files() {
 
 /// Reads the files, or the service's saved copy of their samples.
 Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
-  const std::string key = retention_ ? "" : cache_key(spec_, shard_, sources.files, machine_);
+  const std::string key = retention_ ? "" : saved_copy_key(sources.files);
   if (!retention_)
-    if (auto kept = restore(key)) return kept;
+    if (auto kept = restore(key); kept && has_sizes_of(*kept, spec_)) return kept;
   const bool deletes = retention_ && allows_deleting(sources);
   RowSelection selection{
       .is_growing = [this](const std::string& path) { return is_written(path); }};
@@ -267,14 +323,17 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
   logs.remove_copies(sources);
   if (!retention_) {
     logs.put_in_order(sources);
-  } else if (auto selected = retention_->select(sources.files, selection); !selected) {
+  } else if (auto selected =
+                 retention_->select(sources.files, selection,
+                                    {.storage = &storage_, .cache = cache_->begin_pass().cache});
+             !selected) {
     return selected.error();
   }
   if (retention_) order_by_rows(spec_, machine_, sources.files);
   auto data = logs.read(std::move(sources), [&](const Sources& chosen) {
     file_.reset();
-    Reading reading{spec_, files, {.selection = selection}};
-    auto loaded = load_dataset(reading, chosen, Part::Train, storage_);
+    Reading reading{spec_, files, cache_->begin_pass(selection)};
+    auto loaded = load_dataset(reading, chosen, Part::Train, *reading.options.storage);
     header_files_ = std::move(reading.found.header_files);
     return loaded;
   });
@@ -289,7 +348,8 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
 Result<std::shared_ptr<DataFile>> BoardData::new_file() {
   const auto folder = data_file_folder();
   if (!folder) return folder.error();
-  auto file = DataFile::create(*folder);
+  auto file = DataFile::create(*folder, budget_);
+  needed_file_ = true;
   if (file) file_ = *file;
   return file;
 }
@@ -314,12 +374,12 @@ Result<Dataset> BoardData::restore(const std::string& key) const {
 }
 
 /// Saves pictures and large data for the next start, because decoding and parsing take long. The
-/// features of a backbone have their own cache, and those of sounds are computed fast.
+/// features of a backbone and of sounds have their own caches.
 void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const std::string path = kept_data_file();
   const std::shared_ptr<DataFile> own = std::exchange(file_, nullptr);
   const bool pixels = format_->supports("backbone") && !spec_.media.has_backbone();
-  const bool large = (format_->file_is_sample || format_->has_columns()) && data.in_file();
+  const bool large = (format_->supports("backbone") || format_->has_columns()) && data.in_file();
   if (path.empty() || !owns_saved_copy_ || !(pixels || large)) return;
   if (spec_.series.windows() || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();

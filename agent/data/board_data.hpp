@@ -10,6 +10,7 @@
 #include <string>
 
 #include "agent/config/config.hpp"
+#include "agent/data/cache/data_cache.hpp"
 #include "agent/data/data_file.hpp"
 #include "agent/data/file_stamps.hpp"
 #include "agent/data/retention.hpp"
@@ -25,7 +26,7 @@ namespace signet {
 ///
 /// Features that need more than `memory` bytes are kept in a file (see DataFile). A service saves
 /// pictures and large tables in a file, and uses it after a restart if the sources have not
-/// changed.
+/// changed. Large logs and sounds have a DataCache.
 class BoardData {
  public:
   /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's. `renamed` is
@@ -56,12 +57,14 @@ class BoardData {
   Result<std::shared_ptr<const Dataset>> load_beside(const std::string& path,
                                                      const DataSpec& spec) const;
 
-  /// The sizes of the data, for a job that leaves them open. Fails like measure_data().
-  Result<DataSizes> measure(const DataSpec& spec) const;
+  /// The sizes of the data, for a job that leaves them open. Where these sizes change no sample,
+  /// it keeps the samples for the next load(). Fails like measure_data().
+  Result<DataSizes> measure(const DataSpec& spec);
 
   /// Reads the data of the last load() again; null if nothing has changed since the last call.
   /// Ignores an incomplete last line of a growing file. Keeps the previous copy until the new one
   /// is ready. Data in a file are read again once a day at most, because that writes all of them.
+  /// Other readings that need a file stop when the WriteBudget is spent.
   /// Fails like load(); the next change is read again.
   Result<std::shared_ptr<const Dataset>> renew();
 
@@ -77,6 +80,12 @@ class BoardData {
     std::weak_ptr<const Dataset> data;
   };
 
+  Result<Dataset> read_anew(const DataSpec& spec);
+  bool measures_by_loading(const DataSpec& spec) const;
+  bool suits(const Dataset& data, const DataSpec& spec) const;
+  Result<Dataset> filtered(Result<Dataset> data);
+  void open_cache(const DataSpec& spec, const std::vector<Source>& files);
+  std::string saved_copy_key(const std::vector<Source>& files) const;
   void use(Dataset data);
   bool unchanged() const;
   bool ages() const;
@@ -106,7 +115,11 @@ class BoardData {
   std::map<std::string, FileStamp> first_stamps_;
   std::chrono::steady_clock::time_point read_at_;
   std::shared_ptr<const Dataset> data_;
-  bool owns_saved_copy_ = true;  // it may replace and delete the service's file
+  std::optional<Dataset> measured_;  // without the filter
+  std::shared_ptr<WriteBudget> budget_ = std::make_shared<WriteBudget>();
+  std::optional<DataCache> cache_;  // from measure() to the end of the next reading
+  bool needed_file_ = false;        // in the last reading
+  bool owns_saved_copy_ = true;     // it may replace and delete the service's file
   mutable std::mutex shared_mutex_;
   Shared shared_;
 };

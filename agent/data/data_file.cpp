@@ -21,7 +21,8 @@ std::string in_megabytes(std::uint64_t bytes) {
 
 }  // namespace main_data_file
 
-Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder) {
+Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder,
+                                                   std::shared_ptr<WriteBudget> budget) {
   const auto left = space_left(folder);
   if (!left) return left.error();
   std::random_device device;
@@ -32,7 +33,9 @@ Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder) {
   const bool nameless = kept_data_file().empty();
   if (nameless)
     if (auto removed = remove_file(file->path()); !removed) return removed.error();
-  return std::make_shared<DataFile>(std::move(*file), *left / 2, nameless);
+  auto made = std::make_shared<DataFile>(std::move(*file), *left / 2, nameless);
+  made->budget_ = std::move(budget);
+  return made;
 }
 
 Result<std::shared_ptr<DataFile>> DataFile::open(const std::string& path) {
@@ -53,6 +56,7 @@ Status DataFile::write(std::uint64_t at, ByteView bytes) {
                     "the data exceed the limit of " + main_data_file::in_megabytes(bytes_max_) +
                         " (half of the free space on this disk)",
                     "free some space, or set data.shard to use only part of the data");
+  if (budget_) budget_->spend(bytes.size());
   const std::array parts{bytes};
   return file_.write_at(at, parts);
 }
@@ -85,6 +89,19 @@ Result<std::string> data_file_folder() {
   if (failed)
     return error_in({folder}, ErrorKind::Denied, "cannot be created: " + failed.message());
   return folder;
+}
+
+DataStorage scratch_storage() {
+  const auto open = []() -> Result<std::shared_ptr<ValueFile>> {
+    const auto folder = data_file_folder();
+    const auto file = folder ? DataFile::create(*folder) : folder.error();
+    if (file) return std::shared_ptr<ValueFile>(*file);
+    const std::string temporary = environment_variable("TMPDIR");
+    const auto other = DataFile::create(temporary.empty() ? "/tmp" : temporary);
+    if (other) return std::shared_ptr<ValueFile>(*other);
+    return file.error();
+  };
+  return {.memory_max = 32'000'000, .open_file = open};
 }
 
 void remove_unfinished_data_files(const std::string& folder) {

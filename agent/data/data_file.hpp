@@ -4,8 +4,9 @@
 #include <memory>
 #include <string>
 
+#include "agent/data/write_budget.hpp"
 #include "core/base/result.hpp"
-#include "core/data/feature_rows.hpp"
+#include "core/data/data_storage.hpp"
 #include "core/platform/files/plain_file.hpp"
 
 namespace signet {
@@ -14,8 +15,9 @@ namespace signet {
 /// deleted when it is closed, unless keep() has renamed it.
 class DataFile final : public ValueFile {
  public:
-  /// Creates a file in `folder`. Fails like PlainFile.
-  static Result<std::shared_ptr<DataFile>> create(const std::string& folder);
+  /// Creates a file in `folder`, whose writes count for `budget`, if any. Fails like PlainFile.
+  static Result<std::shared_ptr<DataFile>> create(const std::string& folder,
+                                                  std::shared_ptr<WriteBudget> budget = nullptr);
   /// Opens a file that keep() has renamed. Fails with Missing, or like PlainFile.
   static Result<std::shared_ptr<DataFile>> open(const std::string& path);
   DataFile(PlainFile file, std::uint64_t bytes_max, bool named)
@@ -35,11 +37,15 @@ class DataFile final : public ValueFile {
   PlainFile file_;
   std::uint64_t bytes_max_;
   bool named_;
+  std::shared_ptr<WriteBudget> budget_;
 };
 
 /// Folder for these files: the service's state folder, or the user's cache folder. Fails with
 /// Missing if there is neither.
 Result<std::string> data_file_folder();
+/// For commands that look at data once: 32 MB of memory, and beyond that files in
+/// data_file_folder(), or else in the folder for temporary files.
+DataStorage scratch_storage();
 /// Deletes the files of a process that was killed while it read its data.
 void remove_unfinished_data_files(const std::string& folder);
 /// Path of the file in which a service keeps its data between starts; "" without a service.

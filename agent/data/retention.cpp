@@ -45,11 +45,13 @@ std::string delete_unchanged(const FileStamp& stamp) {
 
 const Result<FileSurvey>& Retention::survey_of(const File& file) {
   const std::string& path = file.stamp.path;
+  const ReadOptions options{
+      .selection = {.local_offset_ms = offset_ms_}, .storage = storage_, .cache = cache_};
   auto known = surveys_.find(path);
   if (known == surveys_.end() || known->second.stamp != file.stamp)
     known = surveys_
                 .insert_or_assign(
-                    path, Surveyed{file.stamp, survey_file(spec_, {path}, machine_, offset_ms_)})
+                    path, Surveyed{file.stamp, survey_file(spec_, {path}, machine_, options)})
                 .first;
   return known->second.survey;
 }
@@ -88,7 +90,8 @@ void Retention::select_newest() {
     if (samples_of(file) == 0) file.selected = samples == 0 || file.stamp.changed >= changed;
 }
 
-Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
+Status Retention::select(std::vector<Source>& files, RowSelection& selection,
+                         const ReadOptions& options) {
   const WallClock now = wall_clock();
   offset_ms_ = now.offset_ms;
   since_ms_ =
@@ -100,7 +103,10 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection) {
   }
   std::erase_if(surveys_, [](const auto& known) { return !stamp_of(known.first).exists(); });
   std::ranges::stable_sort(files_, {}, [](const File& file) { return file.stamp.changed; });
+  storage_ = options.storage;
+  cache_ = options.cache;
   if (rules_.samples > 0) select_newest();
+  cache_ = nullptr;
   if (rules_.age > Duration::zero()) selection.since_ms = since_ms_;
   selection.newest = rules_.samples;
   selection.by_time = by_time_;

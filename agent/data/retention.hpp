@@ -20,8 +20,9 @@ class Retention {
       : rules_(rules), spec_(std::move(spec)), machine_(std::move(machine)) {}
 
   /// Removes the files without rows that data.keep selects, orders the others by age, and sets the
-  /// limits of `selection`. Fails with Missing if no file is left.
-  Status select(std::vector<Source>& files, RowSelection& selection);
+  /// limits of `selection`. Fails with Missing if no file is left. `options` are for
+  /// counting the samples of files; their storage must outlive this object.
+  Status select(std::vector<Source>& files, RowSelection& selection, const ReadOptions& options);
 
   /// Deletes the files that the last select() removed, where there is no doubt, and logs why others
   /// stay. The selected data must have been accepted: `columns` are their features, and
@@ -58,6 +59,8 @@ class Retention {
   std::int64_t since_ms_ = 0;
   std::int32_t offset_ms_ = 0;
   bool by_time_ = false;
+  const DataStorage* storage_ = nullptr;
+  ReadingCache* cache_ = nullptr;              // during select()
   std::map<std::string, Surveyed> surveys_;    // a file is parsed again only if it changes
   std::map<std::string, std::string> logged_;  // why each file stays
 };

@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "agent/data/data_file.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
@@ -81,7 +82,7 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   const auto load = [&](std::size_t classes) {
     spec.classes = classes;
     Reading reading{spec, files};
-    return load_dataset(reading, sources, Part::Any, {});
+    return load_dataset(reading, sources, Part::Any, scratch_storage());
   };
   constexpr std::size_t any_label = std::size_t{1} << 30;
   auto data = load(format.has_columns() ? 0 : any_label);

@@ -31,7 +31,7 @@ Result<std::vector<RowLevel>> levels_of(Predictor& predictor, const Dataset& dat
     if (auto aligned = batch.align(order); !aligned) return aligned.error();
     std::vector<SamplePlace> places(batch.size());
     for (std::size_t i = 0; i < places.size(); ++i)
-      places[i].series_rows = batch.origins().series_rows[i];
+      places[i].series_rows = static_cast<std::uint32_t>(batch.origins().series_rows[i]);
     const Predictions found = stream.answer(batch, 0, places);
     for (std::size_t i = 0; i < places.size(); ++i) {
       const bool is_raised =
@@ -55,7 +55,7 @@ bool can_find_episodes(const ModelCard& model, const Job& job) {
 
 Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out) {
   constexpr std::size_t kTooFewRows = 200;
-  std::map<std::uint32_t, std::vector<std::size_t>> all_series;
+  std::map<std::int64_t, std::vector<std::size_t>> all_series;
   for (std::size_t i = 0; i < data.origins().series.size(); ++i)
     all_series[data.origins().series[i]].push_back(i);
   Predictor predictor(std::move(model));

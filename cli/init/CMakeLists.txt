@@ -5,4 +5,5 @@ add_library(signet_init STATIC
   known_rules.cpp time_cells.cpp time_doubts.cpp time_spelling.cpp)
 add_library(signet::init ALIAS signet_init)
 target_link_libraries(signet_init
-  PUBLIC signet::config signet::core_input PRIVATE signet::control signet::job signet::platform signet::predict signet::warnings)
+  PUBLIC signet::config signet::core_input
+  PRIVATE signet::control signet::data_file signet::job signet::platform signet::predict signet::warnings)

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "agent/data/data_file.hpp"
 #include "cli/init/board_paths.hpp"
 #include "cli/init/class_list.hpp"
 #include "cli/init/known_rules.hpp"
@@ -36,6 +37,7 @@
 #include "core/model/network.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/process.hpp"
 
 namespace signet {
 namespace init_detail {
@@ -230,7 +232,7 @@ void note_rare_class(const Dataset& data, Findings& findings) {
 
 Status check_table(const std::string& path, const Job& job, const DataFiles& files,
                    Findings& findings) {
-  const auto data = load_dataset(job.data, path, Part::Train, files);
+  const auto data = load_dataset(job.data, path, Part::Train, files, scratch_storage());
   if (!data) return data.error();
   const std::size_t held = split_holdout(*data, job.evaluate.holdout.value_or(0)).held.size();
   findings.lines.push_back(
@@ -266,10 +268,13 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   auto job = parse_job(job_text(draft, agents), "the job for these data");
   if (!job) return job.error();
   if (auto loaded = load_backbone(*job, "job.toml", files.read); !loaded) return loaded;
+  return_freed_memory();  // that of the survey
+  return_large_blocks();
+  const DataStorage storage = scratch_storage();
   std::vector<DataSizes> sizes;
   std::set<std::string> classes;
   for (const std::string& path : paths) {
-    auto own = measure_data(job->data, path, files);
+    auto own = measure_data(job->data, path, files, Part::Train, {.storage = &storage});
     if (!own) return own.error();
     classes.insert(own->classes.begin(), own->classes.end());
     sizes.push_back(*std::move(own));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "agent/data/data_file.hpp"
 #include "core/base/median.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
@@ -78,7 +79,7 @@ Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const
   TestedClasses classes(share);
   std::vector<std::int64_t> lengths;
   for (const std::string& path : paths) {
-    auto data = load_dataset(with_times, path, Part::Train, files);
+    auto data = load_dataset(with_times, path, Part::Train, files, scratch_storage());
     if (!data) return data.error();
     const std::int64_t length = stretch_length_for(data->origins().ms);
     lengths.push_back(held_with(*data, length, share).empty() ? 0 : length);

@@ -107,7 +107,7 @@ class Plotter {
   NewestSamples newest_of(std::size_t i) const {
     NewestSamples newest{.count = 0};
     for (const ReadyBoard& board : command_.boards_folder ? boards_.subspan(i, 1) : boards_) {
-      const auto periods = board.data->periods();
+      const auto& periods = board.data->periods();
       if (periods.empty() || board.split.held.empty()) continue;
       newest.count += board.split.held.size();
       const auto made_ms = [&](std::uint32_t sample) { return periods[sample].made_ms; };

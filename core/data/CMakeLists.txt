@@ -5,11 +5,13 @@ add_library(signet_data STATIC
   derived/changes.cpp derived/derived_names.cpp derived/logarithms.cpp derived/patterns.cpp derived/spectrum.cpp
   derived/statistics.cpp
   holdout/holdout.cpp holdout/stretches.cpp holdout/window_holdout.cpp
-  settings/keys.cpp settings/spec.cpp settings/steps.cpp settings/time_pattern.cpp)
+  settings/keys.cpp settings/spec.cpp settings/steps.cpp settings/time_pattern.cpp
+  storage/column_ends.cpp storage/packed_numbers.cpp storage/row_collector.cpp)
 add_library(signet::data ALIAS signet_data)
 target_link_libraries(signet_data PUBLIC signet::base PRIVATE signet::eigen signet::warnings)
 # Sounds and vibrations spend their time in these files.
-set_source_files_properties(derived/patterns.cpp derived/spectrum.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
+set_source_files_properties(derived/patterns.cpp derived/spectrum.cpp storage/packed_numbers.cpp
+  PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 # Every round copies its batch with functions of these files.
 set_source_files_properties(dataset.cpp whitening.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")
 # Eigen takes as long to compile as all the rest.

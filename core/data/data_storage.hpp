@@ -17,6 +17,9 @@ struct DataStorage {
   /// Limit of the features in memory, in bytes. Larger data go to the file that open_file creates.
   std::uint64_t memory_max = std::numeric_limits<std::uint64_t>::max();
   std::function<Result<std::shared_ptr<ValueFile>>()> open_file = {};
+
+  /// For values that are collected beside the features.
+  DataStorage quarter() const { return {.memory_max = memory_max / 4, .open_file = open_file}; }
 };
 
 }  // namespace signet

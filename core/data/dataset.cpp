@@ -86,6 +86,15 @@ void copy_rows(const std::vector<T>& from, std::size_t width, std::span<const st
     std::copy_n(from.data() + indices[row] * width, width, to.data() + row * width);
 }
 
+/// An empty list stays empty.
+template <typename List>
+List pick_packed(const List& from, std::span<const std::size_t> indices) {
+  List picked;
+  if (!from.empty())
+    for (const std::size_t index : indices) picked.push_back(from[index]);
+  return picked;
+}
+
 /// Mean of each column without missing values; NaN for columns without values. Empty if no value is
 /// missing.
 std::vector<float> means_for_gaps(const FeatureRows& rows, std::size_t width) {
@@ -158,18 +167,22 @@ Dataset::Dataset(std::vector<std::size_t> sample_shape, FeatureRows features,
       features_count_(element_count(sample_shape_).value_or(0)),
       size_(features.size()),
       features_(std::move(features)),
-      labels_(std::move(labels)),
-      targets_(std::move(targets)),
       column_means_(std::move(column_means)),
       notes_(std::make_shared<const DataNotes>(std::move(notes))) {
-  SIGNET_CHECK(labels_.empty() || labels_.size() == size_, "one label a sample");
-  SIGNET_CHECK(targets_.empty() || (size_ > 0 && targets_.size() % size_ == 0),
-               "as many targets in every sample");
+  set_answers(std::move(labels), std::move(targets));
   SIGNET_CHECK(notes_->columns.empty() || notes_->columns.size() == features_count_,
                "a name for each feature");
 }
 
-Dataset Dataset::derived(Dataset samples, Derive kind, std::vector<SamplePeriod> periods) {
+void Dataset::set_answers(std::vector<std::int32_t> labels, std::vector<float> targets) {
+  SIGNET_CHECK(labels.empty() || labels.size() == size_, "one label a sample");
+  SIGNET_CHECK(targets.empty() || (size_ > 0 && targets.size() % size_ == 0),
+               "as many targets in every sample");
+  labels_ = std::move(labels);
+  targets_ = std::move(targets);
+}
+
+Dataset Dataset::derived(Dataset samples, Derive kind, SamplePeriods periods) {
   SIGNET_CHECK(periods.empty() || periods.size() == samples.size_, "a period for each sample");
   samples.derive_ = kind;
   samples.periods_ = std::move(periods);
@@ -333,7 +346,7 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   if (rows_) {
     Dataset picked = *this;  // The rows are shared.
     copy_rows(first_rows_, 1, indices, picked.first_rows_);
-    copy_rows(periods_, periods_.empty() ? 0 : 1, indices, picked.periods_);
+    picked.periods_ = pick_packed(periods_, indices);
     copy_rows(labels_, labels_.empty() ? 0 : 1, indices, picked.labels_);
     copy_rows(targets_, targets_count(), indices, picked.targets_);
     picked.size_ = indices.size();
@@ -346,12 +359,12 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   copy_rows(targets_, targets_count(), indices, picked.targets_);
   picked.column_means_ = column_means_;  // Missing values get the means of the whole data set.
   picked.notes_ = notes_;
-  copy_rows(periods_, periods_.empty() ? 0 : 1, indices, picked.periods_);
+  picked.periods_ = pick_packed(periods_, indices);
   picked.derive_ = derive_;
   picked.origins_.stretch_ms = origins_.stretch_ms;
   copy_rows(origins_.ms, origins_.ms.empty() ? 0 : 1, indices, picked.origins_.ms);
   for (const auto list : {&SampleOrigins::series, &SampleOrigins::series_rows})
-    copy_rows(origins_.*list, (origins_.*list).empty() ? 0 : 1, indices, picked.origins_.*list);
+    picked.origins_.*list = pick_packed(origins_.*list, indices);
   return picked;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -16,6 +17,7 @@
 #include "core/data/feature_rows.hpp"
 #include "core/data/notes.hpp"
 #include "core/data/settings/spec.hpp"
+#include "core/data/storage/packed_numbers.hpp"
 #include "core/data/summary.hpp"
 
 namespace signet {
@@ -32,7 +34,13 @@ struct SamplePeriod {
   std::uint32_t section = 0;
   std::uint32_t group = 0;                   ///< of a forecast; see group_key()
   std::optional<std::int64_t> made_ms = {};  ///< of a forecast's last row, if the data have dates
+
+  using Numbers = std::array<std::int64_t, 8>;
+  Numbers to_numbers() const;
+  static SamplePeriod from_numbers(const Numbers& numbers);
 };
+
+using SamplePeriods = PackedList<SamplePeriod>;
 
 /// Where the samples of a log come from. Each list is empty, or has an entry for each sample.
 struct SampleOrigins {
@@ -40,7 +48,7 @@ struct SampleOrigins {
   /// With stretch_ms, if the log has dates: the time of the sample's last row.
   std::vector<std::int64_t> ms = {};
   /// With Derive::Running: see InputRow.
-  std::vector<std::uint32_t> series = {}, series_rows = {};
+  PackedNumbers series = {}, series_rows = {};
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
@@ -66,10 +74,10 @@ class Dataset {
   /// becomes notes().series. Windows must be within the rows. A forecast has a period for each.
   static Dataset windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
                          std::vector<std::size_t> sample_shape, const std::string& about = "",
-                         std::vector<SamplePeriod> periods = {});
+                         SamplePeriods periods = {});
 
   /// `samples` with inputs that were derived from rows. A forecast has a period for each sample.
-  static Dataset derived(Dataset samples, Derive kind, std::vector<SamplePeriod> periods);
+  static Dataset derived(Dataset samples, Derive kind, SamplePeriods periods);
 
   std::size_t size() const { return size_; }
   /// With Derive::Changes, the targets are differences from the first features, [steps, target
@@ -87,9 +95,12 @@ class Dataset {
     return first_rows_[sample] + features_count_ / columns_count() - 1;
   }
   /// One for each sample of a forecast; else empty.
-  std::span<const SamplePeriod> periods() const { return periods_; }
+  const SamplePeriods& periods() const { return periods_; }
   const SampleOrigins& origins() const { return origins_; }
   void set_origins(SampleOrigins origins) { origins_ = std::move(origins); }
+  /// Replaces the labels and targets; see the constructor.
+  void set_answers(std::vector<std::int32_t> labels, std::vector<float> targets);
+  void set_notes(DataNotes notes) { notes_ = std::make_shared<const DataNotes>(std::move(notes)); }
   /// Shape of a sample, for example {28, 28} or {64}.
   const std::vector<std::size_t>& sample_shape() const { return sample_shape_; }
   std::span<const std::int32_t> labels() const { return labels_; }
@@ -161,7 +172,7 @@ class Dataset {
   // Rows of the windows, for which features_ is empty:
   std::shared_ptr<const Dataset> rows_;
   std::vector<std::uint32_t> first_rows_;
-  std::vector<SamplePeriod> periods_;
+  SamplePeriods periods_;
   SampleOrigins origins_;
   Derive derive_ = Derive::None;
 };

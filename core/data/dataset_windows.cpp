@@ -9,9 +9,22 @@
 
 namespace signet {
 
+SamplePeriod::Numbers SamplePeriod::to_numbers() const {
+  return {first,   last - first, rows_to_yesterday, rows_to_last_week,
+          section, group,        made_ms ? 1 : 0,   made_ms.value_or(first) - first};
+}
+
+SamplePeriod SamplePeriod::from_numbers(const Numbers& numbers) {
+  const auto narrow = [&](std::size_t i) { return static_cast<std::uint32_t>(numbers[i]); };
+  SamplePeriod period{numbers[0], numbers[0] + numbers[1], narrow(2), narrow(3), narrow(4),
+                      narrow(5)};
+  if (numbers[6] != 0) period.made_ms = period.first + numbers[7];
+  return period;
+}
+
 Dataset Dataset::windows(Dataset rows, std::size_t length, std::vector<std::uint32_t> first_rows,
                          std::vector<std::size_t> sample_shape, const std::string& about,
-                         std::vector<SamplePeriod> periods) {
+                         SamplePeriods periods) {
   SIGNET_CHECK(periods.empty() || periods.size() == first_rows.size(), "a period for each window");
   Dataset samples;
   samples.periods_ = std::move(periods);
@@ -31,8 +44,7 @@ Dataset Dataset::windows(Dataset rows, std::size_t length, std::vector<std::uint
     for (std::size_t i = 0; i < targets; ++i)
       samples.targets_.push_back(rows.targets_[last * targets + i]);
   }
-  rows.labels_ = {};
-  rows.targets_ = {};
+  rows.set_answers({}, {});
   samples.first_rows_ = std::move(first_rows);
   samples.rows_ = std::make_shared<const Dataset>(std::move(rows));
   return samples;

@@ -25,9 +25,9 @@ void move_values(std::vector<T>& values, std::span<const std::size_t> order, std
 }  // namespace
 
 FeatureRows::FeatureRows(Values values, std::size_t width)
-    : values_(std::move(values)), width_(width), size_(0) {
+    : values_(std::make_shared<const Values>(std::move(values))), width_(width), size_(0) {
   SIGNET_CHECK(width > 0, "a sample needs at least one feature");
-  const std::size_t count = std::visit([](const auto& raw) { return raw.size(); }, values_);
+  const std::size_t count = std::visit([](const auto& raw) { return raw.size(); }, *values_);
   SIGNET_CHECK(count % width == 0, "features end inside a sample");
   size_ = count / width;
 }
@@ -39,7 +39,7 @@ FeatureRows::FeatureRows(std::shared_ptr<const ValueFile> file, bool of_bytes, s
 }
 
 bool FeatureRows::are_bytes() const {
-  return file_ == nullptr ? std::holds_alternative<std::vector<std::uint8_t>>(values_) : of_bytes_;
+  return file_ == nullptr ? std::holds_alternative<std::vector<std::uint8_t>>(*values_) : of_bytes_;
 }
 
 Result<FeatureView> FeatureRows::read(std::size_t first, std::size_t count,
@@ -50,7 +50,13 @@ Result<FeatureView> FeatureRows::read(std::size_t first, std::size_t count,
         [&](const auto& raw) {
           return FeatureView(std::span(raw).subspan(first * width_, count * width_));
         },
-        values_);
+        *values_);
+  if (all_ && of_bytes_) {  // An index could be larger than its row.
+    buffer.bytes.resize(count * width_);
+    const auto into = std::as_writable_bytes(std::span(buffer.bytes));
+    if (auto done = file_->read(std::uint64_t{first} * width_, into); !done) return done.error();
+    return FeatureView(std::span<const std::uint8_t>(buffer.bytes));
+  }
   std::vector<std::size_t> indices(count);
   std::iota(indices.begin(), indices.end(), first);
   return read(indices, buffer);
@@ -74,10 +80,11 @@ Result<FeatureView> FeatureRows::read(std::span<const std::size_t> indices,
       for (std::size_t i = 0; i < indices.size(); ++i)
         std::copy_n(from.data() + indices[i] * width_, width_, to.data() + i * width_);
     };
-    if (const auto* bytes = std::get_if<std::vector<std::uint8_t>>(&values_); bytes != nullptr) {
+    if (const auto* bytes = std::get_if<std::vector<std::uint8_t>>(values_.get());
+        bytes != nullptr) {
       copy(*bytes, buffer.bytes);
     } else {
-      copy(std::get<std::vector<float>>(values_), buffer.floats);
+      copy(std::get<std::vector<float>>(*values_), buffer.floats);
     }
   }
   if (are_bytes()) return FeatureView(std::span<const std::uint8_t>(buffer.bytes));
@@ -134,12 +141,14 @@ Status FeatureRows::for_each_float(const std::function<void(std::span<const floa
 void FeatureRows::reorder(const std::vector<std::size_t>& order) {
   SIGNET_CHECK(order.size() == width_, "an order has one entry for each value of a row");
   if (file_ == nullptr) {
+    Values moved = *values_;
     std::visit(
         [&](auto& raw) {
           std::decay_t<decltype(raw)> row;
           move_values(raw, order, row);
         },
-        values_);
+        moved);
+    values_ = std::make_shared<const Values>(std::move(moved));
     return;
   }
   std::vector<std::size_t> changed = order;
@@ -158,9 +167,10 @@ FeatureRows FeatureRows::pick(std::span<const std::size_t> indices) const {
             std::copy_n(raw.data() + indices[i] * width_, width_, picked.data() + i * width_);
           return FeatureRows(std::move(picked), width_);
         },
-        values_);
+        *values_);
   FeatureRows rows = *this;
   rows.picked_.clear();
+  rows.picked_.reserve(indices.size());
   for (const std::size_t index : indices)
     rows.picked_.push_back(all_ ? static_cast<std::uint32_t>(index) : picked_[index]);
   rows.all_ = false;

@@ -41,7 +41,7 @@ class FeatureRows {
   using Values = std::variant<std::vector<std::uint8_t>, std::vector<float>>;
 
   /// No rows.
-  FeatureRows() : width_(1), size_(0) {}
+  FeatureRows() : FeatureRows(Values(), 1) {}
   /// `width` values per sample, at least 1. The number of values must be a multiple of it.
   FeatureRows(Values values, std::size_t width);
   /// The first `rows` samples of `file`, as bytes or as floats.
@@ -53,7 +53,7 @@ class FeatureRows {
   /// True if these are all rows of their file in its order, or if they are in memory.
   bool is_whole() const { return file_ == nullptr || (all_ && order_.empty()); }
   /// Null if they are in a file.
-  const Values* in_memory() const { return file_ == nullptr ? &values_ : nullptr; }
+  const Values* in_memory() const { return values_.get(); }
 
   /// Rows [first, first + count), as a view of memory or of `buffer`. Valid until either changes.
   /// Fails like the file.
@@ -79,7 +79,7 @@ class FeatureRows {
   std::size_t row_bytes() const { return width_ * (of_bytes_ ? 1 : sizeof(float)); }
   void put_in_order(RowBuffer& buffer) const;
 
-  Values values_;
+  std::shared_ptr<const Values> values_;  // copies share them; null with a file
   std::size_t width_, size_;
   // For rows in a file:
   std::shared_ptr<const ValueFile> file_;

@@ -70,7 +70,7 @@ class Answers {
     }
     const std::size_t last = data_.last_row(sample);
     if (rule.kind == Kind::LastValue) return value(last, rule.column);
-    const SamplePeriod& period = data_.periods()[sample];
+    const SamplePeriod period = data_.periods()[sample];
     const double earlier = value(
         last - (rule.kind == Kind::Yesterday ? period.rows_to_yesterday : period.rows_to_last_week),
         rule.column);
@@ -109,15 +109,15 @@ Constants constants_of(const Selection& selection) {
   // Changes are added to the last values, which are read only once for all steps of a curve.
   const std::size_t width = data.derive() == Derive::Changes ? data.notes().targets.size() : 0;
   Answers answers(data);
-  std::vector<double> last(selection.size() * width);
+  std::vector<float> last(selection.size() * width);
   for (std::size_t i = 0; width > 0 && i < last.size(); ++i)
-    last[i] = answers.of({Kind::LastValue}, selection[i / width], i % width);
+    last[i] = static_cast<float>(answers.of({Kind::LastValue}, selection[i / width], i % width));
   Constants constants;
   for (std::size_t output = 0; output < outputs; ++output) {
     std::vector<double> truths(selection.size());
     for (std::size_t i = 0; i < truths.size(); ++i)
       truths[i] = double{data.targets()[selection[i] * outputs + output]} +
-                  (width > 0 ? last[i * width + output % width] : 0);
+                  (width > 0 ? double{last[i * width + output % width]} : 0);
     const double mean =
         std::accumulate(truths.begin(), truths.end(), 0.0) / static_cast<double>(truths.size());
     constants.means.push_back(mean);

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <new>
-#include <numeric>
 #include <optional>
+#include <queue>
 #include <span>
 #include <utility>
 #include <variant>
@@ -19,7 +20,6 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/outliers.hpp"
 #include "core/input/rotated_logs.hpp"
-#include "core/input/row_collector.hpp"
 
 namespace signet {
 namespace {
@@ -35,7 +35,9 @@ class DatasetBuilder final : public RowSink {
         notes_(reading.found.notes),
         format_(format),
         storage_(storage),
-        expected_(files_expected) {}
+        expected_(files_expected) {
+    if (forecasts_) rows_.forecast.emplace(reading);
+  }
 
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
@@ -57,14 +59,17 @@ class DatasetBuilder final : public RowSink {
     if (windows ? !row.has_features() : !usable) return {};
     if (!bytes_ && !floats_) prepare(row);
     if (sharded_ && seen_++ % storage_.shards != storage_.shard) return {};
-    if (windows) places_.push_back(SeriesPlace::of(row, usable && row.ends_sample));
-    if (forecasts_) forecast_.add(row);
+    if (windows) rows_.places.push_back(SeriesPlace::of(row, usable && row.ends_sample));
+    rows_.samples_expected += usable && row.ends_sample ? 1 : 0;
+    if (forecasts_) rows_.forecast->add(row);
     if (reading_.options.selection.newest > 0) note_time(row);
     if (spec_.series.stretch_ms > 0) note_origin(row);
-    if (reading_.has_labels()) labels_.push_back(row.label);
-    const std::size_t before = targets_.size();
-    targets_.insert(targets_.end(), row.targets.begin(), row.targets.end());
-    targets_.resize(before + targets_count_, NAN);
+    if (reading_.has_labels()) rows_.labels.push_back(row.label);
+    if (targets_count_ > 0) {
+      values_.assign(row.targets.begin(), row.targets.end());
+      values_.resize(targets_count_, NAN);
+      if (auto added = rows_.targets->add(values_); !added) return added;
+    }
     return store(row.features);
   }
 
@@ -86,23 +91,22 @@ class DatasetBuilder final : public RowSink {
     if (unanswered_ > 0) notes_.remarks.push_back(unanswered_text() + ", and give no sample");
     if (training && format_.supports("outliers"))
       if (auto done = treat_outliers(); !done) return done.error();
+    auto samples = make_samples(training);
+    if (!samples) return samples.error();
     if (forecasts_)
-      if (auto done = take_targets_ahead(); !done) return done.error();
-    auto rows = bytes_ ? std::move(*bytes_).finish() : std::move(*floats_).finish();
-    if (!rows) return rows.error();
+      if (auto done = rows_.forecast->finish(file_); !done) return done.error();
+    rows_.forecast.reset();
+    Dataset data = *std::move(samples);
     notes_.label = spec_.label_column;
     notes_.targets = spec_.target_columns;
     notes_.classes_gathered = spec_.gathers_classes;
     if (format_.file_is_sample) notes_.items = format_.items;
-    Dataset data(shape_, *std::move(rows), std::move(labels_), std::move(targets_), notes_);
-    origins_.stretch_ms = spec_.series.stretch_ms;
-    data.set_origins(std::move(origins_));
-    if (spec_.series.keeps_windows()) data = into_windows(std::move(data));
-    if (spec_.series.derives())
-      if (auto derived = derive(data, training); !derived) return derived.error();
+    DataNotes notes = notes_;
+    notes.columns = data.notes().columns;
+    data.set_notes(std::move(notes));
     if (data.size() == 0 && !sharded_) return no_samples();
     if (reading_.options.selection.newest > 0 && reading_.options.selection.newest < data.size())
-      data = data.pick(newest());
+      data = data.pick(newest(data.size()));
     if (storage_.shards > 1 && !sharded_) data = data.shard(storage_.shard, storage_.shards);
     Normalisation order;
     order.classes = notes_.classes;
@@ -125,27 +129,33 @@ class DatasetBuilder final : public RowSink {
     // Floats are sharded later, because outliers are judged among all rows.
     sharded_ = of_bytes && !spec_.series.windows() && storage_.shards > 1;
     targets_count_ = row.targets.size();
+    // Most rows of statistics end no sample. Other targets must be in memory anyway.
+    rows_.targets.emplace(targets_count_, spec_.series.derive == Derive::Statistics
+                                              ? storage_.quarter()
+                                              : DataStorage());
     const std::uint64_t own = sharded_ ? expected_ / storage_.shards + 1 : expected_;
     const std::size_t width = element_count(shape_).value_or(0);
     // The estimate for a compressed file may be far too high.
     const auto rows = static_cast<std::size_t>(
         std::min<std::uint64_t>(own, (std::size_t{1} << 28) / std::max<std::size_t>(width, 1)));
-    if (of_bytes) return bytes_.emplace(width, storage_).prepare(rows);
-    floats_.emplace(width, storage_).prepare(rows);
+    if (of_bytes && !spec_.series.derives()) return bytes_.emplace(width, storage_).prepare(rows);
+    floats_.emplace(width, storage_).prepare(spec_.series.derives() ? 0 : rows);
   }
 
   Status store(const FeatureView& features) {
     if (floats_) {
-      append_floats(features, floats_->tail());
-      return floats_->flush();
+      if (const auto* own = std::get_if<std::span<const float>>(&features))
+        return floats_->add(*own);
+      values_.clear();
+      append_floats(features, values_);
+      return floats_->add(values_);
     }
     const auto* values = std::get_if<std::span<const std::uint8_t>>(&features);
     if (values == nullptr)
       return error_in({file_}, ErrorKind::Mismatch,
                       "holds floats, but the earlier files hold bytes",
                       "save all files with the same number type");
-    bytes_->tail().insert(bytes_->tail().end(), values->begin(), values->end());
-    return bytes_->flush();
+    return bytes_->add(*values);
   }
 
   /// A row without a date has the time of the previous one.
@@ -157,44 +167,37 @@ class DatasetBuilder final : public RowSink {
 
   /// The same, but whatever the board's time zone is. Rows before the first date have that date.
   void note_origin(const InputRow& row) {
-    std::vector<std::int64_t>& ms = origins_.ms;
+    PackedNumbers& ms = rows_.origins_ms;
     ++stored_;
-    if (row.time && row.time->has_date) return ms.resize(stored_, row.time->latest_utc_ms(0));
-    if (!ms.empty()) ms.push_back(ms.back());
+    const bool is_dated = row.time && row.time->has_date;
+    while (ms.size() < stored_ && (is_dated || !ms.empty()))
+      ms.push_back(is_dated ? row.time->latest_utc_ms(0) : ms.back());
   }
 
   /// The indices of the newest samples, in ascending order.
-  std::vector<std::size_t> newest() const {
-    std::vector<std::size_t> indices(times_ms_.size());
-    std::iota(indices.begin(), indices.end(), std::size_t{0});
-    if (reading_.options.selection.by_time)
-      std::ranges::stable_sort(indices, {}, [&](std::size_t i) { return times_ms_[i]; });
-    indices.erase(indices.begin(),
-                  indices.end() - static_cast<std::ptrdiff_t>(reading_.options.selection.newest));
+  std::vector<std::size_t> newest(std::size_t samples) const {
+    using Entry = std::pair<std::int64_t, std::size_t>;
+    std::priority_queue<Entry, std::vector<Entry>, std::greater<>> kept;
+    for (std::size_t i = 0; i < samples; ++i) {
+      const std::size_t row = last_rows_.empty() ? i : static_cast<std::size_t>(last_rows_[i]);
+      kept.emplace(reading_.options.selection.by_time ? times_ms_[row] : 0, i);
+      if (kept.size() > reading_.options.selection.newest) kept.pop();
+    }
+    std::vector<std::size_t> indices;
+    for (; !kept.empty(); kept.pop()) indices.push_back(kept.top().second);
     std::ranges::sort(indices);
     return indices;
-  }
-
-  Status take_targets_ahead() {
-    auto futures = forecast_.find(file_, targets_);
-    if (!futures) return futures.error();
-    futures_ = *std::move(futures);
-    for (std::size_t row = 0; row < places_.size(); ++row) {
-      const auto ahead = futures_.of(row);
-      places_[row].ends_sample = !ahead.empty();
-      // A window has the targets of its last row.
-      if (spec_.series.keeps_windows())
-        std::ranges::copy(ahead, std::span(targets_).subspan(row * targets_count_).begin());
-    }
-    return {};
   }
 
   Status treat_outliers() {
     // The targets of a forecast are features, too, and are reported with them.
     std::vector<std::string> repeated;
     if (targets_count_ > 0 && targets_count_ == spec_.target_columns.size())
-      replace_outliers(spec_.outliers, targets_, spec_.target_columns,
-                       forecasts_ ? repeated : notes_.remarks);
+      if (auto done = replace_outliers(
+              spec_.outliers, [this](const auto& visit) { return rows_.targets->pass(visit); },
+              spec_.target_columns, forecasts_ ? repeated : notes_.remarks);
+          !done)
+        return done;
     if (!floats_ || shape_.size() != 1) return {};
     std::vector<std::string> names = notes_.columns;
     while (names.size() < shape_[0]) names.push_back("feature " + std::to_string(names.size()));
@@ -203,39 +206,64 @@ class DatasetBuilder final : public RowSink {
         notes_.remarks);
   }
 
-  /// Replaces the rows by the samples of data.derive.
-  Status derive(Dataset& data, bool training) {
-    auto samples = derive_samples(spec_, {data, places_, futures_, file_, training}, storage_);
-    if (!samples) return samples.error();
-    data = std::move(samples->data);
-    const std::vector<std::int64_t> of_rows = std::exchange(times_ms_, {});
-    for (const std::size_t row : samples->last_rows)
-      if (!of_rows.empty()) times_ms_.push_back(of_rows[row]);
-    return {};
+  Result<Dataset> make_samples(bool training) {
+    Result<std::vector<float>> targets = std::vector<float>();
+    if (forecasts_ || !spec_.series.derives()) targets = std::move(*rows_.targets).take_all();
+    if (!targets) return targets.error();
+    if (forecasts_) rows_.samples_expected /= rows_.forecast->start(std::exchange(*targets, {}));
+    if (spec_.series.derives())
+      return derive_samples(reading_, rows_, training, storage_, last_rows_);
+    auto features = bytes_ ? std::move(*bytes_).finish() : std::move(*floats_).finish();
+    if (!features) return features.error();
+    Dataset data(shape_, *std::move(features), {}, {}, notes_);
+    if (spec_.series.windows()) return into_windows(std::move(data), *targets);
+    data.set_answers(rows_.labels.unpack<std::int32_t>(), *std::move(targets));
+    data.set_origins({spec_.series.stretch_ms, rows_.origins_ms.unpack<std::int64_t>()});
+    return data;
+  }
+
+  /// The rows of one series after the other; empty if they have that order.
+  std::vector<std::size_t> order_by_series() const {
+    std::vector<std::size_t> starts, order;
+    for (std::size_t row = 0; row < rows_.places.size(); ++row) {
+      const std::size_t series = rows_.places[row].series;
+      if (series + 1 < starts.size()) order.resize(rows_.places.size());
+      starts.resize(std::max(starts.size(), series + 1));
+      ++starts[series];
+    }
+    for (std::size_t sum = 0; std::size_t & start : starts) sum += std::exchange(start, sum);
+    for (std::size_t row = 0; row < order.size(); ++row)
+      order[starts[rows_.places[row].series]++] = row;
+    return order;
   }
 
   /// Makes the rows of each series adjacent, so that a window is a range of rows.
-  Dataset into_windows(Dataset rows) {
-    std::vector<std::size_t> order(places_.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    if (!std::ranges::is_sorted(places_, {}, &SeriesPlace::series)) {
-      std::ranges::stable_sort(order, {}, [&](std::size_t row) { return places_[row].series; });
-      rows = rows.pick(order);
-    }
+  Dataset into_windows(Dataset rows, std::span<const float> own_targets) {
+    const std::vector<std::size_t> order = order_by_series();
+    if (!order.empty()) rows = rows.pick(order);
     const std::size_t length = spec_.series.rows;
-    const std::vector<std::int64_t> of_rows = std::exchange(times_ms_, {});
-    std::vector<std::uint32_t> first_rows;
-    std::vector<SamplePeriod> periods;
-    for (std::size_t i = 0; i < order.size(); ++i) {
-      if (!places_[order[i]].ends_sample) continue;
-      first_rows.push_back(static_cast<std::uint32_t>(i + 1 - length));
-      if (forecasts_) periods.push_back(futures_.periods[order[i]]);
-      if (!of_rows.empty()) times_ms_.push_back(of_rows[order[i]]);
+    PackedNumbers first_rows, labels;
+    std::vector<float> targets;
+    SamplePeriods periods;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const std::size_t row = order.empty() ? i : order[i];
+      const SeriesPlace place = rows_.places[row];
+      const auto period = forecasts_ ? rows_.forecast->next(place.series) : std::nullopt;
+      if (forecasts_ ? !period : !place.ends_sample) continue;
+      first_rows.push_back(static_cast<std::int64_t>(i + 1 - length));
+      last_rows_.push_back(static_cast<std::int64_t>(row));
+      if (period) periods.push_back(*period);
+      if (!rows_.labels.empty()) labels.push_back(rows_.labels[row]);
+      append_floats(forecasts_ ? rows_.forecast->values()
+                               : own_targets.subspan(row * targets_count_, targets_count_),
+                    targets);
     }
     auto shape = spec_.input.empty() ? std::vector<std::size_t>{rows.features_count(), 1, length}
                                      : spec_.input;
-    return Dataset::windows(std::move(rows), length, std::move(first_rows), std::move(shape),
-                            notes_.series, std::move(periods));
+    Dataset data = Dataset::windows(std::move(rows), length, first_rows.unpack<std::uint32_t>(),
+                                    std::move(shape), "", std::move(periods));
+    data.set_answers(labels.unpack<std::int32_t>(), std::move(targets));
+    return data;
   }
 
   std::string unanswered_text() const {
@@ -257,21 +285,17 @@ class DatasetBuilder final : public RowSink {
   DataNotes& notes_;
   const Format& format_;
   const DataStorage& storage_;
-  std::string file_;
+  LoadedRows rows_;
+  std::string& file_ = rows_.file;
   std::vector<std::size_t> shape_;
   std::optional<RowCollector<std::uint8_t>> bytes_;
-  std::optional<RowCollector<float>> floats_;
-  std::vector<std::int32_t> labels_;
-  std::vector<float> targets_;
-  std::vector<SeriesPlace> places_;
+  std::optional<RowCollector<float>>& floats_ = rows_.features;
+  std::vector<float> values_;
   bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
-  ForecastTargets forecast_{reading_};
-  Futures futures_;
-  std::vector<std::int64_t> times_ms_;
+  PackedNumbers times_ms_, last_rows_;  // of each row, and of each window
   std::optional<std::int64_t> time_ms_;
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
-  SampleOrigins origins_;
   std::size_t targets_count_ = 0, stored_ = 0;
   bool sharded_ = false;
 };
@@ -306,8 +330,6 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
   const Format& format = **found;
   const std::string first = sources.files.at(0).path;
   DataStorage collecting = storage;
-  // Rows that are dropped in the end must not wear out the disk at each change of their file.
-  if (reading.options.selection.newest > 0) collecting.memory_max = DataStorage().memory_max;
   if (format.file_is_sample)
     if (auto selected =
             select_sample_files(reading, std::string(format.items), collecting, sources.files);
@@ -329,7 +351,7 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
 Result<Dataset> load_dataset(const DataSpec& spec, const std::string& path, Part part,
                              const DataFiles& files, const DataStorage& storage) {
   return read_part(spec, path, part, files, [&](const Sources& sources) {
-    Reading reading{spec, files};
+    Reading reading{spec, files, {.storage = &storage}};
     return load_dataset(reading, sources, part, storage);
   });
 }

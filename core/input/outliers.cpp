@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <span>
 
-#include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
 
@@ -42,16 +41,15 @@ struct Spread {
   }
 };
 
-/// Finds the range of all values of a column that are not outliers. Sorts `readings`.
-Fence fence_of(std::vector<float>& readings) {
-  std::ranges::sort(readings);
+/// Finds the range of all values of a column that are not outliers. `readings` are its
+/// ends and its median; the innermost value of each end is no outlier.
+Fence fence_of(const std::vector<float>& readings) {
   const std::size_t count = readings.size();
   const double median = double{readings[count / 2]};
   std::size_t first = 0, last = count - 1;
   const auto distance = [&](std::size_t i) { return std::abs(double{readings[i]} - median); };
   Fence fence{readings[first], readings[last], 0};
-  const std::size_t most = std::max<std::size_t>(1, count / 100);
-  for (std::size_t taken = 1; taken <= most; ++taken) {
+  for (std::size_t taken = 1; taken < count / 2; ++taken) {
     // Removes the end that is farther away, if it is far outside of the remaining values.
     const double farthest = std::max(distance(first), distance(last));
     if (distance(first) > distance(last)) {
@@ -85,15 +83,15 @@ bool is_error_code(float value) {
   return size >= 1e9;
 }
 
-bool may_be_events(const std::vector<float>& readings, const Fence& fence) {
-  return fence.outside > std::max<std::size_t>(2, readings.size() / 1000) &&
+bool may_be_events(const std::vector<float>& readings, std::size_t count, const Fence& fence) {
+  return fence.outside > std::max<std::size_t>(2, count / 1000) &&
          std::ranges::any_of(readings, [&](float value) {
            return (value < fence.low || value > fence.high) && !is_error_code(value);
          });
 }
 
 /// Columns that may have outliers.
-Result<std::vector<std::size_t>> suspicious_columns(const FloatPass& pass, std::size_t width) {
+Result<std::vector<PassedColumn>> suspicious_columns(const FloatPass& pass, std::size_t width) {
   std::vector<Spread> spreads(width);
   const Status done = pass([&](std::span<float> values) {
     for (std::size_t row = 0; row < values.size(); row += width)
@@ -102,9 +100,10 @@ Result<std::vector<std::size_t>> suspicious_columns(const FloatPass& pass, std::
     return false;
   });
   if (!done) return done.error();
-  std::vector<std::size_t> columns;
+  std::vector<PassedColumn> columns;
   for (std::size_t i = 0; i < width; ++i)
-    if (spreads[i].suspicious()) columns.push_back(i);
+    if (spreads[i].suspicious())
+      columns.push_back({i, width, static_cast<std::size_t>(spreads[i].count)});
   return columns;
 }
 
@@ -116,20 +115,16 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
   const std::size_t width = names.size();
   const auto suspicious = suspicious_columns(pass, width);
   if (!suspicious) return suspicious.error();
-  std::vector<float> readings;
-  for (const std::size_t column : *suspicious) {
-    readings.clear();
-    Status read = pass([&](std::span<float> values) {
-      for (std::size_t at = column; at < values.size(); at += width)
-        if (!std::isnan(values[at])) readings.push_back(values[at]);
-      return false;
-    });
-    if (!read) return read;
+  for (const PassedColumn& column : *suspicious) {
+    const auto ends =
+        find_ends_and_median(pass, column, std::max<std::size_t>(1, column.count / 100) + 1);
+    if (!ends) return ends.error();
+    const std::vector<float>& readings = *ends;
     const Fence fence = fence_of(readings);
     if (fence.outside == 0) continue;
     const float farthest = readings.front() < fence.low ? readings.front() : readings.back();
-    const bool keeps = rule == OutlierRule::Auto && may_be_events(readings, fence);
-    remarks.push_back(remark_on(names[column], fence, farthest) +
+    const bool keeps = rule == OutlierRule::Auto && may_be_events(readings, column.count, fence);
+    remarks.push_back(remark_on(names[column.place], fence, farthest) +
                       (keeps ? "; such values are kept as rare events; if they are errors, list "
                                "them in data.missing, or set data.outliers = \"replace\""
                              : "; such values are clipped to that range; to keep them, set "
@@ -137,7 +132,7 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
     if (keeps) continue;
     Status changed = pass([&](std::span<float> values) {
       bool any = false;
-      for (std::size_t at = column; at < values.size(); at += width) {
+      for (std::size_t at = column.place; at < values.size(); at += width) {
         if (!(values[at] < fence.low || values[at] > fence.high)) continue;
         values[at] = std::clamp(values[at], fence.low, fence.high);
         any = true;
@@ -147,16 +142,6 @@ Status replace_outliers(OutlierRule rule, const FloatPass& pass,
     if (!changed) return changed;
   }
   return {};
-}
-
-void replace_outliers(OutlierRule rule, std::vector<float>& values,
-                      const std::vector<std::string>& names, std::vector<std::string>& remarks) {
-  const auto pass = [&](const std::function<bool(std::span<float>)>& visit) {
-    visit(values);
-    return Status();
-  };
-  const Status done = replace_outliers(rule, pass, names, remarks);
-  SIGNET_CHECK(done, "values in memory can be read");
 }
 
 }  // namespace signet

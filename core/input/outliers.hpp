@@ -1,12 +1,11 @@
 #pragma once
 
-#include <functional>
-#include <span>
 #include <string>
 #include <vector>
 
 #include "core/base/result.hpp"
 #include "core/data/settings/spec.hpp"
+#include "core/data/storage/column_ends.hpp"
 
 namespace signet {
 
@@ -20,15 +19,8 @@ namespace signet {
 /// OutlierRule::Auto keeps them if they may be rare events: more than two, more than one in a
 /// thousand, and not all of them usual error codes.
 ///
-/// `values` is [rows, names.size()]; NaN values are ignored. Adds a remark for each column with
-/// outliers.
-void replace_outliers(OutlierRule rule, std::vector<float>& values,
-                      const std::vector<std::string>& names, std::vector<std::string>& remarks);
-
-/// Visits all rows in order, in blocks. `visit` may change a block, and then returns true.
-using FloatPass = std::function<Status(const std::function<bool(std::span<float>)>& visit)>;
-/// The same for values that may be in a file. Processes one column after the other. Fails like
-/// `pass`.
+/// `pass` visits [rows, names.size()]; NaN values are ignored. Adds a remark for each column with
+/// outliers. Fails like `pass`.
 Status replace_outliers(OutlierRule rule, const FloatPass& pass,
                         const std::vector<std::string>& names, std::vector<std::string>& remarks);
 

@@ -15,6 +15,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/media/aided_pass.hpp"
+#include "core/input/reading_cache.hpp"
 #include "core/input/stream.hpp"
 
 namespace signet {
@@ -49,6 +50,12 @@ Status read_source(Reading& reading, const Format& of_job, const Source& source,
                         reading.spec.format,
                     "correct data.format in the job, or correct the data path");
   return of_job.read(reading, source, *bytes, sink);
+}
+
+Status read_or_recall(Reading& reading, const Format& of_job, RowSink& sink) {
+  const auto parse = [&](RowSink& to) { return read_source(reading, of_job, reading.source, to); };
+  ReadingCache* const cache = reading.options.cache;
+  return cache != nullptr ? cache->read(reading, sink, parse) : parse(sink);
 }
 
 /// True for errors that a single row of a file may have caused.
@@ -164,7 +171,7 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
     reading.source = source;
     try {
       const auto cached = pass.begin(source, *first);
-      if (auto read = cached ? *cached : read_source(reading, **format, source, *first); !read) {
+      if (auto read = cached ? *cached : read_or_recall(reading, **format, *first); !read) {
         if (!(has_independent_rows(reading.spec) || source.is_rotated) ||
             !is_of_contents(read.error()))
           return read;

@@ -19,7 +19,9 @@
 
 namespace signet {
 
+struct DataStorage;
 class FeatureCache;
+class ReadingCache;
 
 /// Selects among the rows of tables that grow.
 struct RowSelection {
@@ -51,6 +53,8 @@ struct ReadOptions {
   SampleSink* sink = nullptr;  ///< of predictions; without one, warnings are remarks
   /// Columns that show which line is the header, if the job names none.
   std::vector<std::string> named_columns = {};
+  const DataStorage* storage = nullptr;  ///< for rows that steps hold back; null: memory
+  ReadingCache* cache = nullptr;
 };
 
 /// What a pass has found, for its later files and for the caller.

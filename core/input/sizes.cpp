@@ -8,6 +8,7 @@
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
@@ -79,9 +80,9 @@ Status check_free_text(const DataSizes& sizes, std::uint64_t samples, const std:
   return {};
 }
 
-Result<DataSizes> measure_sources(const DataSpec& spec, const std::string& path,
-                                  const DataFiles& files, const Sources& sources) {
-  Reading reading{spec, files, {.several = format_named(spec.format).file_is_sample}};
+Result<DataSizes> measure_sources(Reading reading, const std::string& path,
+                                  const Sources& sources) {
+  const DataSpec& spec = reading.spec;
   SizesSink sink;
   const auto samples = format_named(spec.format).file_is_sample
                            ? read_one_of_each_class(reading, sources, sink)
@@ -107,10 +108,26 @@ Result<DataSizes> measure_sources(const DataSpec& spec, const std::string& path,
 }  // namespace
 
 Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
-                               const DataFiles& files, Part part) {
+                               const DataFiles& files, Part part, ReadOptions options) {
+  const auto format = find_format(spec.format);
+  options.several = format && (*format)->file_is_sample;
   return read_part(spec, path, part, files, [&](const Sources& sources) {
-    return measure_sources(spec, path, files, sources);
+    return measure_sources({spec, files, options}, path, sources);
   });
+}
+
+Result<DataSizes> measure_loaded(const DataSpec& spec, const std::string& path,
+                                 const Dataset& data) {
+  DataSizes sizes{.shape = {data.columns_count()}};
+  if (spec.series.keeps_windows()) sizes.shape = {data.columns_count(), 1, spec.series.rows};
+  if (spec.gathers_classes) {
+    sizes.classes = data.notes().classes;
+  } else if (spec.classes == kClassesMax && data.size() > 0) {
+    sizes.labels = static_cast<std::uint32_t>(std::ranges::max(data.labels()) + 1);
+  }
+  const Status plain =
+      check_free_text(sizes, data.notes().lines - data.notes().lines_left_out, path);
+  return plain ? Result(std::move(sizes)) : plain.error();
 }
 
 }  // namespace signet

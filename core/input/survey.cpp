@@ -47,11 +47,12 @@ class Surveyor final : public RowSink {
 }  // namespace
 
 Result<FileSurvey> survey_file(const DataSpec& spec, const Source& source, const DataFiles& files,
-                               std::int32_t local_offset_ms) {
+                               ReadOptions options) {
   // This selection takes all rows, but needs their times.
-  const RowSelection all{.since_ms = std::numeric_limits<std::int64_t>::min(),
-                         .local_offset_ms = local_offset_ms};
-  Reading reading{spec, files, {.selection = all, .several = true}};
+  options.selection = {.since_ms = std::numeric_limits<std::int64_t>::min(),
+                       .local_offset_ms = options.selection.local_offset_ms};
+  options.several = true;
+  Reading reading{spec, files, std::move(options)};
   Surveyor surveyor(reading);
   const Status read = read_rows(reading, {{source}}, surveyor);
   // A file may be too short for a window.

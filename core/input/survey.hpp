@@ -20,9 +20,9 @@ struct FileSurvey {
   std::string first_problem;
 };
 
-/// Reads a file like load_dataset(). `local_offset_ms` is that of RowSelection. Fails like
+/// Reads a file like load_dataset(). Of the selection, only the offset counts. Fails like
 /// read_rows().
 Result<FileSurvey> survey_file(const DataSpec& spec, const Source& source, const DataFiles& files,
-                               std::int32_t local_offset_ms = 0);
+                               ReadOptions options = ReadOptions());
 
 }  // namespace signet

@@ -32,6 +32,7 @@ signet_add_tests(agent_bench PROGRAM agent SOURCES bench/bench_test.cpp
 signet_add_tests(agent_finder PROGRAM agent SOURCES finder/announcements_test.cpp
   LINK signet::agent_finder)
 signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp data/rotated_logs_test.cpp
+  data/data_cache_test.cpp
   LINK signet::board_data signet::platform signet_made_pictures)
 
 if(NOT CMAKE_CROSSCOMPILING)
@@ -41,6 +42,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   foreach(script home_assistant predictions recording)
     signet_add_script("broker: ${script}" broker/${script}_test.py ${programs} LONG)
   endforeach()
+  signet_add_script("board_data: data.memory bounds each kind of job" data/memory_test.py ${programs} LONG TIMEOUT 900)
   function(signet_add_trainer_test name script)
     signet_add_script("trainer: ${name}" external/${script} ${ARGN})
     set_tests_properties("trainer: ${name}" PROPERTIES ENVIRONMENT OPENBLAS_NUM_THREADS=1)

@@ -27,6 +27,7 @@ users_files() {
 }
 agent_files() {
   files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals}
+  files 0123456789abcdef.records
   files agent.name data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
   models model model.windows "model.$date" "model.windows.$date-2" model.windows.diverged "model.windows.diverged.$date"
 }

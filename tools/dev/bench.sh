@@ -47,6 +47,13 @@ bench_large() { # ARGUMENT...
   /usr/bin/python3 "$root/tests/bench/large.py" --build "$root/build/$bench_preset" "$@"
 }
 
+# Measures what large logs and many sounds cost a board in two nights.
+bench_nights() { # ARGUMENT...
+  need_packages rounds
+  build_preset "$bench_preset" signet-coordinator signet signet-agent
+  /usr/bin/python3 "$root/tests/bench/nights.py" --build "$root/build/$bench_preset" "$@"
+}
+
 # Measures the cost of the page of a run.
 bench_page() { # ARGUMENT...
   need_packages rounds
@@ -96,6 +103,7 @@ table --rows 20000 --repeats 1 --no-peer --json REPORT
 predict --rows 20 --old 2000
 rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
 large --parameters 100000 --rounds 20 --json REPORT
+nights --megabytes 10 --sounds 40 --json REPORT
 page --seconds 1 --repeats 1 --starts 1 --json REPORT
 fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
 QUICK
@@ -141,7 +149,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | fleet | large | page | table | gradients | predict | quick)
+    rounds | fleet | large | nights | page | table | gradients | predict | quick)
       "bench_$name" "${arguments[@]}"
       return
       ;;

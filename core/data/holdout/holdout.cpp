@@ -1,6 +1,7 @@
 #include "core/data/holdout/holdout.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <numeric>
 #include <span>
@@ -52,9 +53,10 @@ std::vector<std::size_t> columns_by_name(const std::vector<std::string>& names) 
   return order;
 }
 
+using VisitHash = std::function<void(std::uint64_t hash)>;
+
 /// Hashes of the features of each row, before normalisation.
-std::vector<std::uint64_t> hashes_of(const Dataset& rows) {
-  std::vector<std::uint64_t> hashes;
+void visit_hashes(const Dataset& rows, const VisitHash& visit) {
   const std::size_t width = rows.features_count();
   const std::vector<std::size_t> order = columns_by_name(rows.notes().columns);
   const auto hash_rows = [&]<typename T>(std::span<const T> values) {
@@ -62,19 +64,18 @@ std::vector<std::uint64_t> hashes_of(const Dataset& rows) {
     for (std::size_t at = 0; at < values.size(); at += width) {
       for (std::size_t i = 0; i < order.size(); ++i) sorted[i] = values[at + order[i]];
       const auto row = order.empty() ? values.subspan(at, width) : std::span<const T>(sorted);
-      hashes.push_back(mix(digest(std::as_bytes(row)), kHoldoutCoin));
+      visit(mix(digest(std::as_bytes(row)), kHoldoutCoin));
     }
   };
   const Status read =
       rows.rows().for_each([&](const FeatureView& view) { std::visit(hash_rows, view); });
   // Without the hashes, samples that were held out before a restart would be used for training.
   SIGNET_CHECK(read, "data that were written to a file a moment ago can be read");
-  return hashes;
 }
 
 std::vector<bool> held_rows(const Dataset& rows, std::uint64_t bound) {
   std::vector<bool> held;
-  for (const std::uint64_t hash : hashes_of(rows)) held.push_back(hash < bound);
+  visit_hashes(rows, [&](std::uint64_t hash) { held.push_back(hash < bound); });
   return held;
 }
 
@@ -83,14 +84,12 @@ std::size_t length_of(const Dataset& windows) {
 }
 
 /// The hash of each row with the 15 before it, because single rows of switches have few values.
-std::vector<std::uint64_t> recent_hashes(const Dataset& rows) {
-  std::vector<std::uint64_t> hashes = hashes_of(rows);
+void visit_recent_hashes(const Dataset& rows, const VisitHash& visit) {
   std::uint64_t recent = 0;
-  for (std::uint64_t& hash : hashes) {
+  visit_hashes(rows, [&](std::uint64_t hash) {
     recent = (recent << 4U) + hash;
-    hash = mix(recent, kHoldoutCoin);
-  }
-  return hashes;
+    visit(mix(recent, kHoldoutCoin));
+  });
 }
 
 /// The mean number of rows of a section, for windows of `length` rows.
@@ -105,23 +104,24 @@ std::size_t section_rows(std::size_t length) {
 std::vector<bool> held_sections(const Dataset& rows, std::uint64_t bound, std::size_t length) {
   std::vector<bool> held;
   bool side = false;
-  for (const std::uint64_t hash : recent_hashes(rows)) {
+  visit_recent_hashes(rows, [&](std::uint64_t hash) {
     if (held.size() >= 15 && mix(hash, kSectionCoin) % section_rows(length) == 0)
       side = hash < bound;
     held.push_back(side);
-  }
+  });
   return held;
 }
 
 /// The training ends before the first row of the samples that are held out.
-HoldoutSplit newest_held(std::span<const SamplePeriod> periods, double share) {
-  std::vector<std::int64_t> starts;
-  for (const SamplePeriod& period : periods) starts.push_back(period.first);
+HoldoutSplit newest_held(const SamplePeriods& periods, double share) {
+  std::vector<std::int64_t> starts(periods.size());
+  for (std::size_t i = 0; i < starts.size(); ++i) starts[i] = periods[i].first;
   const auto held =
       static_cast<std::ptrdiff_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(starts.size()));
   if (held == 0) return {};
   std::ranges::nth_element(starts, starts.end() - held);
   const std::int64_t limit = *(starts.end() - held);
+  starts = std::vector<std::int64_t>();
   HoldoutSplit split;
   for (std::uint32_t i = 0; i < periods.size(); ++i) {
     if (periods[i].first >= limit) split.held.push_back(i);
@@ -143,7 +143,12 @@ std::string cause_of_odd_share(const Dataset& data) {
     return "forecasting jobs hold out the newest samples, and the data cover too short a time; "
            "collect more data";
   const Dataset* rows = data.window_rows();
-  std::vector<std::uint64_t> hashes = rows == nullptr ? hashes_of(data) : recent_hashes(*rows);
+  std::vector<std::uint64_t> hashes;
+  const auto keep = [&](std::uint64_t hash) {
+    constexpr std::size_t kJudgedMax = std::size_t{1} << 18;
+    if (hashes.size() < kJudgedMax) hashes.push_back(hash);
+  };
+  rows == nullptr ? visit_hashes(data, keep) : visit_recent_hashes(*rows, keep);
   std::ranges::sort(hashes);
   const auto repeated = hashes.end() - std::unique(hashes.begin(), hashes.end());
   if (repeated > std::ssize(hashes) / 2)
@@ -173,14 +178,14 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
                                  : rows == nullptr
                                      ? held_rows(data, bound_of(share))
                                      : held_sections(*rows, bound_of(share), length_of(data));
-  std::vector<std::uint32_t> section(held.size());
-  for (std::size_t row = 1; row < held.size(); ++row)
-    section[row] = section[row - 1] + (held[row] != held[row - 1] ? 1U : 0U);
+  PackedNumbers section;
+  for (std::size_t row = 0; rows != nullptr && row < held.size(); ++row)
+    section.push_back(row == 0 ? 0 : section.back() + (held[row] != held[row - 1] ? 1 : 0));
   for (std::size_t i = 0; i < data.size(); ++i) {
     const std::size_t last = rows == nullptr ? i : data.last_row(i);
     const std::size_t first = rows == nullptr ? i : last + 1 - length_of(data);
     // Windows with rows of both parts would reveal held-out rows to the training.
-    if (section[first] != section[last]) continue;
+    if (first != last && section[first] != section[last]) continue;
     (held[last] ? split.held : split.training).push_back(static_cast<std::uint32_t>(i));
   }
   if (split.training.empty()) split.held.clear();

@@ -15,14 +15,14 @@ constexpr double kLeast = 0.8, kMost = 1.25;  // times the share
 constexpr double kShortRecording = 20;
 
 /// True for the windows that have a row of a marked one.
-std::vector<bool> overlapping(std::span<const SamplePeriod> windows,
-                              const std::vector<bool>& marked) {
+std::vector<bool> overlapping(const SamplePeriods& windows, const std::vector<bool>& marked) {
   std::vector<std::int64_t> ends;
   for (std::size_t i = 0; i < windows.size(); ++i)
     if (marked[i]) ends.push_back(windows[i].last);
   std::ranges::sort(ends);
   std::vector<bool> found;
-  for (const SamplePeriod& window : windows) {
+  for (std::size_t i = 0; i < windows.size(); ++i) {
+    const SamplePeriod window = windows[i];
     // All windows have the same length.
     const auto end = std::ranges::lower_bound(ends, window.first);
     found.push_back(end != ends.end() && *end - window.last <= window.last - window.first);

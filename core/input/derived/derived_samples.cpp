@@ -4,11 +4,10 @@
 #include <cmath>
 #include <map>
 #include <utility>
-#include <variant>
 
+#include "core/data/derived/statistics.hpp"
 #include "core/input/derived/known_inputs.hpp"
 #include "core/input/derived/training_windows.hpp"
-#include "core/input/row_collector.hpp"
 
 namespace signet {
 namespace derived_samples_detail {
@@ -35,113 +34,133 @@ Status drop_rare_changes(RowCollector<float>& inputs, std::size_t first, std::si
   });
 }
 
-/// Only the chosen windows still end a sample. Returns their periods.
-Result<std::vector<SamplePeriod>> choose_windows(const Dataset& rows, std::size_t length,
-                                                 std::span<SeriesPlace> places) {
-  TrainingWindows windows(length, rows.notes().columns);
-  std::vector<SamplePeriod> periods;
-  RowBuffer buffer;
-  for (std::size_t row = 0; row < places.size(); ++row) {
-    const auto values = rows.rows().read(row, 1, buffer);
-    if (!values) return values.error();
-    const auto period = windows.add(places[row], std::get<std::span<const float>>(*values),
-                                    rows.labels().empty() ? 0 : rows.labels()[row]);
-    places[row].ends_sample = period.has_value();
-    if (period) periods.push_back(*period);
-  }
-  return periods;
-}
+/// What a series needs to know of its later rows.
+struct SeriesOutlook {
+  std::size_t last_row = 0;
+  std::int64_t latest_ms = INT64_MIN, setback_ms = 0;  ///< how far its time ever goes back
+  std::int64_t known_ms = INT64_MIN;                   ///< the time of its last row in KnownInputs
+};
 
-Status add_known_rows(const LoadedRows& loaded, KnownInputs& known) {
-  RowBuffer buffer;
-  for (std::size_t row = 0; known.count() > 0 && row < loaded.places.size(); ++row) {
-    const auto values = loaded.rows.rows().read(row, 1, buffer);
-    if (!values) return values.error();
-    known.add_row(loaded.places[row], std::get<std::span<const float>>(*values));
+class SampleMaker {
+ public:
+  SampleMaker(const Reading& reading, LoadedRows& rows, Deriver& deriver, bool thins)
+      : reading_(reading), rows_(rows), deriver_(deriver) {
+    if (thins) windows_.emplace(spec_.rows, reading.found.notes.columns);
+    for (std::size_t row = 0; row < rows.places.size(); ++row) {
+      const SeriesPlace place = rows.places[row];
+      SeriesOutlook& series = series_[place.series];
+      series.last_row = row;
+      if (!place.ms) continue;
+      series.latest_ms = std::max(series.latest_ms, *place.ms);
+      series.setback_ms = std::max(series.setback_ms, series.latest_ms - *place.ms);
+    }
   }
-  return {};
-}
 
-/// Appends the inputs of all samples to `inputs`, and returns their last rows.
-Result<std::vector<std::size_t>> collect(const LoadedRows& loaded, const DataSpec& spec,
-                                         Deriver& deriver, RowCollector<float>& inputs,
-                                         std::vector<float>& targets) {
-  KnownInputs known(spec, loaded.rows.notes().columns);
-  if (auto added = add_known_rows(loaded, known); !added) return added.error();
-  std::map<std::uint32_t, std::size_t> ends;
-  for (std::size_t row = 0; row < loaded.places.size(); ++row)
-    ends[loaded.places[row].series] = row;
-  const std::size_t targets_count = loaded.rows.targets_count();
-  std::vector<std::size_t> last_rows;
-  RowBuffer buffer;
-  for (std::size_t row = 0; row < loaded.places.size(); ++row) {
-    const auto values = loaded.rows.rows().read(row, 1, buffer);
-    if (!values) return values.error();
-    const SeriesPlace& place = loaded.places[row];
-    const auto sample = deriver.add(place, std::get<std::span<const float>>(*values));
-    if (ends[place.series] == row) deriver.end_series(place.series);
-    if (sample.empty()) continue;
-    last_rows.push_back(row);
-    known.fill(place.series, place.ms, sample);
-    const bool of_changes = spec.series.derive == Derive::Changes;
-    const auto wanted = of_changes
-                            ? loaded.futures.of(row)
-                            : loaded.rows.targets().subspan(row * targets_count, targets_count);
+  Status add_row(std::size_t row, RowCollector<float>& inputs, PackedNumbers& last_rows) {
+    SeriesPlace place = rows_.places[row];
+    if (auto read = look_ahead(row, place); !read) return read;
+    const auto values = features_.next();
+    const auto wanted = rows_.forecast ? Result(rows_.forecast->values()) : own_targets_.next();
+    if (!values || !wanted) return values ? wanted.error() : values.error();
+    const auto label = static_cast<std::int32_t>(rows_.labels.empty() ? 0 : rows_.labels[row]);
+    const auto period = windows_         ? windows_->add(place, *values, label)
+                        : rows_.forecast ? rows_.forecast->next(place.series)
+                                         : std::nullopt;
+    if (windows_ || rows_.forecast) place.ends_sample = period.has_value();
+    const auto sample = deriver_.add(place, *values, reading_.options.cache);
+    if (!sample.empty()) known_.fill(place.series, place.ms, sample);
+    if (series_[place.series].last_row == row) deriver_.end_series(place.series);
+    if (sample.empty()) return {};
+    last_rows.push_back(static_cast<std::int64_t>(row));
+    if (period) periods_.push_back(*period);
+    if (!rows_.labels.empty()) labels_.push_back(label);
+    add_targets(*wanted, sample);
+    add_origin(row, place);
+    return inputs.add(sample);
+  }
+
+  Dataset finish(FeatureRows inputs, Derive kind) && {
+    Dataset samples({deriver_.names().size()}, std::move(inputs), std::move(labels_),
+                    std::move(targets_), {.columns = deriver_.names()});
+    samples.set_origins(std::move(origins_));
+    return Dataset::derived(std::move(samples), kind, std::move(periods_));
+  }
+
+ private:
+  /// Gives known_ all rows that a sample at this row may need, and takes away the older ones.
+  Status look_ahead(std::size_t row, const SeriesPlace& place) {
+    if (known_.count() == 0) return {};
+    const SeriesOutlook& own = series_[place.series];
+    const std::int64_t reach_ms =
+        own.setback_ms + spec_.ahead_ms +
+        static_cast<std::int64_t>(spec_.ahead_rows + 1) * spec_.row_interval_ms;
+    while (ahead_row_ <= row ||
+           (place.ms && ahead_row_ <= own.last_row && own.known_ms <= *place.ms + reach_ms)) {
+      const auto values = ahead_.next();
+      if (!values) return values.error();
+      const SeriesPlace later = rows_.places[ahead_row_++];
+      known_.add_row(later, *values);
+      if (later.ms) series_[later.series].known_ms = *later.ms;
+    }
+    if (place.ms) known_.forget_before(place.series, *place.ms - own.setback_ms);
+    return {};
+  }
+
+  void add_targets(std::span<const float> wanted, std::span<const float> sample) {
+    const std::size_t columns = reading_.spec.target_columns.size();
     for (std::size_t i = 0; i < wanted.size(); ++i)
-      targets.push_back(wanted[i] - (of_changes ? sample[i % targets_count] : 0));
-    inputs.tail().insert(inputs.tail().end(), sample.begin(), sample.end());
-    if (auto flushed = inputs.flush(); !flushed) return flushed.error();
+      targets_.push_back(wanted[i] - (spec_.derive == Derive::Changes ? sample[i % columns] : 0));
   }
-  return last_rows;
-}
+
+  void add_origin(std::size_t row, const SeriesPlace& place) {
+    if (!rows_.origins_ms.empty()) origins_.ms.push_back(rows_.origins_ms[row]);
+    if (spec_.derive != Derive::Running) return;
+    origins_.series.push_back(place.series);
+    origins_.series_rows.push_back(place.rows);
+  }
+
+  const Reading& reading_;
+  const SeriesSpec& spec_ = reading_.spec.series;
+  LoadedRows& rows_;
+  Deriver& deriver_;
+  RowCollector<float>::Cursor features_{*rows_.features, true}, own_targets_{*rows_.targets, true},
+      ahead_{*rows_.features, false};
+  std::size_t ahead_row_ = 0;
+  KnownInputs known_{reading_.spec, reading_.found.notes.columns};
+  std::optional<TrainingWindows> windows_;
+  std::map<std::uint32_t, SeriesOutlook> series_;
+  std::vector<std::int32_t> labels_;
+  std::vector<float> targets_;
+  SamplePeriods periods_;
+  SampleOrigins origins_{spec_.stretch_ms};
+};
 
 }  // namespace derived_samples_detail
 
-Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& loaded,
-                                      const DataStorage& storage) {
+Result<Dataset> derive_samples(const Reading& reading, LoadedRows& rows, bool for_training,
+                               const DataStorage& storage, PackedNumbers& last_rows) {
   using namespace derived_samples_detail;
-  DataNotes notes = loaded.rows.notes();
-  auto deriver = Deriver::create(spec, notes.columns, loaded.file);
+  const SeriesSpec& spec = reading.spec.series;
+  const std::vector<std::string>& columns = reading.found.notes.columns;
+  auto deriver = Deriver::create(reading.spec, columns, rows.file);
   if (!deriver) return deriver.error();
   const std::size_t width = deriver->names().size();
-  const bool of_changes = spec.series.derive == Derive::Changes;
-  std::vector<SamplePeriod> periods;
   // Whole recordings do not overlap, so they are held out like single rows.
-  const Derive kind = spec.series.whole_recordings ? Derive::None : spec.series.derive;
-  if (kind == Derive::Statistics && loaded.for_training) {
-    auto chosen = choose_windows(loaded.rows, spec.series.rows, loaded.places);
-    if (!chosen) return chosen.error();
-    periods = *std::move(chosen);
-  }
+  const Derive kind = spec.whole_recordings ? Derive::None : spec.derive;
+  const bool thins = kind == Derive::Statistics && for_training;
   RowCollector<float> inputs(width, storage);
-  inputs.prepare(
-      static_cast<std::size_t>(std::ranges::count(loaded.places, true, &SeriesPlace::ends_sample)));
-  std::vector<float> targets;
-  auto last_rows = collect(loaded, spec, *deriver, inputs, targets);
-  if (!last_rows) return last_rows.error();
-  if (of_changes && loaded.for_training)
-    if (auto done = drop_rare_changes(inputs, notes.columns.size(), width, last_rows->size());
-        !done)
+  // Each change of the label adds a window.
+  const std::size_t thinned = rows.places.size() / training_step(spec.rows) / 16 * 17;
+  inputs.prepare(thins ? std::min(rows.samples_expected, thinned) : rows.samples_expected);
+  SampleMaker maker(reading, rows, *deriver, thins);
+  for (std::size_t row = 0; row < rows.places.size(); ++row)
+    if (auto added = maker.add_row(row, inputs, last_rows); !added) return added.error();
+  if (kind == Derive::Changes && for_training)
+    if (auto done = drop_rare_changes(inputs, columns.size(), width, last_rows.size()); !done)
       return done.error();
   auto features = std::move(inputs).finish();
   if (!features) return features.error();
-
-  std::vector<std::int32_t> labels;
-  SampleOrigins origins{spec.series.stretch_ms};
-  for (const std::size_t row : *last_rows) {
-    if (!loaded.rows.labels().empty()) labels.push_back(loaded.rows.labels()[row]);
-    if (!loaded.futures.periods.empty()) periods.push_back(loaded.futures.periods[row]);
-    if (!loaded.rows.origins().ms.empty()) origins.ms.push_back(loaded.rows.origins().ms[row]);
-    if (spec.series.derive != Derive::Running) continue;
-    origins.series.push_back(loaded.places[row].series);
-    origins.series_rows.push_back(loaded.places[row].rows);
-  }
-  notes.columns = deriver->names();
-  Dataset samples({width}, *std::move(features), std::move(labels), std::move(targets),
-                  std::move(notes));
-  samples.set_origins(std::move(origins));
-  return DerivedSamples{Dataset::derived(std::move(samples), kind, std::move(periods)),
-                        *std::move(last_rows)};
+  return std::move(maker).finish(*std::move(features), kind);
 }
 
 }  // namespace signet

@@ -1,32 +1,32 @@
 #pragma once
 
 #include <cstddef>
-#include <span>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/data/dataset.hpp"
+#include "core/data/storage/row_collector.hpp"
 #include "core/input/derived/deriver.hpp"
 #include "core/input/forecast_targets.hpp"
 
 namespace signet {
 
-/// All rows of some files, after the treatment of outliers, which would spread to many inputs.
+/// All rows of some files, in their order. Samples are derived after the treatment of outliers,
+/// which needs all rows, and without which one value would spoil many inputs.
 struct LoadedRows {
-  const Dataset& rows;            ///< in the order of the files
-  std::span<SeriesPlace> places;  ///< the windows that the training skips lose `ends_sample`
-  const Futures& futures;         ///< of a forecast
-  std::string file;               ///< for errors
-  bool for_training = false;
+  std::optional<RowCollector<float>> features, targets;
+  PackedList<SeriesPlace> places;
+  PackedNumbers labels, origins_ms;         ///< may be empty
+  std::optional<ForecastTargets> forecast;  ///< takes over the targets
+  std::size_t samples_expected = 0;
+  std::string file;  ///< for errors
 };
 
-struct DerivedSamples {
-  Dataset data;
-  std::vector<std::size_t> last_rows;  ///< of each sample
-};
-
-/// The samples of data.derive. Fails like Deriver::create() and like the storage.
-Result<DerivedSamples> derive_samples(const DataSpec& spec, const LoadedRows& loaded,
-                                      const DataStorage& storage);
+/// The samples of data.derive, without notes other than their columns. Frees the rows on the way,
+/// and adds the last one of each sample to `last_rows`. Fails like Deriver::create() and like the
+/// storage.
+Result<Dataset> derive_samples(const Reading& reading, LoadedRows& rows, bool for_training,
+                               const DataStorage& storage, PackedNumbers& last_rows);
 
 }  // namespace signet

@@ -51,10 +51,12 @@ Result<Deriver> Deriver::create(const DataSpec& spec, std::vector<std::string> c
                   "change data.features or data.window");
 }
 
-std::span<float> Deriver::add(const SeriesPlace& place, std::span<const float> row) {
+std::span<float> Deriver::add(const SeriesPlace& place, std::span<const float> row,
+                              ReadingCache* cache) {
   SIGNET_CHECK(row.size() == columns_.size(), "a value for each column");
   std::unique_ptr<DerivedInputs>& series = series_[place.series];
   if (!series) series = deriver_detail::maker_of(spec_->series.derive)(*spec_, columns_);
+  series->cache = cache;
   return series->add(place, row, inputs_) ? std::span(inputs_) : std::span<float>();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -15,6 +16,8 @@
 
 namespace signet {
 
+class ReadingCache;
+
 /// The place of a row in its series; see InputRow.
 struct SeriesPlace {
   std::uint32_t series = 0;
@@ -27,6 +30,17 @@ struct SeriesPlace {
     return {row.series, static_cast<std::uint32_t>(row.series_rows), row.series_ms, ends_sample,
             row.time ? row.time->offset_ms : 0};
   }
+
+  using Numbers = std::array<std::int64_t, 4>;  ///< for PackedList
+  Numbers to_numbers() const {
+    return {series, rows, ms.value_or(0),
+            4 * std::int64_t{offset_ms} + (ms ? 2 : 0) + (ends_sample ? 1 : 0)};
+  }
+  static SeriesPlace from_numbers(const Numbers& n) {
+    return {static_cast<std::uint32_t>(n[0]), static_cast<std::uint32_t>(n[1]),
+            (n[3] & 2) != 0 ? std::optional(n[2]) : std::nullopt, (n[3] & 1) != 0,
+            static_cast<std::int32_t>(n[3] >> 2)};
+  }
 };
 
 /// Computes one kind of derived inputs for one series.
@@ -37,6 +51,8 @@ class DerivedInputs {
   /// returns true. NaN is a missing value in both.
   virtual bool add(const SeriesPlace& place, std::span<const float> row,
                    std::span<float> inputs) = 0;
+
+  ReadingCache* cache = nullptr;  ///< for inputs that are slow to compute
 };
 
 /// Each kind is defined in one file of this folder, and listed in deriver.cpp.
@@ -54,7 +70,8 @@ class Deriver {
   const std::vector<std::string>& names() const { return names_; }
   /// The inputs of the sample that ends with this row; empty if none does. Valid until the next
   /// call.
-  std::span<float> add(const SeriesPlace& place, std::span<const float> row);
+  std::span<float> add(const SeriesPlace& place, std::span<const float> row,
+                       ReadingCache* cache = nullptr);
   /// Frees the state of a series that gets no more rows.
   void end_series(std::uint32_t series) { series_.erase(series); }
 

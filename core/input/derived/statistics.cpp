@@ -7,8 +7,11 @@
 #include <numeric>
 #include <optional>
 
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
 #include "core/data/derived/spectrum.hpp"
 #include "core/input/derived/deriver.hpp"
+#include "core/input/reading_cache.hpp"
 
 namespace signet {
 namespace {
@@ -66,6 +69,7 @@ class Statistics final : public DerivedInputs {
   Statistics(const DataSpec& spec, const std::vector<std::string>& columns)
       : plan_(spec, columns), taper_(plan_.taper()) {
     if (!plan_.is_short()) spectrum_.emplace(plan_.transform);
+    for (const std::string& column : columns) names_hash_ = mix(names_hash_, hash_text(column));
   }
 
   bool add(const SeriesPlace& place, std::span<const float> row, std::span<float> inputs) override {
@@ -79,6 +83,11 @@ class Statistics final : public DerivedInputs {
     if (plan_.is_short()) {
       std::ranges::rotate_copy(ring_, ring_.begin() + static_cast<std::ptrdiff_t>(oldest_),
                                inputs.begin());
+    } else if (cache != nullptr) {
+      const auto rows = std::span(ring_);
+      const auto key =
+          digest(std::as_bytes(rows.subspan(oldest_)), std::as_bytes(rows.first(oldest_)));
+      cache->derive(mix(names_hash_, key), inputs, [&] { write_statistics(inputs); });
     } else {
       write_statistics(inputs);
     }
@@ -157,6 +166,7 @@ class Statistics final : public DerivedInputs {
   }
 
   StatisticsPlan plan_;
+  std::uint64_t names_hash_ = 0;
   std::vector<float> taper_;
   std::optional<PowerSpectrum> spectrum_;
   std::vector<float> ring_;  // the last rows

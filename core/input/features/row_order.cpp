@@ -1,12 +1,14 @@
 // Reverses a table that has its newest row first, so that windows run forwards in time. Such a
-// table is held in memory.
+// table is held in blocks, which go to a file if they are many.
 #include <algorithm>
 #include <deque>
 #include <limits>
 #include <map>
 #include <memory>
 
+#include "core/data/storage/row_collector.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/row_codec.hpp"
 
 namespace signet {
 namespace {
@@ -26,8 +28,9 @@ class RowOrderStep final : public RowFilter {
     constexpr std::size_t rows_judged = 1000;
     if (!holds_) return RowFilter::add(row);
     held_.emplace_back(row);
-    if (row.time && held_.size() <= rows_judged) count_direction(row);
-    return held_.size() == rows_judged && !is_reversed() ? release() : Status();
+    if (row.time && !blocks_) count_direction(row);
+    if (held_.size() < rows_judged) return {};
+    return is_reversed() ? store_block() : release();
   }
 
   Status idle() override {
@@ -44,7 +47,8 @@ class RowOrderStep final : public RowFilter {
           "a table has its newest row first, so its rows are read in reverse order; if that is "
           "wrong, check data.time_column");
     }
-    const Status released = release();
+    Status released = release();
+    if (released && blocks_) released = release_blocks();
     return released ? RowFilter::end() : released;
   }
 
@@ -71,6 +75,35 @@ class RowOrderStep final : public RowFilter {
     return {};
   }
 
+  Status store_block() {
+    const DataStorage* storage = reading().options.storage;
+    if (!blocks_) blocks_.emplace(1, storage != nullptr ? storage->quarter() : DataStorage());
+    RowEncoder encoder;
+    for (; !held_.empty(); held_.pop_front()) encoder.add(held_.front().row());
+    const ByteView bytes = encoder.bytes();
+    sizes_.push_back(bytes.size());
+    return blocks_->add({reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()});
+  }
+
+  Status release_blocks() {
+    const auto all = (*std::exchange(blocks_, std::nullopt)).finish();
+    if (!all) return all.error();
+    const auto hold = [this](const InputRow& row) {
+      held_.emplace_front(row);
+      return Status();
+    };
+    RowBuffer buffer;
+    for (std::size_t at = all->size(); !sizes_.empty(); sizes_.pop_back()) {
+      const auto block = all->read(at -= sizes_.back(), sizes_.back(), buffer);
+      if (!block) return block.error();
+      if (auto held = decode_rows(std::as_bytes(std::get<0>(*block)), hold); !held) return held;
+      if (auto released = release(); !released) return released;
+    }
+    return {};
+  }
+
+  std::optional<RowCollector<std::uint8_t>> blocks_;  // the rows before held_
+  std::vector<std::size_t> sizes_;                    // of these blocks
   std::deque<HeldRow> held_;
   std::map<std::string, WrittenTime> last_;  // by group
   std::size_t forwards_ = 0, backwards_ = 0;

@@ -75,6 +75,12 @@ void return_freed_memory() {
 #endif
 }
 
+void return_large_blocks() {
+#ifdef __GLIBC__
+  ::mallopt(M_MMAP_THRESHOLD, 1 << 20);
+#endif
+}
+
 void hide_arguments(std::span<char* const> arguments, std::string_view secret) {
   for (char* const argument : arguments) {
     const std::string_view text = argument;  // may be "--option=secret"

@@ -34,6 +34,9 @@ void expect_model_of(std::size_t parameters);
 /// Returns freed memory to the system, now and from now on. Called before the last large task of a
 /// process, or before and after releasing memory that is not needed again.
 void return_freed_memory();
+/// Until keep_freed_memory(), new blocks of a MiB or more go back to the system when they are
+/// freed.
+void return_large_blocks();
 
 /// Runs a program of the path and returns its exit code. Fails with Missing or Denied if it cannot
 /// be run (or exits with code 127), or Unavailable if a signal ended it.

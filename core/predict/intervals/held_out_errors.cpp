@@ -94,8 +94,10 @@ PastErrors errors_of_regression(Predictor& predictor, std::span<const Dataset* c
 }
 
 std::optional<std::int64_t> newest_target_ms(const Dataset& data) {
-  if (data.periods().empty() || !data.periods().front().made_ms) return std::nullopt;
-  return std::ranges::max(data.periods(), {}, &SamplePeriod::last).last;
+  if (data.periods().empty() || !data.periods()[0].made_ms) return std::nullopt;
+  std::int64_t newest = data.periods()[0].last;
+  for (std::size_t i = 1; i < data.size(); ++i) newest = std::max(newest, data.periods()[i].last);
+  return newest;
 }
 
 }  // namespace held_out_errors_detail

@@ -142,7 +142,7 @@ TEST_CASE("windows of switches are held out, whatever the order of the columns",
 }
 
 TEST_CASE("a held-out share far from the requested one is explained by its cause", "[core][data]") {
-  const auto windows = [](const std::vector<int>& kinds, std::vector<SamplePeriod> periods = {}) {
+  const auto windows = [](const std::vector<int>& kinds, SamplePeriods periods = {}) {
     std::vector<std::uint32_t> starts(kinds.size() - 15);
     std::iota(starts.begin(), starts.end(), 0U);
     return Dataset::windows(rows(kinds), 16, starts, {holdout_test::kWidth, 1, 16}, "",
@@ -175,7 +175,10 @@ TEST_CASE("a held-out share far from the requested one is explained by its cause
   CHECK(has(holdout_warning(rows(constant), 0.2), "most samples are duplicates"));
   CHECK(has(holdout_warning(windows(constant), 0.2), "most samples are duplicates"));
   CHECK(has(holdout_warning(rows(kinds_to(2)), 0.01), "at random, and the data set is small"));
-  CHECK(has(holdout_warning(windows(kinds_to(17), {{0, 16}, {1, 17}}), 0.5), "too short a time"));
+  SamplePeriods two;
+  two.push_back({0, 16});
+  two.push_back({1, 17});
+  CHECK(has(holdout_warning(windows(kinds_to(17), two), 0.5), "too short a time"));
 }
 
 TEST_CASE("a sampler that draws among some samples draws each of them once a pass",

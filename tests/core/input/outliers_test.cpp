@@ -12,7 +12,11 @@ namespace outliers_test {
 std::vector<std::string> replaced(std::vector<float>& values, std::size_t width = 1) {
   std::vector<std::string> names, remarks;
   for (std::size_t i = 0; i < width; ++i) names.push_back("c" + std::to_string(i));
-  replace_outliers(OutlierRule::Auto, values, names, remarks);
+  const auto pass = [&](const auto& visit) {
+    visit(values);
+    return Status();
+  };
+  REQUIRE(replace_outliers(OutlierRule::Auto, pass, names, remarks));
   return remarks;
 }
 
