@@ -7,6 +7,7 @@ import re
 import tomllib
 from datetime import datetime, timedelta
 
+from service import Service
 from workbench import Workbench, main
 
 LEVELS = {"lounge": 20, "cellar": 11, "freezer": -18}
@@ -86,6 +87,21 @@ class MadeUpRows(Workbench):
             self.assertEqual(times, sorted(set(times)))
             self.assertEqual({time[8:10] for time in times} - {"07"}, {"01", "02", "05", "06"})
             self.assertEqual(b"csv 6" in (self.folder / "m.safetensors").read_bytes(), task != FORECAST)
+
+    def test_the_service_answers_each_interval_as_predict_does(self):
+        rows = [(at(s), name, celsius(s + shift)) for s in uneven(random.Random(5), 3) if not 2 <= s / 86400 < 2.5
+                for shift, name in enumerate("tu")]
+        self.init(["time", "sensor", "value"], rows[:900], "--target", "t", "--interval", "10min")
+        self.train()
+        closed = len(self.predict("m.safetensors", "boards/a.csv")) - 1
+        service = Service(self, "m.safetensors", "boards/a.csv")
+        with open(self.folder / "boards/a.csv", "a") as log:
+            log.writelines(f"{time},{name},{value}\n" for time, name, value in rows[900:])
+        expected = self.predict("m.safetensors", "boards/a.csv")[closed:-1]
+        service.wait_for_answers(len(expected))
+        self.assertEqual([one["time"] for one in service.answers()], [row["time"] for row in expected])
+        for one, row in zip(service.answers(), expected):
+            self.assertAlmostEqual(one["t"], float(row["t"]), places=3)
 
     def test_uneven_labelled_rows_and_events_are_not_averaged(self):
         rows = [(at(s), celsius(s), s % 2) for s in uneven(random.Random(3), 2)]
