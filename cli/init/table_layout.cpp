@@ -216,7 +216,7 @@ class LayoutFinder {
         ErrorKind::Mismatch,
         fmt::format("the times of the rows advance in steps of {}, so rows for each {} would be "
                     "made up; {}. If "
-                    "another column has the time of day, write it as 18:00:00",
+                    "another column has the time of day, name it with --time-from",
                     time_span_text(tick_ms), time_span_text(ms),
                     command_.interval_ms > 0 ? "set a longer interval with --interval"
                                              : "log more often, or use longer steps in --ahead")};

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include <fnmatch.h>
+
 #include "core/base/text.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/date_order.hpp"
@@ -75,6 +77,19 @@ bool lacks_afternoons(const Times& times) {
   return jumps;
 }
 
+/// The end of a period such as 18:00-18:15 is read as an offset from UTC.
+bool are_periods(const Times& times) {
+  const auto is_beyond_zones = [](const WrittenTime& time) {
+    return time.offset_ms < -12 * kHourMs;
+  };
+  return 10 * std::ranges::count_if(times, is_beyond_zones) > std::ssize(times);
+}
+
+bool has_clock_in_text(const Column& column) {
+  return column.content.kind == CellKind::Times ||
+         ::fnmatch("* [0-2][0-9]:[0-5][0-9]*", column.cells.back().c_str(), 0) == 0;
+}
+
 /// True if it rises in most of the rows in which it changes, or falls, or holds texts with digits.
 bool runs_like_clock(const Column& column) {
   std::size_t rises = 0, falls = 0;
@@ -101,7 +116,7 @@ const Column* unread_column(const InitCommand& command, const TimeCells& table,
     const bool is_named = pattern.empty()
                               ? names_time(column.name) && (!is_number || command.needs_dates())
                               : names_time_of_day(column.name);
-    if ((is_named || column.content.kind == CellKind::Times) && !column.content.has_date &&
+    if ((is_named || has_clock_in_text(column)) && !column.content.has_date &&
         std::ranges::count(command.ignored, column.name) == 0 && runs_like_clock(column))
       return &column;
   }
@@ -125,6 +140,9 @@ std::string doubt_of_times(const InitCommand& command, const TimeCells& table,
     return "the times of " + printable(pattern) +
            " have only the hours 1 to 12, so AM and PM are missing or wrong; write the hours 0 to "
            "23";
+  if (are_periods(times))
+    return "the times of " + printable(pattern) +
+           " seem to be periods, whose ends would be read as UTC offsets; write only their starts";
   const Column* unread = unread_column(command, table, pattern, times);
   if (unread == nullptr || (pattern.empty() && std::ranges::any_of(table.columns, has_unix_times)))
     return "";

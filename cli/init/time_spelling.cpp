@@ -25,6 +25,10 @@ bool has_digits(const Column& column, std::size_t count) {
   });
 }
 
+bool is_fraction(const std::string& cell) {
+  return parse_number(cell) && !whole_number(cell);
+}
+
 /// Measurements do not begin with a zero.
 bool is_padded(const Column& column, std::size_t digits) {
   return has_digits(column, digits) && std::ranges::min(column.cells) < "1";
@@ -65,9 +69,6 @@ std::string finer_part(const TimeCells& table, std::size_t place,
                        std::initializer_list<std::string_view> names) {
   if (place >= table.columns.size()) return "";
   const Column& column = table.columns[place];
-  const auto is_fraction = [](const std::string& cell) {
-    return parse_number(cell) && !whole_number(cell);
-  };
   const bool is_minimum = column.is_named("min") && table.named({"max"}) != nullptr;
   const bool is_named =
       std::ranges::any_of(names, [&](auto name) { return column.is_named(name); });
@@ -93,7 +94,8 @@ Cells clock_patterns(const TimeCells& table, const std::string& date, std::size_
     return {column.part()};
   if (is_padded(column, 4)) return {column.part(":hhmm")};
   if (is_padded(column, 6)) return {column.part(":hhmmss")};
-  if (!names_time_of_day(column.name)) return {};
+  // 18.50 may be half past six.
+  if (!names_time_of_day(column.name) || std::ranges::any_of(column.cells, is_fraction)) return {};
   const std::string minute =
       finer_part(table, place + 1, {"minute", "minutes", "min", "mn", "mi", "mm", "m"});
   if (!minute.empty())

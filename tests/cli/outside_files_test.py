@@ -63,7 +63,8 @@ class OutsideFiles(Workbench):
                                     ("time", "%b %d %T", "'time' cannot"), ("time", "%j%H", "'time' cannot"),
                                     ("time", "%y%m%d%H%M%S", "'time' cannot"),
                                     ("time", "%Y年%m月%d日 %H時", "'time' cannot"),
-                                    ("date,time", "%F,%Hh%M", "'time'.*as a clock")]:
+                                    ("date,time", "%F,%Hh%M", "'time'.*as a clock"), ("when", "%b %d %T", "'when'"),
+                                    ("date,time", "%F,%H.50", "as a clock"), ("date,time", "%F,%R-%H:59", "periods")]:
             with self.subTest(form=form):
                 self.write_log(header, form)
                 self.assertRegex(self.signet("init", "log.csv", *FORECAST, code=4).stderr, words)
@@ -86,6 +87,16 @@ class OutsideFiles(Workbench):
         self.write("job.toml", 'name = "old"\ndata = { format = "csv", targets = ["kw"], features = ["hour"], '
                    'window = { rows = 2 } }\nmodel = { loss = "mean_squared_error", layers = [{ type = "dense" }] }\n')
         self.assertIn("'hour' seems to belong to the time", self.train("log.csv")["log"])
+
+    def test_long_tables_and_spaces_have_the_same_times(self) -> None:
+        for header, form in ("date,hour", "%F,%H"), ("year,month,day,hour", "%Y,%m,%d,%H"):
+            self.write_log(header, form + ",kw")
+            self.write("log.csv", (self.folder / "log.csv").read_text().replace("kw", "sensor,value", 1))
+            self.assertEqual(self.init("log.csv", *FORECAST)["interval"], "1h")
+        for form in "[%F %T]", "%F %T;123":
+            self.write_log("time", form)
+            self.write("log.csv", (self.folder / "log.csv").read_text().replace(",", " ").replace(";", ","))
+            self.assertEqual(self.init("log.csv", *FORECAST)["row_interval"], "1h")
 
     def test_measurements_are_no_parts_of_the_time(self) -> None:
         self.write_log("date,hour,min,max", "%F,%H,%d,%j")

@@ -50,7 +50,8 @@ char find_separator(std::string_view text) {
   if (text.starts_with("sep=") && text.size() > 5 && is_line_end(text[5]) && !is_line_end(text[4]))
     return text[4];
   text = text.substr(0, 2 * kFirstBytes);
-  char found = ',';
+  const std::size_t comma = text.find(',');
+  char found = comma != std::string_view::npos && begins_milliseconds(text, comma) ? '\t' : ',';
   std::size_t best = 0;
   for (const char separator : {'\t', ';', ',', '|'})
     if (const std::size_t lines = lines_separated_by(separator, text); lines > best) {

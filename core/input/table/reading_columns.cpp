@@ -61,6 +61,13 @@ std::vector<std::size_t> times_by_contents(const Cells& names, const TableStart&
   return choose_time_columns(candidates).columns;
 }
 
+/// With data.interval but without data.time_from, such a column is a sensor.
+bool is_part_of_time(const std::string& name, const DataSpec& spec) {
+  return (spec.table.interval_ms == 0 || !spec.table.time_from.empty()) &&
+         (names_time_of_day(name) ||
+          place_of_any({name}, {"year", "month", "day", "minute", "second"}));
+}
+
 void find_tags(ReadingColumns& columns) {
   if (!place_of_any(columns.names, {"_field"})) return;
   for (std::size_t i = 0; i < columns.names.size(); ++i)
@@ -132,7 +139,8 @@ bool names_long_table(const Cells& names, const DataSpec& spec) {
   const Cells wanted = reading_columns_wanted(spec);
   for (std::size_t i = 0; i < names.size(); ++i)
     if (i != *value && i != sensor[0] && std::ranges::count(wanted, names[i]) == 0 &&
-        !names_time(names[i]) && !place_of_any({names[i]}, {"", "id", "unit"}))
+        !names_time(names[i]) && !is_part_of_time(names[i], spec) &&
+        !place_of_any({names[i]}, {"", "id", "unit"}))
       return false;
   return true;
 }
