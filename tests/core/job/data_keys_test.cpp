@@ -118,6 +118,10 @@ DataSpec random_data(Rng& rng) {
     REQUIRE(read_steps(steps[static_cast<std::size_t>(rng.below(steps.size()))], data.series));
     if (data.series.is_curve()) data.series.derive = Derive::Changes;
     if (data.series.ahead_ms > 0) data.series.row_interval_ms = 3'600'000;
+    if (data.series.is_curve() && data.series.ahead_ms > 0 && rng.below(2) == 0) {
+      data.series.known_columns = {"x"};  // data.known_file needs both
+      data.feature_columns = {"y", "x"};
+    }
   } else if (data.format == "csv" && rng.below(8) == 0) {
     data.target_columns = {"y"};
     data.series.rows = 3;
