@@ -178,8 +178,8 @@ class OutsideFiles(Workbench):
 
     @mock.patch.dict(os.environ, TZ="CET-1CEST,M3.5.0,M10.5.0/3")
     def test_weather_is_matched_with_the_hours_of_the_log(self) -> None:
-        for late, summer, rules in [(1, True, ["summer_time", "preceding_means"]), (0, True, ["summer_time"]),
-                                    (1, False, ["preceding_means"]), (0, False, [])]:
+        for late, summer in (1, True), (0, True), (1, False), (0, False):
+            rules = ["summer_time"] * summer + ["preceding_means"] * late
             data = self.init(*self.weather_job("direct_radiation", late, summer=summer))
             self.assertEqual(data["known_rules"], ["covered_rows", *rules])
             self.train("log.csv", 200)
