@@ -32,14 +32,14 @@ def write_log(path: Path, rows: range, step_ms: int = 1, groups: int = 1) -> Non
                        f"{names[row % groups]}\n")
 
 
-def write_sounds(folder: Path, numbers: range) -> None:
-    """Ten seconds of noise each, in two classes."""
+def write_sounds(folder: Path, numbers: range, seconds: int = 10) -> None:
+    """Noise, in two classes."""
     for number in numbers:
         path = folder / ("good", "worn")[number % 2] / f"{number}.wav"
         path.parent.mkdir(parents=True, exist_ok=True)
         with wave.open(str(path), "wb") as file:
             file.setparams((1, 2, 16000, 0, "NONE", ""))
-            file.writeframes(random.Random(number).randbytes(320_000))
+            file.writeframes(random.Random(number).randbytes(32_000 * seconds))
 
 
 def init_job(fleet: OwnFleet, data: Path, options: str) -> str:

@@ -123,6 +123,7 @@ HoldoutSplit newest_held(const SamplePeriods& periods, double share) {
   const std::int64_t limit = *(starts.end() - held);
   starts = std::vector<std::int64_t>();
   HoldoutSplit split;
+  split.training.reserve(periods.size());
   for (std::uint32_t i = 0; i < periods.size(); ++i) {
     if (periods[i].first >= limit) split.held.push_back(i);
     if (periods[i].last < limit) split.training.push_back(i);
@@ -178,6 +179,7 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
                                  : rows == nullptr
                                      ? held_rows(data, bound_of(share))
                                      : held_sections(*rows, bound_of(share), length_of(data));
+  split.training.reserve(data.size());
   PackedNumbers section;
   for (std::size_t row = 0; rows != nullptr && row < held.size(); ++row)
     section.push_back(row == 0 ? 0 : section.back() + (held[row] != held[row - 1] ? 1 : 0));

@@ -15,7 +15,7 @@ from large_data import init_job, train_briefly, write_log, write_sounds  # noqa:
 from own_fleet import OwnFleet, peak_bytes  # noqa: E402
 
 PROGRAMS, SELECTED = sys.argv[1:4], sys.argv[4:]
-ROWS, SOUNDS = 50_000, 25
+ROWS, SOUNDS = 50_000, 300
 SAMPLE_BYTES, BUFFER_BYTES = 40, 4_000_000
 FORECAST = "--forecast y --ahead 1h --ignore state"
 
@@ -50,7 +50,7 @@ def write_data(folder: Path, times: int) -> None:
     write_log(folder / "reversed/log.csv", rows[::-1])
     write_log(folder / "groups/log.csv", rows, groups=3)
     write_log(folder / "slow/log.csv", rows, step_ms=3_600_000)
-    write_sounds(folder / "sounds", range(times * SOUNDS))
+    write_sounds(folder / "sounds", range(times * SOUNDS), seconds=1)
 
 
 class MemoryTest(unittest.TestCase):
