@@ -10,6 +10,7 @@
 #include "core/base/random.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/files/mounts.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
@@ -76,7 +77,10 @@ Result<RecordLog> RecordLog::open(const std::string& folder, std::uint64_t name,
   const auto others = tidy_records(folder, path);
   const auto left = others ? space_left(folder) : others.error();
   if (!left) return left.error();
-  log.bytes_max_ = std::max((*left + *others + log.end_) / 4, *others) - *others;
+  constexpr std::uint64_t kBytesInRamMax = 8'000'000;
+  std::uint64_t room = (*left + *others + log.end_) / 4;
+  if (writes_stay_in_ram(path)) room = std::min(room, kBytesInRamMax);
+  log.bytes_max_ = std::max(room, *others) - *others;
   return log;
 }
 
@@ -143,7 +147,8 @@ Status RecordLog::append(std::uint64_t key, ByteView bytes) {
   const RecordHead head = RecordHead::of(key, bytes);
   if (budget_->is_spent()) return Error{ErrorKind::Full, "today's limit of disk writes is reached"};
   if (end_ + head.size > bytes_max_)
-    return Error{ErrorKind::Full, "the caches fill a quarter of the free disk space"};
+    return Error{ErrorKind::Full,
+                 "the caches fill a quarter of the free disk space, or 8 MB of a folder in RAM"};
   if (index_.size() >= records_max_)
     return Error{ErrorKind::Full, "data.memory has no room for a larger index"};
   const std::array<ByteView, 2> parts{std::as_bytes(std::span(&head, 1)), bytes};

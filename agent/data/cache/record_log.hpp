@@ -16,7 +16,7 @@ namespace signet {
 /// logged.
 ///
 /// A folder keeps the eight files that were used last, for 30 days. Together they take at most a
-/// quarter of the space that would be free without them.
+/// quarter of the space that would be free without them, and 8 MB if the folder is in RAM.
 class RecordLog {
  public:
   struct Record {
