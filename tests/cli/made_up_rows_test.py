@@ -114,6 +114,11 @@ class MadeUpRows(Workbench):
         for log in self.log, self.train()["log"]:
             self.assertRegex(log, r"8\d % of the 14\d\d rows have no new reading")
 
+    def test_equal_times_with_short_dates_give_one_row_each(self):
+        rows = [(f"{at(86400 * 24 + 10 * i):%-m/%d/%y %H:%M}", celsius(i)) for i in range(1800)]
+        self.assertEqual(self.init(["time", "t"], rows, *FORECAST)["interval"], "1min")
+        self.assertIn(f"{299 - 60 - 2} samples", self.log)
+
     def test_no_interval_is_finer_than_the_times(self):
         self.write_table("a.csv", ["time", "t"], [(at(3600 * i).date(), celsius(i)) for i in range(720)])
         for task in FORECAST, ("--anomalies", "--interval", "1s"):

@@ -190,8 +190,9 @@ Result<ReadingTimes> scan_readings(std::span<const Source> sources, DataSpec spe
     spec.series.dates = order;
     Scanner ordered(spec, files, wanted);
     const auto& times = scans.emplace(order, ordered.scan(sources)).first->second;
-    return DateReading{ordered.against_order,
-                       times ? times->times_ms : std::vector<std::int64_t>()};
+    // In a wrong order, the column may not look like times at all.
+    if (!times || times->times_ms.empty()) return DateReading{UINT64_MAX};
+    return DateReading{ordered.against_order, times->times_ms};
   });
   if (choice.order != DateOrder::Unknown) best = std::move(scans.at(choice.order));
   if (!best) return best;
