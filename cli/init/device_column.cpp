@@ -9,6 +9,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/input/row_intervals.hpp"
 
 namespace signet {
 namespace device_column_detail {
@@ -67,10 +68,13 @@ bool names_devices(const std::string& column, bool may_measure) {
 
 DeviceColumns find_device_columns(const TableSurvey& survey,
                                   const std::vector<std::size_t>& candidates,
-                                  std::int64_t step_ms) {
+                                  const std::vector<std::int64_t>& steps_ms) {
   using namespace device_column_detail;
   constexpr double kSomeTurns = 0.05, kManyTurns = 0.4, kMostly = 0.6, kAlways = 0.99;
   constexpr std::int64_t kCycleMsMax = 43'200'000;  // Shifts and weekdays take turns, too.
+  const std::int64_t step_ms = steps_ms[steps_ms.size() / 2];
+  const bool in_bursts =
+      regular_interval_ms(steps_ms) == 0 || steps_ms[steps_ms.size() * 19 / 20] > 3 * step_ms;
   std::vector<std::size_t> certain, possible;
   for (const std::size_t i : candidates) {
     const SurveyedColumn& column = survey.columns[i];
@@ -84,9 +88,9 @@ DeviceColumns find_device_columns(const TableSurvey& survey,
                                  [&](const auto& other) { return smooths(column, other); });
     };
     if ((changes > kSomeTurns && names_devices(column.name, may_measure)) ||
-        (cycles && (!column.has_numbers() || separates()))) {
+        (cycles && ((in_bursts && !column.has_numbers()) || separates()))) {
       certain.push_back(i);
-    } else if (changes > kManyTurns && !may_measure && separates()) {
+    } else if (changes > kManyTurns && !column.has_numbers() && (cycles || separates())) {
       possible.push_back(i);
     }
   }

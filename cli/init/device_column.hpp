@@ -18,8 +18,9 @@ struct DeviceColumns {
   std::optional<std::size_t> possible;  ///< another one, which `certain` does not determine
 };
 
-/// `step_ms` is the usual time between rows. Only `candidates` are considered.
+/// `steps_ms` are the sorted times between rows, at least one. Only `candidates` are considered.
 DeviceColumns find_device_columns(const TableSurvey& survey,
-                                  const std::vector<std::size_t>& candidates, std::int64_t step_ms);
+                                  const std::vector<std::size_t>& candidates,
+                                  const std::vector<std::int64_t>& steps_ms);
 
 }  // namespace signet

@@ -94,7 +94,7 @@ void find_series(const TableSurvey& survey, const RowTimes& times, const std::ve
     fewest = values;
   }
   if (found.series || steps.empty()) return;
-  const DeviceColumns devices = find_device_columns(survey, candidates, steps[steps.size() / 2]);
+  const DeviceColumns devices = find_device_columns(survey, candidates, steps);
   found.series = devices.certain;
   if (devices.possible)
     found.doubt = "the values of " + quoted_text(survey.columns[*devices.possible].name) +
