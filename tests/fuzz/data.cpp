@@ -12,6 +12,7 @@
 #include "core/input/bytes/gunzip.hpp"
 #include "core/input/bytes/zip.hpp"
 #include "core/input/description.hpp"
+#include "core/input/row_codec.hpp"
 #include "core/input/table/interval_table.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/file/trained_model.hpp"
@@ -100,6 +101,7 @@ std::vector<Bytes> idx_seeds() {
 }
 
 void fuzz_csv(ByteView input) {
+  static_cast<void>(bool{decode_rows(input, [](InputRow& /*row*/) { return Status(); })});
   DataSpec classes;
   classes.format = "csv";
   classes.classes = 3;
