@@ -37,7 +37,8 @@ set(answer_sources answer_stream trained_inputs alarms/alarms alarms/normal_erro
 list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
 signet_add_library(input
-  SOURCES input.cpp predictions.cpp ${answer_sources} ../core/platform/files/data_files.cpp ${file_sources}
+  SOURCES input.cpp predictions.cpp ${answer_sources} ../core/platform/files/data_files.cpp ../core/platform/wall_clock.cpp
+          ${file_sources}
   MODULES input backbone pictures sound version LINK signet_library_model jpeg png webp sndfile soxr z)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
