@@ -82,7 +82,6 @@ class ForecastStep final : public RowFilter {
     return std::ranges::any_of(known_, has_value) && std::ranges::none_of(places_, has_value);
   }
 
-  /// Clocks change by an hour early on a Sunday in spring and in autumn.
   void check_clock(const InputRow& row) {
     constexpr std::int64_t hour_ms = 3'600'000;
     if (!row.time || !row.series_ms || !SeriesClock::is_dated(*row.time) || row.time->has_offset)
@@ -90,11 +89,8 @@ class ForecastStep final : public RowFilter {
     const std::int64_t usual_ms = reading().found.usual_interval_ms;
     const std::int64_t passed_ms =
         *row.series_ms - std::exchange(last_ms_[row.series], *row.series_ms);
-    if (row.time->weekday() != 6 || row.time->clock_ms > 4 * hour_ms || usual_ms > hour_ms ||
-        4 * std::abs(std::abs(passed_ms - usual_ms) - hour_ms) >= usual_ms)
-      return;
-    const std::string month = iso_text(*row.time).substr(5, 2);
-    if (month == "03" || month == "04" || month == "10" || month == "11")
+    if (usual_ms <= hour_ms && 4 * std::abs(std::abs(passed_ms - usual_ms) - hour_ms) < usual_ms &&
+        SeriesClock::may_change_at(*row.time))
       reading().remark(
           "the log's clock seems to change for daylight saving time, so the time of a forecast "
           "may fall in the hour that is skipped or repeated; write the times with their UTC "

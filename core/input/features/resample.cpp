@@ -120,6 +120,10 @@ class ResampleStep final : public RowFilter {
     return [this, &series](MeanRow& mean) { return add_made(series, mean); };
   }
 
+  bool is_repeated_hour(const WrittenTime& time) const {
+    return interval_ms_ == 3'600'000 && SeriesClock::may_change_at(time);
+  }
+
   Status take(Series& series, InputRow& row) {
     const WrittenTime time = row.time.value_or(WrittenTime());
     const std::int64_t ms = time.latest_utc_ms(0);
@@ -141,7 +145,7 @@ class ResampleStep final : public RowFilter {
       if (has_future_rows_ && std::isnan(values_[place])) values_[place] = kUnavailable;
     ++readings_;
     tied_ += series.means.add(values_, row.label) ? 1 : 0;
-    if (takes_means_ || std::exchange(series.passed_ms, ms) == ms) {
+    if (takes_means_ || (std::exchange(series.passed_ms, ms) == ms && !is_repeated_hour(time))) {
       dropped_ += ms < std::exchange(series.latest_ms, ms) || !takes_means_ ? 1 : 0;
       ++reading().found.notes.lines;  // data.bad_lines is a share of the lines, not of their means.
       return {};
