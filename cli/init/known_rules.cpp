@@ -89,7 +89,8 @@ Status add_known_rules(JobDraft& draft, const std::string& known_file, const Sou
                                               {CoveredRows, SummerTime, PrecedingMeans},
                                               {CoveredRows, SummerTime},
                                               {CoveredRows, PrecedingMeans}};
-  if (is_of_open_meteo(known_file, files)) std::ranges::rotate(choices, choices.begin() + 1);
+  if (is_of_open_meteo(known_file, files))
+    std::rotate(choices.begin(), choices.begin() + 1, choices.end());
   DataSpec best = job->data;
   double best_fit = -1;
   for (const std::vector<KnownRule>& rules : choices) {

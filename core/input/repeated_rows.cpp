@@ -91,11 +91,11 @@ class OverlapComparison {
     const std::uint64_t all = marked_ + waiting_.size();
     visit_dated_rows(reading_, later_.path, [&](const DatedRow& row) {
       others += is_common(row) ? 1 : 0;
-      for (DatedRow& same : std::ranges::equal_range(waiting_, row.digest, {}, &DatedRow::digest)) {
-        if (same.line == 0) break;
-        equal_ += is_common(same) ? 1 : 0;
-        mark(same);
-        same.line = 0;
+      for (auto same = std::ranges::lower_bound(waiting_, row.digest, {}, &DatedRow::digest);
+           same != waiting_.end() && same->digest == row.digest && same->line != 0; ++same) {
+        equal_ += is_common(*same) ? 1 : 0;
+        mark(*same);
+        same->line = 0;
       }
       return marked_ < all;
     });

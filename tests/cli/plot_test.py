@@ -333,7 +333,7 @@ class Anomalies(Plots):
                        [(hours_of(stamp(row * seconds / 3600)), 0) for row in range(100)])
 
     def test_each_log_of_a_folder_has_its_panel(self) -> None:
-        for name, faults in ("north", []), ("south", [range(30, 60)]):
+        for name, faults in ("north", [range(5, 9)]), ("south", [range(30, 60)]):
             self.write_table(f"logs/{name}.csv", self.HEADER, self.rows(90, faults))
         self.assertEqual([panel.heading.split(",")[0] for panel in self.plot(OWN, "logs").panels],
                          ["logs/north.csv", "logs/south.csv"])

@@ -38,7 +38,7 @@ CsvTable::CsvTable(Reading& reading, ByteStream& bytes)
 CsvTable::CsvTable(Reading& reading, ByteStream& bytes, Cells wanted)
     : reading_(reading),
       bytes_(bytes),
-      wanted_(wanted.empty() ? reading.options.named_columns : std::move(wanted)),
+      wanted_(wanted.empty() ? Cells(reading.options.named_columns) : std::move(wanted)),
       growing_(reading.options.selection.is_growing && !bytes.is_compressed() &&
                reading.options.selection.is_growing(bytes.name())) {}
 
