@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "agent/app/broker_option.hpp"
+#include "agent/board/enrolled_name.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/follow/follow.hpp"
-#include "agent/join/enrolled_name.hpp"
 #include "core/platform/files/access.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"

@@ -98,6 +98,9 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
   if (!data && data.error().cause == Cause::NoHeader)
     return {"data", Finding::Level::Warning, without_remedy(data.error()).message,
             "ignore this warning if the job sets data.header"};
+  if (!data && data.error().cause == Cause::OtherInterval)
+    return {"data", Finding::Level::Warning, without_remedy(data.error()).message,
+            "ignore this warning if the job has a longer data.interval"};
   if (!data && data.error().cause != Cause::NotANumber)
     return problem_of("data", data.error(), ExitCode::Data);
   Finding finding =

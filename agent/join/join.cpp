@@ -8,12 +8,12 @@
 #include <system_error>
 #include <utility>
 
+#include "agent/board/enrolled_name.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/doctor/doctor.hpp"
 #include "agent/doctor/look_at_storage.hpp"
 #include "agent/join/config_edit.hpp"
 #include "agent/join/enrol.hpp"
-#include "agent/join/enrolled_name.hpp"
 #include "agent/join/joined_config.hpp"
 #include "agent/join/token_file.hpp"
 #include "core/base/error.hpp"

@@ -21,7 +21,7 @@ signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/held_out_te
 signet_add_tests(external_trainer
   SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp
   LINK signet::external_trainer signet::agent_session)
-signet_add_tests(agent_join PROGRAM agent SOURCES join/enrolled_name_test.cpp join/joined_config_test.cpp
+signet_add_tests(agent_join PROGRAM agent SOURCES board/enrolled_name_test.cpp join/joined_config_test.cpp
   LINK signet::agent_join signet::platform)
 signet_add_tests(agent_record PROGRAM agent SOURCES record/recording_test.cpp
   LINK signet::agent_record)

@@ -4,8 +4,11 @@ import json
 import math
 import random
 import re
+import socket
+import sys
 import tomllib
 from datetime import datetime, timedelta
+from pathlib import Path
 
 from service import Service
 from workbench import Workbench, main
@@ -108,10 +111,17 @@ class MadeUpRows(Workbench):
         for task in ("--label", "on"), ("--target", "t"), ("--anomalies",), ("--label", "on", "--window", "16"):
             self.assertFalse({"interval", "resample"} & set(self.init(["time", "t", "on"], rows, *task)))
 
-    def test_init_and_training_name_the_share_of_held_rows(self):
+    def test_init_training_and_doctor_name_the_share_of_held_rows(self):
         rows = [(at(s), celsius(s)) for s in uneven(random.Random(4), 1)]
         self.init(["time", "t"], rows, *FORECAST, "--interval", "1min")
-        for log in self.log, self.train()["log"]:
+        trained = self.train()["log"]
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            self.write("agent.toml", f'coordinator = "tcp://127.0.0.1:{closed.getsockname()[1]}"\n'
+                       'data.path = "boards/a.csv"\nmodel.file = "m.safetensors"\n')
+            agent = str(Path(sys.argv[1], "../agent/signet-agent").resolve())
+            examined = self.run_command([agent, "doctor", "--config", "agent.toml"], code=6).stdout
+        for log in self.log, trained, examined:
             self.assertRegex(log, r"8\d % of the 14\d\d rows have no new reading")
 
     def test_equal_times_with_short_dates_give_one_row_each(self):

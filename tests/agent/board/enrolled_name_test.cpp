@@ -1,4 +1,4 @@
-#include "agent/join/enrolled_name.hpp"
+#include "agent/board/enrolled_name.hpp"
 
 #include "core/platform/files/files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
